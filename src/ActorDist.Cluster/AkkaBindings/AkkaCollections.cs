@@ -34,7 +34,7 @@ internal static class AkkaCollections
         _ = (keys.Dots(), keys.Context(), PNCounterDictionary<string>.Empty.Map(), LWWDictionary<string, string>.Empty.Map());
     }
 
-    // An accessor must have the same type parameters as the type that declares the member.
+    // Holds the accessors for generic types. It is generic because an accessor needs the same type parameters as its target type.
     private static class Of<T>
         where T : notnull
     {

@@ -13,7 +13,9 @@ internal static class BackupFile
     /// <summary>The version of the format.</summary>
     public const uint Version = 1;
 
-    /// <summary>Matches the replication limit, so that every object that can be replicated can be restored.</summary>
+    /// <summary>
+    /// The maximum entry size. It matches the replication limit, so that every object that can be replicated can be restored.
+    /// </summary>
     private const int LargestEntry = FramePieces.MaxFrameBytes;
 
     private const int LargestHeader = 64 * 1024;
@@ -91,7 +93,10 @@ internal static class BackupFile
         }
     }
 
-    /// <summary>GZipStream skips the checksum if the trailer is cut off. A whole trailer ends with the unpacked size.</summary>
+    /// <summary>
+    /// Throws unless the file ends with the unpacked size, as a complete gzip trailer does. GZipStream does not notice a truncated trailer,
+    /// and skips the checksum.
+    /// </summary>
     private static void RequireTrailer(Stream file, long size)
     {
         Span<byte> last = stackalloc byte[sizeof(uint)];

@@ -56,7 +56,7 @@ public sealed class BackupFolder(string data)
         }
     }
 
-    /// <summary>A backup contains every value and the secrets of webhooks, so only its owner may read it.</summary>
+    /// <summary>Creates a file that only its owner can read, because a backup contains every value and the secrets of webhooks.</summary>
     private static FileStream CreatePrivate(string path)
     {
         // Removes the leftover of a crash, which may have a wider mode. Fails if another backup is writing the file.

@@ -47,7 +47,7 @@ public static class BackupHosting
             "snapshots", [typeof(SnapshotRequest), typeof(KeyedWriteRequest), typeof(SnapshotReply)], system => new SnapshotSerializer(system))
         .WithActors((system, registry, services) =>
         {
-            // An application may call this in addition to AddActorDist.
+            // Start the actors only once. An application may call this method in addition to AddActorDist.
             if (registry.TryGet<SnapshotActor>(out _))
                 return;
             var (engine, clients) = (services.GetService<ReplicaEngine>()!, services.GetService<ConsensusClient>()!);

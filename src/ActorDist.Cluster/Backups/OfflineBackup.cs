@@ -38,7 +38,7 @@ public static class OfflineBackup
             var name = NodeIdentityFormat.Parse(await File.ReadAllTextAsync(identityFile, cancellation)).Name;
             using var directory = DataDirectory.Open(dataDirectory, name);
 
-            // A failed read also throws to its caller, so there is nothing more to stop.
+            // onFatal does nothing, because a failed read also throws to its caller and there is no running node to stop.
             using var storage = NodeStorage.Open(directory.StoragePath, new NodeStorageOptions(), onFatal: static _ => { });
             return await SaveAsync(directory.Identity, storage, to, progress, cancellation);
         }
@@ -109,7 +109,7 @@ public static class OfflineBackup
             var states = new DurableStates(system);
             states.Scan(after: "", (key, stored) =>
             {
-                // Akka does not expose the type of its tombstone.
+                // Skip the application's own keys and deleted CRDTs.
                 if (key.StartsWith(CrdtName.Prefix, StringComparison.Ordinal)
                     && states.Deserialize(stored).Data is var data && !DurableKeyChanged.IsTombstone(data))
                 {

@@ -7,7 +7,9 @@ namespace ActorDist.Cluster.Backups;
 /// </summary>
 internal sealed class RestoreBatch(RestorePlan plan, CancellationToken cancellation)
 {
-    /// <summary>Fits a few values of the maximum size. The whole batch must be written within one operation timeout.</summary>
+    /// <summary>
+    /// The batch size limit. It fits only a few values of the maximum size, because a batch must be written within one operation timeout.
+    /// </summary>
     private const int MostBytes = 2 * 1024 * 1024;
 
     private const int MostListed = 100;
@@ -68,7 +70,7 @@ internal sealed class RestoreBatch(RestorePlan plan, CancellationToken cancellat
     {
         var key = BackupFile.KeyOf(entry);
 
-        // The parts of a large set follow each other.
+        // List a large set only once. Its parts are consecutive entries with the same key.
         if (Changes is [.., var last] && last.Action == action && string.Equals(last.Key, key, StringComparison.Ordinal))
             return;
         var effects = plan.Options.DryRun && action is not RestoreAction.Keep ? await _part!.EffectsAsync(entry, cancellation) : [];

@@ -36,7 +36,7 @@ internal sealed class RestoreGuard(BackupStores stores, BackupContents contents,
                 + "may have changed. Leave the records out, or restore the whole backup.");
         }
 
-        // A key that only the earlier backup has was deleted between the two, and a restore never deletes.
+        // Look for existing keys that this backup lacks. They were deleted between the two backups, and a restore cannot delete them.
         var deleted = earlier is null ? [] : await ExistingAsync();
         var refused = new SortedSet<string>(StringComparer.Ordinal);
         await foreach (var some in entries.Chunk(AtOnce).WithCancellation(cancellation))

@@ -15,7 +15,7 @@ internal sealed class Restorer(
         var contents = await BackupContents.ReadAsync(from, stores, options, progress: null, cancellation);
         var (backup, began) = (contents.Report, contents.Report.Began.ToUnixTimeMilliseconds());
 
-        // A CRDT that this node has not heard of yet would be created a second time.
+        // Catch up first. Otherwise the restore would recreate a CRDT that exists but has not reached this node yet.
         await stores.CatchUpAsync(cancellation);
         var restored = notes.Restored(backup.Cluster, began);
         var origin = string.Equals(backup.Cluster, engine.Cluster, StringComparison.Ordinal) ? BackupOrigin.ThisCluster
@@ -88,7 +88,10 @@ internal sealed class Restorer(
         }
     }
 
-    /// <summary>Afterwards, every token that a renewable session holds is above those of the lost cluster.</summary>
+    /// <summary>
+    /// Records the start of the restore and fences the lost cluster. Afterwards, every fencing token that a renewable session holds is
+    /// above the lost cluster's tokens.
+    /// </summary>
     private async Task BeginAsync(BackupReport backup, long? latest, long version, CancellationToken cancellation)
     {
         if (!await notes.SwapAsync(notes.Latest(backup.Cluster), latest, backup.Began.ToUnixTimeMilliseconds()))

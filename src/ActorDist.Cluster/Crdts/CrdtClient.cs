@@ -160,8 +160,8 @@ internal sealed class CrdtClient(
         await catalogue.RequireRoomAsync(name, settings.MaxKeys, cancellation);
         if (!await MayAskAsync(level, cancellation))
             return NotJoined;
-        // Most deltas of our types take effect only together with earlier ones: a text edit waits for its predecessors, and a removal
-        // omits what an earlier update has removed. A replica that lacks those would confirm an update that it cannot show.
+        // Send the whole state if the delta depends on earlier ones: a text edit needs its predecessors, and a removal omits elements that
+        // were already removed. A replica that lacks the earlier deltas would confirm an update that it cannot show.
         var sendsState = type.Family == CrdtFamily.State && (act is not "add" || type.Name is "rw-set" or "dag");
         var answer = await AskAsync(_replicas.UpdateAsync(type.KeyOf(name.Name, part), Modify, level, cancellation, sendsState));
         switch (answer)

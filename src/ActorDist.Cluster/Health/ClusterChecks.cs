@@ -38,7 +38,9 @@ internal static class ClusterChecks
         where member is { IsSuspected: true, State: not SeenNode.Unreachable }
         select new HealthFinding("links", Warning, "Another member cannot reach it.", "Compare the views with '--all cluster doctor'.") { Node = member.Name };
 
-    /// <summary>The worst case: every failed replica is a primary of the same key.</summary>
+    /// <summary>
+    /// Checks the quorum store's availability for the worst case, in which every failed replica is a primary of the same key.
+    /// </summary>
     private static HealthFinding QuorumStore(IReadOnlyList<Member> ring, BucketOptions bucket, HashSet<ReplicaId> live)
     {
         if (ring.Count == 0)

@@ -56,7 +56,7 @@ internal sealed class ClusterDoctor(
         if (_reports is not { IsFresh: true } reports)
             _reports = reports = new([.. Reachable.ByDisk().Values.Select(ExamineAsync)], Environment.TickCount64 + ReportLifetimeMs);
 
-        // A late report only adds detail, and the next call has it.
+        // Do not wait long for the reports. A late one only adds detail, and is cached for the next call.
         await Task.WhenAny(Task.WhenAll(reports.Value), Task.Delay(SummaryTimeout));
         var (reported, probed) = (await Task.WhenAll(reports.Value.Where(report => report.IsCompleted)), await probe);
         return Assess(Detected(reported), probed).Summarize();
@@ -111,7 +111,7 @@ internal sealed class ClusterDoctor(
 
     private async Task<ExaminedNode> ExamineAsync(NodeDescription node)
     {
-        // Every version answers Identify. An older node has no reporter, and could not decode the question.
+        // First check with Identify that the node has a health reporter. An older node has none, and could not decode the request.
         var identity = await _survey.AskAsync<ActorIdentity>(node, new Identify(node.Name), AnswerTimeout);
         if (identity?.Subject is null)
         {

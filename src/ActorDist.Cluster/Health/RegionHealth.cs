@@ -8,7 +8,10 @@ namespace ActorDist.Cluster.Health;
 /// <param name="At">The time of the probe, in milliseconds.</param>
 internal sealed record RegionHealth(string Type, int Shards, bool HasCoordinator, int? Unallocated, long At)
 {
-    /// <summary>Shards are briefly unallocated in every failover and rebalance. Only this long without progress is a stall.</summary>
+    /// <summary>
+    /// How long shard allocation may make no progress before it counts as stalled. Every failover and rebalance leaves shards unallocated
+    /// briefly.
+    /// </summary>
     private const long StallMs = 5000;
 
     public bool IsComplete => Unallocated == 0;

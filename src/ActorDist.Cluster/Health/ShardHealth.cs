@@ -22,7 +22,8 @@ internal sealed class ShardHealth
 
     private static async Task<RegionHealth> ProbeAsync(IActorRef region, string type, string[] shards)
     {
-        // A region without a coordinator answers both queries with nothing. So does the coordinator if any region is silent.
+        // Two queries are needed to tell the failures apart. Both replies are empty if the region has no coordinator, and the statistics
+        // are also empty if any region does not answer.
         var registered = region.Ask<CurrentRegions>(GetCurrentRegions.Instance, AnswerTimeout);
         var stats = region.Ask<ClusterShardingStats>(new GetClusterShardingStats(AnswerTimeout), AnswerTimeout);
         await Task.WhenAll(registered, stats).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

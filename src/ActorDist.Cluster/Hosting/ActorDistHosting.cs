@@ -98,7 +98,7 @@ public static class ActorDistHosting
                 WarnOfMistakes(system, services.GetRequiredService<EmbeddedConfig>());
                 NodeDirectory.Announce(system, Describe(system, IdentityOf(services)));
 
-                // The previous run stopped in the middle of the bootstrap.
+                // If the previous run stopped in the middle of the bootstrap, there is no cluster to rejoin, so join through the seeds.
                 if (isBound && !services.BelongsToCluster())
                     Akka.Cluster.Cluster.Get(system).JoinSeedNodes(seeds);
             });

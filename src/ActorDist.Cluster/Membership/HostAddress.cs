@@ -39,7 +39,7 @@ public sealed record HostAddress
             return IsName(host) ? new HostAddress(host, port) : null;
         if (address.AddressFamily == AddressFamily.InterNetworkV6)
             return new HostAddress($"[{address}]", port);
-        // IPAddress would read 10.1 as 10.0.0.1, and 010.0.0.1 as 8.0.0.1.
+        // Accept only the canonical form, because IPAddress would read 10.1 as 10.0.0.1, and 010.0.0.1 as 8.0.0.1.
         return string.Equals(address.ToString(), bare, StringComparison.Ordinal) ? new HostAddress(bare, port) : null;
     }
 

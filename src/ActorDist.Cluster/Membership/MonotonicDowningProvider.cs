@@ -65,7 +65,8 @@ internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster
                 resolver.StableDeadline = deadline;
                 var isHandled = receive(message);
 
-                // The resolver replaces its deadline when membership or reachability changes.
+                // Restart the stable-after timer if the resolver replaced its deadline, which it does when membership or reachability
+                // changes.
                 if (!ReferenceEquals(resolver.StableDeadline, deadline))
                     stableSince = time.GetTimestamp();
                 return isHandled;
@@ -75,7 +76,7 @@ internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster
 
         public void Release(ActorBase actor)
         {
-            // The resolver holds nothing beyond what its PostStop releases.
+            // Nothing to do: the resolver releases its resources in PostStop.
         }
     }
 }

@@ -20,7 +20,7 @@ internal sealed class PartitionResolver(Akka.Cluster.Cluster cluster, TimeSpan s
         if (partition is null || !cluster.SelfAddress.Equals(cluster.State.Leader) || cluster.SelfMember.Status is MemberStatus.Joining)
             return;
 
-        // This node goes last, or it might stop before it has told the others.
+        // Down this node last, or it might stop before it has told the others.
         var due = _losingSince.Keys.Where(member => time.GetElapsedTime(_losingSince[member], now) >= stableAfter);
         foreach (var member in due.OrderBy(member => member.Equals(cluster.SelfUniqueAddress)))
         {

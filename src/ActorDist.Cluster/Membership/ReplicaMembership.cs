@@ -26,7 +26,8 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
             if (_last is { } last && last.Inputs == inputs)
                 return last.Quorum;
 
-            // A node can return at the same address with another disk, so the UID must match. Embedded nodes announce none.
+            // Match disks to members by UID as well as address, because a node can return at the same address with another disk. Embedded
+            // nodes announce no UID, so they match by address alone.
             var disks =
                 from disk in source.ByDisk(source.Directory.Nodes)
                 from member in members

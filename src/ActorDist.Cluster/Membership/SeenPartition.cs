@@ -23,7 +23,8 @@ internal sealed class SeenPartition(List<Member> members, int self, PartitionVie
             .Where(member => PhaseOf(member) != MemberPhase.Departing || !detector.IsAvailable(member.Address))
             .Order(Member.AgeOrdering).ToList();
 
-        // Gossip lags by seconds. A heartbeat is a round trip, so an answer disproves the reports about both directions of that link.
+        // For this node's own links, prefer the local failure detector to the gossip, which lags by seconds. A heartbeat is a round trip,
+        // so a reply shows that the link works in both directions.
         var reports = GossipReachability.Of(cluster)
             .Where(each => each.IsQuarantined || !(each.Observer.Equals(own) || (each.Subject.Equals(own) && IsHeard(each.Observer))))
             .Select(each => (Observer: IndexOf(each.Observer), Subject: IndexOf(each.Subject)))

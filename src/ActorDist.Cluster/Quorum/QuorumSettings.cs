@@ -25,7 +25,7 @@ public sealed record QuorumSettings(
     private const string Section = "actordist.quorum";
     private const string BucketSection = "buckets";
 
-    /// <summary>A value must fit in one command or request frame.</summary>
+    /// <summary>The highest configurable value size, because a value must fit in one command or request frame.</summary>
     private const int MaxValueLimit = 1024 * 1024;
 
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(1);

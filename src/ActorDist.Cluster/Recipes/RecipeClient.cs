@@ -145,7 +145,7 @@ internal sealed class RecipeClient(
             throw new FormatException("keepPlace requires an acquire without noWait or reentrant");
         var result = await ExecuteAsync(kind, name, command, idempotencyKey, patience, keepsPlace: true, cancellation);
 
-        // A repeated call continues the same wait, so a caller that lost the reply must get the grant again.
+        // Report "already held" as success. A repeated call continues the same wait, and the caller may have lost the reply with the grant.
         return result.Reply.Status == RecipeStatus.AlreadyHeld
             ? new RecipeResult(OutcomeKind.Done, result.Reply with { Status = RecipeStatus.Ok }, result.Version)
             : result;
@@ -235,7 +235,7 @@ internal sealed class RecipeClient(
         if (what is { } happened && result.IsOk && events.TakesSample(happened))
             events.Record(happened, $"{kind}/{name}", detail: string.Create(CultureInfo.InvariantCulture, $"token {result.Reply.Token}, session {command.Session}"));
 
-        // A queued acquire has no fencing token yet. The reply's token is its ticket.
+        // Clear the token of a queued acquire. It holds the waiter's ticket, which the caller could mistake for a fencing token.
         var isQueued = command.Operation == RecipeOperation.Acquire && result.Is(RecipeStatus.Waiting);
         var reply = isQueued ? result.Reply with { Token = 0 } : result.Reply;
         return result with { Reply = reply, StepKeyPrefix = null, HasCopyInDoubt = false };
@@ -248,7 +248,10 @@ internal sealed class RecipeClient(
         return new WaitingSession(this, known, session, lease);
     }
 
-    /// <summary>This attempt was not sent, but an earlier one with the same idempotency key may have succeeded.</summary>
+    /// <summary>
+    /// Adjusts the result of an attempt that was not sent. With an idempotency key it may not be a definite failure, because an earlier
+    /// attempt may have succeeded.
+    /// </summary>
     private static RecipeResult NotSent(RecipeResult result, string? key) =>
         result.Outcome == OutcomeKind.Failed && key is not null ? result with { Outcome = GeneratedKey.OutcomeWithoutLookup(key) } : result;
 

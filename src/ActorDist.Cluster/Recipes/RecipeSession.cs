@@ -161,7 +161,9 @@ public sealed class RecipeSession : IAsyncDisposable
             End();
     }
 
-    /// <summary>The session has ended. Callbacks run on the thread pool, so that one cannot stop the renewal of other sessions.</summary>
+    /// <summary>
+    /// Signals that the session has ended. Callbacks run on the thread pool, so that one cannot stop the renewal of other sessions.
+    /// </summary>
     internal void End() => _ = _lost.CancelAsync();
 
     private RecipeCommand Acquire(string contender) =>

@@ -41,7 +41,7 @@ internal sealed class RecipeWaiter(
     /// <summary>The command that removes the caller from the queue, or null if this kind of wait is not queued.</summary>
     private RecipeCommand? GiveUp => command.Operation switch
     {
-        // An earlier attempt with an unknown outcome may have replaced this call's ticket.
+        // Withdraw without naming the ticket if an earlier attempt has an unknown outcome, because that attempt may have replaced it.
         RecipeOperation.Acquire when !command.NoWait => new RecipeCommand(RecipeOperation.Release)
         {
             Session = command.Session,
@@ -64,7 +64,7 @@ internal sealed class RecipeWaiter(
     public async Task<RecipeResult> WaitInPlaceAsync(
         TimeSpan patience, bool keepsPlace, WaitingPlace place, WaitEnds ends, CancellationToken cancellation)
     {
-        // A take needs no stored result, because it succeeds through its own retry, which the queue records.
+        // Store the result only for a queued wait. A take does not need that: it succeeds by retrying, and the queue records the retry.
         var endsUnder = first.Is(RecipeStatus.Waiting) ? key : null;
         var giveUp = keepsPlace ? null : GiveUp;
         if (endsUnder is not null && await ends.FindAsync(recipe, endsUnder) is { } before)
@@ -78,7 +78,7 @@ internal sealed class RecipeWaiter(
         }
         catch
         {
-            // A cancellation that comes after the grant is too late: the caller must learn what it holds.
+            // If the grant arrived before the cancellation or error, return it, so that the caller knows that it holds it.
             if (await FinishAsync() is { IsOk: true } served)
                 return served;
             throw;
@@ -112,7 +112,8 @@ internal sealed class RecipeWaiter(
             { Outcome: not OutcomeKind.Done } => new RecipeResult(
                 OutcomeKind.Unknown, default, gone.Version, $"the wait ended, but the session may still be queued: {gone.Error}"),
             { IsOk: true, Reply.Token: not 0 } when giveUp.Operation == RecipeOperation.Leave => gone,
-            // A retry at another node may already be using this grant, so it is never released here.
+            // The grant arrived before the withdrawal. Claim it instead of releasing it, because a retry at another node may already be
+            // using it.
             { Reply.Status: RecipeStatus.Stale } => await ClaimAsync(),
             _ => gone with { Reply = NotServed },
         };

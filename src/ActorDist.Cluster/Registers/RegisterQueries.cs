@@ -13,10 +13,10 @@ public sealed class RegisterQueries(IConsensus consensus, IRegisterWatch watch)
 
     internal const int DefaultLimit = 100;
 
-    /// <summary>Bounds the work for a page among tombstones.</summary>
+    /// <summary>The most keys scanned for one page. It bounds the work if most keys are tombstones.</summary>
     internal const int MaxScanned = 2048;
 
-    /// <summary>With every byte escaped, and sent as both text and JSON, a page still fits a pbm frame.</summary>
+    /// <summary>The size limit of a page. It fits in a pbm frame even with every byte escaped and sent as both text and JSON.</summary>
     internal const int MaxPageBytes = 256 * 1024;
 
     private const string Kind = RegisterStateMachine.KindName;
@@ -39,7 +39,8 @@ public sealed class RegisterQueries(IConsensus consensus, IRegisterWatch watch)
         ArgumentOutOfRangeException.ThrowIfGreaterThan(limit, MaxLimit);
         var startsAtPrefix = Position(nameof(after), after) < Position(nameof(prefix), prefix);
 
-        // A scan starts after a name, so the prefix itself needs a read. Any read also brings this node's replica set up to date.
+        // Read the register named exactly by the prefix, because the scan starts after that name. Without a prefix, read a dummy name
+        // anyway, to bring this node's replica set up to date.
         var (first, _) = await ReadAsync(prefix.Length > 0 ? prefix : "-");
         List<RegisterEntry> page = startsAtPrefix && first.Exists ? [first] : [];
         var (position, bytes) = (startsAtPrefix ? prefix : after, page.Sum(SizeOf));
@@ -87,7 +88,8 @@ public sealed class RegisterQueries(IConsensus consensus, IRegisterWatch watch)
             if (left <= TimeSpan.Zero)
                 return null;
 
-            // A notification is only a hint: the stored version of an absent register also rises when other tombstones are collected.
+            // Read again after each notification. It may not be a real change, because collecting other tombstones also raises an absent
+            // register's stored version.
             var wait = left < QuorumCheckInterval ? left + TimeSpan.FromMilliseconds(1) : QuorumCheckInterval;
             if (await watch.NextAsync(new RegisterKey(Kind, name), Math.Max(stored, notified), Get, wait, cancellation) is { } state)
                 notified = state.Version;

@@ -24,7 +24,7 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly HashSet<string> _pending = new(StringComparer.Ordinal);
 
-    /// <summary>Built from events, because <c>Cluster.State</c> can lag behind them.</summary>
+    /// <summary>The members that are Up. Built from events, because <c>Cluster.State</c> can lag behind them.</summary>
     private readonly HashSet<Akka.Cluster.Member> _up = [];
 
     /// <inheritdoc />
@@ -60,7 +60,8 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
                 AskForHomes(attempt.Number);
                 break;
             case not null when ShardHomes.ReplyIn(message) is { } home:
-                // The coordinator may not know of the removal yet, and still name the dead node.
+                // Accept the home only if its member is Up, because the coordinator may not know of the removal yet and still name the dead
+                // node.
                 var address = home.Region.Path.Address;
                 if (address.HasLocalScope || _up.Any(member => member.Address.Equals(address)))
                     _pending.Remove(home.Shard);
@@ -71,7 +72,9 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
         }
     }
 
-    /// <summary>Joins use a timer of their own, so that they do not delay the recovery from a removal.</summary>
+    /// <summary>
+    /// Schedules a check of all shards. Joins use a separate timer, so that they do not delay the recovery from a removal.
+    /// </summary>
     private void CheckAll(string timer, TimeSpan delay) => Timers.StartSingleTimer(timer, new Attempt(0), delay);
 
     private void AskForHomes(int attempt)

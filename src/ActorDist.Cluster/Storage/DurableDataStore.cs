@@ -38,7 +38,10 @@ public sealed class DurableDataStore : UntypedActor
     private readonly SystemTraces _traces = SystemTraces.Get(Context.System);
     private readonly bool _writeBehind;
 
-    /// <summary>States that met a full disk or queue. The replicator keeps them in memory, so gossip would never send them again.</summary>
+    /// <summary>
+    /// States to store again, because the disk or the write queue was full. Gossip would not resend them, since the replicator already has
+    /// them in memory.
+    /// </summary>
     private readonly Dictionary<string, DurableDataEnvelope> _refused = new(StringComparer.Ordinal);
     private ICancelable? _retry;
 

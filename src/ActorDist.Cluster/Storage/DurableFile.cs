@@ -12,7 +12,9 @@ internal static class DurableFile
     private const int OpenReadOnly = 0;
     private const int Interrupted = 4;
 
-    /// <summary>The switch is for a simulated disk, which can intercept the runtime's call but not a call into libc.</summary>
+    /// <summary>
+    /// Whether to sync through .NET instead of libc. A simulated disk sets the switch, because it cannot intercept calls into libc.
+    /// </summary>
     private static readonly bool UsesRuntimeSync =
         !OperatingSystem.IsLinux() || AppContext.TryGetSwitch("ActorDist.Storage.PortableSync", out var isOn) && isOn;
 

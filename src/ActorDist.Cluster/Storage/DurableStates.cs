@@ -82,7 +82,8 @@ internal sealed class DurableStates
 
     /// <summary>Merges deltas into a full state.</summary>
     public DurableDataEnvelope Fold(DurableDataEnvelope whole, IReadOnlyList<byte[]> deltas) =>
-        // A release without delta support may have replaced the state since, for example with a tombstone.
+        // Ignore the deltas if the state cannot take them. A release without delta support may have replaced it, for example with a
+        // tombstone.
         whole.Data is IGrowingData
             ? deltas.Aggregate(whole, (state, delta) => DurableEnvelopes.Merge(state, Deserialize(delta).Data))
             : whole;

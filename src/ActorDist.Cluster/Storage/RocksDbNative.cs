@@ -13,7 +13,7 @@ internal static class RocksDbNative
 {
     private const string Library = "rocksdb";
 
-    // The package puts its musl build beside the glibc build under another name, so the runtime never picks it.
+    // Load the musl build explicitly. The package ships it under another name than the glibc build, so the runtime never picks it.
     static RocksDbNative()
     {
         if (RuntimeInformation.RuntimeIdentifier.Contains("musl", StringComparison.Ordinal)

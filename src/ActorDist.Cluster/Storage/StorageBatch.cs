@@ -34,7 +34,7 @@ public sealed class StorageBatch
     /// <param name="end">The first key after the range. The memory of neither is copied.</param>
     /// <returns>This batch.</returns>
     public StorageBatch DeleteRange(IColumnFamily family, ReadOnlyMemory<byte> from, ReadOnlyMemory<byte> end) =>
-        // RocksDB gives an empty range a sequence number when it is written, but not when it is recovered.
+        // Skip an empty range. RocksDB counts it when writing but not when recovering, so the sequence numbers would disagree.
         from.Span.SequenceEqual(end.Span) ? this : Add(new StorageWrite(family, from, Value: null, end));
 
     private StorageBatch Add(StorageWrite write)

@@ -12,7 +12,9 @@ internal static class TrustAnchors
 {
     private const X509ChainStatusFlags UnknownIssuer = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot;
 
-    /// <summary>A node presents its server certificate as a client too.</summary>
+    /// <summary>
+    /// The key usage required of a peer. It applies in both directions, because a node also presents its server certificate as a client.
+    /// </summary>
     private static readonly Oid ServerAuthentication = new("1.3.6.1.5.5.7.3.1");
 
     /// <summary>For the chain that SslStream builds before its callback. By default it fetches the URLs in an unauthenticated peer's certificate.</summary>
@@ -36,7 +38,7 @@ internal static class TrustAnchors
         policy.TrustMode = anchors.Count > 0 ? X509ChainTrustMode.CustomRootTrust : X509ChainTrustMode.System;
         policy.CustomTrustStore.AddRange(anchors);
         policy.ExtraStore.AddRange(anchors);
-        // A reissued copy of an anchor would take the anchor's place in the chain.
+        // Leave out reissued copies of an anchor, which would take the anchor's place in the chain.
         policy.ExtraStore.AddRange(sent.Where(other => !anchors.Any(anchor => IsSameAuthority(anchor, other))).ToArray());
         if (chain.Build(certificate))
             return null;
@@ -48,7 +50,7 @@ internal static class TrustAnchors
             errors = element.ChainElementStatus.Aggregate(errors, (all, each) => all | each.Status);
             if (!anchors.Any(anchor => anchor.RawDataMemory.Span.SequenceEqual(link.RawDataMemory.Span)))
                 continue;
-            // OpenSSL does not check the dates of the last certificate of a partial chain.
+            // Check the dates here, because OpenSSL skips them for the last certificate of a partial chain.
             if (DateTime.UtcNow < link.NotBefore.ToUniversalTime() || DateTime.UtcNow > link.NotAfter.ToUniversalTime())
                 errors |= X509ChainStatusFlags.NotTimeValid;
             return Describe(errors & ~UnknownIssuer);

@@ -32,7 +32,7 @@ internal sealed class TraceAssembler
             if (!each.IsClients && !own.Contains(each.Exchange))
                 continue;
 
-            // A node works from the moment it is given the operation until it replies, or hands it to the shard's owner.
+            // Track which nodes are working on the operation: from receiving it until they reply or hand it to the shard's owner.
             if (kind == StepKind.Receive && (each.IsClients || message.Type is "forward" or "submit"))
                 working.Add((each.Node, each.Exchange));
             else if (kind == StepKind.Send)
@@ -64,7 +64,7 @@ internal sealed class TraceAssembler
             var ms = Math.Round(TimeSpan.FromTicks(ticks - start).TotalMilliseconds, 1);
             if (kind == StepKind.Receive)
             {
-                // The client, Akka's own gossip and unreachable nodes have no record of their sends.
+                // Create the row from the receive if no send was recorded, as for the client, Akka's gossip and unreachable nodes.
                 var send = each.Partner ?? each;
                 var row = rows.GetValueOrDefault(send) ?? new TraceRow(peer, node, message.Text, Tick(peer)) { Key = message.Subject };
                 rows[send] = row with { To = node, Received = Tick(node, row.Sent), ReceivedMs = ms };
@@ -106,7 +106,10 @@ internal sealed class TraceAssembler
         return reached;
     }
 
-    /// <summary>The sender's clock in a frame tells a resend from its original. Without one, copies pair up in order.</summary>
+    /// <summary>
+    /// Pairs a receive with its send. The sender's Lamport time tells a resend from its original. If the message has none, copies pair up
+    /// in order.
+    /// </summary>
     private void Pair(Event receive)
     {
         var (_, message, from, _, sentBy, _) = receive.Step;
@@ -134,7 +137,8 @@ internal sealed class TraceAssembler
 
         return order;
 
-        // Gossip has no recorded send, but it follows the change on its sender.
+        // Ranks a step: 0 if it is ready, 2 if its send is still to come. Gossip has no recorded send, so it ranks 1 until its sender has
+        // recorded a change.
         int Delay(Event each) => each.Step.Kind != StepKind.Receive || each.IsClients ? 0
             : each.Partner is { } send ? (done.Contains(send) ? 0 : 2)
             : changed.Contains(each.Step.Peer) ? 0 : 1;

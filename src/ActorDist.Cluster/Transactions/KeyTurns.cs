@@ -45,7 +45,7 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
     /// <summary>Whether the next transaction is likely to want one of its registers soon.</summary>
     public bool IsInDemand { get => field || IsContended; private set; }
 
-    /// <summary>Computed lazily, because most read-only transactions take no locks.</summary>
+    /// <summary>The stripes to lock. Computed lazily, because most read-only transactions take no locks.</summary>
     private TurnPlace[] Places => field ??= find();
 
     /// <summary>Acquires the locks, unless they are already held.</summary>

@@ -38,7 +38,7 @@ internal sealed class TransactionClient(
     /// <inheritdoc/>
     public async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
     {
-        // Only an atomic commit can keep a read unchanged.
+        // Raise the isolation level if an earlier read must stay unchanged, because only an atomic commit can guarantee that.
         if (request is { Isolation: Isolation.None, Name: null } && request.Reads.Any(read => read.IsHeld))
             request = request with { Isolation = Isolation.ReadCommitted };
         var keys = TransactionKeys.Of(request);

@@ -68,7 +68,8 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
             Volatile.Write(ref _usualRound, _usualRound + ((Stopwatch.GetElapsedTime(began).TotalMilliseconds - _usualRound) / Remembered));
         Vote?[] votes = [.. answers.Select(Settlements.VoteIn)];
 
-        // Reads wait only for write locks, so only a vote can discover a crashed node's read lock.
+        // Deal with the transactions that blocked this vote. Reads wait only for write locks, so nothing else would discover a crashed
+        // node's read lock.
         if (kind == StepKind.Lock && Array.Exists(votes, vote => vote?.Kind == VoteKind.Busy))
             await Task.WhenAll(votes.Select(vote => vote?.Holder).OfType<TransactionLock>().Select(MeetAsync));
         return votes;
@@ -130,7 +131,10 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
         _ => Task.CompletedTask,
     };
 
-    /// <summary>Only reads the votes, so that a transaction that is still collecting them is not aborted.</summary>
+    /// <summary>
+    /// Settles a transaction if it has committed. It only reads the votes, so that a transaction that is still collecting them is not
+    /// aborted.
+    /// </summary>
     private async Task SettleIfCommittedAsync(TransactionLock holder)
     {
         var read = await ReadAllAsync([.. holder.Participants.Select(participant => new RegisterKey(participant.Key))], isPlanSeen: _ => true);

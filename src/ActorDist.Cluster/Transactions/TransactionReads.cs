@@ -103,7 +103,8 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
     }
 
     /// <summary>
-    /// Also compares existence. An absent register reports the version floor, which can equal the version of a later write.
+    /// Whether two states have the same version and existence. The version is not enough: an absent register reports the version floor,
+    /// which can equal the version of a later write.
     /// </summary>
     private static bool IsSame(RegisterState before, RegisterState now) => before.Version == now.Version && before.Exists == now.Exists;
 

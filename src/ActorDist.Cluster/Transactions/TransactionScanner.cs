@@ -83,7 +83,10 @@ internal sealed class TransactionScanner(string text)
         return Position > start ? text[start..Position] : null;
     }
 
-    /// <summary>Parts in alternating quotes are joined, as in a shell. A doubled quote means different things in SQL and shells.</summary>
+    /// <summary>
+    /// Reads a quoted word, joining parts in alternating quotes as a shell does. A doubled quote ends the word, because SQL and shells
+    /// disagree on its meaning.
+    /// </summary>
     private string Quoted()
     {
         var word = new StringBuilder();

@@ -25,7 +25,8 @@ internal sealed class TransactionWatch(IRegisterWatch watch)
     }
 
     /// <summary>
-    /// An absent register reads as version 0 but may have a higher stored version, so the watch starts from its current state.
+    /// Waits for one register to change. The watch starts from its current state, because an absent register reads as version 0 but may
+    /// have a higher stored version.
     /// </summary>
     private async Task ChangedAsync(TransactionRead read, CancellationToken cancellation)
     {

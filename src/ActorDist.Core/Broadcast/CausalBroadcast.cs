@@ -275,7 +275,10 @@ public sealed class CausalBroadcast
         _type.Check(operation.Payload.Span);
     }
 
-    /// <summary>Only the next operation of each origin can be deliverable, so each round checks one per origin.</summary>
+    /// <summary>
+    /// Delivers the pending operations whose dependencies have arrived. Each round checks one per origin, because only an origin's next
+    /// operation can be deliverable.
+    /// </summary>
     private void DeliverPending()
     {
         for (var progress = _pending.Count > 0; progress;)
@@ -325,7 +328,8 @@ public sealed class CausalBroadcast
     /// <summary>Installs a peer's snapshot, then reapplies the logged operations that it lacks.</summary>
     private void Take(BroadcastMessage.Snapshot snapshot)
     {
-        // A snapshot that lacks locally compacted operations would lose them. Its sender is behind and will request them.
+        // Ignore a snapshot that has nothing new, or that lacks locally compacted operations and would lose them. In that case its sender
+        // is behind and will request them.
         if (Delivered.Descends(snapshot.Delivered) || !snapshot.Delivered.Descends(_floor))
             return;
         BranchProbe.Reached(RareBranch.OperationSnapshotInstalled);

@@ -40,7 +40,10 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
     /// </summary>
     public bool LookWhileJoining(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(IsMinority(members), isJoining: true, now);
 
-    /// <summary>The timer alone, for a caller that decides by a <see cref="PartitionView"/>.</summary>
+    /// <summary>
+    /// Whether this node has been on the losing side for long enough to stop. For callers that determine the side with a
+    /// <see cref="PartitionView"/>.
+    /// </summary>
     internal bool HasLasted(bool isLosing, bool isJoining, TimeSpan now)
     {
         var isGap = now - _lastLook > longestGap;

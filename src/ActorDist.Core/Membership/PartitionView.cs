@@ -12,7 +12,9 @@ namespace ActorDist.Core.Membership;
 internal sealed class PartitionView(
     IReadOnlyList<PartitionMember> members, Configuration replicas, IReadOnlySet<(int Observer, int Subject)> reports)
 {
-    /// <summary>The search is exponential in the number of broken links. Up to 12 members cannot reach this bound.</summary>
+    /// <summary>
+    /// Limits the search, which is exponential in the number of broken links. Clusters of up to 12 members cannot reach the limit.
+    /// </summary>
     private const int MaxSteps = 10_000;
 
     /// <summary>
@@ -26,7 +28,8 @@ internal sealed class PartitionView(
     /// <summary>The members that continue, in ascending order. Empty if all must stop.</summary>
     public int[] Survivors()
     {
-        // Until all reports are in, a dead member looks like one broken link. It must not win against the member that noticed it first.
+        // First try without the subjects of unconfirmed reports. Until all reports are in, a dead member looks like one broken link, and
+        // could be chosen over the member that noticed it first.
         var silent = reports.Where(report => !IsConfirmed(report)).Select(report => report.Subject).ToHashSet();
         var candidates = All.Where(index => members[index].Phase != MemberPhase.Departing).ToList();
         var best = Best([.. candidates.Where(index => !silent.Contains(index))]);
@@ -64,7 +67,10 @@ internal sealed class PartitionView(
         return best;
     }
 
-    /// <summary>A joining member adds no weight, so it displaces others only if it completes a replica majority.</summary>
+    /// <summary>
+    /// Ranks a candidate group of survivors. Only Up members are counted, so a joining member helps only if it completes a replica
+    /// majority.
+    /// </summary>
     private (bool HasMajority, int Replicas, int Members) Rank(int[] group) =>
         (HasReplicaMajority(group), group.Count(index => IsUp(index) && ReplicaIndex(index) >= 0), group.Count(IsUp));
 

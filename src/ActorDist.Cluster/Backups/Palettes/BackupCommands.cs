@@ -38,7 +38,7 @@ internal sealed class BackupCommands : CommandHandlerActor
             {
                 var path = folder.PathOf(arguments.Required("file"));
 
-                // An implementation of IBackups may predate the options.
+                // Pass the options only if they are needed, because a custom IBackups may not implement that overload.
                 var report = await BackupFolder.ReadAsync(path, file => options.Compares
                     ? backups.RestoreAsync(file, options, progress, cancellation)
                     : backups.RestoreAsync(file, progress, cancellation));

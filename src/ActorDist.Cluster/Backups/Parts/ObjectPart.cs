@@ -110,7 +110,7 @@ internal sealed class ObjectPart(
                 return current.Siblings.Count > 0 ? RestoreAction.Replace : RestoreAction.Create;
             }
 
-            // Merging equal values with different histories would turn them into siblings.
+            // Continue only for a merge. Merging a value that is already equal but has a different history would create siblings.
             if (action is not RestoreAction.Merge)
                 return action;
         }
@@ -148,7 +148,10 @@ internal sealed class ObjectPart(
         ? outcome
         : throw new BackupException($"Object {key} cannot be restored: {outcome.Reason}. Run the restore again.");
 
-    /// <summary>A timestamp from a clock that ran ahead would win over writes made after the backup.</summary>
+    /// <summary>
+    /// Moves a future last-write-wins timestamp back to the end of the backup, or to now if that is earlier. Otherwise it would win over
+    /// writes made after the backup.
+    /// </summary>
     private VersionedObject WithPlausibleTime(VersionedObject value, DateTimeOffset ended)
     {
         var now = clock.GetUtcNow().ToUnixTimeMilliseconds();

@@ -76,7 +76,10 @@ internal sealed class ObjectScan(NodeSurvey survey, ReplicaEngine registers, Rea
         await Task.WhenAll(_objects.Where(IsDrained).Select(FillAsync));
     }
 
-    /// <summary>A hint is deleted once its target has the object. So the target must be read after the hints, or both pages could lack it.</summary>
+    /// <summary>
+    /// Discards the buffered object pages, so that they are read again after the hints. A hint is deleted once its target has the object,
+    /// so reading in the other order could miss both copies.
+    /// </summary>
     private void DiscardObjectPages() => _objects = _objects.ConvertAll(source => SourceOf(source.Node, hintFor: null));
 
     private Source SourceOf(NodeDescription node, ReplicaId? hintFor) => new(node, hintFor) { After = _lastKey };

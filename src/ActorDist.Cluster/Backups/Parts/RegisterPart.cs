@@ -96,7 +96,8 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         var mayReplace = state.Exists && plan.Options.Replaces(current.Exists) && IsReplaceable(machine);
         if (change is RestoreAction.None)
         {
-            // An interrupted overwrite may have written the value but not its records.
+            // Write the idempotency records even though the value matches, because an interrupted overwrite may have written only the
+            // value.
             if (mayReplace && plan is { Origin: BackupOrigin.OtherCluster, Options.DryRun: false })
                 await WriteReceiptsAsync(key, state);
             return change;
@@ -161,7 +162,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
             leases,
             new ParallelOptions
             {
-                // Many sessions share one register, whose queue must also have space for clients.
+                // Use at most half of a register's queue. Many sessions share one register, and clients need the rest of its queue.
                 MaxDegreeOfParallelism = Math.Clamp(options.Settings.MaxWaiting / 2, 1, AtOnce),
                 CancellationToken = cancellation,
             },
@@ -169,7 +170,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
 
     private static bool HasPeriod(ReadOnlySpan<char> kind) => kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName;
 
-    /// <summary>The replica set and the idempotency period counter are cluster metadata, which backups omit.</summary>
+    /// <summary>Whether the kind is cluster metadata, which backups omit: the replica set or the idempotency period counter.</summary>
     private static bool IsOwnToCluster(ReadOnlySpan<char> kind) => kind.SequenceEqual(ClusterKind) || kind is ReceiptLedgerStateMachine.KindName;
 
     private static (RegisterKey Key, RegisterState State) Decode(Schema.Entry entry) => RegisterKey.TryParse(entry.Register.Key, out var key, out var error)
@@ -220,7 +221,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         return isWritten;
     }
 
-    /// <summary>An overwritten register keeps its own idempotency records, so those of the backup become receipts.</summary>
+    /// <summary>Stores the backup's idempotency records as receipts, because an overwritten register keeps its own records.</summary>
     private async Task WriteReceiptsAsync(RegisterKey key, RegisterState state)
     {
         if ((await book.WriteAsync([.. state.Keyed])).Length < state.Keyed.Count())

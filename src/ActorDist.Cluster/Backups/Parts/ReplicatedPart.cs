@@ -63,7 +63,8 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
     /// <inheritdoc/>
     public async Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
     {
-        // Pruning may have rewritten the entries of the first attempt, which the comparison would take for a client's write.
+        // Skip the comparison when resuming. Pruning may have rewritten the first attempt's entries, which would look like a client's
+        // write.
         if (plan is { IsResumed: true, IsAwaited: true })
             return Conflict.None;
         var key = entry.Replicated.Key;

@@ -24,7 +24,8 @@ internal static class RestoredLeases
         var id = SessionId.Parse(session);
         var group = await states.ReadAsync(new RegisterKey(SessionMachine.KindName, id.Group));
 
-        // A session of this cluster (Renewed > 0) may be attaching the recipe right now. A key list at its size limit may omit the recipe.
+        // Keep a live session that lists the recipe, or may hold it without listing it. That happens if the session belongs to this cluster
+        // (Renewed > 0) and is attaching the recipe right now, or if its key list is full.
         if (RecipeMachine<SessionGroupState>.StateOf(group.Content).Find(id.Number) is { HasEnded: false } live
             && (live.Renewed > 0 || live.Keys.Count >= RecipeLimits.MaxAttachments
                 || live.Keys.Contains(recipe.Text, StringComparer.Ordinal)))

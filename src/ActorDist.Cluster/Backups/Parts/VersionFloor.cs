@@ -17,7 +17,7 @@ internal sealed class VersionFloor(ReplicaEngine engine, TimeSpan timeout)
     private const long Gap = 1L << 40;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
 
-    // No idempotency key hashes to this ID, so the register's version equals the floor.
+    // A register that is never written, because no idempotency key hashes to its ID. Reading its version gives the floor.
     private static readonly RegisterKey NeverWritten = ReceiptStateMachine.KeyOf(new OpId(0, 0));
     private static readonly RegisterKey Carrier = ReceiptStateMachine.KeyOf(new OpId(0, 1));
     private readonly RegisterStates _states = new(engine, timeout);

@@ -46,7 +46,7 @@ internal sealed class KeyedWriteWatch(ActorSystem system, NodeDirectory director
             nodes.Select(one => one.Node), new KeyedWriteRequest { Id = id, Step = step }, KeyedWriteActor.Lease))
             .Count(reply => reply.Error.Length == 0);
 
-        // An expired lease cannot be renewed, so only the replies to the final renewal need checking.
+        // Renews the lease. Only the replies to the final renewal need checking, because an expired lease cannot be renewed.
         async Task RenewAsync()
         {
             while (await timer.WaitForNextTickAsync())

@@ -12,7 +12,9 @@ namespace ActorDist.Cluster.Backups.Snapshots;
 /// </summary>
 internal sealed class KeyedWrites
 {
-    /// <summary>Longer than the lease, so that the crash of a coordinator rejects no write.</summary>
+    /// <summary>
+    /// How long a write waits for a backup. It exceeds the lease, so that no write is rejected if the backup's coordinator crashes.
+    /// </summary>
     private static readonly TimeSpan MaxWait = KeyedWriteActor.Lease + TimeSpan.FromSeconds(4);
 
     private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(1);

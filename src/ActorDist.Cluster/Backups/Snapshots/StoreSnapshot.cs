@@ -106,7 +106,10 @@ internal sealed class StoreSnapshot
         return entry;
     }
 
-    /// <summary>A write at level local may be on one node only, so this node catches up after the cut.</summary>
+    /// <summary>
+    /// Catches up with the other nodes and then lists the CRDTs. Without the catch-up, a write at level <c>local</c> on another node could
+    /// be missed.
+    /// </summary>
     private async Task<ILookup<string, Lazy<Task<Schema.Entry?>>>> ListCrdtsAsync()
     {
         // The catch-up does not ask unreachable replicas.

@@ -30,7 +30,7 @@ internal sealed class UnfinishedTransactions
     {
         foreach (var (key, state) in _locked)
         {
-            // Transaction steps are the same for every kind of register.
+            // Any state machine will do here, because transaction steps are the same for every kind of register.
             var evaluation = new StateEvaluation(state, new RegisterStateMachine());
             if (state.Locks!.Writer is { } writer && IsCommitted(writer))
                 evaluation.Apply(new Command(OpId.None, new TransactionStep(StepKind.Commit, writer, default).Encode()), since: null);

@@ -102,8 +102,8 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
     }
 
     /// <summary>
-    /// Every member has all objects, but a majority of the new set need not include a replica that acknowledged an update. So each node
-    /// compares with every old replica.
+    /// Starts or polls a handover round, in which this node compares its CRDTs with every reachable old replica. This is needed because a
+    /// majority of the new set may include no replica that acknowledged an update.
     /// </summary>
     private StoreReport OnHandOver(HandOver order)
     {

@@ -50,7 +50,9 @@ internal class CorrectedState : IDeltaReplicatedData, IRemovedNodePruning, IRepl
 
     public override string? ToString() => Plain.ToString();
 
-    /// <summary>The replicator combines the deltas of one node in order, so the later one includes the earlier.</summary>
+    /// <summary>
+    /// A delta that holds the whole state. Merging keeps only the later delta, because the replicator combines one node's deltas in order.
+    /// </summary>
     private sealed class Snapshot(IReplicatedData plain) : CorrectedState(plain), IReplicatedDelta
     {
         public IDeltaReplicatedData Zero => new CorrectedState(Plain);

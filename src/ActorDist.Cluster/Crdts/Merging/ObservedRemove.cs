@@ -70,7 +70,7 @@ internal static class ObservedRemove
 
         void MergeDots(string element, VersionVector one, VersionVector other)
         {
-            // A pruning marker can arrive before the dot that replaces the pruned one.
+            // Keep an element that both sides hold without dots. It was not removed: its pruning marker arrived before the replacement dot.
             if (one.IsEmpty && other.IsEmpty && left.Contains(element) && right.Contains(element))
                 return;
             var dots = Surviving(one, other, rightSeen).Merge(Surviving(other, one, leftSeen));

@@ -217,10 +217,10 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         }
     }
 
-    /// <summary>A node outside the replica set receives no operations, so its values would stay wrong for ever.</summary>
+    /// <summary>Whether this node is outside the replica set. Such a node receives no operations, so it must not serve values.</summary>
     private bool IsOutside()
     {
-        // The node may be ready before the next tick.
+        // Refresh the replica set now, because a request can arrive before the next tick does so.
         FollowReplicas();
         return _view.Epoch > 0 && !_view.Members.Contains(_parts.Disk);
     }

@@ -28,7 +28,7 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
 
     private const string TypeName = "ActorDist.Cluster.Crdts.Replication.CorrectingMailbox, ActorDist.Cluster";
 
-    /// <summary>The deltas of all changed keys share one frame.</summary>
+    /// <summary>The size limit of one delta. It is small because the deltas of all changed keys share one frame.</summary>
     private const int MaxDeltaBytes = 16 * 1024;
 
     /// <inheritdoc/>

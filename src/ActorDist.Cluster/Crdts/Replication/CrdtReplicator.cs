@@ -34,7 +34,7 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
         if (level == CrdtLevel.Local)
             return await AskLocalAsync(new Update(key, WriteLocal.Instance, modify), cancellation);
 
-        // The other replicas write while this node waits for its own disk.
+        // Replicate as soon as the update is applied in memory, so that the other replicas write while this node waits for its disk.
         var applied = new TaskCompletionSource<IReplicatedDelta?>(TaskCreationOptions.RunContinuationsAsynchronously);
         var stored = AskLocalAsync(new Update(key, WriteLocal.Instance, Modify), cancellation);
         await Task.WhenAny(applied.Task, stored);
@@ -136,7 +136,10 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
         return (level == CrdtLevel.All ? replicas.Union(reachable) : replicas).Shuffle().OrderByDescending(reachable.Contains);
     }
 
-    /// <summary>Members outside the replica set serve local reads, so <c>all</c> also waits for them while they are reachable.</summary>
+    /// <summary>
+    /// Whether the confirmations satisfy the level. <c>all</c> also requires the reachable members outside the replica set, because they
+    /// serve local reads.
+    /// </summary>
     private bool IsReached(CrdtLevel level, HashSet<UniqueAddress> confirmed) => (_replicas.Current, level) switch
     {
         ({ } replicas, CrdtLevel.All) => replicas.IsAll(confirmed) && confirmed.IsSupersetOf(Reachable()),
@@ -145,7 +148,7 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
         _ => Members().Count(confirmed.Contains) > Members().Count() / 2,
     };
 
-    /// <summary>In a cluster without registers, these take the place of the replica set.</summary>
+    /// <summary>The members that have fully joined and replicate CRDTs. A cluster without registers uses them as its replica set.</summary>
     private IEnumerable<UniqueAddress> Members() => _cluster.State.Members
         .Where(member => member.Status is not (MemberStatus.Joining or MemberStatus.WeaklyUp) && Replicates(member))
         .Select(member => member.UniqueAddress);

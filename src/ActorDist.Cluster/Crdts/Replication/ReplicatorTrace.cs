@@ -19,7 +19,7 @@ internal sealed class ReplicatorTrace(IActorRef? owner, ActorSystem system)
 
     public void Received(Envelope envelope)
     {
-        // The supervisor has the same kind of mailbox, and forwards to the replicator.
+        // Ignore the supervisor's mailbox. It forwards to the replicator, so each message would be recorded twice.
         if (_traces.Active is not { } traces || envelope.Sender?.Path.Address is not { HasGlobalScope: true } from
             || owner?.Path.Name.EndsWith("Supervisor", StringComparison.Ordinal) != false)
         {

@@ -66,7 +66,8 @@ internal sealed class CounterRights(ActorSystem system, CrdtSettings settings)
             if (await _replicas.GetAsync(key, CrdtLevel.Local, cancellation) is not GetSuccess local || !HasUnclaimed(local.Data))
                 return true;
 
-            // Before a crash, a decrement can reach any peer and miss this disk. Its rights must not be spent again.
+            // Read from all replicas before claiming. A decrement may have reached one peer but not this disk before a crash, and its
+            // rights must not be spent again.
             if (_cluster.SelfMember.Status != MemberStatus.Up || !_cluster.State.Unreachable.IsEmpty
                 || await _replicas.GetAsync(key, CrdtLevel.All, cancellation) is not GetSuccess
                 || await _replicas.EnvelopeAsync(key, cancellation) is not { } envelope)
@@ -74,7 +75,7 @@ internal sealed class CounterRights(ActorSystem system, CrdtSettings settings)
                 return false;
             }
 
-            // Once pruning has begun, it gives the rights to the Akka leader.
+            // Do not claim from incarnations that are being pruned, because pruning gives their rights to the Akka leader.
             var pruned = envelope.Pruning.Keys.Select(NodeOrigin.Of).ToHashSet();
             return envelope.Data is not Replicated<BoundedCounter> counter || pruned.IsSupersetOf(Unclaimed(counter.State))
                 || await _replicas.UpdateAsync(key, state => Claim(state!, pruned), CrdtLevel.All, cancellation) is UpdateSuccess;

@@ -226,7 +226,10 @@ internal static class OwnTypes
         (state, json) => new JsonObject { ["operations"] = json.Of(state.Known.Version), ["waiting"] = state.Waiting.Count },
         state => state.Known.Version);
 
-    /// <summary>The delta is the whole state. A decrement that arrived before the increment it spends would show a value below 0.</summary>
+    /// <summary>
+    /// Applies a bounded counter update and returns the whole state as its delta. Otherwise a decrement could arrive before the increment
+    /// that it spends, and show a value below 0.
+    /// </summary>
     private static BoundedCounter? ChangeBounded(BoundedCounter state, Origin origin, CrdtChange change, ChangeContext on)
     {
         var delta = change.Act switch
@@ -239,8 +242,8 @@ internal static class OwnTypes
     }
 
     /// <summary>
-    /// A counter's delta replaces only the node's previous total. A replica that missed that one would add an older total to the new one
-    /// until the next gossip, so the map sends its whole state.
+    /// Increments a counter in the map and returns the whole state as its delta. A minimal delta replaces only this node's previous total,
+    /// so a replica that missed that total would count an older one too until the next gossip.
     /// </summary>
     private static ResetRemoveMap Count(ResetRemoveMap state, Origin origin, long by, string[] path) => state.Merge(state.Increment(origin, by, path));
 

@@ -71,10 +71,12 @@ internal sealed class CrdtMergeWatch : ReceiveActor, IWithTimers
             _ = Task.WhenAll(others.Select(ClockOfAsync)).PipeTo(Self, success: clocks => new Merged(name, others, clocks));
     }
 
-    /// <summary>Akka's deltas and gossip cannot carry a Lamport time, so the writer is asked for it. Returns null if it does not answer.</summary>
+    /// <summary>
+    /// Asks the writer for its Lamport time, which Akka's deltas and gossip cannot carry. Returns null if it does not answer.
+    /// </summary>
     private async Task<LamportClock?> ClockOfAsync(Akka.Cluster.UniqueAddress writer)
     {
-        // An application without the event stream cannot send this question.
+        // Skip the request if the writer has left, or if the application has no event stream and so cannot send it.
         if (SystemTraces.Get(_cluster.System).Recorder is null || !_cluster.State.Members.Any(member => member.UniqueAddress.Equals(writer)))
             return null;
         try

@@ -61,7 +61,7 @@ public sealed class EventReader : IDisposable
             var last = Position.LastOf(e.Id.Node);
             if (!Position.Take(e.Id, out var missing))
                 continue;
-            // A new reader has missed nothing. A resumed reader expects all events of a node that joined while it was away.
+            // On the first event from a node, a resumed reader counts all of that node's earlier events as missed. A new reader does not.
             if (last.IsNone && _isResumed)
                 missing = e.Id.Sequence - 1;
             if (missing > 0 || (!last.IsNone && last.Incarnation != e.Id.Incarnation))

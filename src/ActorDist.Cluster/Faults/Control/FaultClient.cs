@@ -24,7 +24,7 @@ public sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirecto
             cancellation);
         var applied = outcomes.Where(node => node.Outcome is FaultOutcome.Applied).Select(node => node.Node)
             .ToHashSet(StringComparer.Ordinal);
-        // Either end can cut a link, but only the sender can slow it.
+        // List the faults that did not take effect. A cut needs either end of the link to apply it, and other faults need the sender.
         return new FaultReport(shape.Name, outcomes, faults, [.. faults.Where(fault =>
             !applied.Contains(fault.Link.From) && !(fault.Rule.IsCut && applied.Contains(fault.Link.To)))]);
     }
@@ -99,7 +99,9 @@ public sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirecto
         }
     }
 
-    /// <summary>A removed node that has stopped has no faults left, so failing to reach it is not an error.</summary>
+    /// <summary>
+    /// Whether to report the outcome. Failing to reach a removed node is not an error, because a stopped node has no faults left.
+    /// </summary>
     private bool IsOfInterest(NodeOutcome outcome) =>
         outcome.Outcome is not FaultOutcome.Failed
         || directory.Nodes.Any(node => string.Equals(node.Name, outcome.Node, StringComparison.Ordinal));

@@ -73,7 +73,10 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
         return _rule.HasLasted(partition is { ExcludesSelf: true }, isJoining, now) ? partition!.Describe() : null;
     }
 
-    /// <summary>Another resolver could pick other survivors of a partial partition, so only a clear minority stops early.</summary>
+    /// <summary>
+    /// Checks for a minority by counting the members that this node hears. Only a clear minority stops early, because another resolver
+    /// could pick different survivors of a partial partition.
+    /// </summary>
     private string? CountHeard(bool isJoining, TimeSpan now)
     {
         var members = _cluster.State.Members.Where(Counts).OrderBy(member => member.Address, Akka.Cluster.Member.AddressOrdering).ToList();

@@ -193,7 +193,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
         Timers.StartSingleTimer(key, request with { Attempt = request.Attempt + 1 }, LocateRetry);
     }
 
-    /// <summary>The UID must match, because a restarted node announces itself under the same address.</summary>
+    /// <summary>Finds a member's description by address and UID. The address is not enough, because a restarted node reuses it.</summary>
     private NodeDescription? DescriptionOf(MemberKey member) => _directory.Nodes.FirstOrDefault(node =>
         string.Equals(node.Address, member.Address, StringComparison.Ordinal) && node.Uid == member.Uid);
 
@@ -222,7 +222,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     {
         var outputs = _evidence.Step(input, Now);
 
-        // The event of a vote or decision must exist before a peer can receive it.
+        // Record the events before sending, so that a vote or decision is logged here before any peer receives it.
         _rows.Show(_evidence.Reports);
         foreach (var output in outputs)
         {

@@ -53,7 +53,7 @@ internal sealed class HelloListener : IDisposable
         {
             try
             {
-                // Nothing is read, and the line fits a fresh connection's buffer: no client can hold the thread.
+                // A client cannot block this thread, because nothing is read and the reply fits in a new connection's send buffer.
                 using var connection = _listener.Accept();
                 connection.Send(_hello);
                 connection.Shutdown(SocketShutdown.Send);

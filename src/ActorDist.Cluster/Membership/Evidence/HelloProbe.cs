@@ -19,7 +19,7 @@ internal static class HelloProbe
         {
             Refusals.ReportAtOnce(socket);
             await socket.ConnectAsync(endPoint, bound.Token);
-            // TCP self-connect: the OS may pick the free target port as this socket's source port.
+            // A socket that connected to itself proves nothing. This happens if the OS picks the unused target port as the source port.
             if (Equals(socket.LocalEndPoint, socket.RemoteEndPoint))
                 return ProbeResult.Ambiguous;
         }

@@ -67,7 +67,7 @@ internal sealed class RemovalHurry(UniqueAddress crashed) : UntypedActor, IWithT
         _seenBy = gossip.SeenBy;
     }
 
-    /// <summary>The cluster daemon skips this node and unreachable members.</summary>
+    /// <summary>Gossips to every member. No filter is needed, because the cluster daemon skips this node and unreachable members.</summary>
     private void GossipToAll()
     {
         foreach (var member in _cluster.State.Members)

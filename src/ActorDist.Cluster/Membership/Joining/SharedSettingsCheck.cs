@@ -12,7 +12,9 @@ internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>With another shard count, a node would send the same entity's messages to another shard.</summary>
+    /// <summary>
+    /// The settings that must match. For example, nodes with different shard counts would route one entity to different shards.
+    /// </summary>
     private static readonly string[] Paths = ["actordist.requests.shards", "actordist.autoscale.convergence.shards"];
 
     public SharedSettingsCheck(NodeDirectory directory, string own, Action<Exception> onFatal)
@@ -20,7 +22,8 @@ internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
         var cluster = Akka.Cluster.Cluster.Get(Context.System);
         Receive<Check>(_ =>
         {
-            // Older releases report no settings. A member that has not described itself yet is waited for.
+            // Find the oldest member that reports its settings, which older releases do not. If it has not announced itself yet, check
+            // again later.
             var oldest = cluster.State.Members.Where(member => member.Status is MemberStatus.Up && cluster.IsParticipant(member, directory))
                 .Order(Member.AgeOrdering).Select(member => member.Address.ToString())
                 .Select(address => directory.Nodes.FirstOrDefault(node => string.Equals(node.Address, address, StringComparison.Ordinal)))
@@ -46,7 +49,7 @@ internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
 
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Check), new Check(), Interval);
 
-    /// <summary>A setting that only one side reports comes from another version, and is not compared.</summary>
+    /// <summary>Lists the settings that differ. One that only one side reports comes from another version, and is ignored.</summary>
     private static IEnumerable<string> Differences(string own, NodeDescription other) =>
         from mine in own.Split('\n').Select(line => line.Split('=', 2))
         from theirs in other.SharedSettings.Split('\n').Select(line => line.Split('=', 2))

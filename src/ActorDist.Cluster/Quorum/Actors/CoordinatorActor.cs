@@ -95,7 +95,9 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
 
     private void Reject(string reason) => Sender.Tell(new Completed(new QuorumOutcome(OutcomeKind.Failed, reason)));
 
-    /// <summary>The messages that are already in the mailbox run first, so their requests share frames and an fsync.</summary>
+    /// <summary>
+    /// Queues a flush behind the messages that are already in the mailbox, so that their requests share frames and an fsync.
+    /// </summary>
     private void FlushSoon()
     {
         if (!_isFlushQueued)

@@ -85,7 +85,7 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
             }
         }
 
-        // The peers treat a dropped message like one that the network lost.
+        // Drop the messages if the replica's backlog is full. This is safe, because peers treat them as lost in the network.
         if (others.Count > 0 && !Backlog.IsFull)
         {
             Backlog.Add(others.Count, bytes);

@@ -38,7 +38,8 @@ internal sealed class QuorumSupervisor(
             if (!child.Equals(node.Replica) && exception is not ActorInitializationException)
                 return Directive.Restart;
 
-            // After a failed fsync the disk's contents are unknown. Only a restart of the node reads them again.
+            // Stop the node instead of restarting the actor. After a failed fsync the disk's contents are unknown, and only a node restart
+            // reads them again.
             node.Stopped();
             node.Options.OnFatal(exception);
             return Directive.Stop;

@@ -43,7 +43,9 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
     private static bool NeedsSpace(QuorumProtocol.Message message) =>
         message is QuorumProtocol.Mint or QuorumProtocol.Store or QuorumProtocol.HandOff or QuorumProtocol.KeysDiffer or QuorumProtocol.Absorb;
 
-    /// <summary>The disk is not yet known to be current. Messages from peers are dropped, and the peers resend them.</summary>
+    /// <summary>
+    /// The initial behaviour, until the disk is known to be current and the ring arrives. It drops messages from peers, which resend them.
+    /// </summary>
     private void WaitingForRing(object message)
     {
         _node.Backlog.Clear();
@@ -58,7 +60,7 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
         }
     }
 
-    /// <summary>Everything is on disk. Any message opens a batch.</summary>
+    /// <summary>The behaviour while all changes are on disk. Any message opens a batch.</summary>
     private void Idle(object message)
     {
         Become(Batching);
@@ -66,7 +68,9 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
         Self.Tell(new Commit());
     }
 
-    /// <summary>Changes collect in memory, and the protocol holds back the replies that depend on them.</summary>
+    /// <summary>
+    /// The behaviour while a batch is open. Changes collect in memory, and the protocol holds back the replies that depend on them.
+    /// </summary>
     private void Batching(object message)
     {
         switch (message)

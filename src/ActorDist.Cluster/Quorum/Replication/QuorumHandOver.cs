@@ -20,7 +20,7 @@ internal sealed class QuorumHandOver(QuorumActors actors, QuorumSettings setting
         var coordinator = await actors.AskAsync<CoordinatorStatus>(new GetCoordinatorStatus());
         var replica = (await actors.AskAsync<HandOverProgress>(new ContinueHandOver(joint.Epoch, round))).Report;
 
-        // A request that still counts its quorum in the old ring alone holds the change back.
+        // Report the lower of the two epochs, so that the replica change waits for requests that still use only the old ring.
         return replica with { FollowedEpoch = Math.Min(replica.FollowedEpoch, coordinator.FollowedEpoch) };
     }
 }

@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Quorum.Reports;
 internal sealed class QuorumAdministration(
     ActorSystem system, QuorumActors actors, QuorumSettings settings, NodeDirectory directory) : IQuorumReplicas
 {
-    /// <summary>A node that takes longer is omitted from the result, but its repair continues.</summary>
+    /// <summary>How long to wait for a node's repair. A slower node is omitted from the result, but its repair continues.</summary>
     private static readonly TimeSpan RepairTimeout = TimeSpan.FromMinutes(2);
 
     private readonly NodeSurvey _survey = new(system, QuorumReporter.Name);

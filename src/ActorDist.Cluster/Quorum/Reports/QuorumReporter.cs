@@ -132,7 +132,9 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
             after.AntiEntropyBytes - before.AntiEntropyBytes));
     }
 
-    /// <summary>Needs no timeout of its own, because the protocol abandons an unanswered exchange.</summary>
+    /// <summary>
+    /// Runs one anti-entropy exchange with a peer. It needs no timeout, because the protocol abandons an unanswered exchange.
+    /// </summary>
     private async Task<bool> ExchangeAsync(Core.Consensus.Member peer)
     {
         var before = (await _actors.AskAsync<ReplicaStatus>(new BeginExchange(peer.Id))).Statistics!.Exchanges;

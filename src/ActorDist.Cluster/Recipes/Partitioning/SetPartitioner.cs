@@ -84,7 +84,7 @@ public sealed class SetPartitioner : IAsyncDisposable
         PartitionerOptions options,
         IProgress<SetPartitioner>? progress = null)
     {
-        // The cluster treats a second join by the same member as a retry, so two partitioners would own the same items.
+        // Allow only one partitioner per member. The cluster treats a second join as a retry, so both would own the same items.
         if (!session.Partitioners.TryAdd((name, member), true))
             throw new RecipeException($"partition {name}", new RecipeResult(Core.Consensus.OutcomeKind.Done, new(RecipeStatus.Duplicate)));
         try

@@ -102,7 +102,10 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
         return isComplete;
     }
 
-    /// <summary>A session is opened before it is used and never revives, so one that is missing after the recipe was read has ended.</summary>
+    /// <summary>
+    /// Evicts ended sessions from a recipe. A session that is missing after the recipe was read counts as ended, because sessions are
+    /// opened before use and never revive.
+    /// </summary>
     private async Task<bool> EvictEndedAsync(IStateMachine machine, RegisterKey key)
     {
         var read = (await consensus.ExecuteAsync(key, Read, new OperationOptions(ReadMode.Linearizable))).Outcome;
@@ -128,7 +131,10 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
         return isDone;
     }
 
-    /// <summary>A compact lease does not name its session, so all live sessions are compared with it.</summary>
+    /// <summary>
+    /// Returns a job to its queue if no live session holds its compact lease. Such a lease does not name its session, so all sessions are
+    /// checked.
+    /// </summary>
     private async Task<bool> ReturnIfOrphanedAsync(RegisterKey queue, QueueItem job, long version)
     {
         for (var name = ""; await consensus.ListAsync(SessionMachine.KindName, name, 1) is [var key];)

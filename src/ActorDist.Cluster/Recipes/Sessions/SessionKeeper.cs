@@ -9,7 +9,7 @@ internal sealed class SessionKeeper : ReceiveActor, IWithTimers
     /// <summary>The actor's name under /user.</summary>
     public const string Name = "session-keeper";
 
-    /// <summary>A third of the shortest lease, so that one lost renewal ends no session.</summary>
+    /// <summary>The renewal interval: a third of the shortest lease, so that a session survives one lost renewal.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(RecipeLimits.MinLease / 3.0);
 
     private readonly Dictionary<SessionId, RecipeSession> _sessions = [];

@@ -25,7 +25,10 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     /// </summary>
     private const int AtOnce = 64;
 
-    /// <summary>A partition can delay an acquire until its session is forgotten. Only a scan finds that holder, so one node scans regularly.</summary>
+    /// <summary>
+    /// The interval at which one node scans all recipes for ended sessions. A partition can delay an acquire until its session is
+    /// forgotten, and only a scan finds such a holder.
+    /// </summary>
     private const long ScanEveryMs = 30_000;
 
     /// <summary>The next regular scan is postponed by this multiple of a scan's duration, which bounds the cost with many recipes.</summary>
@@ -170,7 +173,8 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         }
         else if (session.HasEnded && age >= _lateCopies && await _end.EvictAsync(id, session))
         {
-            // A command that arrives even later is undone by the regular scan.
+            // Forget the session, after a scan if its key list is incomplete. If one of its commands arrives even later, the regular scan
+            // undoes it.
             if (session.HasUnlistedKeys)
                 _toScan[id] = true;
             else

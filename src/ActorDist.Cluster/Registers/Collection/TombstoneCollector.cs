@@ -70,11 +70,11 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
         var barePromises = 0L;
         await _engine.CallAsync((_, _) => { barePromises = _store.BarePromises.Check(); });
 
-        // Starting another collection would abort the running one.
+        // Skip this step while a collection is running, because starting another would abort it.
         if (_engine.Replica!.CollectionStatus.Phase is not (CollectionPhase.Confirming or CollectionPhase.RaisingFloor))
             await CollectAsync(_watch.Step(Environment.TickCount64, _store.Deletions + barePromises));
 
-        // The later replicas only look for what the first one missed, so they spend less on scanning.
+        // Replicas later in the configuration scan more slowly, because they only look for tombstones that the first one missed.
         return TimeSpan.FromMilliseconds(_watch.Pause * (_watch.HasMorePages ? slowdown : 1));
     }
 

@@ -94,7 +94,8 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
         var members = _cluster.State.Members.Where(MayParticipate).ToList();
         if (_isFounder is null)
         {
-            // Two nodes that join through plain members may not see each other until they are Up.
+            // If the cluster has members without ActorDist, wait until Up before claiming to be the oldest. Two nodes that join through
+            // such members may not see each other earlier.
             var self = _cluster.SelfMember;
             _founding.IsOldest = (_plain.Count == 0 || self.Status == Akka.Cluster.MemberStatus.Up)
                 && members.TrueForAll(member => member.UniqueAddress.Equals(_cluster.SelfUniqueAddress) || self.IsOlderThan(member));
@@ -121,7 +122,10 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
             : null;
     }
 
-    /// <summary>A member without the role may be a replica of an earlier release. It counts until it confirms that it lacks this actor.</summary>
+    /// <summary>
+    /// Whether a member may run ActorDist. One without the role may be a replica of an earlier release, so it counts until it confirms that
+    /// it lacks this actor.
+    /// </summary>
     private bool MayParticipate(Akka.Cluster.Member member)
     {
         if (_cluster.IsParticipant(member, _directory))

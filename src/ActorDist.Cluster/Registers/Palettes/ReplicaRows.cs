@@ -108,7 +108,7 @@ internal static class ReplicaRows
 
     private static string Role(ReplicasView view, ReplicaReport report)
     {
-        // A replica that was removed may not have learned of it.
+        // Trust the node's own report only if its epoch is newer, because a removed replica may not know that it was removed.
         var isMember = report.Epoch > view.Configuration.Epoch
             ? report.IsMember
             : view.Configuration.Members.Any(member => string.Equals(member.Id.ToString(), report.Replica, StringComparison.Ordinal));

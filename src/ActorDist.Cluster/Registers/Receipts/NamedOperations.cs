@@ -62,9 +62,10 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
     internal static string OldStepKeyPrefix(string name) => $"{name}#";
 
     /// <summary>
-    /// Older nodes give the steps of request K the keys K#1, K#2 and K#out, which a user can also choose. A request must keep the step
-    /// keys that it began with, so its own record says which it uses: a request with reserved step keys has a different fingerprint.
-    /// An older node rejects a retry of such a request instead of repeating its steps.
+    /// Runs the first step of a keyed request, and finds out which form of step keys the request uses. Older nodes give request K the step
+    /// keys K#1, K#2 and K#out, which can collide with user keys. Newer nodes use reserved keys. A retry must keep the original form, so
+    /// the two forms have different fingerprints. That also makes an older node reject a retry of the newer form instead of repeating its
+    /// steps.
     /// </summary>
     private async Task<ConsensusAnswer> ExecuteFirstStepAsync(
         RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)

@@ -17,7 +17,10 @@ internal sealed class ReceiptExpiry : ReceiveActor, IWithTimers
 {
     private const int Page = 1000;
 
-    /// <summary>A record is written part-way through a period, by a node whose view may be one period behind.</summary>
+    /// <summary>
+    /// The extra periods for which a record is kept: one because it was written part-way through a period, and one because its writer's
+    /// view may be a period behind.
+    /// </summary>
     private const int Slack = 2;
 
     private static readonly TimeSpan LongestInterval = TimeSpan.FromSeconds(10);

@@ -7,7 +7,10 @@ namespace ActorDist.Cluster.Registers.Receipts;
 /// <summary>Lets the engine notify the receipt keeper of registers that hold many idempotency records.</summary>
 internal sealed class ReceiptOffers
 {
-    /// <summary>Half of a register's capacity. The other half accepts new records while the receipts are written.</summary>
+    /// <summary>
+    /// The record count at which the keeper is notified. It is half of a register's capacity, which leaves space for new records while the
+    /// receipts are written.
+    /// </summary>
     private const int Many = RegisterState.MaxKeyedOperations / 2;
 
     private IActorRef _keeper = ActorRefs.Nobody;

@@ -128,7 +128,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         Remember(step.Says.Standing.Configuration, together);
         var isSettled = step.Says is { IsMember: true, HasMajority: true };
         var members = _cluster.State.Members.Select(member => member.Address).ToHashSet();
-        // A cluster that was bootstrapped without some of its seeds may be a second one.
+        // In the first epoch, keep contacting the seeds too. If the bootstrap left some of them out, they may be running another cluster.
         var mayBeSecond = step.Says.Standing.Configuration.Epoch == 1;
         var missing = Known(isSettled && !mayBeSecond).Where(peer => !members.Contains(peer)).ToHashSet();
         var isKnown = missing.SetEquals(_missing);
@@ -137,7 +137,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         // incarnation for 15 s.
         foreach (var peer in missing.Where(peer => !isSettled || _missing.Contains(peer)))
         {
-            // A plain seed could not deserialize the message.
+            // Send only Identify to a seed that may not run ActorDist, because it could not deserialize our message.
             var mayBePlain = _cluster.SelectsByRole() && !_parts.Book.Of(_cluster.SelfAddress).Contains(peer);
             Context.ActorSelection(new RootActorPath(peer) / "user" / Name).Tell(mayBePlain ? new Identify(Name) : here);
         }
@@ -189,7 +189,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var plain = _parts.Plain.Addresses.Where(address => !address.Equals(_cluster.SelfAddress)).ToList();
         if (step.StartAgain is not null && plain.Count > 0 && _cluster.State.Members.IsEmpty)
         {
-            // The others got into the plain members' cluster first. This node is in none yet, so it can follow them without a restart.
+            // The other replicas have already joined the members that do not run ActorDist. This node is in no cluster yet, so it can
+            // follow them without a restart.
             _hasBegun = false;
         }
         else if (step.StartAgain is { } reason)
@@ -206,19 +207,21 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
         else if (step.Join is { } member && _gate.Waits(_heard[member], now) is { } connection)
         {
-            // On a healthy network, the other answers are only a moment behind.
+            // Report the wait only if it lasts, because on a healthy network the remaining members answer within moments.
             if (now - _began > Patience)
                 Say(connection);
         }
         else if (step.Join is { } disk)
         {
-            // A peer without a majority may itself be waiting to join the plain members.
+            // If the peer has no majority, also try the members that do not run ActorDist, because the peer may still be waiting to join
+            // them.
             Address[] through = [_heard[disk], .. _withMajority.Contains(disk) ? [] : plain];
             Attempt(now, "The node is rejoining its cluster", () => _cluster.JoinSeedNodes(through));
         }
         else if (step.Begin && plain.Count > 0)
         {
-            // Akka lets the first address form a cluster if no other answers. A plain first seed will do so, so this node must not.
+            // Akka lets the first address in the list form a cluster if no other answers. Leave this node out if the first seed is a member
+            // without ActorDist, because that seed will form the cluster.
             _hasBegun = true;
             Address[] through = _parts.Seeds is [var first, ..] && plain.Contains(first) ? [.. plain] : [_cluster.SelfAddress, .. plain];
             Attempt(now, $"The node is rejoining through {string.Join(", ", plain)}", () => _cluster.JoinSeedNodes(through));
@@ -256,7 +259,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         _board.Existing = _rejoining.FindExisting(self, now)?.Self.Name;
 
-        // A conflict lasts until a restart, because the other cluster may only be unreachable.
+        // Never clear a reported conflict before a restart, because the other cluster may be unreachable but still running.
         if (_board.Conflict is not null || _rejoining.FindConflict(self, now, together) is not { } other)
             return;
         _board.Conflict = $"Two clusters are running: this node is in a new one ({self.Configuration}), and {other.Self.Name} is in another "
@@ -289,7 +292,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
         catch (IOException e)
         {
-            // The seeds remain as a fallback, and a full disk is reported elsewhere.
+            // Log only at debug level: the seeds remain as a fallback, and a full disk is reported elsewhere.
             _log.Debug("Could not save the peer addresses: {Error}", e.Message);
         }
     }

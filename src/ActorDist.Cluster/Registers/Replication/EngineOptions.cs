@@ -20,7 +20,10 @@ internal sealed record EngineOptions(
 
     private const long LongestBackoff = 200;
 
-    /// <summary>Kept small, because reloading a promise from its stored record is cheaper than the GC cost of caching it.</summary>
+    /// <summary>
+    /// The number of prepared registers to cache. It is small, because reloading a promise from its record costs less than the GC work of
+    /// caching it.
+    /// </summary>
     private const int PreparedRegisters = 1024;
 
     /// <summary>The number of registers whose freshness is tracked for stale reads. Each entry takes a few hundred bytes.</summary>

@@ -25,7 +25,9 @@ internal sealed class OperationDesk(
     /// </summary>
     private const int PatienceWithHeard = 3;
 
-    /// <summary>After this many forwards with a version that did not fit, the operation is proposed here.</summary>
+    /// <summary>
+    /// The most times that an operation is forwarded and rejected for its version estimate. After that, it is proposed locally.
+    /// </summary>
     private const int MaxForwards = 4;
 
     private readonly OperationIds _ids = new(options.Session);
@@ -63,7 +65,8 @@ internal sealed class OperationDesk(
             var preferred = _affinity.Preferred(operation.Key, replica.Configuration, options.Self);
             if (preferred != options.Self)
             {
-                // Late copies of keyed operations are caught by their receipts, and those of transaction steps by their stamps.
+                // Set a minimum version, so that the register can detect a late duplicate. Keyed operations have receipts for that, and
+                // transaction steps have stamps.
                 if (operation.Named is null && !TransactionStep.Is(operation.Body.Span))
                     operation.MinVersion = replica.EstimateVersion(operation.Key);
                 Forward(operation, preferred, now);
@@ -200,7 +203,8 @@ internal sealed class OperationDesk(
             _hedges.Dequeue();
             if (operation.IsHedged || !_forwarded.ContainsKey(operation.ForwardNumber))
                 continue;
-            // A message after the forward does not prove liveness for long, because a crashed node's last frames can arrive late.
+            // Count the proposer as alive only if it was heard both after the forward and recently, because a crashed node's last frames
+            // can arrive late.
             var isSilent = _heard.GetValueOrDefault(operation.ForwardedTo, long.MinValue)
                 < Math.Max(operation.ForwardedAt, now - (PatienceWithHeard * _times.PatienceWith(operation.ForwardedTo)));
             var longest = Math.Min(operation.Deadline, operation.ForwardedAt + PatienceWithLiving * _hedgeAfter);

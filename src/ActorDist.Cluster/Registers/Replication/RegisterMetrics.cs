@@ -22,7 +22,7 @@ internal static class RegisterMetrics
     /// <summary>Records a final reply. Replies that only ask for a retry are not counted.</summary>
     public static void Answered(Operation operation, in Outcome outcome)
     {
-        // A fingerprint mismatch is not a cluster failure: nodes cause it deliberately to detect which release stored a record.
+        // Do not count a fingerprint mismatch (Reused) as a failure. Nodes cause it deliberately, to detect which release stored a record.
         if (outcome.Name is not (NameVerdict.LookAgain or NameVerdict.NoRoom or NameVerdict.Locked or NameVerdict.Reused))
             Record(operation.TakenAt, outcome.Kind, operation.Read is not null);
     }

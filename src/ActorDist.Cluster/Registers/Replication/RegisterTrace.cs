@@ -60,7 +60,7 @@ internal sealed class RegisterTrace(TraceRecorder traces, ReplicaId self, Func<C
         }
         catch (FormatException)
         {
-            // An exception would stop the engine, and a newer node may have written this.
+            // A newer node may have written this state. Do not rethrow, because that would stop the engine.
             return "an unknown format";
         }
     }
@@ -95,7 +95,7 @@ internal sealed class RegisterTrace(TraceRecorder traces, ReplicaId self, Func<C
 
     private TracedMessage? IfFollowed(Envelope envelope) => KeyOf(envelope.Message) is { } key && traces.Follows(key.Text) ? Describe(envelope, key) : null;
 
-    /// <summary>A node outside the replica set is known only by its disk.</summary>
+    /// <summary>Returns a replica's node name, or names it by its disk if it is outside the replica set.</summary>
     private string NameOf(ReplicaId replica) =>
         configuration() is var current && current.IndexOf(replica) is >= 0 and var index ? current.Members[index].Name : traces.NameOfDisk(replica);
 }

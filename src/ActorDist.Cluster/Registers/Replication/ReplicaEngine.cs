@@ -76,7 +76,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     /// <returns>The number of the last durable commit.</returns>
     public long HoldSyncs(bool isHeld, long now)
     {
-        // Only a sync or a release resets the time, so overlapping snapshots cannot prolong the delay.
+        // Do not extend the deadline while changes are waiting for a sync, so that overlapping snapshots cannot prolong their delay.
         if (!isHeld)
             _holdUntil = 0;
         else if (_holdUntil == 0 || _store.Unsynced == 0)

@@ -80,7 +80,7 @@ internal sealed class ReplicaAdministration(
         var session = EngineOptions.NewSession();
         var hasBegun = await engine.CallAsync((on, now) =>
         {
-            // A target computed from an earlier set would undo the change that came in between.
+            // Give up if the replica set has changed since the target was computed, because the target would undo that change.
             var current = on.Replica!.Configuration;
             if (!Configuration.AreSame(current.Old, configuration.Old) && !Configuration.AreSame(current.New, target))
                 return false;

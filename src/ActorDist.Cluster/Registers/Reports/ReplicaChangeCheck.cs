@@ -35,7 +35,7 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
             .Select(node => _survey.AskAsync<Report>(node, AskReport.Instance, AnswerTimeout));
         await foreach (var question in Task.WhenEach(questions).WithCancellation(cancellation))
         {
-            // A disk of another cluster answers here, but would never vote.
+            // Do not count a disk of another cluster as live. It answers this request, but would never vote.
             if (await question is { Content: var report }
                 && (report.Cluster.Length == 0 || string.Equals(report.Cluster, cluster, StringComparison.Ordinal)))
             {
@@ -61,7 +61,8 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
 
         bool IsLive(Member member) => live.Contains(member.Id.ToString());
 
-        // Silent replicas that stay count too, or removing them one at a time would pass.
+        // Finds a store that could lose data. Count all silent replicas, not only those being removed, or removing them one at a time would
+        // bypass the check.
         IReplicatedStore? AtRisk() => current.Except(target).All(IsLive) ? null
             : stores.FirstOrDefault(each => each.FewestCopies <= current.Count(member => !IsLive(member)));
 
@@ -89,7 +90,7 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
     private static string Names(IEnumerable<Member> members) =>
         string.Join(", ", members.Select(member => member.Name).Order(StringComparer.Ordinal));
 
-    /// <summary>A node that has just joined learns the other members' disks a moment later.</summary>
+    /// <summary>Waits for the node directory to list the other members' disks, which takes a moment after joining.</summary>
     private async Task WaitForDirectoryAsync(CancellationToken cancellation)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);

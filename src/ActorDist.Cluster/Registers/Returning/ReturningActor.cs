@@ -148,7 +148,7 @@ internal sealed class ReturningActor : ReceiveActor, IWithTimers
         }
         catch (IOException e)
         {
-            // The other nodes store the same positions, and a full disk is reported elsewhere.
+            // Log only at debug level: the other nodes store the same positions, and a full disk is reported elsewhere.
             _log.Debug("Could not save the synced positions of the other nodes: {Error}", e.Message);
         }
     }

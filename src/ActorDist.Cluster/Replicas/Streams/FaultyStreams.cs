@@ -46,7 +46,7 @@ internal sealed class FaultyStreams(IReplicaStreams streams, NodeFaults faults, 
         return sender;
     }
 
-    /// <summary>Delayed frames are written from a different thread than the engine's, so writes need a lock.</summary>
+    /// <summary>Writes a frame under a lock, because delayed frames are written from a different thread than the engine's.</summary>
     private bool Write(ReplicaId to, IMessage frame)
     {
         lock (_writing)

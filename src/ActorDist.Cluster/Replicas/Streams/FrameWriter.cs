@@ -14,7 +14,7 @@ internal sealed class FrameWriter(Stream stream) : IDisposable
 
     private readonly Lock _gate = new();
 
-    /// <summary>Pooled arrays. Exactly one <see cref="DrainAsync"/> runs while this is not empty.</summary>
+    /// <summary>The queued frames, in pooled arrays. Exactly one <c>DrainAsync</c> runs while this is not empty.</summary>
     private readonly Queue<ArraySegment<byte>> _waiting = new();
 
     private long _waitingBytes;
@@ -64,7 +64,7 @@ internal sealed class FrameWriter(Stream stream) : IDisposable
         }
         catch (Exception e) when (e is IOException or ObjectDisposedException)
         {
-            // The connection's pending read then fails, and PeerStream reconnects.
+            // Closing the connection fails its pending read, which makes PeerStream reconnect.
             Dispose();
         }
     }

@@ -73,7 +73,8 @@ internal sealed class ReplicaStreams(NodeDirectory directory, TlsSetup? tls, Rep
         Peer Start(string address, Func<CancellationToken, Task<Stream>> connect)
         {
             var entry = status.Add(node, address);
-            // An idle store does not call Update, and must not keep dialing a former member.
+            // Check the membership before every connection attempt. An idle store does not call Update, and would keep dialing a former
+            // member.
             var stream = new PeerStream(
                 token => directory.Nodes.Contains(node) ? connect(token) : throw new IOException("the node has left the cluster"),
                 ConnectTimeout,

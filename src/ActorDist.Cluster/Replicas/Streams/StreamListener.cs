@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Replicas.Streams;
 /// <summary>Accepts the streams of other nodes, and reads each on its own thread.</summary>
 internal sealed class StreamListener : IDisposable
 {
-    /// <summary>Each peer has one stream per store. Peers beyond the limit use Akka.Remote.</summary>
+    /// <summary>The limit on inbound streams, of which each peer has one per store. Peers beyond the limit use Akka.Remote.</summary>
     private const int MaxConnections = 256;
 
     private static readonly TimeSpan AcceptRetry = TimeSpan.FromMilliseconds(100);

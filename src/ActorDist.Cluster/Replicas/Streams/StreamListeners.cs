@@ -24,7 +24,8 @@ internal sealed class StreamListeners : IDisposable
         if (plain is not null)
             Plain = new StreamListener(Tls is null ? plain : new IPEndPoint(plain.Address, 0), AdmitPlain, receive, log);
 
-        // On loopback, older releases send plain streams even with TLS, and have no fallback.
+        // With TLS on, accept plain streams only while a member runs an older release. Those send plain streams on loopback and have no
+        // fallback.
         Stream AdmitPlain(Stream connection) => Tls is null || directory.Nodes.Any(node => node is { Stream.Length: > 0, TlsStreamPort: 0 })
             ? connection
             : throw new AuthenticationException("it does not use TLS, and no known member runs a release that needs plain streams");

@@ -66,7 +66,8 @@ internal sealed class Journal
     public static void Replay(
         string directory, JournalRemains remains, RocksDbDatabase db, ulong logged, ulong synced, Func<string, IColumnFamily> familyOf)
     {
-        // Older releases logged deletions of empty ranges, which RocksDB's recovery does not count. No store has a family of this name.
+        // Advance the database to the logged sequence number. It can be behind because older releases logged deletions of empty ranges,
+        // which RocksDB's recovery does not count. The padding goes to the "default" family, which no store uses.
         if (logged > db.Sequence)
             WriteUpTo(db, [new StorageWrite(familyOf("default"), "sequence-padding"u8.ToArray(), Value: null)], logged);
         if (remains.Reach(db.Sequence) < synced)

@@ -3,7 +3,7 @@ namespace ActorDist.Cluster.Storage.Journaling;
 /// <summary>The in-memory copy of a journal file's current contents, with an index of the latest write per key.</summary>
 internal sealed class Segment
 {
-    /// <summary>Must exceed the largest record. Only the simulator changes it.</summary>
+    /// <summary>The segment size in bytes. It must exceed the largest record. Only the simulator changes it.</summary>
     internal static int Size { get; set; } = 4 * 1024 * 1024;
 
     private readonly byte[] _bytes = GC.AllocateUninitializedArray<byte>(Size);

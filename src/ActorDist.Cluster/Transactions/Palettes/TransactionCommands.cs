@@ -104,7 +104,9 @@ internal sealed class TransactionCommands : CommandHandlerActor
     private static string Told(TransactionResponse response) =>
         !response.Exists ? "absent" : $"{(response.Value.IsEmpty ? "done" : ValueText.Of(response.Value.Span))} | version {response.Version}";
 
-    /// <summary>Uses a stale read, because a linearizable one would wait for the write lock to be released.</summary>
+    /// <summary>
+    /// Shows a register's transaction locks. It uses a stale read, because a linearizable one would wait for the write lock to be released.
+    /// </summary>
     private static async Task<CommandResponse> ShowAsync(IConsensus consensus, string name)
     {
         var key = new RegisterKey(RegisterStateMachine.KindName, name);

@@ -17,7 +17,9 @@ public static class TransactionalMemory
 
     private static readonly ConditionalWeakTable<ITransactions, KeyTurns> Turns = [];
 
-    /// <summary>By default, System.Text.Json drops fields, and so writes every tuple as <c>{}</c>.</summary>
+    /// <summary>
+    /// Serializer options that include fields. By default, System.Text.Json drops them, and so writes every tuple as <c>{}</c>.
+    /// </summary>
     private static readonly JsonSerializerOptions WithFields = new() { IncludeFields = true };
 
     /// <summary>Creates a typed reference to a register, without contacting the cluster.</summary>

@@ -13,7 +13,8 @@ internal sealed class ReadRepair(IReplicaPort port, Acceptor acceptor, IAcceptor
     private long _periodEnds = long.MinValue;
 
     /// <summary>
-    /// Repair is skipped during a reconfiguration, which copies the registers anyway, and on nodes that are not replicas.
+    /// Whether read repair may run. It may not on a node that is not a replica, or during a reconfiguration, which copies the registers
+    /// anyway.
     /// </summary>
     private bool MayRepair => !port.Configuration.IsJoint && port.Configuration.IndexOf(options.Self) >= 0 && !store.IsFull;
 

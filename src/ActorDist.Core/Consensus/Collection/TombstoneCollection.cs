@@ -119,7 +119,10 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
         NextWake = long.MaxValue;
     }
 
-    /// <summary>A write-back gives a never-written register the floor's version. That does not count as a change.</summary>
+    /// <summary>
+    /// Whether a register is still the tombstone that was selected for collection. A write-back gives a never-written register the floor's
+    /// version, which does not count as a change.
+    /// </summary>
     private bool MayGo(RegisterKey key, RegisterState state) => _seen is null
         ? state.IsTombstone
         : Tombstone.OfUnused(key, state) is { } tombstone

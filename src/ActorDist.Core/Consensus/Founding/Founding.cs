@@ -18,7 +18,10 @@ public sealed class Founding(bool isFounder, int replicas)
     /// <summary>Whether this node is the oldest member. Null if a seed list determines the bootstrapping node.</summary>
     public bool? IsOldest { get; set; }
 
-    /// <summary>The operator says that the cluster exists. An empty disk cannot tell a first start from a partition.</summary>
+    /// <summary>
+    /// Whether this node must join an existing cluster and never bootstrap. The operator sets it, because an empty disk cannot tell a first
+    /// start from a partition.
+    /// </summary>
     internal bool JoinsOnly { get; init; }
 
     /// <summary>Why this node must not bootstrap now even if enough empty members are present, or null.</summary>

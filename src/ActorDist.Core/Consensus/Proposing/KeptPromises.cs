@@ -14,7 +14,8 @@ internal sealed class KeptPromises(IReplicaPort port, ReplicaOptions options)
     /// <param name="key">A register with no accept under way here.</param>
     public RegisterRecord? Find(RegisterKey key)
     {
-        // During a state copy, records may have been adopted instead of accepted.
+        // Recover no ballot during a reconfiguration. The state copy may have written the record without an accept, so it proves no
+        // promise.
         if (port.Configuration.IsJoint)
             return null;
         var record = port.Peek(key);

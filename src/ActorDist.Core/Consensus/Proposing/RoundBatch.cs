@@ -98,7 +98,8 @@ internal sealed class RoundBatch(int remembered)
 
             item.AcceptSent = true;
 
-            // An earlier attempt may have built on a higher version that was never chosen.
+            // Keep the lowest base version of all attempts, because an earlier one may have built on a higher version that was never
+            // chosen.
             item.Since = Math.Min(item.Since ?? baseVersion, baseVersion);
 
             // The chosen base state does not contain this operation, so a retry only needs to check later versions for duplicates.

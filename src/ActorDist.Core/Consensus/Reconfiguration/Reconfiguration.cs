@@ -74,7 +74,7 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
             return;
         _deciding = null;
 
-        // Anything else is tried again when the timer is due.
+        // If no newer configuration was decided, do nothing. The timer retries the step.
         if (outcome.Kind != OutcomeKind.Done
             || ConfigurationStateMachine.DecodeReply(outcome.Reply) is not { } decided
             || decided.Epoch <= port.Configuration.Epoch)
@@ -164,7 +164,7 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
         var installed = Votes(stable);
         if (stable.IsMajority(installed))
         {
-            // The other replicas learn the configuration when their next message is rejected for its old epoch.
+            // A majority is enough. The other replicas learn the configuration when their next message is rejected for its old epoch.
             End(ReconfigurationPhase.Done, failure: null);
             return;
         }

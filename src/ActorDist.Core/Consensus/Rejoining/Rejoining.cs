@@ -14,10 +14,15 @@ public sealed class Rejoining
     /// <summary>Milliseconds to wait for silent replicas, in case one of them is in a running cluster.</summary>
     public const long Settle = 3_000;
 
-    /// <summary>A node asks for a missing peer at least once a minute, so this spans two requests.</summary>
+    /// <summary>
+    /// How long a peer's report counts as evidence of another cluster, in milliseconds. It spans two reports, which come at least once a
+    /// minute.
+    /// </summary>
     private const long ConflictExpiry = 150_000;
 
-    /// <summary>How long an empty node stays alone beside an empty seed that should have joined it.</summary>
+    /// <summary>
+    /// How many milliseconds a lone empty node waits for an empty seed to join it, before it restarts to join that seed instead.
+    /// </summary>
     private const long LongSettle = 15_000;
 
     private readonly Dictionary<ReplicaId, (Whereabouts Said, long At)> _heard = [];
@@ -80,7 +85,10 @@ public sealed class Rejoining
     private static bool HasName(Configuration replicas, string name) =>
         replicas.Members.Any(member => string.Equals(member.Name, name, StringComparison.Ordinal));
 
-    /// <summary>At most one side reports a conflict, and a cluster that was restored at full size stays in service if the old one returns.</summary>
+    /// <summary>
+    /// Whether the other cluster takes precedence: it has changed its replica set, and this one has not and is smaller or a single node. So
+    /// at most one side reports a conflict, and a cluster restored at full size stays in service if the old one returns.
+    /// </summary>
     private static bool HasOutgrown(Configuration other, Configuration own) =>
         own.Epoch == 1 && other.Epoch > 1 && (own.Members.Length == 1 || own.Members.Length < other.Members.Length);
 
@@ -101,7 +109,8 @@ public sealed class Rejoining
         var step = new RejoiningStep(new Whereabouts(self, IsMember: true, IsMajority(self.Configuration, together.Append(self.Self.Id)), Follows: null));
         var majority = step.Says.HasMajority ? null : others.Find(other => other is { IsMember: true, HasMajority: true } && BelongsTo(self, other.Standing));
 
-        // Nodes that each list themselves as the first seed form one membership each. The one with the lowest disk ID waits for the others.
+        // If this node is empty and alone, look for an empty seed with a separate Akka cluster. That happens if each node lists itself as
+        // the first seed. The node with the lowest disk ID waits for the others to join it.
         var island = self.Cluster is not null || together.Any(disk => disk != self.Self.Id) ? null
             : others.Where(other => other is { IsMember: true, Standing.Cluster: null } && _seeds.Contains(other.Standing.Self.Id))
                 .MinBy(other => other.Standing.Self.Id);
@@ -111,7 +120,7 @@ public sealed class Rejoining
             return step;
         }
 
-        // A node that has just joined learns of the other members a little later.
+        // Wait before restarting, because a node that has just joined may not know the other members yet.
         _apartSince ??= now;
         if (now - _apartSince < (majority is not null || target.Id.CompareTo(self.Self.Id) < 0 ? Settle : LongSettle))
             return step;

@@ -7,7 +7,7 @@ internal sealed class PeerComparison(RegisterDigest own)
 {
     private const long Never = long.MinValue;
 
-    /// <summary>A write in flight explains one mismatch of a bucket, but hardly this many in a row.</summary>
+    /// <summary>The consecutive mismatches of a bucket that are tolerated, because a write in flight can cause a brief one.</summary>
     private const int MismatchesTolerated = 2;
 
     /// <summary>

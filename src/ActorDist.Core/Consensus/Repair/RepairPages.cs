@@ -26,7 +26,7 @@ internal sealed class RepairPages(IAcceptorStore store, ReplicaOptions options)
 
     private static ulong HashOf(KeyValuePair<RegisterKey, RegisterRecord> pair) => RegisterDigest.HashOf(pair.Key, pair.Value.Accepted);
 
-    /// <summary>Larger than a page of the state copy, because most of it is usually not sent.</summary>
+    /// <summary>Reads one page of records. It is larger than a page of the state copy, because most of it is usually not sent.</summary>
     private RecordPage<RegisterKey, RegisterRecord> Read(RegisterKey? after, out long commit)
     {
         var page = new RecordPage<RegisterKey, RegisterRecord>(2 * options.PageRegisters, 8L * options.PageBytes, record => record.State.Length);

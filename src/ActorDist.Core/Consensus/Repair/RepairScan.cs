@@ -9,7 +9,10 @@ namespace ActorDist.Core.Consensus;
 /// </summary>
 internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPages disk, ReplicaOptions options, uint peers) : IInternalClient
 {
-    /// <summary>The pause after a page leaves most of the time to clients. It grows with the work that the page caused.</summary>
+    /// <summary>
+    /// These set the pause after a page, in milliseconds. It grows with the page's copies and write-backs, to leave most of the time to
+    /// clients.
+    /// </summary>
     private const int ShortestPause = 20, CopiesPerMillisecond = 4, WriteBacksPerMillisecond = 3;
 
     private readonly Dictionary<int, Page> _pages = [];

@@ -112,7 +112,8 @@ internal sealed class ReplicaRepair(
         foreach (var (_, peer) in _peers.Where(pair => !scan.HasGaps && (scan.Peers >> pair.Key & 1) != 0))
             peer.OnScanned(scan.StartedAt);
 
-        // If nothing was missing here, the peer is the one that is behind. It will differ until it has caught up.
+        // Delay the next scan if this one repaired nothing. The peer is then the one that is behind, and will differ until it has caught
+        // up.
         _restUntil = port.Now + (scan.Repaired > 0 ? 0 : Math.Min(4 * (port.Now - scan.StartedAt), LongestRest * _interval));
         (_repaired, _scan) = (_repaired + scan.Repaired, null);
     }

@@ -72,7 +72,7 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
             return result;
         }
 
-        // With disjoint contexts, the other side cannot remove anything.
+        // Join only the other side's keys. With disjoint contexts, it cannot remove anything from the rest.
         if (isDisjoint)
         {
             foreach (var (key, store) in other._stores)

@@ -140,7 +140,7 @@ internal abstract class CoordinatedRequest(
 
         target.ResendAt = now + target.ResendAfter;
 
-        // A message to this node's own replica cannot be lost. Its copies would only pile up behind a slow disk.
+        // Never resend to this node's own replica. The message cannot be lost, and copies would only pile up behind a slow disk.
         if (!isResend || target.Replica.Id != options.Self)
             port.Send(target.Replica.Id, message);
     }

@@ -109,7 +109,10 @@ internal sealed class GetRequest(
     private int TooManyFailures(QuorumSizes sizes) =>
         Settings.BasicQuorum ? Math.Min(WriteBack(sizes), sizes.N / 2 + 1) : WriteBack(sizes);
 
-    /// <summary>See <see cref="BucketOptions.InitialN"/>. A silent primary is awaited until a fallback would replace it.</summary>
+    /// <summary>
+    /// Whether a "not found" result must wait for a silent primary, which may hold the only copy (see
+    /// <see cref="BucketOptions.InitialN"/>). The wait ends when a fallback would replace that primary.
+    /// </summary>
     private bool MayMissOnlyCopy() => Settings.Bucket.InitialN < Settings.Sizes[0].N
         && Targets.All.All(target => target.Object is null)
         && Targets.All.Any(target => target is { IsPrimary: true, Kind: ReplicaAnswerKind.Waiting, ReplacedAt: < long.MaxValue });

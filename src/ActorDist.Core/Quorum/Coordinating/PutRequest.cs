@@ -100,7 +100,7 @@ internal sealed class PutRequest(
         }
 
         target.ReplacedAt = long.MaxValue;
-        // A message to this node's own replica cannot be lost. It is only waiting for the disk.
+        // Do not replace this node's own replica. Its message cannot be lost, so it is only waiting for the disk.
         if (target.Replica.Id == _self)
             return;
         var next = Targets.All.FirstOrDefault(each => each.IsWaiting && !each.IsAskedToMint)
@@ -147,7 +147,7 @@ internal sealed class PutRequest(
 
     private void NotTakenIn(string reason)
     {
-        // A silent replica that was asked earlier may still have stored the write.
+        // Report a definite failure only if just one replica was asked. A silent one that was asked earlier may have stored the write.
         var isAlone = Targets.All.Count(target => target.IsAskedToMint) == 1;
         if (!IsAnswered)
             Answer(new QuorumOutcome(isAlone ? OutcomeKind.Failed : OutcomeKind.Unknown, reason));

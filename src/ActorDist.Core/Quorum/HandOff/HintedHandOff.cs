@@ -104,7 +104,10 @@ internal sealed class HintedHandOff(
         Send(target, new HandOff(port.NextNumber(), [.. page.Select(hint => copies.ForTransfer(hint.Key, hint.Value.Object))]), after);
     }
 
-    /// <summary>One more interval per MiB. Resending faster than the link carries a batch would delay all other messages.</summary>
+    /// <summary>
+    /// The resend delay of a batch, which grows by one interval per MiB. Resending faster than the link carries it would delay all other
+    /// messages.
+    /// </summary>
     private long ResendAfter(HintBatch batch) => options.HandOffEvery * (1 + (batch.Message.Objects.Sum(each => each.Object.ValueBytes) >> 20));
 
     private void Resend(ReplicaId target, HintBatch batch)

@@ -7,10 +7,15 @@ namespace ActorDist.Core.Quorum;
 /// </summary>
 internal static class ObjectLimits
 {
-    /// <summary>A clock past the encoding's limit could be written but not read back. The margin is for merging concurrent writes.</summary>
+    /// <summary>
+    /// The limit on an object's clock entries. A clock past the encoding's limit could not be read back, so this leaves a margin for
+    /// merging concurrent writes.
+    /// </summary>
     private const int MaxClockEntries = VectorClockEncoding.MaxEntries * 3 / 4;
 
-    /// <summary>These apply whatever the bucket allows, so that the merge of 16 replicas' copies can still be sent and decoded.</summary>
+    /// <summary>
+    /// Hard limits that override the bucket's settings, so that the merge of 16 replicas' copies can still be sent and decoded.
+    /// </summary>
     private const int MaxBytes = 32 * 1024 * 1024, MaxSiblings = VersionedObjectEncoding.MaxValues / 16;
 
     /// <summary>Why a write is rejected, or null. A write that does not grow the object is never rejected.</summary>
