@@ -4,67 +4,77 @@ using ActorDist.Pbm.Protocol;
 
 namespace ActorDist.Pbm;
 
-/// <summary>The nodes that pbm tries if no address is given: the default address, then the nodes that <c>cluster.sh</c> started.</summary>
-/// <param name="DefaultAddress">The address to try first.</param>
+/// <summary>The nodes that pbm tries if no address is given.</summary>
+/// <param name="DefaultAddress">Used only if no cluster is recorded. Otherwise it could belong to another cluster.</param>
 /// <param name="Home">The folder in which <c>cluster.sh</c> keeps <c>cluster.json</c>.</param>
 internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
 {
-    public static LocalCluster FromEnvironment() => new(
-        new NodeAddress("127.0.0.1", NodeAddress.UsualPort),
-        DefaultHome.Elsewhere() ?? DefaultHome.ForNewCluster);
+    /// <inheritdoc cref="DefaultHome.Elsewhere"/>
+    public string[] Elsewhere { get; init; } = [];
+
+    private string SpecFile => Path.GetFullPath(Path.Combine(Elsewhere is [var only] ? only : Home, "cluster.json"));
+
+    public static LocalCluster FromEnvironment() =>
+        new(new NodeAddress("127.0.0.1", NodeAddress.UsualPort), DefaultHome.ForNewCluster) { Elsewhere = DefaultHome.Elsewhere() };
 
     /// <summary>Connects to the first node that answers. Only the greeting is repeated: no command has been sent yet.</summary>
     /// <exception cref="CannotConnectException">No node answered, or one rejected the client.</exception>
     public async Task<PbmConnection> ConnectAsync(Func<NodeAddress, Task<PbmConnection>> open, TextWriter errors)
     {
+        Announce(errors);
+        if (!File.Exists(SpecFile))
+            return await open(DefaultAddress);
+
         var failures = new List<string>();
-        foreach (var address in Addresses(failures))
+        var nodes = Array.FindAll(ReadNodes(failures), node => node.IsLoopback);
+        foreach (var node in nodes)
         {
             try
             {
-                var connection = await open(address);
-                if (address != DefaultAddress)
+                var connection = await open(node.Pbm);
+                if (node != nodes[0])
                 {
-                    errors.WriteLine($"note: {DefaultAddress} does not answer; using {connection.Hello.Node} at {address}");
-
-                    // Record a fallback only if this is not the cluster's first node. With --free-ports, even that node has a non-default
-                    // address.
-                    if (ReadNodes(failures) is [var first, ..] && first.Pbm != address)
-                        connection.InsteadOf = first.Name ?? first.Pbm.ToString();
+                    errors.WriteLine($"note: {nodes[0].Pbm} does not answer; using {connection.Hello.Node} at {node.Pbm}");
+                    connection.InsteadOf = nodes[0].Name ?? nodes[0].Pbm.ToString();
                 }
 
                 return connection;
             }
             catch (CannotConnectException e) when (!e.IsRefusal)
             {
-                failures.Add(address == DefaultAddress ? e.Message : $"(also tried {address})");
+                failures.Add(node == nodes[0] ? e.Message : $"(also tried {node.Pbm})");
             }
         }
 
+        failures.Add($"No node in {SpecFile} answers. For another cluster, pass its address, such as {DefaultAddress}.");
         throw new CannotConnectException(string.Join(' ', failures));
     }
+
+    /// <summary>Names the cluster if it was found in another folder.</summary>
+    /// <exception cref="CannotConnectException">Several were found.</exception>
+    public void Announce(TextWriter errors)
+    {
+        if (Elsewhere.Length > 1)
+            throw new CannotConnectException(DefaultHome.Ambiguous(Elsewhere));
+        if (Elsewhere is [var folder])
+            errors.WriteLine($"note: using the cluster in {folder}");
+    }
+
+    /// <summary>Whether a cluster in another folder has a node of that name.</summary>
+    public bool IsElsewhere(string name) => Array.Exists(Elsewhere, home => new LocalCluster(DefaultAddress, home).Find(name) is not null);
 
     public bool Has(NodeAddress address) => Array.Exists(ReadNodes([]), node => node.Pbm == address);
 
     /// <summary>The node of that name, or null.</summary>
     public Node? Find(string name) => Array.Find(ReadNodes([]), node => node.IsLoopback && string.Equals(node.Name, name, StringComparison.Ordinal));
 
-    /// <summary>Lazy, so that the file is read only if the default address fails.</summary>
-    private IEnumerable<NodeAddress> Addresses(List<string> failures)
-    {
-        yield return DefaultAddress;
-        foreach (var node in ReadNodes(failures).Where(node => node.Pbm != DefaultAddress && node.IsLoopback))
-            yield return node.Pbm;
-    }
-
     private Node[] ReadNodes(List<string> failures)
     {
-        var file = Path.Combine(Home, "cluster.json");
-        if (!File.Exists(file))
+        if (!File.Exists(SpecFile))
             return [];
         try
         {
-            using var cluster = JsonDocument.Parse(File.ReadAllText(file));
+            using var cluster = JsonDocument.Parse(File.ReadAllText(SpecFile));
             return [.. cluster.RootElement.GetProperty("nodes").EnumerateArray().Select(node => new Node(
                 node.TryGetProperty("name", out var name) ? name.GetString() : null,
                 new NodeAddress(node.TryGetProperty("host", out var host) ? host.ToString() : DefaultAddress.Host, node.GetProperty("pbmPort").GetUInt16()),
@@ -73,7 +83,7 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
         catch (Exception e) when (e is IOException or UnauthorizedAccessException
             or JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
         {
-            failures.Add($"(cannot read the other nodes from {file}: {e.Message})");
+            failures.Add($"cannot read the list of nodes: {e.Message}");
             return [];
         }
     }

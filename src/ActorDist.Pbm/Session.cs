@@ -195,6 +195,8 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     private async Task<PbmConnection> OpenByNameAsync(string name, NodeAddress host, Invocation line, CancellationToken cancel)
     {
         var isRemote = FromEnvironment() is { } chosen && chosen != host && !Local.Has(chosen) && Local.Find(chosen.Host) is null;
+        if (!isRemote && Listed(Current) is null && Local.IsElsewhere(name))
+            Local.Announce(errors);
         if ((Listed(Current) ?? (isRemote ? null : Local.Find(name)?.Pbm.ToString())) is { } known)
             return await OpenNodeAsync(name, known, line, cancel);
         try

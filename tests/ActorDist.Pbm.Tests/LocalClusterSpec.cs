@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Pbm.Tests;
 
-/// <summary>Which node pbm uses if the default address is dead.</summary>
+/// <summary>Which node pbm uses if no address is given.</summary>
 [Slow]
 public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDisposable
 {
@@ -101,7 +101,38 @@ public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDispos
     public async Task A_rejected_token_is_not_tried_on_another_node()
     {
         await using var guarded = await DoorHost.StartAsync(new CommandDoorOptions { Token = "secret" });
+        Record(guarded.Port, _survivor.Port);
         Assert.True((await FailureAsync(guarded.Port)).IsRefusal);
+    }
+
+    [Fact]
+    public async Task The_default_address_is_used_only_if_no_cluster_is_recorded()
+    {
+        Record(FirstPort);
+        Assert.Contains(_home["cluster.json"], (await FailureAsync(_survivor.Port)).Message, StringComparison.Ordinal);
+
+        File.Delete(_home["cluster.json"]);
+        await using var session = Open(_survivor.Port);
+        Assert.Equal(0, await session.RunAsync(Invocation.ParseLine("cluster show"), Cancel));
+    }
+
+    [Theory]
+    [InlineData("cluster show")]
+    [InlineData("n1 cluster show")]
+    public async Task A_cluster_in_another_folder_is_named_and_must_be_the_only_one(string line)
+    {
+        Assert.Equal(0, await RunAsync(_home.Path));
+        Assert.Contains($"using the cluster in {_home.Path}", _errors.ToString(), StringComparison.Ordinal);
+
+        var error = await Assert.ThrowsAsync<CannotConnectException>(() => RunAsync(_home.Path, _home["other"]));
+        Assert.Contains($"{_home.Path}, {_home["other"]}", error.Message, StringComparison.Ordinal);
+
+        async Task<int> RunAsync(params string[] started)
+        {
+            var local = new LocalCluster(new NodeAddress("127.0.0.1", _survivor.Port), _home["empty"]) { Elsewhere = started };
+            await using var session = new Session(new Invocation(), _output, _errors) { Local = local };
+            return await session.RunAsync(Invocation.ParseLine(line), Cancel);
+        }
     }
 
     [Fact]
@@ -127,6 +158,9 @@ public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDispos
         await using var session = Open(defaultPort);
         return await Assert.ThrowsAsync<CannotConnectException>(() => session.RunAsync(Invocation.ParseLine("cluster show"), Cancel));
     }
+
+    private void Record(params int[] ports) =>
+        File.WriteAllText(_home["cluster.json"], $"{{\"nodes\": [{string.Join(',', ports.Select(port => $"{{\"pbmPort\": {port}}}"))}]}}");
 
     private Session Open(int defaultPort) =>
         new(new Invocation(), _output, _errors) { Local = new LocalCluster(new NodeAddress("127.0.0.1", defaultPort), _home.Path) };

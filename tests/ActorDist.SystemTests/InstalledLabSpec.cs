@@ -43,28 +43,44 @@ public sealed class InstalledLabSpec : IDisposable
     [Fact]
     public async Task Should_find_its_cluster_from_another_folder()
     {
-        var user = new Dictionary<string, string?>(StringComparer.Ordinal) { ["ACTORDIST_HOME"] = "", ["XDG_DATA_HOME"] = _tools["data"] };
+        var user = new Dictionary<string, string?>(StringComparer.Ordinal)
+        {
+            ["ACTORDIST_HOME"] = "",
+            ["XDG_DATA_HOME"] = _tools["data"],
+            ["DOTNET_TieredPGO"] = "",
+        };
         var pbm = Installation.Current.Find("ActorDist.Pbm", "pbm");
         try
         {
+            await RunInAsync("empty", _lab, "cluster down", 1, "There is no cluster");
             await RunInAsync("first", _lab, "cluster up 1 --free-ports");
-            Assert.Single(Home().Alive);
-            await RunInAsync("second", pbm, "n1 cluster show");
-            await RunInAsync("second", _lab, "cluster down");
-            Assert.Empty(Home().Alive);
+            var pid = Assert.Single(Home("first").Alive).Identity!.Value.Pid;
+            if (OperatingSystem.IsLinux())
+                Assert.Contains("DOTNET_TieredPGO=0", File.ReadLines($"/proc/{pid}/environ").SelectMany(line => line.Split('\0')));
+            await RunInAsync("empty", pbm, "n1 cluster show", 0, Home("first").Folder);
+
+            await RunInAsync("second", _lab, "cluster up 1 --free-ports");
+            await RunInAsync("empty", _lab, "cluster down", 1, "Several clusters");
+            await RunInAsync("second", _lab, "cluster down", 0, "1 nodes ended");
+            await RunInAsync("second", _lab, "cluster down", 1, Home("first").Folder);
+            Assert.Single(Home("first").Alive);
+
+            await RunInAsync("empty", _lab, "cluster down", 0, Home("first").Folder);
+            Assert.Empty(Home("first").Alive);
         }
         finally
         {
-            await new ClusterControl(Home()).KillAllAsync();
+            await Task.WhenAll(new ClusterControl(Home("first")).KillAllAsync(), new ClusterControl(Home("second")).KillAllAsync());
         }
 
-        ClusterHome Home() => new(_tools["first/.actordist"]);
+        ClusterHome Home(string folder) => new(_tools[$"{folder}/.actordist"]);
 
-        async Task RunInAsync(string folder, string program, string arguments)
+        async Task RunInAsync(string folder, string program, string arguments, int exitCode = 0, string text = "")
         {
             var path = Directory.CreateDirectory(_tools[folder]).FullName;
             var result = await Script.RunAsync("/bin/sh", _tools.Path, user, "-c", $"cd \"$0\" && \"$1\" {arguments}", path, program);
-            Assert.True(result.ExitCode == 0, $"{result}");
+            Assert.True(
+                result.ExitCode == exitCode && (result.Output + result.Error).Contains(text, StringComparison.Ordinal), $"{result}");
         }
     }
 

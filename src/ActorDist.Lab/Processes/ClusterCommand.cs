@@ -33,11 +33,13 @@ internal static class ClusterCommand
     /// <summary>The value of <c>--home</c>, or null if the command line has none.</summary>
     internal static string? TypedHome(ParseResult parsed) => parsed.GetResult(Home) is { Tokens: [var typed] } ? typed.Value : null;
 
-    /// <summary>The cluster that the command line names, or else the one that was started last.</summary>
+    /// <summary>The cluster that the user chose, else the one in the working directory, else the only one that is started.</summary>
     internal static ClusterHome OpenHome(ParseResult parsed, bool mayCreate = false)
     {
-        if (mayCreate || TypedHome(parsed) is not null || DefaultHome.Elsewhere() is not { } folder)
+        if (mayCreate || TypedHome(parsed) is not null || DefaultHome.Elsewhere() is not [var folder, ..] folders)
             return new ClusterHome(parsed.GetRequiredValue(Home));
+        if (folders.Length > 1)
+            throw new ClusterException(DefaultHome.Ambiguous(folders));
         Console.Error.WriteLine($"note: using the cluster in {folder}");
         return new ClusterHome(folder);
     }

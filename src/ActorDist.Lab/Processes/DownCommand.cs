@@ -13,6 +13,9 @@ internal static class DownCommand
             "down", "Stop the traffic, the dashboard, all nodes and the cloud. The data is kept.").WithAction(async (parsed, cancellation) =>
         {
             var home = ClusterCommand.OpenHome(parsed);
+            var isChosen = (ClusterCommand.TypedHome(parsed) ?? DefaultHome.Chosen) is not null;
+            if (!isChosen && !File.Exists(home.SpecFile))
+                throw new ClusterException($"There is no cluster in {home.Folder}. To stop one in another folder, pass --home FOLDER.");
             await TrafficFiles.StopAsync(home, cancellation);
             // The dashboard may hold the lock while it starts a node.
             await new ClusterControl(home).EndDashboardAsync(cancellation);
@@ -21,12 +24,20 @@ internal static class DownCommand
             var alive = home.Alive;
             if (alive.Count == 0 && home.Cloud is null or { State: NodeState.Ended })
             {
+                DefaultHome.Forget(home.Folder);
+                if (!isChosen && Array.Find(DefaultHome.Started(), folder => new ClusterHome(folder).Alive.Count > 0) is { } other)
+                {
+                    throw new ClusterException(
+                        $"No node is running in {home.Folder}, but a cluster runs in {other}. To stop it, pass that folder with --home.");
+                }
+
                 Console.WriteLine($"No node is running in {home.Folder}.");
                 return CommandAction.Done;
             }
 
             Console.Error.WriteLine($"ending {Names.Of(alive.Select(node => node.Name))} ...");
             var killed = await new ClusterControl(home).DownAsync(cancellation);
+            DefaultHome.Forget(home.Folder);
             Console.WriteLine($"{alive.Count} nodes ended"
                 + (killed.Count > 0 ? $"; {Names.Of(killed)} did not leave in time and had to be killed." : "."));
             return CommandAction.Done;

@@ -46,9 +46,9 @@ internal static class HelpText
           pbm [host:port] -f FILE                     run a file with one command per line; - is standard input
           pbm help [PALETTE [COMMAND]]                list the palettes, or show help for the node's commands
 
-        The node is host:port or a name such as n2, else the environment's PBM_ADDRESS, else 127.0.0.1:9110.
-        If you give no address and 127.0.0.1:9110 does not answer, pbm uses another node of the local cluster
-        (listed in $ACTORDIST_HOME, else .actordist) and names it. It never sends a change twice, and never
+        The node is host:port or a name such as n2, else the environment's PBM_ADDRESS, else the first node
+        that answers in the local cluster ($ACTORDIST_HOME, else .actordist, else the only one started).
+        Without a local cluster, pbm uses 127.0.0.1:9110. It never sends a change twice, and never
         moves a command such as `cluster leave` to another node. The prompt and watches outlive their node.
         pbm downloads the list of commands from the node.
 
