@@ -76,6 +76,15 @@ step "tools"
 for tool in "${tools[@]}"; do
   dotnet tool install "ActorDist.$tool" --tool-path tools --configfile NuGet.Config -v quiet
 done
+# Each bundled package has a notice.
+find tools/.store -name '*.deps.json' | while IFS= read -r bundled; do
+  sed -nE 's|^ *"path": "(.+)/.+",|\1|p' "$bundled" | while read -r package; do
+    [[ -z $(find "${bundled%/*}" -iname "$package.dll") ]] || grep -qiF "$package " "${bundled%.deps.json}.NOTICES.txt" || {
+      echo "The notices beside $bundled lack $package." >&2
+      exit 1
+    }
+  done
+done
 tools/pbm --version
 if [[ -x tools/lab ]]; then
   tools/actordist --help >/dev/null

@@ -132,7 +132,8 @@ internal sealed class SimulateClusterCommand
                 Console.WriteLine($"replay: {replay}");
             if (worst.Report is not null)
                 Console.WriteLine($"report: {worst.Report}");
-            Console.WriteLine($"{runs.Count(run => run.Verdict == Verdict.Held)} of {runs.Count} seeds held.");
+            if (runs.Count > 0)
+                Console.WriteLine($"{runs.Count(run => run.Verdict == Verdict.Held)} of {runs.Count} seeds held.");
             Console.WriteLine($"{worst.Verdict.ToString().ToLowerInvariant()}{(worst.Reason is null ? "" : $": {worst.Reason}")}");
         }
 
