@@ -7,7 +7,9 @@ namespace ActorDist.Client;
 /// <summary>A lock session that is renewed in the background until it is disposed or lost.</summary>
 internal sealed class LiveSession : IAsyncDisposable
 {
-    /// <summary>A renewal is due after a third of the lease. That leaves time to try eight nodes at this rate.</summary>
+    /// <summary>
+    /// Sets the pace of renewal attempts. A renewal is due after a third of the lease, which leaves time to try eight nodes.
+    /// </summary>
     private const int AttemptsPerLease = 12;
 
     private static readonly TimeSpan LongestAttemptInterval = TimeSpan.FromSeconds(1);
@@ -110,7 +112,10 @@ internal sealed class LiveSession : IAsyncDisposable
         }
     }
 
-    /// <summary>A timer fires <see cref="Lost"/>, so it is on time whatever happens to the renewals, even if the client is disposed.</summary>
+    /// <summary>
+    /// Renews the session until it ends. A separate timer signals <c>Lost</c>, so it is on time even if a renewal hangs or the client is
+    /// disposed.
+    /// </summary>
     private async Task KeepAliveAsync(long openedAt)
     {
         for (long? renewedAt = openedAt; renewedAt is { } at; renewedAt = await RenewAsync(_nodes, Id, _lease, _ended.Token))

@@ -103,7 +103,8 @@ internal sealed class NodeRequests : IDisposable
             if (repetition == Repetition.Named)
                 _keys.Learn(reply, began);
 
-            // During a downgrade, an older node mistakes a retry with a short-lived key for a different request.
+            // Do not accept an older node's 422 as final. During a downgrade, it mistakes a retry with a short-lived key for a different
+            // request.
             var isMisread = mayBeDone && epoch is not null && reply.Status == 422 && !reply.Headers.ContainsKey(GeneratedKeys.EpochHeader);
             var isTooOld = repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
             if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld)

@@ -52,7 +52,7 @@ internal sealed class ReplicaSuccession(ActorSystem system, IReplicas replicas, 
 
     private static bool Describes(NodeDescription node, Member member) => Address.Parse(node.Address).Equals(member.Address);
 
-    /// <summary>The youngest comes first, because a deployment stops it last.</summary>
+    /// <summary>The members and their disks, youngest first, because a deployment stops the youngest last.</summary>
     private List<(Replica Disk, Member Member)> Members() =>
     [
         .. from member in _cluster.State.Members.OrderDescending(Member.AgeOrdering)

@@ -105,7 +105,10 @@ public class ActorDistLease : Lease
     /// <inheritdoc/>
     public override bool CheckLease() => Volatile.Read(ref _session) is { IsLive: true };
 
-    /// <summary>Akka calls Acquire without waiting for an earlier Release, so operations run in order. The caller holds the lock.</summary>
+    /// <summary>
+    /// Runs an operation after the previous one, because Akka calls Acquire without waiting for an earlier Release. The caller holds the
+    /// lock.
+    /// </summary>
     private Task<bool> Enqueue(Func<Task, CancellationToken, Task<bool>> operation)
     {
         var (previous, timeout) = (_pending, Settings.TimeoutSettings.OperationTimeout);
@@ -122,7 +125,8 @@ public class ActorDistLease : Lease
             if (isDone || _slots is null)
                 return isDone;
 
-            // In a rebalance, the last owner's release may still be under way. Akka would wait a whole lease-retry-interval.
+            // Retry shortly, because in a rebalance the last owner may still be releasing. After a failure, Akka would wait a whole
+            // lease-retry-interval.
             await Task.Delay(timeout / 20, deadline.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return await AttemptAsync(deadline.Token);
         }
@@ -198,7 +202,8 @@ public class ActorDistLease : Lease
             acquired = _listener?.Acquired ?? Task.CompletedTask;
         await acquired;
 
-        // The singleton manager ignores a loss that overtakes the result of Acquire, which it receives through a continuation.
+        // Delay the loss callback. The singleton manager gets the result of Acquire through a continuation, and ignores a loss that arrives
+        // first.
         await Task.Delay(_sessions.Margin / 10, CancellationToken.None);
         ReportLoss(session, reason);
     }

@@ -49,7 +49,7 @@ internal sealed class LeaseSessions
     /// <returns>The session and its fencing token, or null if the lock is taken.</returns>
     public async Task<(LeaseSession Session, long Token)?> AcquireAsync(string name, string owner, CancellationToken deadline)
     {
-        // Akka polls a taken lease. That should cost a read, not a session.
+        // Check first whether the lease is held. Akka polls a taken lease, and a read is cheaper than opening a session each time.
         if (await _requests.SendAsync((node, stop) => node.IsHeldAsync(name, stop), deadline))
             return null;
         var (sentAt, id) = await _requests.SendAsync(

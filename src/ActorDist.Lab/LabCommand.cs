@@ -35,7 +35,7 @@ namespace ActorDist.Lab;
 /// <summary>The command line <c>lab</c>.</summary>
 public static class LabCommand
 {
-    /// <summary>Some options are static, so concurrent callers would edit the same help texts.</summary>
+    /// <summary>Serializes edits to the help texts, which concurrent callers share because some options are static.</summary>
     private static readonly Lock SharedOptions = new();
 
     /// <summary>Builds the root command with all subcommands.</summary>

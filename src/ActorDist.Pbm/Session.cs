@@ -41,7 +41,8 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     /// <exception cref="CannotConnectException">The node is unreachable or rejected the client.</exception>
     public async Task<PbmConnection> ConnectAsync(Invocation line, CancellationToken cancel)
     {
-        // Lines without an address have their own key: a line that names a node must never get another one.
+        // Cache the connection of lines without an address under a separate key, so that a line that names a node never gets a different
+        // node.
         var key = ReferenceEquals(line, options) ? "" : line.Name ?? line.Address?.ToString() ?? "";
         if (_connections.TryGetValue(key, out var connection) && !(connection.IsLost && IsInteractive))
             return connection;

@@ -8,7 +8,9 @@ namespace ActorDist.Pbm;
 /// <summary>Remembers how far a stream has come, so that another node can continue it without repeating a row.</summary>
 internal sealed class StreamPosition(IReadOnlyList<string> words)
 {
-    /// <summary>Longer than it takes to notice a silent node.</summary>
+    /// <summary>
+    /// How far back a resumed event stream starts. It exceeds the time to notice a silent node, so that no event is missed.
+    /// </summary>
     private const int EventOverlapSeconds = 60;
 
     private readonly Stopwatch _running = Stopwatch.StartNew();
@@ -48,7 +50,7 @@ internal sealed class StreamPosition(IReadOnlyList<string> words)
         if (words[0] is not ("register" or "recipe" or "events") || (_rows == 0 && words[0] is not "events"))
             return words;
 
-        // Every switch of these commands takes a value.
+        // Read the words in pairs, because every switch of these commands takes a value.
         var switches = words.Skip(2).Chunk(2).ToList();
         if (words[0] is not "events")
             Set("-a", "--after", _ => $"{_version}");

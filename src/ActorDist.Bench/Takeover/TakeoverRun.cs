@@ -12,7 +12,7 @@ namespace ActorDist.Bench.Takeover;
 /// <summary>Repeatedly kills nodes for each case and times every stage of the failover.</summary>
 internal sealed class TakeoverRun(TakeoverOptions options, BenchTimeline timeline)
 {
-    /// <summary>Enough that the probability of any of 50 shards getting no request is below 2 %.</summary>
+    /// <summary>The number of requests that populate the shards. The probability that any of 50 shards gets none is below 2 %.</summary>
     private const int Requests = 400;
 
     private const int Shards = 50;

@@ -11,7 +11,9 @@ public static class KeyedRequest
 {
     private const ulong Mark = 1UL << 63;
 
-    /// <summary>The upper 40 bits of every short-lived request. A hash has them once in 500 billion times.</summary>
+    /// <summary>
+    /// Marks a fingerprint as short-lived, in its upper 40 bits. An ordinary hash matches by chance once in 500 billion times.
+    /// </summary>
     private const ulong ShortLivedMark = 0xE5_1A7C_93D4_000000;
 
     private const int MaxEpoch = 0xFFFFFF;

@@ -128,7 +128,7 @@ public sealed class RegisterState
         }
         catch (FormatException)
         {
-            // An acceptor may hold a state in a newer format that it cannot decode.
+            // The state may be in a newer format that this node cannot decode, so a tombstone cannot be ruled out.
             return true;
         }
     }

@@ -51,9 +51,9 @@ internal static class Voting
     }
 
     /// <summary>
-    /// An absent register denies by moving its version past the stamp, because tombstone collection would lose a fence. The stamp may be
-    /// ahead if it was read from a higher version floor. A register that has a value or a lock cannot skip versions, so it keeps the
-    /// distance in its fence until it has neither.
+    /// Permanently refuses a transaction. An absent register does so by moving its version past the stamp, because tombstone collection
+    /// would lose a fence. The stamp may be ahead if it was read from a higher version floor. A register that has a value or a lock cannot
+    /// skip versions, so it keeps the distance in its fence until it has neither.
     /// </summary>
     private static Voted Deny(in Voter register, Stamp stamp)
     {
@@ -76,7 +76,8 @@ internal static class Voting
         if (register.Version < stamp.Version || locks.Writer is not null || wanted.Write is not null && locks.Readers.Count > 0)
             return new Voted(new Vote(VoteKind.Busy, locks.Writer ?? locks.Readers.FirstOrDefault()), locks);
 
-        // Each reader that commits becomes an open transaction, and older nodes cannot decode more than MaxOpen of those.
+        // Count readers toward MaxOpen. Each one that commits becomes an open transaction, and older nodes cannot decode more than that
+        // many.
         if (locks.Open.Count + locks.Readers.Count >= RegisterLocks.MaxOpen || !locks.HasRoomFor(wanted))
             return new Voted(new Vote(VoteKind.Busy, locks.Open.Concat(locks.Readers).First()), locks);
         return new Voted(

@@ -15,7 +15,7 @@ internal static class LocalRequests
     public static bool IsLocal(HttpContext http) =>
         http.Connection.RemoteIpAddress is { } client && IPAddress.IsLoopback(client)
         && IsLoopback(http.Request.Host.Host)
-        // nginx adds no header by default, but most versions speak HTTP/1.0, which no browser does.
+        // Treat HTTP/1.0 as proxied. No browser uses it, but most nginx versions do, and they add no forwarding header by default.
         && !HttpProtocol.IsHttp10(http.Request.Protocol)
         && !http.Request.Headers.Keys.Any(name => ProxyHeaders.Any(start => name.StartsWith(start, StringComparison.OrdinalIgnoreCase)));
 

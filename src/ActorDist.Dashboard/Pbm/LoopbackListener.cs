@@ -16,7 +16,7 @@ namespace ActorDist.Node.Commands;
 /// </summary>
 internal static class LoopbackListener
 {
-    /// <summary>Petabridge.Cmd uses 9110, and may start after this listener.</summary>
+    /// <summary>The first port to try. It avoids 9110, which belongs to Petabridge.Cmd even if that starts after this listener.</summary>
     private const int FirstPort = 9120;
 
     private const int LastPort = 9219;

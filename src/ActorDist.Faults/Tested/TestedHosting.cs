@@ -29,7 +29,10 @@ public static class TestedHosting
             });
     }
 
-    /// <summary>Later HOCON can replace the transport or add another. Partitions would then drop nothing, and every test would pass.</summary>
+    /// <summary>
+    /// Throws if later HOCON has replaced the test transport or added another. Partitions would then drop nothing, and every test would
+    /// pass.
+    /// </summary>
     internal static void RequireOnlyTestedTransports(ActorSystem system, string node)
     {
         foreach (var transport in system.Settings.Config.GetStringList("akka.remote.enabled-transports"))

@@ -23,7 +23,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
 
     private const int AuditedGroups = 24;
 
-    /// <summary>The demo tests the format that <c>actordist init</c> chooses.</summary>
+    /// <summary>The record format that <c>actordist init</c> chooses, so that the demo tests the same one.</summary>
     private const string InitRecordFormat = "actordist.requests.single-record=on";
 
     /// <summary>The server build time, chosen so that some server is building for most of the run.</summary>
@@ -80,7 +80,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         var uid = (await survivors[0].Client.MembersAsync(cancellation)).Member(victim.Name)!.NodeUid;
         var extra = new RequestFlow([.. survivors.Select(node => node.Client)], Clock) { Auditor = auditor };
         var timing = new KillTiming(victim, survivors[0].Client, extra);
-        // Nodes that are known to be broken may never reach the moment that the timing waits for.
+        // Skip the timed kill if the audit has already failed, because broken nodes may never reach the state that it waits for.
         var caught = auditor.Audit.IsViolated ? [] : await timing.FreezeAsync(cancellation);
         if (caught.Count > 0)
             timeline.Event("frozen", $"{victim.Name} with {caught.Count} requests applied but not recorded; {timing.Sent} extra requests found that moment");

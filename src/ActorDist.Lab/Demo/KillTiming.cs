@@ -68,7 +68,7 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
         foreach (var request in burst)
         {
             sending.Add(flow.SendAsync(request, cancellation));
-            // Timers are too coarse for a fast machine.
+            // Busy-wait, because timers are too coarse for a fast machine.
             while (clock.Elapsed < spread * sending.Count / Burst)
                 Thread.Yield();
         }
@@ -97,7 +97,9 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
     private Task<int[]> SizesAsync(ScalingRequest[] burst, CancellationToken cancellation) =>
         Task.WhenAll(burst.Select(async request => (await witness.GroupAsync(request.GroupId, cancellation))?.State.DesiredCapacity ?? 0));
 
-    /// <summary>Each request has its own group, whose size then shows whether the request was applied.</summary>
+    /// <summary>
+    /// Creates requests that the victim owns. Each has its own group, whose size then shows whether the request was applied.
+    /// </summary>
     private async Task<ScalingRequest[]> OwnedRequestsAsync(string prefix, CancellationToken cancellation)
     {
         List<string> owned = [];

@@ -17,7 +17,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     private static readonly TimeSpan RecordInterval = TimeSpan.FromMilliseconds(150);
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>By process, so that a restarted node does not inherit an answer.</summary>
+    /// <summary>The latest answer of each node. Keyed by process, so that a restarted node does not inherit one.</summary>
     private readonly ConcurrentDictionary<ProcessIdentity, Answer> _answers = [];
     private volatile ImmutableList<ClusterFrame> _frames = [];
     private volatile ImmutableList<Second> _seconds = [];
@@ -99,7 +99,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             foreach (var step in UnloggedFaults.Between(last, frame, FaultLog.Read(Scene.Home)))
                 watch.Add(step);
 
-            // The watch reports a move about a second late. A replay shows it when it happened.
+            // Backdate the move to when it happened, because the watch reports it about a second late.
             var movedAt = watch.Steps.LastOrDefault(step => step.Moves.Count > 0)?.At.ToUnixTimeMilliseconds() ?? 0;
             var isMove = frame.At - movedAt < MaxMoveLagMs && frame.ShowsSameAs(last with { Owners = frame.Owners });
             frame = frame with { At = Math.Max(last.At + 1, isMove ? movedAt : frame.At) };

@@ -23,7 +23,7 @@ internal static class DashboardHost
         {
             var overview = await WholeOverview.OfAsync(recorder.Scene, http.Request.QueryString.ToString(), http.RequestAborted);
             overview["features"]!.AsArray().Add((JsonNode)"lab");
-            // Without the nodes' addresses, the page never switches away from this server.
+            // Clear the nodes' addresses, so that the page never switches away from this server.
             overview["doors"] = new JsonArray();
             await StageJson.WriteAsync(http, overview);
         });

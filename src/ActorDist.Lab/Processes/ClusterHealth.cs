@@ -80,7 +80,9 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
     private static bool IsStart(string command) => command.EndsWith(" up", StringComparison.Ordinal)
         && (command.Contains("cluster.sh ", StringComparison.Ordinal) || command.StartsWith("lab cluster ", StringComparison.Ordinal));
 
-    /// <summary>Nodes name the scripts as they were typed at the start, and the user may have changed directory since.</summary>
+    /// <summary>
+    /// Removes the folders from script paths. Nodes report the paths as typed at start-up, and the user may have changed directory since.
+    /// </summary>
     private static string WithoutFolders(string command) =>
         IsStart(command) ? StartCommand : command[(command.LastIndexOf("/pbm ", StringComparison.Ordinal) + 1)..];
 

@@ -43,7 +43,9 @@ internal static class PhiAccess
         return ((double)Call(detector, "get_CurrentPhi")! + 0.0, last is null ? null : FailureDetector.DefaultClock() - last);
     }
 
-    /// <summary>On .NET 8, UnsafeAccessor can bind neither generic nor internal types.</summary>
+    /// <summary>
+    /// Calls a method by reflection, because on .NET 8, <c>UnsafeAccessor</c> can bind neither generic nor internal types.
+    /// </summary>
     private static object? Call(object target, string method, params object[] arguments) => target.GetType().InvokeMember(
         method, BindingFlags.InvokeMethod | BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic, binder: null, target, arguments);
 }

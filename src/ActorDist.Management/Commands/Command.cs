@@ -8,6 +8,8 @@ public sealed record Command(CommandDefinition Definition, IReadOnlyList<(string
     /// <summary>The name of the command, for example <c>show</c>.</summary>
     public string Name => Definition.Name;
 
-    /// <summary>Lets a handler skip reads that only <see cref="CommandResponse.OnTerminal"/> needs.</summary>
+    /// <summary>
+    /// Whether the client prints to a terminal. If not, a handler can skip reads that only <see cref="CommandResponse.OnTerminal"/> needs.
+    /// </summary>
     internal bool IsForTerminal { get; init; }
 }

@@ -23,7 +23,8 @@ public sealed class CommandHost : ReceiveActor
         Receive<CommandHostProtocol.Connect>(connect =>
         {
             var name = Uri.EscapeDataString(connect.Client);
-            // A client can reconnect from the same endpoint while its previous session is still stopping.
+            // Make the actor name unique, because a client can reconnect from the same endpoint while its previous session is still
+            // stopping.
             if (!Context.Child(name).IsNobody())
                 name = $"{name}-{++_duplicates}";
             var session = Context.ActorOf(CommandSession.Props(_handlers, connect.Sink), name);

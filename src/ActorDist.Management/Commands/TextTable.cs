@@ -3,7 +3,7 @@ namespace ActorDist.Cluster.Commands;
 /// <summary>An aligned table with headers, for <see cref="CommandResponse.OnTerminal"/>.</summary>
 internal static class TextTable
 {
-    /// <summary>A longer cell shifts the rest of its own row only.</summary>
+    /// <summary>The maximum column width. A longer cell shifts the rest of its own row instead of widening the column.</summary>
     private const int MaxColumnWidth = 60;
 
     /// <summary>Escapes every cell and omits empty columns. A row may have fewer cells than there are headers.</summary>

@@ -33,7 +33,8 @@ public sealed class ClusterOverview(IReadOnlyDictionary<string, int> shardCounts
     /// <param name="extend">Adds the application's metrics to this member's report.</param>
     internal void Start(ActorSystem system, Func<Member, string> nameOf, Func<NodeReport, NodeReport> extend)
     {
-        // Loading an extension rebuilds the system's configuration, which must not race with the application's start-up.
+        // Load the extension here and not later in an actor. Loading rebuilds the system's configuration, which must not race with the
+        // application's start-up.
         Akka.Cluster.Sharding.ClusterSharding.Get(system);
         system.ActorOf(NodeReporter.Props(nameOf, extend), NodeReporter.Name);
         system.ActorOf(ReportGatherer.Props(this, nameOf), "report-gatherer");

@@ -48,7 +48,10 @@ public sealed record NodeReport(
     internal static NodeReport Empty(string name, Akka.Cluster.Member member) =>
         new(name, member.Address.ToString(), member.Status.ToString(), member.UniqueAddress.Uid, 0, "", 0, 0, 0, 0, 0, [], [], []);
 
-    /// <summary>The number of peer reports grows with the square of the cluster size, and most of them are unremarkable.</summary>
+    /// <summary>
+    /// Returns the report with only its suspected peers. This saves space, because the number of peer entries grows with the square of the
+    /// cluster size.
+    /// </summary>
     internal NodeReport WithoutHealthyPeers() =>
         this with { Peers = [.. Peers.Where(peer => !peer.IsReachable || !peer.IsAvailable || peer.Phi >= 1)] };
 }

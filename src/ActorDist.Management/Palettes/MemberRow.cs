@@ -61,7 +61,7 @@ public sealed record MemberRow(string Address, IReadOnlyList<string> Roles, stri
     /// <exception cref="CommandRefusedException">No member matches, or the name is ambiguous.</exception>
     public static Address Find(ClusterEvent.CurrentClusterState state, string text)
     {
-        // A node that returns on another port shares its name with its dead predecessor.
+        // A name can be ambiguous, because a node that returns on another port shares it with its dead predecessor.
         var named = state.Members.Where(member => string.Equals(MemberNames.FromRole(member), text, StringComparison.Ordinal)).Select(member => member.Address).ToList();
         if (named.Count > 0)
             return named is [var only] ? only : throw new CommandRefusedException($"several members are named '{text}'; use one of {string.Join(", ", named)}");

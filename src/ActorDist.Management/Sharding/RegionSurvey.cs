@@ -80,7 +80,8 @@ public sealed class RegionSurvey : ReceiveActor, IWithTimers
         }
         else
         {
-            // Either the member has no such region, or the local system replied because it could not deliver the query.
+            // Check that the member is alive. An empty reply means either that it has no such region or that the query could not be
+            // delivered.
             Context.ActorSelection($"{address}/system").Tell(new Identify($"alive {address}"));
         }
 

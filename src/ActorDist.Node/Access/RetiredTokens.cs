@@ -34,7 +34,7 @@ internal static class RetiredTokens
     /// <returns>Null if the seed does not answer.</returns>
     private static async Task<bool?> AcceptsAsync(HttpClient http, Uri seed, string token, CancellationToken cancellation)
     {
-        // No route takes this POST, but every release checks its token first.
+        // Test the token with a POST that has no route and so changes nothing. Every release still answers 401 if the token is invalid.
         using var request = new HttpRequestMessage(HttpMethod.Post, seed);
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
         try

@@ -15,7 +15,7 @@ internal sealed partial class TokenWatch(NodeSettings settings, ILogger<TokenWat
         var known = tokens.InFile;
         while (await timer.WaitForNextTickAsync(CancellationToken.None))
         {
-            // pbm has its own view of the same file.
+            // Reading this property reloads pbm's separate copy of the same file.
             _ = settings.Pbm.Accepted.InFile;
             var current = tokens.InFile;
             if (current.SequenceEqual(known, StringComparer.Ordinal))

@@ -30,7 +30,9 @@ public sealed class AccessTokens
     /// <summary>Why the last reload failed, or null.</summary>
     internal string? Fault => _file?.Fault;
 
-    /// <summary>The file's valid tokens. One failed reload may be a write in progress. The second revokes them all.</summary>
+    /// <summary>
+    /// The file's valid tokens. One failed reload is tolerated, because a write may be in progress. A second failure revokes them all.
+    /// </summary>
     internal string[] InFile => _file?.Value is { } tokens && _file.Failures < 2 ? tokens : [];
 
     /// <summary>Accepts one fixed token. An empty token disables authentication.</summary>
@@ -102,7 +104,7 @@ public sealed class AccessTokens
 
     private static FormatException NoToken() => new("it has no token. Write one per line.");
 
-    /// <summary>The time taken reveals only whether the lengths match.</summary>
+    /// <summary>Compares tokens in constant time, which reveals only whether their lengths match.</summary>
     private static bool Matches(string token, string shown) =>
         CryptographicOperations.FixedTimeEquals(MemoryMarshal.AsBytes(token.AsSpan()), MemoryMarshal.AsBytes(shown.AsSpan()));
 }

@@ -32,7 +32,7 @@ internal static class CertificateSettings
         return new TlsSetup(Open(files))
         {
             ChecksNames = config.Switch(AkkaTls + "validate-certificate-hostname"),
-            // These settings lack Akka's defaults, and a missing switch reads as off.
+            // Default to on, as Akka does. This configuration lacks Akka's defaults, so a missing switch would otherwise read as off.
             AsksClients = !config.HasPath(MutualTls) || config.Switch(MutualTls),
             TakesAnybody = config.Switch(AkkaTls + "suppress-validation"),
         };

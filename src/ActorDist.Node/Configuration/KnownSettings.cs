@@ -59,7 +59,7 @@ public sealed class KnownSettings
     /// <exception cref="SettingException">Akka rejects a value.</exception>
     internal void CheckWithAkka(Config settings)
     {
-        // PeerSettings reads the seeds, in more forms than Akka does.
+        // Hide the seeds from Akka's check. PeerSettings validates them, and accepts more forms than Akka does.
         var all = ConfigurationFactory.ParseString("akka.cluster.seed-nodes = []").WithFallback(settings).WithFallback(_known);
         if (AkkaError(all) is not { } error)
             return;

@@ -57,7 +57,10 @@ internal sealed class NodePorts(NodeSettings settings)
         }
     }
 
-    /// <summary>The endpoints file lists neither the probe port nor the stream port, so those are presumed to be the node's.</summary>
+    /// <summary>
+    /// Whether the running node itself uses a port. The endpoints file lists neither the probe port nor the stream port, so those are
+    /// presumed to be the node's.
+    /// </summary>
     private bool Holds(Endpoints running, string setting, int port) => setting switch
     {
         HelloSetting or StreamSetting => true,

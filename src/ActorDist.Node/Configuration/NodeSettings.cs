@@ -15,7 +15,7 @@ namespace ActorDist.Node.Configuration;
 /// <summary>The validated settings of the node process.</summary>
 public sealed partial record NodeSettings
 {
-    // Applied when Peers is read, because an initializer may set them before Config.
+    // These overrides are applied only when Peers is read, because an object initializer may set them before Config.
     private readonly IPEndPoint? _remote;
     private readonly IReadOnlyList<string>? _seeds;
 

@@ -15,11 +15,11 @@ internal static class SettingTypes
             return IsList(value) && value.GetArray().All(item => item.GetString() is not null) ? null : "a list such as [\"a\", \"b\"]";
         if (usual.GetString() is not { } example)
             return null;
-        // Each capability validates its own section, with exact limits.
+        // Check the value's type only for Akka's settings. Each capability validates its own section, with exact limits.
         var isAkka = path.StartsWith("akka.", StringComparison.Ordinal);
         if (value.GetString() is not { } text)
             return isAkka && example.Length == 0 && value.IsString() ? null : "a single value, not a list, a section or null";
-        // Many of Akka's times and numbers can be switched off, and many switches take a time or number.
+        // Accept any switch or quantity, because many of Akka's times and numbers can be "off", and many switches take a time or number.
         if (!isAkka || IsSwitch(text) || IsQuantity(value) || path is "akka.remote.log-remote-lifecycle-events")
             return null;
         return IsSwitch(example) ? $"on or off; it is '{text}'"

@@ -19,7 +19,7 @@ internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
     private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan OverloadLasts = TimeSpan.FromSeconds(1);
 
-    /// <summary>Under a lasting overload, a long queue only delays every answer.</summary>
+    /// <summary>The shorter wait limit during sustained overload, when a long queue would only delay every response.</summary>
     private readonly TimeSpan _overloadWait = TimeSpan.FromMilliseconds(Math.Min(30, maxWait.TotalMilliseconds / 10));
 
     private readonly LinkedList<Operation> _waiting = [];
@@ -30,7 +30,9 @@ internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
     private long _started;
     private long _newestFinished;
 
-    /// <summary>Since the queue was last empty. A few prove nothing, but many mean that it is longer than the clients' timeouts.</summary>
+    /// <summary>
+    /// The waiters whose clients gave up since the queue was last empty. A high count means that the wait exceeds the clients' timeouts.
+    /// </summary>
     private int _abandonedWaiters;
 
     /// <summary>While true, <see cref="Tick"/> must be called every few milliseconds.</summary>

@@ -54,7 +54,9 @@ internal sealed class CommandGate : ReceiveActor
             permit?.Dispose();
     }
 
-    /// <summary><c>load</c> takes a permit for each of its requests.</summary>
+    /// <summary>
+    /// Whether a command bypasses admission control. <c>load</c> does because each of its requests is admitted separately.
+    /// </summary>
     private static bool IsUnlimited(Command command) => command.Name.Split(' ')[^1] is "watch" or "renew" or "keep" or "close" or "release" or "load";
 
     private static bool IsRead(Command command) => command.Name.Split(' ')[^1]

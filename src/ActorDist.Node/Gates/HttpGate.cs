@@ -21,12 +21,15 @@ internal static class HttpGate
         ("/v1/transactions", "txn"), ("/v1.0", "autoscale"), ("/v1/groups", "autoscale"), ("/v1/documents", "crdt"),
     ];
 
-    /// <summary>Watches mostly wait. Rejecting a renewal or the end of a session would cost a client its locks, or keep them taken.</summary>
+    /// <summary>
+    /// The routes that bypass admission control. Watches mostly wait. Rejecting a renewal would cost a client its locks, and rejecting the
+    /// end of a session would keep them held.
+    /// </summary>
     private static readonly string[] UnlimitedRoutes = ["/watch", "/changes", "/sessions/renew", "/sessions/{session}"];
 
     public static void UseGate(this IApplicationBuilder app)
     {
-        // Both require the actor system, which starts later.
+        // Resolve these lazily, because they require the actor system, which starts later.
         var admission = new Lazy<AdmissionControl>(app.ApplicationServices.GetRequiredService<AdmissionControl>);
         var clients = new Lazy<ConsensusClient>(app.ApplicationServices.GetRequiredService<ConsensusClient>);
         app.Use((http, next) => StoreOf(http.Request.Path) is not { } store ? next(http)
@@ -68,7 +71,10 @@ internal static class HttpGate
         }
     }
 
-    /// <summary>The outcome is unknown if an earlier attempt may have had the same ID. A transaction's ID can be in its unread body.</summary>
+    /// <summary>
+    /// Rejects a request with 503. It reports an unknown outcome if the request may be a retry, which includes transactions, whose ID can
+    /// be in the unread body.
+    /// </summary>
     private static Task RejectAsync(HttpContext http, string store, string error)
     {
         const int Status = StatusCodes.Status503ServiceUnavailable;

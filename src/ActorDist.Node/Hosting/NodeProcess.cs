@@ -84,7 +84,8 @@ public static class NodeProcess
 
                 if (failure.Reason is not { } reason)
                 {
-                    // cluster.sh status reads this line. Akka sets an exit code only after a downing.
+                    // A non-zero exit code means that Akka downed the node. Keep the wording of these messages, because cluster.sh status
+                    // parses it.
                     if (Environment.ExitCode == 0)
                         log.Information("The node has shut down: it left the cluster");
                     else

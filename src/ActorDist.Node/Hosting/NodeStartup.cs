@@ -28,7 +28,7 @@ internal sealed record NodeStartup(
         var storage = NodeStorageOptions.FromConfig(config.GetConfig("actordist.storage"));
         var startup = new NodeStartup(settings, NodeCapabilities.Of(config), storage, LogThreshold.Read(config));
 
-        // The parts that use these settings read them only after the node has begun to start.
+        // Read these settings now to validate them. Otherwise an error would appear only after the node has begun to start.
         _ = NodeTelemetry.IsEnabled(config);
         _ = config.Switch("petabridge.cmd.log-palettes-on-startup");
         RequirePositive("actordist.log.file-size", path => config.Size(path));

@@ -9,7 +9,9 @@ namespace ActorDist.Node.Http;
 /// <summary>Rejects a write with a condition or argument that its route would ignore. Parameters that mean nothing, such as a trace ID, pass.</summary>
 internal static class IgnoredArguments
 {
-    /// <summary>Some clients send <c>{}</c> or <c>null</c> instead of no body.</summary>
+    /// <summary>
+    /// The size in bytes up to which a body counts as empty, because some clients send <c>{}</c> or <c>null</c> instead of none.
+    /// </summary>
     private const int LongestEmptyBody = 4;
 
     private static readonly string[] Conditions = ["If-Match", "If-None-Match", "If-Unmodified-Since", "Quorum-Context"];
@@ -43,7 +45,7 @@ internal static class IgnoredArguments
             ? NodeJson.WriteErrorAsync(http, StatusCodes.Status400BadRequest, $"{error} Nothing was done.")
             : next(http);
 
-    /// <summary>Looks at the start of a body without consuming it. .NET's JsonContent, for one, declares no length.</summary>
+    /// <summary>Checks a body of unknown length, as .NET's JsonContent sends, by reading its start without consuming it.</summary>
     private static async Task CheckChunkedAsync(HttpContext http, RequestDelegate next, Inputs inputs)
     {
         try

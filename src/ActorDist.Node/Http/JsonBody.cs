@@ -32,7 +32,7 @@ internal static class JsonBody
         }
         catch (JsonException e) when (e.Message.Contains("trailing comma", StringComparison.Ordinal))
         {
-            // The library's message suggests changing the reader options, which a client cannot do.
+            // Replace the library's message, which suggests changing the reader options. A client cannot do that.
             throw new JsonException(
                 $"JSON does not allow a trailing comma. LineNumber: {e.LineNumber} | BytePositionInLine: {e.BytePositionInLine}.", e);
         }

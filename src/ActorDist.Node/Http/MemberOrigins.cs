@@ -37,7 +37,9 @@ public static class MemberOrigins
     /// </summary>
     public static bool IsMember(HttpContext http) => http.Items.ContainsKey(Mark) || OriginGuard.IsOwn(http.Request);
 
-    /// <summary>Includes former members, because a dead node's dashboard may fail over long after the node was removed.</summary>
+    /// <summary>
+    /// Whether an origin belongs to a current or former member. A dead node's dashboard may fail over long after the node was removed.
+    /// </summary>
     private static bool IsOfMember(string origin, NodeDirectory directory) => directory.Nodes.Concat(directory.Former)
         .Any(node => string.Equals(Canonical(node.HttpAddress.GetLeftPart(UriPartial.Authority)), origin, StringComparison.OrdinalIgnoreCase));
 

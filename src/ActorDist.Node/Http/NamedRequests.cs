@@ -179,7 +179,8 @@ internal static class NamedRequests
     }
 
     /// <summary>
-    /// Kestrel treats even an empty write to a 204 response as an error and closes the connection, breaking the client's next request.
+    /// Writes the body unless it is empty. Kestrel treats even an empty write to a 204 response as an error and closes the connection,
+    /// breaking the client's next request.
     /// </summary>
     private static ValueTask WriteAsync(HttpResponse response, byte[] body) =>
         body.Length > 0 ? response.Body.WriteAsync(body, response.HttpContext.RequestAborted) : ValueTask.CompletedTask;

@@ -22,7 +22,7 @@ internal static class QuorumKeyPath
         var path = target[Prefix.Length..];
         var query = path.IndexOf('?', StringComparison.Ordinal);
         path = query < 0 ? path : path[..query];
-        // With dot segments, the routed path would differ from the raw one.
+        // Reject "." and ".." segments, which would make the routed path differ from the raw one.
         if (path.Split('/') is not [{ Length: > 0 } bucket, { Length: > 0 } name] || IsDots(bucket) || IsDots(name))
         {
             throw NotPlain();

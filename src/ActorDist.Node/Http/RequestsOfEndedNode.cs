@@ -8,7 +8,7 @@ namespace ActorDist.Node.Http;
 /// </summary>
 public static class RequestsOfEndedNode
 {
-    /// <summary>A handler that has not noticed the abort by then is left behind, because Kestrel would wait 30 s for it.</summary>
+    /// <summary>How long to wait for aborted handlers before abandoning them. Kestrel would wait 30 s.</summary>
     private static readonly TimeSpan AbortGrace = TimeSpan.FromSeconds(1);
 
     /// <summary>Adds the middleware that aborts pending requests.</summary>

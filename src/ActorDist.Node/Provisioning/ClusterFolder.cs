@@ -43,7 +43,7 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
         var (tokens, shared) = (Tokens(), SharedNames(names));
         var trusted = File.ReadAllText(Path.Combine(AuthorityFolder, "authority.pem"));
 
-        // A folder may be reused to replace a machine. Its bootstrap permit cannot then form a second cluster if it requires every node.
+        // List every node in each bootstrap permit, so that a folder that is reused on a replacement machine cannot form a second cluster.
         var permit = BootstrapPermit.TextFor(Known.Concat(plan.Nodes).Select(node => node.Name));
         foreach (var folder in Folders().Where(folder => File.Exists(Path.Combine(folder, BootstrapPermit.FileName))))
             Put(folder, BootstrapPermit.FileName, permit, replaces: true);

@@ -11,7 +11,7 @@ internal sealed class StoreReports(Uri node) : IDisposable
 {
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
-    /// <summary>The timeout exceeds the two minutes that a node waits for a repair round.</summary>
+    /// <summary>Its timeout exceeds the two minutes that a node waits for a repair round.</summary>
     private readonly HttpClient _http = LabCredentials.Client(node, TimeSpan.FromMinutes(5));
 
     /// <summary>The report of every node that answers.</summary>

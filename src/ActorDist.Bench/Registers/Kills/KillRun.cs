@@ -12,7 +12,9 @@ internal sealed class KillRun(BenchOptions options, int perSecond, SystemSource 
 {
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(4);
 
-    /// <summary>Long enough for the failure detector and the split-brain resolver to remove the killed member.</summary>
+    /// <summary>
+    /// How long writing continues after a kill: enough for the failure detector and the split-brain resolver to remove the member.
+    /// </summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(15);
 
     /// <summary>Lets a member that came back catch up, so that the next kill meets three members again.</summary>

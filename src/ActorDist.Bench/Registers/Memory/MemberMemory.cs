@@ -33,7 +33,7 @@ internal sealed record MemberMemory(string Member, long ResidentBytes, long Anon
             ? long.Parse(found.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture) * Kibibyte
             : 0;
 
-    /// <summary>Files may vanish while they are counted: the storage compacts them.</summary>
+    /// <summary>The total size of a folder's files. It tolerates files that vanish meanwhile, because the storage compacts them.</summary>
     private static long SizeOf(string folder) => new DirectoryInfo(folder)
         .EnumerateFiles("*", new EnumerationOptions { RecurseSubdirectories = true, IgnoreInaccessible = true })
         .Sum(file =>

@@ -34,8 +34,9 @@ internal sealed class PersistentClock(IQuorumStore store, QuorumReplicaOptions o
     }
 
     /// <summary>
-    /// A lead that skew and restarts cannot explain means that the wall clock was set back. Other replicas would reject every timestamp
-    /// until it caught up. Going back keeps the order per key, because a write is always stamped after the version that it replaces.
+    /// Resets the clock if it leads the wall clock by more than skew and restarts can explain, which means that the wall clock was set
+    /// back. Otherwise other replicas would reject every timestamp until it caught up. The order per key is kept, because a write is always
+    /// stamped after the version that it replaces.
     /// </summary>
     private void ResetIfFarAhead(long wall)
     {

@@ -50,7 +50,7 @@ public sealed class PartitionMachine() : RecipeMachine<PartitionState>(
             _ => Remove(state, version, member => string.Equals(member.Session, command.Session, StringComparison.Ordinal)),
         };
 
-    /// <summary>Every item may get a longer epoch, and a longer index of its next owner.</summary>
+    /// <summary>A join reserves space for each item's epoch and next-owner index, whose encodings may grow.</summary>
     private protected override int ReserveAfter(RecipeOperation operation, PartitionState state) => operation == RecipeOperation.Join
         ? state.ItemList.Sum(item => RecipeEncoding.MaxTokenBytes - SpanWriter.SizeOf((ulong)item.Epoch) + 1)
         : 0;

@@ -73,7 +73,9 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
         return (new RecipeReply(RecipeStatus.Ok) { Token = version, Number = item.Id, Data = item.Data }, true);
     }
 
-    /// <summary>Earlier releases reserved no space, so a queue that they filled may have none for even one lease.</summary>
+    /// <summary>
+    /// Whether the queue has no leases and no space for even one. Earlier releases reserved no space, so they can leave it in that state.
+    /// </summary>
     private static bool IsOverfull(QueueState state) => state.ItemList.TrueForAll(item => item.Session.Length == 0)
         && state.ItemList.Sum(item => item.Data.Length + MaxItemOverhead) + DeliveryBytes > RegisterState.MaxContentBytes
         && ContentOf(state).Length + DeliveryBytes > RegisterState.MaxContentBytes;
@@ -115,7 +117,7 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
         if (place < 0)
             return Unchanged(RecipeStatus.NotFound);
 
-        // A new version invalidates the token of a compact lease.
+        // Return any item with a compact lease to the queue, because this change raises the version and so invalidates its token.
         if (state.ItemList.FindIndex(item => item.HasCompactLease) is >= 0 and var leased)
             state.ItemList[leased] = state.ItemList[leased].Returned();
         var item = state.ItemList[place];

@@ -18,6 +18,9 @@ public sealed record Session(long Number, string Owner, int Lease, long Renewed,
     /// <summary>Whether the session used more recipes than <see cref="Keys"/> lists. Its end then requires a scan for the others.</summary>
     public bool HasUnlistedKeys => Keys.Contains(Unlisted, StringComparer.Ordinal);
 
-    /// <summary>A session restored from another cluster has no renewal. It keeps its grants for one lease, but cannot be used.</summary>
+    /// <summary>
+    /// Whether commands may use the session. One restored from another cluster has no renewal: it keeps its grants for one lease, but
+    /// cannot be used.
+    /// </summary>
     internal bool IsUsable => !HasEnded && Renewed != 0;
 }

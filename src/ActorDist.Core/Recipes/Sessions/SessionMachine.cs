@@ -23,7 +23,9 @@ public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
     /// <summary>Bytes of keys per group. The rest of the register fits the other fields of all sessions at their longest.</summary>
     private const int MaxKeyBytes = 48 * 1024;
 
-    /// <summary>The reply to a renewal may repeat all its numbers, and the register must be able to store that reply.</summary>
+    /// <summary>
+    /// The size limit of a renewal's session numbers. The reply may repeat all of them, and the register must be able to store that reply.
+    /// </summary>
     private const int MaxRenewalBytes = RegisterState.MaxReplyBytes - 16;
 
     /// <summary>The sessions that a renewal found ended or unknown.</summary>
@@ -115,7 +117,8 @@ public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
         var excess = state.SessionList.SelectMany(each => each.Keys).Append(key).Sum(SizeOf) - MaxKeyBytes;
         if (excess > 0 || keys.Count > RecipeLimits.MaxAttachments)
         {
-            // The oldest and the newest keys are the most likely to be held, and listed keys are evicted without a scan.
+            // Drop keys from the middle of the list. The oldest and newest are the most likely to be held, and keeping them listed lets
+            // them be released without a scan.
             keys.Remove(Session.Unlisted);
             while (keys.Count > 0 && (excess > 0 || keys.Count >= RecipeLimits.MaxAttachments))
             {

@@ -10,7 +10,7 @@ namespace ActorDist.Lab.Experiments.Membership;
 /// </summary>
 internal abstract class SplitExperiment : IClusterExperiment
 {
-    /// <summary>Enough that the probability of any of 50 shards getting no request is below 2 %.</summary>
+    /// <summary>The number of requests that populate the shards. The probability that any of 50 shards gets none is below 2 %.</summary>
     private const int Requests = 400;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);

@@ -15,7 +15,8 @@ namespace ActorDist.Lab.Experiments.Overload;
 internal sealed class LoadConnection : IDisposable
 {
     /// <summary>
-    /// Below a node's stream limit. This many small bodies also fit in the flow control window, so the window is not tracked.
+    /// The limit on open requests, which is below a node's stream limit. This many small bodies also fit in the flow control window, so the
+    /// window is not tracked.
     /// </summary>
     private const int MaxOpen = 900;
 

@@ -44,7 +44,7 @@ internal sealed class NodeCascade : IClusterExperiment
             IsPlotted = true,
         });
 
-        // The overloaded nodes may need minutes for their backlog, and the run ends with a read through each node.
+        // Restart the nodes to drop their backlog, which could take minutes and would block the final read through each node.
         await cluster.RestartAllAsync(["actordist.admission.enabled=on"], cancellation);
         return CascadeVerdict.Of(on, off).Given(audit);
     }
@@ -63,7 +63,7 @@ internal sealed class NodeCascade : IClusterExperiment
 
         var memory = (before, ResidentMiB(cluster));
         var after = await RecoverAsync(cluster, load, capacity, cancellation);
-        // A capacity that was measured too low would flatter the goodput.
+        // Measure the capacity again and keep the higher value, because an underestimate would make the goodput look too good.
         capacity = Math.Max(capacity, (await load.SaturateAsync(WindowSeconds, cancellation)).Goodput);
         cluster.Say("capacity", $"{capacity:0} requests/s");
         return new LoadClimb(capacity, windows, after, memory);

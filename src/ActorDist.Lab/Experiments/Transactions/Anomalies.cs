@@ -147,7 +147,7 @@ internal static class Anomalies
         await two.ReadAsync(Y);
         await one.WriteAsync(X, 11);
         await two.WriteAsync(Y, 21);
-        // A store that rejects every commit shows no anomaly, and proves nothing.
+        // Report an inconclusive result if the first commit fails. Otherwise a store that rejects every commit would pass.
         return await one.CommitAsync() ? await two.CommitAsync() : null;
     }
 

@@ -116,8 +116,8 @@ internal sealed class TestFaults(
         _downtime.Exists(down => string.Equals(down.Node, node, StringComparison.Ordinal) && down.From <= to && from <= down.To);
 
     /// <summary>
-    /// Nodes that never use the faulty links, such as ID generators, have no message to lose. For them it is enough that clients were
-    /// active during the fault.
+    /// Whether a fault had an effect. Nodes that never use the faulty links, such as ID generators, have no message to lose, so for them it
+    /// is enough that clients were active during the fault.
     /// </summary>
     private bool TookEffect(string fault)
     {

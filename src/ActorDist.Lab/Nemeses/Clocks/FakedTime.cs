@@ -28,7 +28,8 @@ internal sealed class FakedTime(string name) : Fault(
             // Leave the monotonic clock alone, or every timer would misfire. Disable the cache, so that a jump takes effect at once.
             "env", $"LD_PRELOAD={library}", $"FAKETIME_TIMESTAMP_FILE={OffsetFile(node)}", "FAKETIME_NO_CACHE=1", "FAKETIME_DONT_FAKE_MONOTONIC=1",
 
-            // This libfaketime workaround makes monotonic waits return immediately, so the runtime's threads would spin on all cores.
+            // Disable this libfaketime workaround. It makes monotonic waits return immediately, so the runtime's threads would spin on all
+            // cores.
             "FAKETIME_FORCE_MONOTONIC_FIX=0",
         ]);
         return await SeenAsync(node, cancellation);

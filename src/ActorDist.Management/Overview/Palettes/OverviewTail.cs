@@ -64,7 +64,8 @@ internal sealed class OverviewTail : ReceiveActor, IWithTimers
             nodes.MaxBy(node => node.Report.ReplicasEpoch).Report.Replicas,
         });
 
-        // A node declares only its request region, which is also the one that the scripts and the dashboard count.
+        // Count only the declared regions, if there are any. An ActorDist node declares just its request region, so the count matches the
+        // scripts and the dashboard.
         bool IsCounted(ShardReport shard) => regions.Count == 0 || regions.ContainsKey(shard.Type);
     }
 

@@ -80,7 +80,7 @@ internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, 
                     return reply with { Goal = goal with { IsPaused = true } };
                 }
 
-                // The last resend and the end of the hold may both have come after the first read.
+                // Read the group again if its hold has just ended, because clients may have resent requests since the first read.
                 if (_released.ContainsKey(group))
                     reply = await records.ReadAsync(group) with { Epoch = reply.Epoch };
             }

@@ -26,7 +26,8 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
             return [];
         var findings = NodeChecks.Bootstrap(node.Settings.Name, settings.FoundingReplicas, replicas);
 
-        // The node cannot delete a bootstrap permit on a read-only mount. That is harmless if the permit requires every replica.
+        // Warn about a leftover permit only if it would allow a bootstrap without some replica. Otherwise it is harmless, and the node
+        // cannot delete one on a read-only mount.
         return settings.Permit is not { } permit ? findings
             : findings.Where(_ => replicas.Any(absent => permit.Obstacle(replicas.Except([absent], StringComparer.Ordinal)) is null))
                 .Select(finding => finding with { Remedy = $"Delete {permit.Path}." });

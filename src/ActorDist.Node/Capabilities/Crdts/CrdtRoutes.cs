@@ -137,7 +137,7 @@ public static class CrdtRoutes
     private static async Task WatchAsync(HttpContext http, ICrdts crdts, CancellationToken stopping)
     {
         var (seen, name) = (CrdtStream.Seen(http.Request), await NameAsync(http, crdts));
-        // A node that cannot serve the type must say so before the stream's status is sent.
+        // Try the watch first, so that a node that cannot serve this type can return an error before the stream sends its 200.
         if (name.Type.Family == CrdtFamily.Operation)
             await crdts.WatchAsync(name, http.RequestAborted).AnyAsync(http.RequestAborted);
         try

@@ -26,7 +26,8 @@ internal static class TraceRoutes
 
     private static async Task ServeAsync(HttpContext http, ActorRegistry registry)
     {
-        // The HTTP token must not unlock pbm's administration. The flag comes first, so no switch can take it for its value.
+        // Allow only the data palettes, because the HTTP token must not unlock pbm's administration. --trace goes before the arguments, so
+        // that no switch can take it as its value.
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.TraceCommandBody, MaxBodyBytes, Example);
         if (body?.Command is not [("autoscale" or "register" or "quorum" or "crdt") and var palette, var name, .. var arguments])
             throw RefusedRequestException.BadRequest($"command must be the words of an autoscale, register, quorum or crdt command, as in {Example}");

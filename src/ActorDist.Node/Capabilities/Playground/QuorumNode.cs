@@ -47,7 +47,8 @@ internal sealed class QuorumNode(Member self, int r, int w) : PlaygroundNode(sel
 
     public override IReadOnlyList<Output> TakeOutputs()
     {
-        // Anti-entropy has no description and is left out. It would undo the student's drops.
+        // Drop anti-entropy messages, for which Describe returns null. They would repair the effects of the messages that the student
+        // drops.
         List<Output> outputs = [];
         foreach (var envelope in _outbox.Messages)
         {
@@ -70,7 +71,7 @@ internal sealed class QuorumNode(Member self, int r, int w) : PlaygroundNode(sel
         .Select(each => $"{each.Key} is on {each.Value} of 3 disks, so "
             + (each.Value + r > 3 ? $"every read of {r} meets it." : $"a read of {r} can miss it.")));
 
-    /// <summary>Every node is a primary of the only key, so there are no hints.</summary>
+    /// <summary>An in-memory store for one key. It keeps no hints, because every node is a primary of that key.</summary>
     private sealed class OneObject : IQuorumStore
     {
         public QuorumRecord? Record { get; private set; }

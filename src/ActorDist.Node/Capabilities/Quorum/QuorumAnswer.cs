@@ -100,7 +100,7 @@ internal static class QuorumAnswer
 
         if (outcome.Warning is { } warning)
         {
-            // Keys may hold characters that a header may not.
+            // Escape the warning, because it may quote a key with characters that are invalid in a header.
             response.Headers[WarningHeader] = Uri.EscapeDataString(warning).Replace("%20", " ", StringComparison.Ordinal);
         }
 

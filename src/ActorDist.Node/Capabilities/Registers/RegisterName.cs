@@ -34,7 +34,7 @@ internal static class RegisterName
             var sent = target.AsSpan(prefix.Length);
             var end = sent.IndexOfAny('/', '?');
             var name = Uri.UnescapeDataString(end < 0 ? sent : sent[..end]);
-            // With dot segments, the raw segment may differ from the routed one.
+            // Use the raw segment only if it matches the routed one. They can differ if the path contains "." or ".." segments.
             if (string.Equals(Encoded(name), Encoded(routed), StringComparison.Ordinal))
             {
                 return name;

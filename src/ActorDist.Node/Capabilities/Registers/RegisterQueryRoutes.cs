@@ -59,7 +59,7 @@ internal static class RegisterQueryRoutes
 
     private static async Task ListAsync(HttpContext http, RegisterQueries queries, CancellationToken cancellation)
     {
-        // A read with an empty name must not get the listing as its value.
+        // A trailing slash is a read with an empty name. Reject it, or the client would take the listing for the register's value.
         if (http.Request.Path.Value is [.., '/'] && !http.Request.Query.ContainsKey("prefix"))
             throw new RefusedRequestException(StatusCodes.Status404NotFound, "The register name is empty. To list, use /v1/registers.");
         var withValues = QuerySwitch.Of(http.Request.Query["values"], otherwise: true)

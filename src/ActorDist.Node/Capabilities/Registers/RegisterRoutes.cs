@@ -12,7 +12,7 @@ public static class RegisterRoutes
 {
     private const int MaxValue = RegisterState.MaxContentBytes;
 
-    /// <summary>JSON escaping can expand one byte to six, and the body has two values.</summary>
+    /// <summary>The size limit of a compare-and-swap body. It holds two values, and JSON escaping can expand each byte to six.</summary>
     private const int MaxSwapBody = 16 * MaxValue;
 
     private const int MaxIncrementBody = 1024;

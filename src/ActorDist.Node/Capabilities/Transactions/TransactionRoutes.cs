@@ -130,7 +130,7 @@ public static class TransactionRoutes
         if (takesValue && step.Value is null)
             throw Invalid($"{path}.value", "is required");
 
-        // Some serializers write "" and 0 for fields that were not set.
+        // Tolerate an empty value and a zero delta, which some serializers write for fields that were not set.
         if (!takesValue && step.Value is { Length: > 0 })
             throw Invalid($"{path}.value", "applies only to 'put' and 'append'. An increment takes 'delta'");
         if (kind != TransactionOperationKind.Increment && step.Delta is not (null or 0))

@@ -50,7 +50,7 @@ internal static partial class OpenApiDocument
     {
         foreach (var (method, operation) in document["paths"]!.AsObject().SelectMany(path => path.Value!.AsObject()))
         {
-            // Some generators read only an operation's own requirement.
+            // Repeat the security requirement on each operation, because some client generators ignore the document's default.
             operation!["security"] ??= document["security"]!.DeepClone();
             foreach (var status in method is "get" ? [400, 401, 421, 503] : (int[])[400, 401, 403, 413, 421, 503])
                 operation["responses"]![Text(status)] ??= Error(status, schema);
