@@ -29,7 +29,8 @@ public sealed class EmbeddedLeaseOption : LeaseOption
     {
         base.Apply(builder, setup);
         builder.WithActors((system, _) => EmbeddedLockNode.RecipesOf(system));
-        // A leaving replica waits in this phase. Hosts and Kubernetes allow 30 s for the whole shutdown.
+        // Extend the phase in which a leaving replica waits for its replacement, within the 30 s that hosts and Kubernetes allow for
+        // shutdown.
         if (ReplaceReplicas)
             builder.AddHocon("akka.coordinated-shutdown.phases.cluster-exiting.timeout = 20s", HoconAddMode.Append);
         builder.AddStartup((system, _) => Start(system));

@@ -26,7 +26,8 @@ internal sealed class ReplicaSuccession(ActorSystem system, IReplicas replicas, 
     {
         CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseClusterExiting, "hand-over-actordist-replica", async () =>
         {
-            // The change needs a majority of the old set, which may include this member. The phase's timeout bounds the wait.
+            // Stay until the replica change is done, because its majority of the old set may need this member. The phase's timeout bounds
+            // the wait.
             do
                 await Task.Delay(Interval, terminated);
             while (IsLeaving(_cluster.SelfMember) && (replicas.View.Configuration.IsJoint || Plan() is not null));

@@ -97,7 +97,8 @@ public class ActorDistLease : Lease
                     _ => _sessions.Abandon(session), CancellationToken.None, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default);
             }
 
-            // A stopping shard blocks its thread on this task. Hundreds of them would starve the thread pool, and with it the releases.
+            // For a shard, report success without waiting. A stopping shard blocks its thread on this task, and hundreds of them would
+            // starve the thread pool that runs the releases.
             return _slots is null ? released : Task.FromResult(true);
         }
     }

@@ -167,7 +167,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     {
         var timeout = line.Timeout ?? options.Timeout ?? OwnOptions.TimeoutOf(line.Behind("--timeout"));
 
-        // A fallback candidate must not consume a long timeout.
+        // Allow a long timeout only for an address that the user chose, so that a dead fallback node does not delay the next one.
         var isChosen = (line.Address ?? options.Address ?? FromEnvironment()) == address;
         var limit = timeout is { } given && (isChosen || given < ConnectTimeout) ? given : ConnectTimeout;
         try

@@ -126,7 +126,10 @@ internal sealed class Machine(string name)
         Crashed(exception);
     }
 
-    /// <summary>Keys that a program generates follow from the seed, so they must never reach the user's real home folder.</summary>
+    /// <summary>
+    /// Creates the machine's own home folder. Keys that a program generates follow from the seed, so they must never reach the user's real
+    /// one.
+    /// </summary>
     private string CreateHome()
     {
         var home = $"{Files}/home";

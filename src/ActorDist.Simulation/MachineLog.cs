@@ -62,7 +62,7 @@ internal sealed class MachineLog(string folder) : TextWriter
     {
         public override int Read()
         {
-            // The console locks its reader, and other machines read too.
+            // Monitor.Wait releases the console's lock on its reader, so that other machines can read too.
             Monitor.Wait(Console.In);
             return -1;
         }

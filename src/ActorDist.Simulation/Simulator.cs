@@ -78,9 +78,9 @@ internal static class Simulator
         Content.Build = Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory);
         // Not set by the parent process, because a debugger looks for the runtime's pipes in the real temporary folder.
         Environment.SetEnvironmentVariable("TMPDIR", WorkingDirectory);
-        // The first call spins until the Stopwatch advances, which virtual time never does within a step.
+        // Call this before time is virtual. The first call spins until the Stopwatch advances, which never happens within a step.
         Thread.GetCurrentProcessorId();
-        // The first socket starts the epoll thread, which would take the baton into a native wait.
+        // Start the epoll thread before the simulation. As a simulated thread, it would block all others during its native wait.
         RuntimeHelpers.RunClassConstructor(typeof(Socket).Assembly.GetType("System.Net.Sockets.SocketAsyncEngine", throwOnError: true)!.TypeHandle);
         try
         {

@@ -64,11 +64,13 @@ internal static class Launcher
     private static void Tune(ProcessStartInfo start)
     {
         const int BatchPolicy = 3;
-        // By default, optimization waits until no new method has run for a while, and a simulation keeps reaching new ones.
+        // Optimize without delay. By default, the JIT waits until no new method has run for a while, and a simulation keeps reaching new
+        // ones.
         start.Environment.TryAdd("DOTNET_TC_CallCountingDelayMs", "0");
         start.Environment["DOTNET_TC_CallCountThreshold"] = "1000";
         start.Environment["DOTNET_GCgen0size"] = Environment.GetEnvironmentVariable("DOTNET_GCgen0size") ?? "2000000";
-        // The child inherits the policy. Without it, each woken thread preempts the one that is about to sleep. A refusal costs only speed.
+        // Use batch scheduling, which the child inherits. Without it, each woken thread preempts the one that is about to sleep. A failure
+        // costs only speed.
         _ = SetScheduler(pid: 0, BatchPolicy, priority: [0]);
     }
 
@@ -89,7 +91,7 @@ internal static class Launcher
         Simulator.Exit(0);
     }
 
-    /// <summary>Coverlet saves its counts in an exit handler, and the simulator runs none.</summary>
+    /// <summary>Saves Coverlet's hit counts. It normally does that in an exit handler, which the simulator does not run.</summary>
     private static void SaveCoverage()
     {
         if (Environment.GetEnvironmentVariable("ACTORDIST_SIMULATION_COVERAGE") is not "1")

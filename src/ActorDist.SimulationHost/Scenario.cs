@@ -199,9 +199,12 @@ internal sealed class Scenario
         }
     }
 
-    /// <summary>These audits are undecided if a group or the cloud is late. In virtual time, a busy machine cannot be the cause.</summary>
+    /// <summary>
+    /// Describes a scaling audit that is undecided because a group or the cloud was late, or returns null. That counts as a failure,
+    /// because a busy machine cannot cause it in virtual time.
+    /// </summary>
     private string? UnfinishedScaling() => _results!
-        // The clients of "groups" give up after 60 s, which long faults and a failover can use up.
+        // Include "groups" only after short faults. Its clients give up after 60 s, which long faults and a failover can use up.
         .Where(each => each.Name is "requests" || (each.Name is "groups" && _runner.FaultTime.To - _runner.FaultTime.From < 30))
         .SelectMany(each => each.Judgements)
         .FirstOrDefault(each => each is { Verdict: Checked.Unknown, Property: "exactly-once" or "as-asked" })?.Sentence;

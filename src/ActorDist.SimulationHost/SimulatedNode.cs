@@ -170,7 +170,7 @@ internal sealed class SimulatedNode
         var services = _services;
         Task<TResult>? task = null;
         Machine.Signal(() => task = IsServing() ? call(services!.GetRequiredService<TService>()) : null);
-        // Awaiting the task would move the caller into the node's process.
+        // Poll instead of awaiting the task, which would move the caller into the node's process.
         await Polling.UntilAsync(_ => Task.FromResult(!IsServing() || task is { IsCompleted: true }), CallTimeout, Interval, CancellationToken.None);
         return IsServing() && task is { IsCompleted: true } ? await task : throw new ClusterException($"{Name} did not answer");
 

@@ -17,7 +17,8 @@ internal static class ActorSystems
     {
         if (work is not Mailbox mailbox || AkkaFields.CellOf(mailbox) is not { } cell)
             return null;
-        // A system schedules its guardians while it is being created.
+        // The first process to schedule one of a system's mailboxes is its creator, because a system schedules its guardians during
+        // creation.
         if (Owners.TryAdd(cell.System, Scheduler.Current))
             Created?.Invoke(cell.System);
         return Owners[cell.System];

@@ -72,7 +72,8 @@ internal sealed class SimulatedNode : HostedNode
 
     internal override async Task StartAsync(CancellationToken cancellation)
     {
-        // Native libraries such as RocksDB remember by path which folders the killed process had locked.
+        // Give each restart a new path to the same folder. Native libraries such as RocksDB remember by path which folders the killed
+        // process had locked.
         if (++_starts > 1)
             Folder = Directory.CreateSymbolicLink($"{_files}.{_starts}", _files).FullName;
         await ApplyAsync(Cluster.LinksOf(Name));

@@ -198,11 +198,12 @@ public sealed partial class TestedCluster : IAsyncDisposable
         var (unused, began) = (nemeses.ToList(), Simulator?.StartTimestamp ?? Stopwatch.GetTimestamp());
         while (await PassedAsync())
         {
-            // A sweep over many seeds would otherwise meet one that never draws some nemesis, which makes its verdict unknown.
+            // In a simulation, draw unused nemeses first. Otherwise some seed in a sweep would never draw one, and its verdict would be
+            // unknown.
             var choice = Simulator is not null && unused.Count > 0 ? unused : [.. nemeses];
             var nemesis = choice[random.Next(choice.Count)];
             unused.Remove(nemesis);
-            // Leaving a fault out must not change the later ones.
+            // In a simulation, give each fault its own random source, so that leaving one out does not change the later ones.
             var own = Simulator is null ? random : new Random(random.Next());
             if (Simulator?.MayInjectFault() is false)
             {
@@ -226,7 +227,8 @@ public sealed partial class TestedCluster : IAsyncDisposable
             var left = time - clock.Elapsed;
             if (left > TimeSpan.Zero)
                 await Task.Delay(wait < left ? wait : left);
-            // A delay is rounded down to milliseconds, so the clock may stop just short of the deadline.
+            // Check the wait as well as the clock. A delay is rounded down to milliseconds, so the clock may stop just short of the
+            // deadline.
             return wait < left && clock.Elapsed < time;
         }
     }
@@ -278,7 +280,7 @@ public sealed partial class TestedCluster : IAsyncDisposable
 
     private async Task RestartAsync(TestedNode node, CancellationToken cancellation)
     {
-        // A node that shut itself down still holds its services.
+        // Kill it first, to release the services of a node that shut itself down.
         await node.KillAsync();
         await node.StartAsync(cancellation);
         node.WasKilled = false;

@@ -61,7 +61,7 @@ internal sealed record DemoVerdict(Verdict Verdict, string? Reason, int Lost)
             return $"not acknowledged despite retries: {Some(unanswered)}";
         }
 
-        // The audit allows open requests, and the list above lacks the extra ones that timed the kill.
+        // Check for unknown outcomes separately. The audit tolerates them, and the list above lacks the extra requests that timed the kill.
         return evidence.Audit.Judgement.UnknownOperations is > 0 and var open ? $"{open} requests have an unknown outcome despite retries"
             : evidence.Interrupted < 1 ? "the kill interrupted no request after its group had applied it"
             : evidence.Audit.Judgement is { Verdict: Checked.Unknown } audit ? audit.Sentence

@@ -59,7 +59,7 @@ internal sealed class MembershipWatch(
             {
                 Unreachable = sighting;
 
-                // After crash evidence, Akka marks the node unreachable without its failure detector.
+                // Do not announce this after crash evidence, because Akka then marks the node unreachable without its failure detector.
                 if (Evidence is null)
                     onFirst("unreachable", sighting);
             }

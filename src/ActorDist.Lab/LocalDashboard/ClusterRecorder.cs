@@ -117,7 +117,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             var view = await NodeHttp.GetAsync<MembersView>(new Uri(node.Spec.Http, "cluster/members"), ReadTimeout, cancellation);
             var at = new Uri(node.Spec.Http, "v1/faults/node");
             var faults = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
-            // A node that has left has no members either, and must not look as if it were starting.
+            // Keep the last answer of a node that has left the cluster. Its empty member list would make it look as if it were starting.
             if (view.Member(node.Name) is not null || !_answers.ContainsKey(process))
                 _answers[process] = new Answer(view, faults.Status == 403 ? [] : faults.Read<NodeFaults>(at).Rules);
         }

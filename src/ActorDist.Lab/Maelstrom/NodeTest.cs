@@ -67,7 +67,7 @@ internal sealed class NodeTest(NodeTestOptions options, NodeLauncher launch, Run
 
     private async Task FinishAsync(Workload workload, TestClients clients, CancellationToken cancellation)
     {
-        // Reading until the answer is right would pass a node that is right only by luck.
+        // Wait for a fixed time and then read. Polling until the answer is right would pass a node that is right only by luck.
         if (workload.IsEventuallyConsistent)
         {
             run.Say("recovery", $"waiting {options.Recovery.TotalSeconds:0.#} s for the nodes to converge (--recovery)");

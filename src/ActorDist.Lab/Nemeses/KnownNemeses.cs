@@ -149,7 +149,8 @@ internal static class KnownNemeses
     }) with
     {
         LosesDisk = isWiped,
-        // The wiped node bootstraps its own cluster. The others look for it only after removing its previous incarnation.
+        // This fault needs downing, as a machine change does. The wiped node bootstraps its own cluster, and the others look for it only
+        // after removing its previous incarnation.
         ChangesMachines = isWiped,
     };
 

@@ -11,7 +11,7 @@ namespace ActorDist.Lab.Processes;
 /// <param name="Commands">The repair, in order.</param>
 internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyList<string> Processes, IReadOnlyList<string> Commands)
 {
-    /// <summary>Long enough for the failure detector of every profile.</summary>
+    /// <summary>How long to wait for the nodes' views to settle. It covers the failure detector of every profile.</summary>
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(10);
 
     private const string Up = "cluster.sh up";

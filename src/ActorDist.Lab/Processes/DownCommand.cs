@@ -17,7 +17,7 @@ internal static class DownCommand
             if (!isChosen && !File.Exists(home.SpecFile))
                 throw new ClusterException($"There is no cluster in {home.Folder}. To stop one in another folder, pass --home FOLDER.");
             await TrafficFiles.StopAsync(home, cancellation);
-            // The dashboard may hold the lock while it starts a node.
+            // Stop the dashboard first, because it may hold the cluster's lock while it starts a node.
             await new ClusterControl(home).EndDashboardAsync(cancellation);
             home = new ClusterHome(home.Folder);
             using var change = home.Lock();

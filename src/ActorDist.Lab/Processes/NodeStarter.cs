@@ -6,13 +6,17 @@ namespace ActorDist.Lab.Processes;
 /// <summary>Starts nodes of an existing cluster. A node that cannot become ready keeps running, because the next one may need it for a majority.</summary>
 internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
 {
-    /// <summary>A node that was downed, during a pause or for lack of a majority, may shut down only after the others have started.</summary>
+    /// <summary>
+    /// The start attempts per node. Several may be needed, because a node that was downed may shut down only after the others have started.
+    /// </summary>
     private const int MaxStarts = 3;
 
     /// <summary>How long to wait while a partition or an unreachable member keeps Akka from admitting nodes. Downing may end that.</summary>
     private static readonly TimeSpan BlockedTimeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>A node that has just joined also looks stranded, until gossip has spread.</summary>
+    /// <summary>
+    /// How long a node must look stranded before that counts. One that has just joined looks the same until gossip has spread.
+    /// </summary>
     private static readonly TimeSpan StrandedTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, int> _starts = new(StringComparer.Ordinal);

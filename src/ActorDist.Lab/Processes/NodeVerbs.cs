@@ -81,7 +81,7 @@ internal static class NodeVerbs
                 $"starting {node}",
                 async progress => isReady = await new NodeStarter(home, progress).StartAsync([node], withReplicas: false, cancellation));
 
-            // Other commands may change the cluster while this one only watches.
+            // Release the lock, so that other commands can change the cluster while this one only watches.
             change.Dispose();
             var health = isReady ? await report.ShowAsync(cancellation) : await ClusterHealth.SettledAsync(home, cancellation);
             Console.WriteLine(isReady ? $"{node} is up: {home.Node(node).Spec.Http}" : $"{node} is running and waiting for its peers.");

@@ -138,7 +138,8 @@ internal static class UpCommand
             Console.WriteLine($"Resumed {process.Name}.");
         }
 
-        // A node that was removed during its pause still admits others until it notices.
+        // Let the resumed nodes catch up before starting others. One that was removed during its pause still admits joiners until it
+        // notices.
         if (paused.Length > 0)
             await ClusterHealth.SettledAsync(home, cancellation);
         await new ClusterControl(home).StartCloudAsync(cancellation);
@@ -159,7 +160,7 @@ internal static class UpCommand
         return isReady ? CommandAction.Done : CommandAction.Failed;
     }
 
-    /// <summary>The nodes work without the dashboard, so its failure is only a warning.</summary>
+    /// <summary>Starts the dashboard. A failure is only a warning, because the nodes work without it.</summary>
     private static async Task StartDashboardAsync(ClusterHome home, CancellationToken cancellation)
     {
         if (home.Dashboard is { State: NodeState.Ended, Http.Port: var port } && !FreePorts.IsFree(port))
@@ -182,7 +183,10 @@ internal static class UpCommand
         }
     }
 
-    /// <summary>A new cluster stores requests as one from <c>actordist init</c> does. An existing one keeps its format.</summary>
+    /// <summary>
+    /// Adds the request record format to the settings. A new cluster gets the one that <c>actordist init</c> chooses, and an existing one
+    /// keeps its own.
+    /// </summary>
     private static string[] WithRecordFormat(ClusterHome home, string[] settings)
     {
         const string Setting = "actordist.requests.single-record";

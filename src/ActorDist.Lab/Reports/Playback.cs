@@ -69,7 +69,7 @@ internal sealed record Playback(IReadOnlyList<string> Nodes, IReadOnlyList<Mark>
         .Take(1)
         .Select(each => WithNodeNames(history.Store, each.Key, each.Value, marks));
 
-    /// <summary>A checker knows only process numbers. The timeline knows which node each operation was sent to.</summary>
+    /// <summary>Labels a counterexample with node names from the timeline, because a checker knows only process numbers.</summary>
     private static Counterexample WithNodeNames(string store, string model, Verification.Judgements.Judgement judgement, IReadOnlyList<Mark> marks)
     {
         var (sentence, operations) = (ReportPage.InSeconds(judgement.Sentence), new List<Mark>());

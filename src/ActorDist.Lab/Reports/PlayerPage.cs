@@ -14,7 +14,10 @@ internal static class PlayerPage
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
-    /// <summary>In dependency order. Browsers do not load modules from a local file, so these are joined and must not share top-level names.</summary>
+    /// <summary>
+    /// The player's scripts, in dependency order. Browsers do not load modules from a local file, so these are concatenated and must not
+    /// share top-level names.
+    /// </summary>
     private static readonly string[] Modules =
     [
         "render.js", "ring.js", "transport.js", "recording.js", "picture.js", "sequence.js", "models.js", "evidence.js", "player.js",

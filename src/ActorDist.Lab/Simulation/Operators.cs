@@ -14,7 +14,10 @@ internal sealed class Operators(SimulatedWorld world, bool collects)
     private const int CollectAtMost = 8;
     private const int CollectPatience = 200;
 
-    /// <summary>Exceeds the lifetime of any duplicate operation, which is its deadline on the slowest clock.</summary>
+    /// <summary>
+    /// How long a tombstone is kept before collection. It exceeds the lifetime of any duplicate operation, which is its deadline on the
+    /// slowest clock.
+    /// </summary>
     private const int Retention = 450;
 
     private readonly Dictionary<Tombstone, long> _seen = [];

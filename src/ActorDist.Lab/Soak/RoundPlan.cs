@@ -62,7 +62,7 @@ internal sealed record RoundPlan(int Seed, bool NobodyLeaves, IReadOnlyList<stri
             ? [.. ((Nemesis[])[first, others[random.Next(others.Count)]]).OrderBy(nemesis => nemesis.IsOfLinks)]
             : [first];
 
-        // Without downing, one unavailable node prevents another from rejoining.
+        // Whether one fault would keep the other's node from rejoining. Without downing, an unavailable node blocks all joins.
         bool KeepsOut(Nemesis one, Nemesis other) => nobodyLeaves && one.Away != Away.Nobody && other.Away != Away.Nobody;
     }
 }

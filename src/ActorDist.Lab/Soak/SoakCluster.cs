@@ -13,7 +13,8 @@ internal sealed class SoakCluster(SoakOptions options, IProgress<string> progres
     private const string Exchange = "actordist.quorum.exchange-every=2s";
 
     /// <summary>
-    /// The lab profile assumes an idle machine. On a busy one, starting a node can stall the others for a second and get them downed.
+    /// A longer heartbeat pause than the lab profile's. On a busy machine, starting a node can stall the others for a second and get them
+    /// downed.
     /// </summary>
     private const string HeartbeatPause = "akka.cluster.failure-detector.acceptable-heartbeat-pause=3s";
 

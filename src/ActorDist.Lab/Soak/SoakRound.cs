@@ -47,7 +47,7 @@ internal sealed class SoakRound(SoakCluster cluster, RoundPlan plan, RunRecorder
             }
 
             await HealAsync(stop);
-            // If the round is stopped before this line, the replica set may still be incomplete.
+            // End the replica change only after healing. If the round is stopped earlier, the replica set may still be incomplete.
             change?.Dispose();
         }
     }

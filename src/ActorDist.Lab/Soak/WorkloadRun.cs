@@ -50,7 +50,7 @@ internal sealed class WorkloadRun(IFaultBackEnd cluster, IReadOnlyList<(string N
             await UnlessStoppedAsync(AwaitProgressAsync, stop);
         await end.CancelAsync();
         await TryAsync("a workload did not finish", FinishTimeout, working.WaitAsync, stop);
-        // A node that was downed during the last fault may have learned of it only now.
+        // Heal again, because a node that was downed during the last fault may have learned of it only now.
         await HealAsync(stop);
         run.Phase("reading");
         doing($"reading {Names.Of(workloads.Select(each => each.Name))}");
@@ -132,7 +132,7 @@ internal sealed class WorkloadRun(IFaultBackEnd cluster, IReadOnlyList<(string N
         }
     }
 
-    /// <summary>If the lab itself cannot finish a step, the verdict is unknown.</summary>
+    /// <summary>Runs a step with a timeout. If the lab itself cannot finish it, the verdict is unknown.</summary>
     private async Task TryAsync(string otherwise, TimeSpan timeout, Func<CancellationToken, Task> action, CancellationToken stop)
     {
         timeout = stop.IsCancellationRequested ? StoppedTimeout : timeout;

@@ -80,7 +80,7 @@ internal sealed class MemberStory(string name, bool isMember)
             return Step("downed", text) with { By = decided.From ?? decided.Node };
         }
 
-        // The node that reports the change may only have heard of it by gossip.
+        // Finds a node whose own phi rose. The node that reports the change may only have heard of it by gossip.
         string? Observer() =>
             _suspecting.Concat(Soon("phi-rose").Select(other => other.Node)).OrderByDescending(line.Node.Equals).FirstOrDefault();
 
@@ -90,7 +90,7 @@ internal sealed class MemberStory(string name, bool isMember)
         EventLine? Next(string kind) => later.Where(other => (other.Kind, other.Subject) == (kind, name)).MinBy(other => other.Time);
     }
 
-    /// <summary>Akka's event does not say who asked for the downing.</summary>
+    /// <summary>Describes a downing without crash evidence. The cause is inferred, because Akka's event does not include it.</summary>
     private string WithoutEvidence(EventLine down) =>
         string.Equals(down.Node, name, StringComparison.Ordinal) ? $"{name} downed itself"
         : _isRestarted ? $"{down.Node} downed the previous process of {name}"

@@ -8,7 +8,9 @@ internal static class PhiRise
     private const int BarWidth = 16;
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>Phi stays near 0 for the acceptable heartbeat pause, and then reaches the threshold in about half a second.</summary>
+    /// <summary>
+    /// The sampling interval. It is short, because after the acceptable heartbeat pause phi reaches the threshold in about half a second.
+    /// </summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
     public static async Task FollowAsync(ClusterHome home, NodeProcess silent, Action<TimelineStep> show, CancellationToken cancellation)
@@ -26,7 +28,7 @@ internal static class PhiRise
             var reading = view?.Members.FirstOrDefault(member => member.Address.EndsWith(silent.Spec.Address, StringComparison.Ordinal));
             if (view is null || reading is not { Phi: { } phi, SinceLastHeartbeatMs: { } ms })
             {
-                // In a large cluster, a node monitors only its neighbours.
+                // Try the next observer. In a large cluster, a node monitors only its neighbours.
                 observers.Dequeue();
                 return false;
             }

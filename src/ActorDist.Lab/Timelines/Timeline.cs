@@ -38,7 +38,7 @@ internal sealed class Timeline
         foreach (var name in members)
             _members.TryAdd(name, new MemberStory(name, isMember: true));
 
-        // The list may already show the effects of a fault that is still pending.
+        // Ignore the shard list while a fault is still unprocessed, because it may already show that fault's effects.
         if (_shards.Count > 0 && _pending.Exists(each => each.Input is FaultRecord))
             return;
         foreach (var (shard, node) in shards)
@@ -65,7 +65,8 @@ internal sealed class Timeline
                 Apply((EventLine)next.Input);
         }
 
-        // A coordinator that leaves gracefully hands off its shards first, so its successor has no allocation to show itself by.
+        // Infer the coordinator's move from the membership. One that leaves gracefully hands off its shards first, so no allocation event
+        // reveals its successor.
         if (_coordinator is { } old && Oldest is { } oldest && Member(old).RemovedAt is { } at && !_shards.ContainsValue(old))
             TellCoordinator(at, oldest, onlyIfMoved: true);
     }
@@ -119,7 +120,7 @@ internal sealed class Timeline
         var moves = new List<ShardMove>();
         foreach (var line in burst.OrderBy(each => each.At).Select(each => (EventLine)each.Input).Prepend(first))
         {
-            // A new coordinator does not know where the shards of the dead one were.
+            // Fall back to the last known owner, because a new coordinator does not report where the dead one's shards were.
             var shard = line.Subject[Region.Length..];
             if ((line.From ?? _shards.GetValueOrDefault(shard)) is { } from && !string.Equals(from, line.To, StringComparison.Ordinal))
                 moves.Add(new ShardMove(shard, from, line.To!));

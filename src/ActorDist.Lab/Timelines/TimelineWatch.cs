@@ -133,7 +133,7 @@ internal sealed class TimelineWatch : IAsyncDisposable
     {
         _updatedAt = Stopwatch.GetTimestamp();
 
-        // The list would wait seconds for a silent member.
+        // List the shards only if all members can answer, because the query would wait seconds for a silent one.
         var canList = view.Unreachable.Count == 0 && _home.Nodes.Except(_home.Running).All(node => view.Member(node.Name) is null);
         var homes = canList && await Witness.ShardsAsync(witness, cancellation) is { } shards ? ShardHomes.Of(shards) : null;
         lock (_gate)

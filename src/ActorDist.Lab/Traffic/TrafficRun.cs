@@ -11,7 +11,9 @@ internal sealed class TrafficRun
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
-    /// <summary>Together with <see cref="AuditTimeout"/>, less than the 60 s that a command gets after Ctrl+C.</summary>
+    /// <summary>
+    /// How long open requests get to finish. With <c>AuditTimeout</c>, it must fit in the 60 s that a command gets after Ctrl+C.
+    /// </summary>
     private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(20);
 
     private static readonly TimeSpan AuditTimeout = TimeSpan.FromSeconds(35);
@@ -107,7 +109,7 @@ internal sealed class TrafficRun
         var total = _options.Duration?.TotalSeconds * _options.Rate ?? double.PositiveInfinity;
         for (var turn = 0L; turn < total && !enough.IsCancellationRequested; turn++)
         {
-            // Half a gap keeps the requests off the borders between the samples.
+            // Offset by half an interval, so that requests do not fall on the boundaries of the one-second samples.
             var wait = TimeSpan.FromSeconds((turn + 0.5) / _options.Rate) - clock.Elapsed;
             if (wait > TimeSpan.Zero)
                 await Task.Delay(wait, CancellationToken.None);

@@ -65,7 +65,7 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
         if (!await Polling.UntilAsync(IsRepairedAsync, TimeSpan.FromMinutes(2), TimeSpan.FromSeconds(1), cancellation))
             throw new ClusterException($"The register replicas still differ two minutes after the restart of {name}.");
 
-        // Replicas cannot be compared with a version that has no repair.
+        // Pass if some node gives no repair report, because a version without repair cannot be compared.
         async Task<bool> IsRepairedAsync(CancellationToken token) =>
             await RepairReport.ReadAsync(home.Node(name).Spec.Http, token) is var replicas && (replicas.Count < Nodes || replicas.All(each => each.Value));
     }

@@ -51,7 +51,8 @@ internal sealed class Disk(string name)
         if (!Directory.Exists(old))
             return;
 
-        // After the rename, a native thread can only finish the files that it has open.
+        // Rename the folder before copying it, so that a leftover native thread cannot open new files. Repeat the copy until its open files
+        // stop changing.
         Directory.Move(old, detached);
         do
             Folders.Copy(detached, Root);
@@ -105,7 +106,7 @@ internal sealed class Disk(string name)
         if (IgnoresSyncs)
             return;
         Forget(path);
-        // A test can give several machines the same file.
+        // Mark the file as synced on every disk, because a test can give several machines the same file.
         Network.Machines.ForEach(machine => machine.Disk.Forget(path));
     }
 

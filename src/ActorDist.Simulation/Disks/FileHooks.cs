@@ -49,7 +49,7 @@ internal static class FileHooks
     [Hook("System.IO.FileSystem::CopyFile", Before = true)]
     public static void Copy(string from, string to, bool overwrite)
     {
-        // The simulator itself copies the disk of a machine that is not running.
+        // Ignore copies on a stopped machine. Those are made by the simulator itself.
         if (Machine.Current.IsRunning && File.Exists(from) && (overwrite || !File.Exists(to)))
             Disk.BeforeCopy(to, new FileInfo(from).Length);
     }
@@ -73,7 +73,7 @@ internal static class FileHooks
     private static void BeforeWrite(SafeFileHandle file, long offset, int length)
     {
         Disk.BeforeWrite(PathOf(file), offset, length);
-        // No other step runs between the end of this wait and the write.
+        // Syncing before the write is equivalent to syncing after it, because no other step runs between the two.
         if (WriteThrough.TryGetValue(file, out var path))
             Disk.Sync(path);
     }

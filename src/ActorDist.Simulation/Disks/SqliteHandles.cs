@@ -20,7 +20,7 @@ internal static class SqliteHandles
     {
         foreach (var handle in Enumerable.Reverse(process.NativeHandles))
         {
-            // A dead process runs no code. SqliteTransaction's callback would use the closed handle, and throw through native frames.
+            // Remove SqliteTransaction's rollback callback first. It would use the closed handle and throw through native frames.
             if (handle is { IsClosed: false, IsInvalid: false } && handle.GetType() is { Name: "sqlite3" } type)
                 type.Assembly.GetType("SQLitePCL.raw")?.GetMethod("sqlite3_rollback_hook")?.Invoke(null, [handle, null, null]);
             handle.Dispose();

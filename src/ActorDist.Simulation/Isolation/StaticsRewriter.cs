@@ -98,7 +98,8 @@ internal static class StaticsRewriter
         var code = added.Body.GetILProcessor();
         if (original is not null)
         {
-            // Code that was not rewritten, such as a compiled expression, still triggers the static constructor.
+            // Move the static constructor's body to a plain method, and add a new constructor that calls Statics.Enter. Code that was not
+            // rewritten, such as a compiled expression, still triggers that one.
             (original.Name, original.Attributes) = (Initializer, Plain);
             code.Emit(OpCodes.Ldtoken, Instantiate(owner));
             code.Emit(OpCodes.Call, enter);

@@ -13,7 +13,9 @@ internal sealed class TypeStatics(Type type, Action initialize)
     private const BindingFlags Declared = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
     private const int Scenario = 0;
 
-    /// <summary>Two static constructors may wait for each other. The runtime then lets one continue, and so does this timeout.</summary>
+    /// <summary>
+    /// How long to wait for another thread's static constructor. If two wait for each other, this lets one continue, as the runtime does.
+    /// </summary>
     private static readonly TimeSpan CycleTimeout = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<int, Copy> _copies = [];
@@ -21,7 +23,7 @@ internal sealed class TypeStatics(Type type, Action initialize)
     private readonly Assembly _assembly = type.Assembly;
     private readonly Type _definition = type.IsGenericType ? type.GetGenericTypeDefinition() : type;
 
-    // These libraries keep the machine's home folder and open files in static fields.
+    // Whether each process always gets its own statics. These libraries need that, because they keep the home folder and open files there.
     private readonly bool _isAlwaysOwn = type.Assembly.GetName().Name is DataProtection or "Microsoft.Data.Sqlite";
     private Copy? _loaded;
 
@@ -92,7 +94,7 @@ internal sealed class TypeStatics(Type type, Action initialize)
     {
         var copy = _copies[process] = new Copy(process);
         Load(copy);
-        // The real static constructor holds a native lock, so it should end before the initializer can block.
+        // Run the real static constructor first. It holds a native lock, so it must finish before the initializer can block.
         RuntimeHelpers.RunClassConstructor(type.TypeHandle);
         try
         {
@@ -118,7 +120,7 @@ internal sealed class TypeStatics(Type type, Action initialize)
         if (!Scheduler.IsSimulatedThread || ThreadFields is [])
             return;
 
-        // One pool thread runs the work of all processes.
+        // Swap the thread-static fields too, because one pool thread runs the work of all processes.
         var thread = Thread.CurrentThread;
         if (_loadedOnThread.TryGetValue(thread, out previous) && previous != copy)
             previous.ThreadValues[thread] = Swap(ThreadFields, copy.ThreadValues.GetValueOrDefault(thread));

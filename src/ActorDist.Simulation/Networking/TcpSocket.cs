@@ -176,13 +176,15 @@ internal sealed class TcpSocket
     private static IPEndPoint InFamilyOf(IPEndPoint model, IPAddress address, int port) =>
         new(model.AddressFamily == AddressFamily.InterNetwork ? Network.Plain(address) : Network.Plain(address).MapToIPv6(), port);
 
-    /// <summary>Packets take the links of the machine that opened the socket, so a borrowed socket would get around a partition.</summary>
+    /// <summary>
+    /// Rejects the use of another machine's socket. Packets take the links of the machine that opened it, so they would bypass a partition.
+    /// </summary>
     private void RequireOwnMachine()
     {
         var sender = Machine.Current;
         if (sender == Owner.Machine || sender.Address is null || Peer is null)
             return;
-        // The test opens connections for a node when it calls the node's services. That matters only during a partition.
+        // Allow a socket that the test owns, unless the link is cut. The test opens such sockets when it calls a node's services.
         if (Owner.Machine.Address is not null || !Network.Between(sender, Peer.Owner.Machine).IsUp)
         {
             throw Simulator.Reject(

@@ -10,7 +10,7 @@ internal static class Counterexample
     /// <summary>Returns the operations, faults and errors in the order of time. Empty without operations.</summary>
     public static TimelineEvent[] Surroundings(TimelineEvent[] operations, List<TimelineEvent> faults, List<TimelineEvent> errors)
     {
-        // A long counterexample ends with the impossible reply.
+        // Show the end of a long counterexample as well as its start, because the impossible reply comes last.
         var shown = operations.Take(Operations / 2).Union(operations.TakeLast(Operations / 2)).ToList();
         return [.. shown.Concat(Nearest(faults, Faults)).Concat(Nearest(errors, Errors)).OrderBy(each => each.Seconds)];
 

@@ -58,7 +58,8 @@ internal static class ScenarioRun
         AppContext.SetSwitch("ActorDist.Verification.CountCpuTime", isEnabled: true);
         if (request.IsCopy)
             (Statics.Tests, Content.Original) = (Assembly.Load(AssemblyName.GetAssemblyName(request.Tests)), Path.GetDirectoryName(request.Tests));
-        // A retry loop or a recording would swallow the exception, and the test would then time out or even pass.
+        // Stop the run instead of only throwing. A retry loop or a recording would swallow the exception, and the test would time out or
+        // even pass.
         Simulator.Rejected = reason => Simulator.Stop($"{Machine.Current.Name}: {reason}\n{new StackTrace(2, fNeedFileInfo: true)}");
         Network.ScenarioReceived = RandomFaults.Replied;
         Scheduler.At(TimeSpan.FromMinutes(request.MaxSimulatedMinutes), () => Simulator.Stop(

@@ -16,7 +16,7 @@ internal sealed class SeedSweep(Assembly tests, string name, ScenarioCall call, 
 
     private readonly bool _isDebugged = Debugger.IsAttached || Environment.GetEnvironmentVariable(DebugVariable) is "1";
 
-    // Several tests may run one scenario at the same time.
+    // Number the folders, because several tests may run one scenario at the same time.
     private readonly string _folder = Sweeps.AddOrUpdate(name, 1, (_, count) => count + 1) is > 1 and var number ? $"{name}-{number}" : name;
 
     /// <summary>The command that runs this test.</summary>

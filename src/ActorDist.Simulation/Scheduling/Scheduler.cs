@@ -139,7 +139,7 @@ internal static class Scheduler
 
     private static void Work()
     {
-        // A worker belongs to no process, although it starts like a thread of the current one.
+        // Clear the process that this thread inherited from its creator, because a worker belongs to none.
         Ownership.EndStep(Thread.CurrentThread);
         while (true)
         {

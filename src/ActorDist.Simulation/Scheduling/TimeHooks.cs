@@ -11,7 +11,7 @@ internal static class TimeHooks
     private static readonly TimeSpan TimeSlice = TimeSpan.FromMilliseconds(1);
     private static readonly DateTime Epoch = new(2030, 1, 1, 0, 0, 0, DateTimeKind.Utc);
 
-    // Programs often use a timestamp of zero for "never".
+    // The monotonic clock's initial value. It is not zero, because programs often use that timestamp for "never".
     private static readonly TimeSpan Uptime = TimeSpan.FromDays(1);
     private static readonly Dictionary<object, Step> Timers = new(ReferenceEqualityComparer.Instance);
     private static (long Step, int Count) Reads;
@@ -49,7 +49,10 @@ internal static class TimeHooks
             step.Cancel();
     }
 
-    /// <summary>Time does not advance within a step, so a thread that spins on a clock is preempted. DotNetty's event loop does that.</summary>
+    /// <summary>
+    /// Reads the virtual time, and preempts a thread that spins on the clock, as DotNetty's event loop does. Time does not advance within a
+    /// step, so it would spin for ever.
+    /// </summary>
     private static TimeSpan Read()
     {
         Reads = (Scheduler.Steps, Reads.Step == Scheduler.Steps ? Reads.Count + 1 : 1);

@@ -32,7 +32,7 @@ internal sealed class DisasterCheck(
     /// <summary>Runs <c>actordist recover</c> on the only remaining disk. Returns the violation, or null.</summary>
     public async Task<string?> RecoverAsync(SimulatedNode survivor)
     {
-        // With more replicas than copies, one disk has only some of the objects.
+        // Do not expect quorum objects to survive if there were more replicas than copies, because one disk has only some of them.
         disks.Writes.RemoveAll(write => write.Store == DiskAudit.Store.Quorum && place.Faults.Replicas > 3);
         var problem = await RunAsync(survivor, async () =>
         {

@@ -28,7 +28,8 @@ internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, FaultInjecto
     /// <summary>Returns the leak, or null.</summary>
     public async Task<string?> RunAsync()
     {
-        // Expiry needs only a majority. Collecting tombstones needs every replica.
+        // First check expiry with one node down, because it needs only a majority. Then heal and check tombstone collection, which needs
+        // every replica.
         var down = nodes.Shuffle().First();
         string? unexpired = null;
         await faults.ApplyAsync(

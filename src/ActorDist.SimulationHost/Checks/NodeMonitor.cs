@@ -69,7 +69,9 @@ internal sealed class NodeMonitor(RunRecorder run)
         }
     }
 
-    /// <summary>A full disk explains failures only on its own node.</summary>
+    /// <summary>
+    /// Whether a recent fault of this kind can explain a failure on the node. A full disk explains failures only on its own node.
+    /// </summary>
     private bool Follows(string fault, string node) => Recent().Any(each =>
         each.Kind.Name.StartsWith(fault, StringComparison.Ordinal) && (fault is not FullDisk || each.Nodes.Contains(node, StringComparer.Ordinal)));
 

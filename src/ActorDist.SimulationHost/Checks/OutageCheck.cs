@@ -15,7 +15,7 @@ internal sealed class OutageCheck(ScheduledFault outage, IReadOnlyList<Simulated
 {
     private const int Requests = 6;
 
-    /// <summary>The doctor's repair check covers only older writes.</summary>
+    /// <summary>How old a write must be, in nanoseconds, for the doctor's repair check to cover it.</summary>
     private const long RepairLag = 10_000_000_000;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
@@ -49,7 +49,8 @@ internal sealed class OutageCheck(ScheduledFault outage, IReadOnlyList<Simulated
     {
         if (outage.Nemesis.Name is not "cut")
             return null;
-        // The last node is a spare if there is one. It could mistake itself and a replica for a majority, until it is downed.
+        // Also write through the last node, which is the spare if there is one. A bug could make it count itself and one replica as a
+        // majority.
         var (node, last) = (nodes[NodeSpec.NumberOf(outage.Nodes[0]) - 1], nodes[NodeSpec.NumberOf(outage.Nodes[^1]) - 1]);
         var wrong = await disks.WriteAsync(last, DiskAudit.Store.StateCrdt) ? last
             : await disks.WriteAsync(node, DiskAudit.Store.Registers) || await disks.WriteAsync(node, DiskAudit.Store.StateCrdt) ? node

@@ -29,7 +29,7 @@ internal sealed class RestoredGroupsCheck(SimulatedNode node, CloudClient cloud,
         if (later.FirstOrDefault(entry => entry.Action is "created" or "deleted" && oldGroups.Contains(entry.Group)) is { } early)
             return $"{early.Group} {early.Action} the server {early.Server} before 'backup finish'";
 
-        // The other workloads do not resend, so their groups may shrink.
+        // Force the finish, because the other workloads do not resend their requests and their groups may shrink.
         await node.CallAsync(async (IBackups backups) =>
         {
             await backups.FinishRestoreAsync(force: true, CancellationToken.None);

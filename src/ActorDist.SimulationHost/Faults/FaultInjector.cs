@@ -47,7 +47,7 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
 
         _operatorTurn.Release();
         await faults;
-        // Slow clients would take long to show that each kind of operation works again.
+        // Speed up slow clients, which would take long to show that each kind of operation works again.
         _think = _think > 1 ? 1 : _think;
     }
 
@@ -92,7 +92,7 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
         _operatorTurn.Release();
     }
 
-    /// <summary>A cluster that stays broken is reported when all faults have ended.</summary>
+    /// <summary>Tries to repair the cluster. A failure is not reported here, but after all faults have ended.</summary>
     private async Task RepairAsync()
     {
         if (await @operator.RepairAsync(OperatorActions.RepairTimeout) is null)

@@ -12,7 +12,7 @@ internal sealed class RequestTrap(IConsensus own) : IConsensus
 {
     private const int LateOneIn = 4, LongestDelaySeconds = 12, LongestWaitSeconds = 3;
 
-    /// <summary>Far longer than it takes the fault injector to notice.</summary>
+    /// <summary>How long a trapped batch is held: far longer than the fault injector needs to notice it.</summary>
     private static readonly TimeSpan Hold = TimeSpan.FromSeconds(5);
 
     /// <summary>The number of faults on this node's links. While there is one, some batches arrive late.</summary>
@@ -34,7 +34,9 @@ internal sealed class RequestTrap(IConsensus own) : IConsensus
     public Task<byte[]?> FindReplyAsync(RegisterKey key, ReadOnlyMemory<byte> read, string idempotencyKey, ReadOnlyMemory<byte> request) =>
         own.FindReplyAsync(key, read, idempotencyKey, request);
 
-    /// <summary>An operation with an unknown outcome may apply at any later time, also after its retry.</summary>
+    /// <summary>
+    /// Runs a batch after a random delay. A long delay is reported as an unknown outcome, so the batch may apply after its own retry.
+    /// </summary>
     private static async Task<ConsensusAnswer> DelayAsync(Func<Task<ConsensusAnswer>> execute)
     {
         var seconds = Random.Shared.NextDouble() * LongestDelaySeconds;

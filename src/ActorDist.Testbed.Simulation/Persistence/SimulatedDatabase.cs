@@ -68,7 +68,9 @@ public sealed class SimulatedDatabase
         return Current = new SimulatedDatabase();
     }
 
-    /// <summary>A request first waits in the node, and dies with it. Once it is sent, the server executes it in any case.</summary>
+    /// <summary>
+    /// Simulates one database request. It first waits in the node, where a crash loses it. Once it is sent, a crash no longer stops it.
+    /// </summary>
     internal async Task<T> RequestAsync<T>(Func<T> execute)
     {
         var machine = Machine.Current;

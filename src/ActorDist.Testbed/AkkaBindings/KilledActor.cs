@@ -60,7 +60,7 @@ internal sealed class KilledActor : ActorBase
             var isIncluded = includeAkka || actor?.GetType().Namespace is "Akka.Cluster.Sharding" or "Akka.Cluster.Tools.Singleton";
             if (actor is not (null or KilledActor) && (isIncluded || !IsAkkas(actor)))
             {
-                // The constructor of an actor only runs inside ActorOf.
+                // Skip the constructor, which Akka allows to run only inside ActorOf.
                 var killed = (KilledActor)RuntimeHelpers.GetUninitializedObject(typeof(KilledActor));
                 killed._original = actor;
                 Instance.SetValue(cell, killed);

@@ -124,7 +124,7 @@ internal static class HistoryJudges
             return RequireReply(result.ToJudgement(model), operations);
         };
 
-    /// <summary>Any history of blind writes is linearizable, so it proves nothing.</summary>
+    /// <summary>Requires at least one successful read. Any history of blind writes is linearizable, so it proves nothing.</summary>
     private static Judgement RequireReply<TInput, TOutput>(
         Judgement judgement, IReadOnlyList<Operation<TInput, TOutput>> operations) =>
         new RunCoverage()
@@ -157,7 +157,7 @@ internal static class HistoryJudges
         return values.Decode(judge([.. events.Select(values.Encode)], numbered, cancellation));
     };
 
-    /// <summary>Only an injected fault excuses a missing reply.</summary>
+    /// <summary>Checks an echo history. Every request must get a reply, unless a fault was injected.</summary>
     private static Judgement Echo(IReadOnlyList<HistoryEvent> events)
     {
         var operations = EventHistory.ToOperations(events, new ReplyCodec());
@@ -167,7 +167,9 @@ internal static class HistoryJudges
             .Apply(new EchoJudge().Judge(operations));
     }
 
-    /// <summary>A file does not list the accounts or the total, so the first read defines them, as in elle-cli.</summary>
+    /// <summary>
+    /// Checks a bank history. A file does not list the accounts or the total, so the first read defines them, as in elle-cli.
+    /// </summary>
     private static Judgement Bank(IReadOnlyList<HistoryEvent> events, HistoryReading reading)
     {
         var operations = EventHistory.ToOperations(events, new BankCodec());

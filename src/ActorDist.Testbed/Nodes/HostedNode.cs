@@ -100,13 +100,14 @@ public class HostedNode : TestedNode
         if (_host is not { } host)
             return;
 
-        // Peers must not see an orderly shutdown. The frames that this drops are not evidence of a partition.
+        // Cut all links, so that peers see no orderly shutdown. Save the frame counts first, so that these drops do not count as evidence
+        // of a partition.
         var identity = _identity!;
         (_seenBefore, _identity, _host) = ([.. Seen], null, null);
         identity.Faults.Apply([.. Cluster.LinksOf(Name).Select(link => link with { Rule = LinkRule.Cut })]);
         await using var disposal = (IAsyncDisposable)host;
 
-        // At the end of a test, actors may release their resources.
+        // Skip the actors' PostStop only for a real kill. At the end of a test, they may release their resources.
         if (WasKilled)
             KilledActor.ReplaceAll((ExtendedActorSystem)_system!);
 
@@ -138,7 +139,7 @@ public class HostedNode : TestedNode
         return Task.CompletedTask;
     }
 
-    /// <summary>A real process exits with its actor system, so its hosted services must not keep running.</summary>
+    /// <summary>Stops the hosted services when the actor system terminates, as the exit of a real process would.</summary>
     private async Task StopWithSystemAsync(ActorSystem system, IHostedService[] services)
     {
         await system.WhenTerminated;

@@ -11,7 +11,9 @@ public sealed class ProcessNode : TestedNode
     private const int LinesShown = 20;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
-    /// <summary>A child of the process may keep its output open after it has exited.</summary>
+    /// <summary>
+    /// Limits the wait for the remaining output, because a child of the process may keep it open after the process has exited.
+    /// </summary>
     private static readonly TimeSpan OutputTimeout = TimeSpan.FromSeconds(5);
 
     private readonly TestLine _line;

@@ -197,7 +197,7 @@ internal sealed class ClusterControl(ClusterHome home)
     private static async Task<bool> SeesAllUpAsync(
         NodeProcess node, IReadOnlyList<NodeProcess> all, CancellationToken cancellation)
     {
-        // A node that awaits a restore becomes ready only after the operator's next step.
+        // Accept a node that awaits a restore, because it cannot become ready until the operator acts.
         if (!await node.Client.IsReadyAsync(cancellation)
             && !(await node.Client.ReasonsAsync(cancellation)).Any(reason => reason.Contains("(await-restore)", StringComparison.Ordinal)))
         {

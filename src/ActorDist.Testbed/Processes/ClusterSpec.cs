@@ -11,7 +11,7 @@ namespace ActorDist.Testbed.Processes;
 internal sealed record ClusterSpec(
     string Profile, int Replicas, bool FreePorts, IReadOnlyList<string> Settings, IReadOnlyList<NodeSpec> Nodes)
 {
-    /// <summary>With fewer seeds, a restarted first seed could bootstrap a separate cluster. More seeds add nothing.</summary>
+    /// <summary>The number of seed nodes. With fewer, a restarted first seed could bootstrap a separate cluster.</summary>
     private const int SeedCount = 3;
 
     /// <summary>The available HOCON profiles.</summary>

@@ -9,7 +9,9 @@ namespace ActorDist.Testbed.Processes;
 /// </summary>
 internal sealed class PortableProcessTable : ProcessTable
 {
-    /// <summary>On Linux, each observer derives start times from its own estimate of the boot time.</summary>
+    /// <summary>
+    /// The tolerance for comparing process start times. On Linux, each observer derives them from its own estimate of the boot time.
+    /// </summary>
     private const long StartTolerance = TimeSpan.TicksPerSecond;
 
     private static readonly TimeSpan ToolTimeout = TimeSpan.FromSeconds(30);

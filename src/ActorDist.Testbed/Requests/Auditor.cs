@@ -37,7 +37,8 @@ internal sealed class Auditor
 
         async Task SendAndReadAsync()
         {
-            // A read that overlapped two requests of one size could mistake one's repeat for the other.
+            // Wait for running reads of the group first. A read that overlapped two requests of one size could mistake one's repeat for the
+            // other.
             await InTurnAsync(_reading, request.GroupId, BeginAsync, cancellation);
             Audit.Ended(request, await send());
             await ReadAsync(request.GroupId, nextNode, OutageTimeout, cancellation);

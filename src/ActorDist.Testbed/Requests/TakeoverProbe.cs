@@ -9,7 +9,9 @@ internal static class TakeoverProbe
     private const int MaxProbes = 1000;
     private const int AtOnce = 256;
 
-    /// <summary>A query routed to the dead node is lost, so a long timeout would inflate the measured failover time.</summary>
+    /// <summary>
+    /// The timeout of one query. It is short, because a query routed to the dead node is lost and would inflate the measured failover time.
+    /// </summary>
     private static readonly TimeSpan UsualAttempt = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);

@@ -51,7 +51,9 @@ public static class IndependentHistories
         _ => key.ToJsonString(),
     };
 
-    /// <summary>A view, because a second copy of a long history's events would double their memory.</summary>
+    /// <summary>
+    /// Presents events with their unwrapped keys and values. It is a view, because copying a long history would double its memory.
+    /// </summary>
     private sealed class Unwrapped(List<(HistoryEvent Event, string? Key, JsonNode? Value)> items) : IReadOnlyList<HistoryEvent>
     {
         public int Count => items.Count;

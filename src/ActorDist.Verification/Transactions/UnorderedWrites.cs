@@ -17,7 +17,7 @@ internal sealed class UnorderedWrites(TransactionHistory history, string model, 
         int[] all = [.. Enumerable.Range(0, history.Operations.Length).Where(history.DidHappen)];
         var accesses = new TransactionAccesses(history, all);
 
-        // Real time settles most pairs, so the strongest model is the cheapest to decide. It implies all the others.
+        // Try the strongest model first. It implies all the others, and is the cheapest to decide because real time orders most pairs.
         if (model is not Strongest && VersionOrderSearch.Run(Strongest, accesses, new StepCounter(steps)) == Verdict.Held)
             return (null, false);
         var verdict = VersionOrderSearch.Run(model, accesses, new StepCounter(steps));

@@ -39,7 +39,7 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
     {
         progress.Report($"creating {load.Groups} groups");
         await AutoscaleCluster.ForEachAsync(Enumerable.Range(0, load.Groups + 1), CreateAsync, cancellation);
-        // An empty group would ignore a repeated removal.
+        // Give each checked group one server first. An empty group would ignore a repeated removal and so hide it.
         foreach (var group in Checked)
             await SendAsync(client: 0, group, change: 1, cancellation);
         for (var stored = (await RunAsync(TimeSpan.Zero, load.WarmUp, cancellation)).Done; stored < load.Stored;)
@@ -130,7 +130,7 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
             }
             catch (HttpRequestException) when (attempt < ReadAttempts)
             {
-                // A cold node under full load may time out.
+                // Retry, because a cold node under full load may time out.
             }
         }
     }

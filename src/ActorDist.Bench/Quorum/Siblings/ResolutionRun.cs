@@ -55,7 +55,7 @@ internal sealed class ResolutionRun(string profile, IReadOnlyList<string> settin
             var seen = Done(await door.GetAsync(key, cancellation));
             var written = Done(await door.PutAsync(key, value, cancellation));
             meter.Record(began, Stopwatch.GetTimestamp(), written);
-            // All siblings come as one JSON document, which is longer than one value.
+            // Check the resolution by length. Siblings come as one JSON document, which is longer than a single value.
             var resolved = Done(await doors[number + 1].GetAsync(key, cancellation));
             left += seen.Value is { Length: > SiblingCount * BenchKeys.ValueBytes } && resolved.Value is { Length: BenchKeys.ValueBytes } ? 0 : 1;
         }

@@ -68,7 +68,8 @@ internal sealed class Exchange(
     {
         lock (_lock)
         {
-            // A node that calls its peers from its init handler needs their messages before it can send init_ok.
+            // Start delivering peers' messages once the node sends init_ok or calls a peer. Its init handler may need their replies to
+            // finish.
             if (message.Type is "init_ok" || journal.Knows(message.Destination))
                 _nodes.GetValueOrDefault(sender)?.AdmitPeers();
             Put(message);

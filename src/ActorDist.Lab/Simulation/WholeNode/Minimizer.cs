@@ -5,7 +5,9 @@ namespace ActorDist.Lab.Simulation.WholeNode;
 /// <param name="progress">Gets a line for each attempt.</param>
 internal sealed class Minimizer(Func<ClusterPlan, Task<ClusterOutcome>> run, TextWriter progress)
 {
-    /// <summary>An attempt that repeats the earlier seeds of a batch counts once for each.</summary>
+    /// <summary>
+    /// The budget of runs for minimizing. An attempt that also replays the earlier seeds of a batch uses one run for each.
+    /// </summary>
     private const int MostRuns = 60;
 
     /// <summary>The batch ends with the plan that failed. The result is that plan's remainder and its outcome, which replays.</summary>

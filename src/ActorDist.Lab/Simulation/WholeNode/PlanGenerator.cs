@@ -45,7 +45,10 @@ internal sealed class PlanGenerator(int seed)
         "actordist.quorum.max-hints=4",
     ];
 
-    /// <summary>Messages over Akka.Remote take most of a run's CPU time. Few seeds draw the choices that send many.</summary>
+    /// <summary>
+    /// Pairs of a usual setting and an alternative that sends many Akka.Remote messages. Few seeds draw the alternative, because those
+    /// messages take most of a run's CPU time.
+    /// </summary>
     private static readonly (string Usual, string Costly)[] Costs =
     [
         ("actordist.registers.channel=auto", "actordist.registers.channel=akka"),
@@ -154,7 +157,7 @@ internal sealed class PlanGenerator(int seed)
         void Add(string kind, double at, bool isShort)
         {
             var fault = DrawFault(plan, KnownNemeses.Of(kind), Math.Round(at, 3), isShort);
-            // A write that two disks acknowledged need not survive the loss of both.
+            // Plan at most one disk loss, because a write that two disks acknowledged need not survive the loss of both.
             if (fault.Problem(plan) is null && !(fault.Nemesis.LosesDisk && faults.Exists(other => other.Nemesis.LosesDisk)))
                 faults.Add(fault);
         }

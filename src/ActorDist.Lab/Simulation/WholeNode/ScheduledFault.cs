@@ -20,7 +20,9 @@ internal sealed record ScheduledFault(string Kind, double At, double For, IReadO
 
     internal bool IsByOperator => Nemesis.LosesDisk || Nemesis.Name is "cancel-change" or "backup" or "restore";
 
-    /// <summary>Without the journal only RocksDB syncs, and the simulator cannot interrupt native code.</summary>
+    /// <summary>
+    /// Whether the fault requires the storage journal. Without it only RocksDB syncs, and the simulator cannot interrupt native code.
+    /// </summary>
     internal bool NeedsJournal => Nemesis.Name is "slow-disk" or "torn-log" or "damaged-log" || Aim == CrashAim.Sync;
 
     public override string ToString() => $"at {At:0.0##} s for {For:0.0##} s: {Label}";

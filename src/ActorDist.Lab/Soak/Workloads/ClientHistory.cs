@@ -110,7 +110,9 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
         ];
     }
 
-    /// <summary>In virtual time, a return and the client's next call can read the same time. They must keep their order.</summary>
+    /// <summary>
+    /// Returns a strictly increasing time. In a simulation, a return and the client's next call could otherwise tie and lose their order.
+    /// </summary>
     private long NextTime() => _lastTime = Math.Max(_lastTime + 1, run.Now);
 
     private static EventType TypeOf(OperationOutcome outcome) => outcome switch

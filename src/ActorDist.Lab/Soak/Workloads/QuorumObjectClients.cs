@@ -38,7 +38,7 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
         await Polling.UntilAsync(ReadMissingAsync, WorkloadPlace.Convergence, Interval, cancellation);
         return (allAnswered ? OperationOutcome.Ok : OperationOutcome.Failed, new JsonArray([.. found.Order().Select(number => (JsonNode)number)]));
 
-        // An object may still be a hint on another node.
+        // The caller polls this, because an object may still be a hint on another node.
         async Task<bool> ReadMissingAsync(CancellationToken token)
         {
             allAnswered = true;

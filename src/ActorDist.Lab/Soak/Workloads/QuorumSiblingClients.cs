@@ -15,7 +15,9 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
     private const string Strict = "sloppy=false&timeout=2s";
     private const int StepsPerKey = 40;
 
-    /// <summary>A put that takes longer may have been forwarded to two primaries, and then has two dots.</summary>
+    /// <summary>
+    /// The forwarding timeout, in nanoseconds. A put that takes longer may have been sent to two primaries, and then has two dots.
+    /// </summary>
     internal const long ForwardTimeout = 200_000_000;
 
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
@@ -40,7 +42,7 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
     {
         foreach (var key in Enumerable.Range(0, (_steps / StepsPerKey) + 1).Select(Key))
         {
-            // The get comes second, because it would repair the replicas.
+            // Inspect the replicas before the get, whose read repair would hide a difference.
             if (!await Polling.UntilAsync(async token => (await _nodes[0].PlacementAsync(key, token)).HasConverged, WorkloadPlace.Convergence, Interval, cancellation))
             {
                 Findings.Add(key, place.Run.Now, "its primaries do not converge");

@@ -54,7 +54,10 @@ internal static class SoakWorkloads
     public static List<(string Name, ISoakWorkload Clients)> Create(IEnumerable<string> names, WorkloadPlace place) =>
         [.. names.Select(name => (name, All[name](place with { Name = name })))];
 
-    /// <summary>Each client keeps to its scripts. If they took turns, all would soon be waiting for servers.</summary>
+    /// <summary>
+    /// Runs the group scripts that are assigned to this client. If clients rotated through all scripts, all would soon be waiting for
+    /// servers.
+    /// </summary>
     private static async Task GroupLifecycleAsync(Script script)
     {
         if (script.Client == 1)

@@ -32,7 +32,7 @@ internal static class CrdtSteps
                 async _ => await ReadAsync(cluster, node) is "news", ExperimentCluster.Patience, StepCluster.SampleInterval, cluster.Stop);
             if (!hasArrived)
                 return Finding.Violated($"The update did not reach {node} within {ExperimentCluster.Patience.TotalSeconds:0} s.");
-            // In a chain, the update can only have come from the previous node.
+            // Draw the message from the previous node, which is the only possible sender in a chain.
             if (hop > 0)
                 timeline.Add(new Mark(Math.Max(previous, timeline.Now - 0.6), MarkKind.Message, nodes[hop - 1], node, "news", Until: timeline.Now));
             previous = timeline.Now;

@@ -38,7 +38,7 @@ internal static class QuorumSteps
         await cluster.FreezeAsync("A larger w survives more lost disks. It also waits longer, and fails if fewer than w replicas answer.");
         if (times[majority - 1] >= 2 * Farthest)
             return Finding.Unknown($"The majority write took {times[majority - 1]} ms. It waited for every replica, or the machine is too busy.");
-        // Each bound lies halfway between the round trips to two neighbouring replicas.
+        // A write that waits for w replicas must take longer than the midpoint between the round trips to replicas w - 1 and w.
         return Finding.Of(
             times.Index().All(each => each.Item >= ((2 * each.Index) - 1) * gap) && times[0] < 2 * Farthest,
             $"The write returned after {times[0]} ms with w=1, {times[majority - 1]} ms with a majority and {times[^1]} ms with all {replicas.Length} replicas.");
@@ -103,7 +103,8 @@ internal static class QuorumSteps
         (string Node, string Value)[] writes = [(cluster.First, "draft"), (cluster.Last, "final")];
         TracedOperation[] traces = [];
 
-        // If anti-entropy brings the draft to the slow node between the writes, that node continues from the draft's timestamp.
+        // Retry with a new key if both writes show the same timestamp. That happens if anti-entropy brings the draft to the slow node
+        // between them.
         for (var attempt = 1; attempt <= 5 && traces.Select(StampOf).Distinct(StringComparer.Ordinal).Count() < 2; attempt++)
         {
             key = $"lww/{cluster.Key}-{attempt}";
@@ -167,7 +168,7 @@ internal static class QuorumSteps
         }
     }
 
-    /// <summary>A trace is known only after its operation, so its messages are played afterwards.</summary>
+    /// <summary>Animates a write's messages after it has finished, because its trace is not available earlier.</summary>
     private static async Task ReplayAsync(StepCluster cluster, TracedOperation write, int w)
     {
         var (timeline, began) = (cluster.Timeline, cluster.Timeline.Now);

@@ -86,7 +86,7 @@ internal sealed class FailoverMonitor
             bool[] survives = [survivors.Contains(each), fastSurvivors.Contains(each), known.Contains(each)];
             CheckStays(each, survives.Contains(false), survivors, elapsed);
 
-            // If its membership has no replica majority, half of the members may continue.
+            // A node whose known members include no replica majority may keep running if it is connected to half of its members.
             var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;
             var connected = groups.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max();
             CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);

@@ -43,7 +43,8 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
             }
         }
 
-        // A paused node cannot stop its shards in time, and neither can one that does not know of the majority. Fencing covers both.
+        // Whether the other node must have stopped its shards by now. One that was paused or does not know of the majority cannot, and
+        // fencing covers those cases.
         bool MustHaveYielded(Incarnation other) => Now - _lastPaused.GetValueOrDefault(other, double.MinValue) > times.Stop
             && other.Replicas.Epoch == replicas.Epoch && ExpectedSurvivors.Of([survivors.FindAll(other.HasMet)], replicas).Count > 0;
     }

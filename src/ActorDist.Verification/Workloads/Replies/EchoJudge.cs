@@ -32,7 +32,7 @@ public sealed class EchoJudge
             : Judgement.Held(Property, $"All {answered.Length} replies match their requests.", size);
     }
 
-    /// <summary>Maelstrom records the whole <c>echo_ok</c> body as the result.</summary>
+    /// <summary>Whether the result is a whole <c>echo_ok</c> body with the right value, which is how Maelstrom records it.</summary>
     private static bool IsWholeReply(Operation operation)
     {
         try

@@ -31,7 +31,7 @@ public sealed class ReplyCodec : IOperationCodec<string, string>
 
     private static string Text(JsonNode? value) => Sorted(value)?.ToJsonString() ?? Nothing;
 
-    /// <summary>Equal objects must give equal text, whatever the order of their fields.</summary>
+    /// <summary>Sorts the fields of objects, so that equal objects give equal text.</summary>
     private static JsonNode? Sorted(JsonNode? value) => value switch
     {
         JsonObject map => new JsonObject(

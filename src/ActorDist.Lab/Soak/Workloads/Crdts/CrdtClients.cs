@@ -39,7 +39,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
 
     public async Task FinishAsync(CancellationToken cancellation)
     {
-        // An interrupted deletion of a set can have reached any of its parts.
+        // Skip CRDTs whose deletion has an unknown outcome, because it may have reached only some parts of a set.
         foreach (var crdt in _crdts.Where(each => each.Deletion is not { Outcome: OperationOutcome.Unknown }))
         {
             var problem = await Polling.UntilNoProblemAsync(() => CompareAsync(crdt), WorkloadPlace.Convergence, Interval, cancellation);
@@ -97,7 +97,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
             }
 
             var crdt = _crdts[^1];
-            // The higher levels exchange whole states, which would hide a faulty delta.
+            // Use mostly local operations on some CRDTs. The higher levels exchange whole states, which would hide a faulty delta.
             level = crdt.IsMostlyLocal && random.Next(4) > 0 ? "local" : level;
             if (random.Next(3) == 0)
             {
@@ -154,7 +154,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
                 return $"{node.Name} does not answer a local read";
             if (Check(crdt, read, reply) is { } problem)
                 return problem;
-            // An empty CRDT that was only created need not spread.
+            // Treat a missing CRDT like an empty one, because a CRDT that was created but never updated need not replicate.
             var facts = reply.Json["value"] is { } value ? string.Join(' ', crdt.Type.Facts(value).Where(each => each.Count != 0)) : "";
             if (!string.Equals(first ??= facts, facts, StringComparison.Ordinal))
                 return $"{place.Nodes[0].Name} and {node.Name} do not converge";

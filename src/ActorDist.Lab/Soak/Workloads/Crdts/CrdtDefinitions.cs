@@ -6,7 +6,7 @@ namespace ActorDist.Lab.Soak.Workloads.Crdts;
 /// <summary>Every operation of every CRDT type.</summary>
 internal static class CrdtDefinitions
 {
-    /// <summary>These land in the same one of a set's 64 parts, so their updates meet in one state.</summary>
+    /// <summary>Elements that hash to the same one of a set's 64 parts, so that their updates conflict within one state.</summary>
     private static readonly string[] Elements = ["11", "1q", "q1", "qq"];
 
     private static readonly string[] Keys = ["a", "b"];
@@ -84,7 +84,9 @@ internal static class CrdtDefinitions
     private static CrdtUpdate Replace(int number, string? path = null, string at = "") =>
         new(new { Act = "set", Value = $"v{number}", path }, $"{at}v{number}") { Removes = Under(at) };
 
-    /// <summary>Some keys are written once and never removed, so every later read must have them.</summary>
+    /// <summary>
+    /// Draws an update or removal of a map key. Some keys are written once and never removed, so every later read must have them.
+    /// </summary>
     private static CrdtUpdate OfKey(Random random, int number, Func<string, CrdtUpdate> update) => (random.Next(4), Any(random, Keys)) switch
     {
         (0, var key) => new(new { Act = "remove", Path = key }) { Removes = Under($"{key}/") },
@@ -115,7 +117,9 @@ internal static class CrdtDefinitions
         };
     }
 
-    /// <summary>The edge from the end to the start would close a cycle, so it must add nothing.</summary>
+    /// <summary>
+    /// Draws an update of a DAG. One choice is an edge from the end to the start, which would close a cycle and so must add nothing.
+    /// </summary>
     private static CrdtUpdate Dag(Random random, int number) => random.Next(6) switch
     {
         0 => new(new { Act = "edge", From = "$", To = "^" }) { HasPrecondition = true },

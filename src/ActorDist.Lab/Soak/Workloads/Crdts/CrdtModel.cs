@@ -9,7 +9,10 @@ namespace ActorDist.Lab.Soak.Workloads.Crdts;
 /// </summary>
 internal sealed class CrdtModel
 {
-    /// <summary>Timestamps have milliseconds, and each tie adds one.</summary>
+    /// <summary>
+    /// The nanoseconds by which two writes must be apart for their timestamps to order them. Timestamps have millisecond resolution, and
+    /// each tie adds one.
+    /// </summary>
     private const long ClockMargin = 10_000_000;
 
     private readonly CrdtDefinition _type;
@@ -117,7 +120,8 @@ internal sealed class CrdtModel
             : sums.Contains(count) ? null
             : $"'{fact}' is {count}, but the nearest possible sum of its updates is {sums.MinBy(sum => Math.Abs(sum - count))}";
 
-        // In a map, a node keeps its whole count if it updates the key concurrently with the removal.
+        // Whether a removal certainly cancels an increment. In a map it may not: a node keeps its whole count if it updates the key
+        // concurrently with the removal.
         bool Erases(CrdtEvent removal, CrdtEvent change) => _certain.Contains(removal) && MustSee(removal, change)
             && (_type.Type is "resettable-counter"
                 || changes.TrueForAll(other => other.Node != change.Node || MustSee(removal, other) || MustSee(other, removal)));
@@ -127,7 +131,8 @@ internal sealed class CrdtModel
     {
         var shown = _shown.SelectMany(each => Additions(each.Fact)).ToList();
         var deletions = _possible.FindAll(each => each.Update!.Adds.Length == 0);
-        // Concurrent deletions can hit the same character. Those that have seen each other cannot.
+        // Find a lower bound on the deleted characters. Concurrent deletions can hit the same one, so count only causally ordered
+        // deletions.
         List<CrdtEvent> distinct = [];
         foreach (var deletion in deletions.Where(each => _certain.Contains(each) && distinct.TrueForAll(earlier => MustSee(each, earlier))))
             distinct.Add(deletion);

@@ -59,7 +59,8 @@ internal sealed class GroupScript(Script script)
         var (id, change, sent) = ($"{script.Name}-{script.Step}", script.Any(2, 1, 1, -1), script.Now);
         var body = new Request($"{script.Name}/{name}", change);
         var reply = await script.SendAsync(HttpMethod.Put, $"v1/requests/{id}", body, isKeyed: false);
-        // A request that the client or a node has resent does not follow a name to another group.
+        // End the script if the request may have been resent. NoSuchGroup is then valid, because a resent request does not follow a name to
+        // another group.
         if (reply.Error.Contains("NoSuchGroup", StringComparison.Ordinal) && script.Now - sent >= EarliestResend)
             throw new ScriptEndedException();
         if (Find(name) is null)
@@ -80,7 +81,8 @@ internal sealed class GroupScript(Script script)
     }
 
     /// <summary>
-    /// A request ID and an equal idempotency key on the scale route must deduplicate each other while the key is retained.
+    /// Whether to repeat the request on the scale route, with its ID as the idempotency key. The two must deduplicate each other while the
+    /// key is retained.
     /// </summary>
     private bool TriesOtherRoute(Reply first, TimeSpan sent) => first.IsDone && script.Now - sent < script.KeyLifetime / 8 && script.Random.Next(3) == 0;
 

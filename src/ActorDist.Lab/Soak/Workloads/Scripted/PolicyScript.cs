@@ -95,7 +95,8 @@ internal sealed class PolicyScript(Script script, ScriptedGroup group)
         var (reply, state) = (await script.PostAsync($"{url}?metric={metric}"), await group.StateAsync());
         var size = (int?)state?["desiredCapacity"];
 
-        // Until a server is reported, the group may have no owner, and then scales its desired size.
+        // An upper bound on the server count that the policy saw. Until a server is reported, the group may have no owner, and the policy
+        // then uses the desired size.
         var most = _mayBeShrinking ? ScriptedGroup.Max : least == 0 || size < _size ? _size : (int?)state?["activeCapacity"] ?? 0;
         var allowed = Enumerable.Range(least, Math.Max(most - least, 0) + 1)
             .Select(serving => Math.Clamp(policy.Rule(_size, serving, metric), ScriptedGroup.Min, ScriptedGroup.Max)).ToList();
@@ -109,7 +110,9 @@ internal sealed class PolicyScript(Script script, ScriptedGroup group)
         _size = expected;
     }
 
-    /// <summary>The number of active servers only rises, unless the group has shrunk since it last converged.</summary>
+    /// <summary>
+    /// A lower bound on the group's active servers. It is the current count, which can only rise, or 0 if the group may still be shrinking.
+    /// </summary>
     private async Task<int> LeastServingAsync()
     {
         _mayBeShrinking &= $"{(await script.GetAsync($"{group.Path}/history")).Json["activities"]?[0]?["kind"]}" is not "Converged";

@@ -103,7 +103,9 @@ internal static class RecipeScripts
         }
     }
 
-    /// <summary>The line holds the contenders in the order of their requests, and the holder once for each time that it has entered.</summary>
+    /// <summary>
+    /// Checks a lock against a model queue. It lists the contenders in request order, and the holder once per re-entrant acquisition.
+    /// </summary>
     private static async Task LockAsync(Script script)
     {
         var (recipe, line) = (new Recipe(script, "lock"), new List<string>());
@@ -130,7 +132,8 @@ internal static class RecipeScripts
     }
 
     /// <summary>
-    /// The holders are the longest prefix of the queue that fits the limit, so no waiter is overtaken. A writer takes all permits.
+    /// Checks permits against a model queue. The holders are its longest prefix that fits the limit, so no waiter is overtaken. A writer
+    /// takes all permits.
     /// </summary>
     private static async Task PermitsAsync(Script script)
     {

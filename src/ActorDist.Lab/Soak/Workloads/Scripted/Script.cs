@@ -103,7 +103,7 @@ internal sealed class Script(
         });
         if (place.Faults.IsStable(_began, place.Run.Now))
             return reply.Outcome == Outcome.Decided ? reply : throw new ScriptEndedException();
-        // The next script would create further objects that it cannot check either.
+        // Pause before ending, or the next script would at once create more objects that it cannot check either.
         await Task.Delay(Interval, CancellationToken.None);
         throw new ScriptEndedException();
     }

@@ -25,7 +25,7 @@ internal static class SingleWriterScripts
         {
             var index = script.Random.Next(text.Length + 1);
             var delete = script.Random.Next(Math.Min(2, text.Length - index) + 1);
-            // One operation of an op-text cannot do both.
+            // An op-text edit cannot both delete and insert.
             var insert = type is "op-text" && delete > 0 ? "" : $"{script.Step}é{(char)('a' + script.Step)}";
             await crdt.AcceptAsync(new { Act = "edit", index, delete, insert });
             text = text.Remove(index, delete).Insert(index, insert);
@@ -53,7 +53,10 @@ internal static class SingleWriterScripts
             : null);
     }
 
-    /// <summary>The concurrent workloads must tolerate a rejection of these updates.</summary>
+    /// <summary>
+    /// Checks that updates are accepted if their preconditions hold. The concurrent workloads cannot, because they must tolerate
+    /// rejections.
+    /// </summary>
     private static async Task PreconditionsAsync(Script script)
     {
         var (set, graph) = (new Crdt(script, "2p-set"), new Crdt(script, "2p2p-graph"));
@@ -82,7 +85,9 @@ internal static class SingleWriterScripts
         }
     }
 
-    /// <summary>With n = 2, even three replicas have a fallback. It must count towards neither pw nor pr.</summary>
+    /// <summary>
+    /// Checks that a fallback counts toward neither pw nor pr. It uses n = 2, so that even three replicas leave one as a fallback.
+    /// </summary>
     private static async Task PrimariesAsync(Script script)
     {
         while (await script.NextAsync(Steps * 3))

@@ -207,7 +207,7 @@ internal sealed class StreamClients : ISoakWorkload
             async token =>
             {
                 ends = await _place.Nodes[0].Client.EventsAsync(token);
-                // A fault may have added a node, or taken one away.
+                // Compare with the current member count, because a fault may have added or removed a node.
                 return ends.Count == (await _place.Nodes[0].Client.MembersAsync(token)).Members.Count;
             },
             WorkloadPlace.Convergence,
