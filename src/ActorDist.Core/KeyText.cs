@@ -39,6 +39,8 @@ internal static class KeyText
         return at == length ? left.Length.CompareTo(right.Length) : Rank(left[at]).CompareTo(Rank(right[at]));
     }
 
-    /// <summary>Surrogates stand for code points above all others, but their UTF-16 units lie below U+E000.</summary>
+    /// <summary>
+    /// Ranks a UTF-16 unit in code point order. Surrogates stand for the highest code points, although their units lie below U+E000.
+    /// </summary>
     private static int Rank(char unit) => char.IsSurrogate(unit) ? unit + 0x10000 : unit;
 }

@@ -24,7 +24,7 @@ public static class PlainText
         };
         if (text.Contains('\0', StringComparison.Ordinal))
             throw new FormatException("it contains zero bytes, so it is binary or UTF-16 without a byte-order mark; save it as UTF-8");
-        // Some editors end lines with a carriage return alone; a comment would go on to the end of the file.
+        // Convert CR-only line endings, or a comment would run to the end of the file.
         return text.Contains('\n', StringComparison.Ordinal) ? text : text.Replace('\r', '\n');
     }
 

@@ -133,7 +133,7 @@ internal sealed class Machine(string name)
     private string CreateHome()
     {
         var home = $"{Files}/home";
-        // Environment.GetFolderPath returns nothing for a folder that does not exist.
+        // Create this folder, because Environment.GetFolderPath returns an empty path for one that does not exist.
         Directory.CreateDirectory($"{home}/.local/share");
         Directory.CreateDirectory($"{home}/.config");
         return home;

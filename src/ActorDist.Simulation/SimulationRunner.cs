@@ -26,7 +26,8 @@ public static class SimulationRunner
     {
         ArgumentNullException.ThrowIfNull(scenario);
         var call = ScenarioCall.Of(scenario, argument);
-        // A scenario in a class library runs with the dependencies of the program that uses it.
+        // Find an assembly with a runtimeconfig.json. A class library has none, so its scenario runs with the dependencies of the program
+        // that uses it.
         var tests = new[] { scenario.Method.Module.Assembly, Assembly.GetEntryAssembly() }.Concat(AppDomain.CurrentDomain.GetAssemblies())
             .FirstOrDefault(each => each is { IsDynamic: false } && File.Exists(Path.ChangeExtension(each.Location, ".runtimeconfig.json")))
             ?? throw new NotSupportedException("The simulator requires a build output with a runtimeconfig.json file.");

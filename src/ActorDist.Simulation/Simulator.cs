@@ -93,7 +93,10 @@ internal static class Simulator
         }
     }
 
-    /// <summary>Counts its own sleeps instead of reading a clock, so time at a breakpoint or in a stopped process does not count.</summary>
+    /// <summary>
+    /// Watches for a run that hangs, and returns the reason. It counts its own sleeps instead of reading a clock, to exclude time at a
+    /// breakpoint or in a stopped process.
+    /// </summary>
     private static string? Watch(TimeSpan stepTimeout)
     {
         var (run, step, steps) = (TimeSpan.Zero, TimeSpan.Zero, 0L);

@@ -8,7 +8,7 @@ namespace ActorDist.SimulationHost;
 /// <summary>Runs a sequence of plans, each on new machines, and stops at the first that does not pass.</summary>
 internal static class Batch
 {
-    /// <summary>Static HTTP clients keep their connections, so each cluster gets its own ports.</summary>
+    /// <summary>The size of each plan's port range. Plans cannot reuse ports, because static HTTP clients keep their connections.</summary>
     private const int PortsPerPlan = 400;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);

@@ -9,7 +9,7 @@ internal static class StartupHook
     public static void Initialize()
     {
         ProcessTable.Current = new SimulatedProcessTable();
-        // The disk model sees the framework's sync, but not the node's direct call to libc.
+        // Sync through .NET, because the disk model cannot see the node's direct calls to libc.
         AppContext.SetSwitch("ActorDist.Storage.PortableSync", isEnabled: true);
     }
 }

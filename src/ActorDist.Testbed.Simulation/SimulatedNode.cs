@@ -97,7 +97,8 @@ internal sealed class SimulatedNode : HostedNode
 
         bool HasStarted()
         {
-            // The cluster starts the next node once this one has an address, as its start-up may wait for other members.
+            // Publish the address before start-up ends. The cluster then starts the next node, which this node's start-up may be waiting
+            // for.
             var address = ((FindSystem() as ExtendedActorSystem)?.Provider as IRemoteActorRefProvider)?.DefaultAddress;
             Address = address?.ToString() ?? Address;
             return _lifetime?.ApplicationStarted.IsCancellationRequested ?? address is not null;
@@ -163,7 +164,7 @@ internal sealed class SimulatedNode : HostedNode
     private async Task RunAsync(SimulatedProgram program)
     {
         await program.Main();
-        // Akka does this in a handler of ProcessExit, which the simulator does not raise.
+        // Run coordinated shutdown here. Akka would do it in a ProcessExit handler, but the simulator does not raise that event.
         if (ActorSystems.On(_machine) is { } system && system.Settings.Config.GetBoolean("akka.coordinated-shutdown.run-by-clr-shutdown-hook"))
             await ShutDownAsync(system);
     }

@@ -8,7 +8,8 @@ internal static class StartupHook
 {
     public static void Initialize()
     {
-        // Under a host program, the tests and xunit are not among the process's dependencies.
+        // Resolve missing assemblies from the tests' folder. Under a host program, the tests and xunit are not among the process's
+        // dependencies.
         var tests = Path.GetDirectoryName(typeof(SimulatedCluster).Assembly.Location)!;
         AssemblyLoadContext.Default.Resolving += (context, name) =>
             Path.Combine(tests, $"{name.Name}.dll") is var file && File.Exists(file) ? context.LoadFromAssemblyPath(file) : null;

@@ -19,7 +19,7 @@ internal sealed class TestbedSimulator : ISimulator
                 Stopwatch.GetElapsedTime(TimeHooks.StartTimestamp, operation.Return ?? operation.Call).TotalSeconds,
                 "counterexample",
                 operation.Text.Length > 80 ? $"{operation.Text[..80]}..." : operation.Text));
-        // The disk model sees the framework's sync, but not an embedded replica's direct call to libc.
+        // Sync through .NET, because the disk model cannot see an embedded replica's direct calls to libc.
         AppContext.SetSwitch("ActorDist.Storage.PortableSync", isEnabled: true);
     }
 

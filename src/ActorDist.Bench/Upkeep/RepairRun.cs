@@ -47,7 +47,8 @@ internal sealed class RepairRun(int missed, int bytes, BenchTimeline timeline)
         progress.Report("measuring the same load on equal replicas");
         var after = await RatesAsync(windows => windows == during.Count);
 
-        // A stale read shows only the node's own disk. It also repairs the key, so a miss must not be retried.
+        // Verify the repair with stale reads, which show only the node's own disk. Do not retry a miss, because the read itself repairs the
+        // key.
         progress.Report($"reading every register from {away.Name}");
         using var repaired = new ItemClients([away]);
         await repaired.MakeAsync(

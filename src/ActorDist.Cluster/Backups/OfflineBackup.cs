@@ -99,7 +99,7 @@ public static class OfflineBackup
         // A local actor system, only for the serializers of DistributedData.
         var config = ConfigurationFactory.ParseString("akka { loglevel = OFF, stdout-loglevel = OFF }")
             .WithFallback(DistributedData.DefaultConfig())
-            // Akka's last-write-wins types store their strings with a serializer of Akka.Remote.
+            // Add Akka.Remote's configuration, because Akka's last-write-wins types store their strings with one of its serializers.
             .WithFallback(ConfigurationFactory.FromResource<Akka.Remote.RemoteSettings>("Akka.Remote.Configuration.Remote.conf"));
         var system = ActorSystem.Create("backup", BootstrapSetup.Create().WithConfig(config)
             .And(new NodeStorageSetup(storage))
@@ -127,7 +127,7 @@ public static class OfflineBackup
 
     private static void WriteOperationCrdts(OperationStore store, ReplicaId self, BackupWriter file)
     {
-        // Loading an object replays its log in memory. It sends and commits nothing.
+        // The real types are safe to use offline: loading an object replays its log in memory, and sends and commits nothing.
         var shared = new OperationObjects(new Origin(self, 1), CrdtSettings.Default, store, replica => $"{replica}", static (_, _, _) => { });
         foreach (var stored in store.Load())
         {

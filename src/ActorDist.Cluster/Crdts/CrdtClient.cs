@@ -134,7 +134,7 @@ internal sealed class CrdtClient(
     private async IAsyncEnumerable<CrdtView> WatchAsync(
         CrdtName name, ReplicatedDataType type, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        // Only the latest value matters, so a slow reader skips intermediate ones.
+        // Drop values if the reader is slow, because only the latest one matters.
         var views = Channel.CreateBounded<CrdtView>(new BoundedChannelOptions(16) { FullMode = BoundedChannelFullMode.DropOldest });
         var subscriber = system.ActorOf(CrdtSubscriber.Props(_replicator, _cluster, name, type, views.Writer));
         try

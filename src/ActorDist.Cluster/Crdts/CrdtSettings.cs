@@ -32,7 +32,7 @@ public sealed record CrdtSettings(TimeSpan Timeout, int MaxState, DeliveryFault?
         var keys = root.Whole("actordist.crdts.max-keys");
         if (keys is < 1 or > 1_000_000)
             throw new ConfigurationException($"actordist.crdts.max-keys must be from 1 to 1000000; it is {keys}.");
-        // A gossip message carries up to max-delta-elements states and must fit in one frame.
+        // Limit the state size, because a gossip message carries up to max-delta-elements states and must fit in one frame.
         var largest = root.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size")
             / root.Whole("akka.cluster.distributed-data.max-delta-elements");
         return size >= 1024 && size <= largest

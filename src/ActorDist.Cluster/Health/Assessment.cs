@@ -60,7 +60,8 @@ internal sealed record Assessment(
         var hasMajority = Passes("registers");
         var registers = Probe is { } probe && probe.ReadsQuorum != hasMajority ? Unknown : hasMajority ? Available : Unavailable;
 
-        // A request runs on the owner of its shard, so it depends on that node's majority. An unreachable member keeps its shards.
+        // Scaling requests can be partly available in a partition. Each needs a majority at its shard's owner, and an unreachable member
+        // keeps its shards.
         var hasReadyPeer = Findings.Any(finding => finding is { Check: "ready", Status: HealthStatus.Ok } && !IsSelf(finding.Node));
         var isSplit = Members.Any(member => member.IsSuspected || member.State is SeenNode.Unreachable or "down");
         var hasFullDisk = Nodes.Any(node => node.Answers && !node.CanWrite);
@@ -71,7 +72,8 @@ internal sealed record Assessment(
             _ => registers,
         };
 
-        // Without a sloppy quorum, the check describes only the worst-placed key, so other keys may still work.
+        // A failed check may mean only partial availability. Without a sloppy quorum it describes the worst-placed key, and other keys may
+        // still work.
         var hasPeers = Nodes.Count(node => node.Answers) > 1;
         var quorum = Passes("quorum-store") ? Available : hasPeers && Replicas.Epoch > 0 && DependsOnKey() ? Partial : Unavailable;
         return
@@ -121,7 +123,7 @@ internal sealed record Assessment(
         foreach (var same in StalledShards.Where(_ => registers != Unavailable).GroupBy(finding => finding.Remedy, StringComparer.Ordinal))
             yield return string.Join(' ', same.Select(finding => finding.Message).Append(same.Key));
 
-        // A lost majority already explains why a member is not ready.
+        // Omit the not-ready reason if the lost majority already explains it.
         if (Probe?.NotReady is { } reason && (registers != Unavailable || !IsMember || Probe.RejectsWrites || Replicas.Epoch == 0))
             yield return reason;
         foreach (var same in OtherProblems().GroupBy(finding => finding.ToString(), finding => finding.Node, StringComparer.Ordinal))

@@ -29,7 +29,9 @@ public static class ActorDistHosting
 {
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Replication frames can exceed Akka.Remote's default limit. The application's own settings override these.</summary>
+    /// <summary>
+    /// Raises Akka.Remote's frame limits, which replication frames can exceed. The application's own settings override these.
+    /// </summary>
     private static readonly Config Frames = ConfigurationFactory.ParseString(
         "akka.remote.dot-netty.tcp { maximum-frame-size = 4 MiB, send-buffer-size = 2 MiB, receive-buffer-size = 2 MiB }");
 
@@ -117,7 +119,7 @@ public static class ActorDistHosting
 
     private static Config ConfigOf(IServiceProvider services) => services.GetRequiredService<EmbeddedConfig>().Root;
 
-    /// <summary>The identity is final only after the storage has been opened.</summary>
+    /// <summary>Returns the node's identity, which is final only after the storage has been opened.</summary>
     private static NodeIdentity IdentityOf(IServiceProvider services) => services.GetRequiredService<NodeDisk>().Directory.Identity;
 
     private static void WarnOfMistakes(ActorSystem system, EmbeddedConfig config)

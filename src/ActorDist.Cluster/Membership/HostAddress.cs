@@ -73,7 +73,9 @@ public sealed record HostAddress
     /// <summary>HOST:PORT.</summary>
     public override string ToString() => $"{Host}:{Port}";
 
-    /// <summary>The last label needs a letter, so that a mistyped IPv4 address is not taken for a name.</summary>
+    /// <summary>
+    /// Whether the text is a host name. Its last label needs a letter, so that a mistyped IPv4 address is not taken for one.
+    /// </summary>
     private static bool IsName(string host)
     {
         var labels = (host.EndsWith('.') ? host[..^1] : host).Split('.');

@@ -318,7 +318,7 @@ internal sealed class RecipeClient(
         if (Stopwatch.GetElapsedTime(sentAt) < bound || await AttachAsync(session, key) is not { } ended)
             return result;
 
-        // The session's status could not be read, and the command may have been applied.
+        // If the session's status cannot be read, report an unknown outcome, unless the command itself definitely failed.
         if (ended.Outcome != OutcomeKind.Done)
             return result.Outcome == OutcomeKind.Failed ? result : ended with { Outcome = OutcomeKind.Unknown };
         await SendAsync(key, new RecipeCommand(RecipeOperation.Evict) { Session = $"{session}" }.Encode(), default);

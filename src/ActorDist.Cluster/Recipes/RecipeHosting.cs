@@ -17,7 +17,7 @@ public static class RecipeHosting
     internal static IServiceCollection AddRecipeClient(this IServiceCollection services, Func<IServiceProvider, NodeIdentity> node) => services
         .AddSingleton(provider =>
         {
-            // The disk ID keeps a new cluster with the same node names from issuing the session IDs of a lost one.
+            // Include the disk ID, so that a new cluster with the same node names cannot reissue the session IDs of a lost one.
             var identity = node(provider);
             return new SessionGroups($"{identity.Name}-{identity.DiskId.ToString()[..8]}", identity.Incarnation);
         })

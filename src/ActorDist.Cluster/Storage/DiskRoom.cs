@@ -42,7 +42,7 @@ internal sealed class DiskRoom(string path, long keepFree)
         }
         catch (DriveNotFoundException)
         {
-            // Writes to open files would still succeed, but would be lost when the node stops.
+            // Report this as a fault. Writes to open files would still succeed, but would be lost when the node stops.
             return $"{path} was moved or deleted while the node was running. Restore it, or restart the node";
         }
     }

@@ -137,6 +137,8 @@ internal static class LogFileCheck
 
     private static int PayloadLength(ReadOnlySpan<byte> header) => BinaryPrimitives.ReadUInt16LittleEndian(header[4..]);
 
-    /// <summary>RocksDB masks stored CRCs, because a CRC over data with embedded CRCs is weak.</summary>
+    /// <summary>
+    /// Computes a CRC in the masked form that RocksDB stores. It masks them because a CRC over data with embedded CRCs is weak.
+    /// </summary>
     private static uint MaskedCrc(ReadOnlySpan<byte> bytes) => BitOperations.RotateRight(Crc32C.Of(bytes), 15) + 0xa282ead8u;
 }

@@ -22,7 +22,7 @@ internal sealed class RocksDbDatabase : SafeHandle
         _options = options;
         _families = families;
         rocksdb_writeoptions_set_sync(_syncedWrite, 1);
-        // A scan of one large family must not push the hot blocks of the others out of the small cache.
+        // Scans bypass the block cache, so that one large family cannot push out the hot blocks of the others.
         rocksdb_readoptions_set_fill_cache(_scanOptions, 0);
     }
 

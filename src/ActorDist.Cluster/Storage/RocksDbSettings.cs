@@ -26,8 +26,8 @@ internal static class RocksDbSettings
         "track_and_verify_wals_in_manifest=true",
         $"db_write_buffer_size={options.WriteBufferSize}",
         $"write_buffer_size={options.WriteBufferSize}",
-        // Each active column family holds one arena block. At the default of 1/8 of the buffer, seven would fill it and cause endless
-        // flushes.
+        // Use small arena blocks, because each active column family holds one. At the default of 1/8 of the write buffer, seven families
+        // would fill it and cause endless flushes.
         $"arena_block_size={options.WriteBufferSize / BlocksPerWriteBuffer}",
         $"max_total_wal_size={options.WriteBufferSize * LogPerWriteBuffer}",
         $"max_open_files={options.MaxOpenFiles}",

@@ -33,7 +33,8 @@ internal static class StorageCheck
         var last = logged;
         if (damage is not null)
         {
-            // If the journal continues from just before the damage, the torn write was a journal flush, and the journal still has its data.
+            // Cut off the damage only if the journal continues from just before it. The torn write was then a journal flush, whose data the
+            // journal still has.
             last = Math.Max(last, RocksDbDatabase.LastSequence(path, RocksDbSettings.UpToDamage(settings)));
             if (journal.Reach(last) == last || journal.Reach(last) < synced)
                 throw damage.Refusal();

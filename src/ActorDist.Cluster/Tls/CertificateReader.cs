@@ -33,7 +33,7 @@ public static class CertificateReader
         return all.Count > 0 ? all : throw new CryptographicException("there is no certificate in PEM (-----BEGIN CERTIFICATE-----) in it");
     }
 
-    /// <summary>A Windows editor may have added a byte order mark or saved the file as UTF-16.</summary>
+    /// <summary>Decodes a file's text, allowing for the byte order mark or UTF-16 that a Windows editor may have used.</summary>
     private static string Text(byte[] content)
     {
         using var reader = new StreamReader(new MemoryStream(content), Encoding.UTF8, detectEncodingFromByteOrderMarks: true);
@@ -100,7 +100,7 @@ public static class CertificateReader
         return (own, all);
     }
 
-    /// <summary>On Windows, TLS works only with keys that were imported through PKCS #12.</summary>
+    /// <summary>Reimports the certificate through PKCS #12 on Windows, where TLS works only with keys imported that way.</summary>
     private static X509Certificate2 Usable(X509Certificate2 certificate) => OperatingSystem.IsWindows()
         ? X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null)
         : certificate;

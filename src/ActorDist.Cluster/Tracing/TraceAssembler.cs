@@ -151,7 +151,8 @@ internal sealed class TraceAssembler
     {
         var exchanges = starts.Select(first => first.Exchange).ToHashSet(StringComparer.Ordinal);
 
-        // If other exchanges use a key too, an fsync is kept only if one of these exchanges was waiting for it.
+        // An fsync step does not name its exchange. If untraced operations use the same key, show the fsync only if a traced one was
+        // waiting for it.
         HashSet<(string Node, string Subject)> shared = [], waiting = [];
         foreach (var each in order)
         {

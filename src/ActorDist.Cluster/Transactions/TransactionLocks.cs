@@ -116,7 +116,8 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
         else if (Array.Exists(votes, vote => vote?.Kind is VoteKind.Never or VoteKind.Forgotten)
             && Array.TrueForAll(await StepAllAsync(StepKind.Abort, transaction), vote => vote is not null))
         {
-            // No locks remain, but markers may: the transaction could have committed long ago on a node that crashed while removing them.
+            // Schedule the removal of any commit markers too. The transaction may have committed long ago, on a node that crashed while
+            // removing them.
             spent.Add(transaction);
         }
     }

@@ -28,8 +28,8 @@ internal sealed class TransactionVotes(TransactionLocks locks, Settlements settl
             isAlone &= Interlocked.Decrement(ref _voting) == 0;
         }
 
-        // Reply now and settle in the background. Defer that only for a lone transaction without read locks: concurrent ones already share
-        // fsyncs, and waiters do not settle read locks early.
+        // Reply now and settle in the background. Delay the settlement for batching only if the transaction ran alone and has no read
+        // locks. Concurrent transactions already share fsyncs, and a delayed read lock would block its waiters.
         if (isAlone && !turn.IsInDemand && participants.All(participant => participant.IsWritten))
             settlements.SettleSoon(transaction);
         else

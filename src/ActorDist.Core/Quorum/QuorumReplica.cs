@@ -216,7 +216,7 @@ public sealed class QuorumReplica : IQuorumPort
 
     private void Dispatch(in QuorumEnvelope envelope)
     {
-        // Another cluster's message, or one meant for a disk that this node no longer has.
+        // Drop a message for another cluster, or for a disk that this node no longer has.
         if (!string.Equals(envelope.Cluster, _options.Cluster, StringComparison.Ordinal) || envelope.To != _options.Self)
             return;
         var from = envelope.From;

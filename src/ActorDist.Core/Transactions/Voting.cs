@@ -44,8 +44,8 @@ internal static class Voting
         if (!isOutdated || register.Version < stamp.Version)
             return Deny(register, stamp);
 
-        // The register can answer Never only if it still has all records since the stamp. An absent register's version may be a floor that
-        // only one replica has. Copying the locks then forces a write, so that every later majority also refuses.
+        // Answer Never only if the register still has all records since the stamp. For an absent register, copy the locks to force a write.
+        // Its version may be a floor that only one replica has, and every later majority must refuse too.
         var refusal = new Vote(register.Forgotten > stamp.Version ? VoteKind.Forgotten : VoteKind.Never);
         return new Voted(refusal, register.Exists || locks.IsInUse ? locks : locks with { });
     }

@@ -49,7 +49,7 @@ internal sealed class ClientConversation(
         }
         catch (OperationCanceledException) when (ending.IsCancellationRequested)
         {
-            // Kestrel may signal a closed connection before the reader sees the end of the input.
+            // Treat a closed connection as the client leaving. Kestrel may signal it before the reader sees the end of the input.
             reason = stopping.IsCancellationRequested ? "the node is stopping"
                 : connection.ConnectionClosed.IsCancellationRequested ? Left : "the connection was closed";
         }

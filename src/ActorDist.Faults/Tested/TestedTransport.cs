@@ -33,7 +33,8 @@ public sealed class TestedTransport : Transport
     /// <inheritdoc/>
     public override async Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen()
     {
-        // AddFaults checks the transports and reports the start itself, after the application's start-up code.
+        // Check the transports and report the start here only for a HOCON-only set-up. AddFaults does both itself, after the application's
+        // start-up code.
         var isHoconOnly = !System.Settings.Setup.Get<TestedIdentity>().HasValue;
         if (_identity is not null && isHoconOnly)
             TestedHosting.RequireOnlyTestedTransports(System, _identity.Name);

@@ -50,7 +50,8 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
 
             await victim.PauseAsync(cancellation);
             var (applied, caught) = await LookAsync(burst, before, prefix, cancellation);
-            // One record could still be on its way to the replicas, so the first attempts require two requests.
+            // In the first attempts, require two interrupted requests, because the record of a single one could still be on its way to the
+            // replicas.
             if (caught.Length >= (attempt < MaxAttempts / 3 ? 2 : 1))
                 return caught;
             await victim.ResumeAsync(cancellation);

@@ -35,7 +35,7 @@ internal sealed class WorkloadUnderFaults(string name, string claim, Func<Worklo
             {
                 await BreakAsync(cluster, cancellation);
 
-                // Each client may still have one operation in flight that started before the heal.
+                // Discount one reply per client, because each may still have an operation in flight from before the heal.
                 var before = work.Answered + work.History.Clients;
                 await Polling.UntilAsync(() => work.Answered > before, ExperimentCluster.Patience, cancellation);
                 coverage = coverage.AfterHealing(work.Answered - before);

@@ -92,7 +92,8 @@ internal static class JudgeCommand
             await using var progress = new JudgeProgress(Console.Error.WriteLine, TimeSpan.FromSeconds(2));
             var events = Read(file, progress);
 
-            // The file's bytes are garbage now. Without a collection they would add their whole size to the peak memory of the check.
+            // Collect the file's bytes, which are no longer needed. Otherwise they would add their whole size to the peak memory of the
+            // check.
             if (events.Count > ManyEvents)
                 GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
             progress.BeginCheck(events.Count(each => each.Type == EventType.Ok));

@@ -130,7 +130,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     private void RecordTraffic()
     {
         var last = _seconds.IsEmpty ? _frames[0].At : _seconds[^1].At;
-        // A run from before this server started says nothing about these nodes.
+        // Ignore a finished traffic run from before this server started, because it says nothing about these nodes.
         if (TrafficFiles.Read(Scene.Home) is not { } traffic
             || (_traffic is null && traffic.State is "ended" && traffic.StartedAt.ToUnixTimeMilliseconds() < last))
         {

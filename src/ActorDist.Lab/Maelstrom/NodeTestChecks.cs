@@ -29,7 +29,7 @@ internal sealed class NodeTestChecks(
         using var timeout = new CancellationTokenSource(CheckerTimeout);
         var reading = new HistoryReading(Initial: null, FailedCas.NeverHappened, NilRead.Observation);
 
-        // Without the final reads, a node that was merely behind would seem to have lost data.
+        // Skip the checkers if the final reads were cancelled. Without them, a node that was merely behind would seem to have lost data.
         var judges = isCancelled && workload.IsEventuallyConsistent ? [] : workload.Judges;
         var judged = judges.ToDictionary(
             judge => judge, judge => HistoryJudges.Run(judge, history, reading, timeout.Token), StringComparer.Ordinal);

@@ -13,7 +13,7 @@ internal static class StrayOptions
     {
         var afterDashes = parsed.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash).Skip(1).Count();
 
-        // Text that is copied from a web page may have an en dash or an em dash instead of two hyphens.
+        // Also match a leading en dash or em dash, which text copied from a web page may have instead of two hyphens.
         var errors =
             from token in parsed.GetResult(arguments)?.Tokens.SkipLast(afterDashes) ?? []
             where token.Value is ['-' or '\u2013' or '\u2014', not (>= '0' and <= '9'), ..]

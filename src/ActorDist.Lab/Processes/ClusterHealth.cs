@@ -36,7 +36,8 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         if (home.Running.Count == 0 || home.Alive.Count > home.Running.Count || home.Cloud is { State: not NodeState.Running })
             commands = commands.Append(StartCommand);
 
-        // One node can run a pbm command for all. Links heal first, because a node cannot rejoin across a partition.
+        // List each pbm command once, because one node can run it for all. Put "fault heal" first, because a node cannot rejoin across a
+        // partition.
         var distinct = commands.DistinctBy(command => command.Split(' ', 3) is ["pbm", _, var rest] ? rest : command, StringComparer.Ordinal)
             .OrderBy(command => !command.EndsWith(" fault heal", StringComparison.Ordinal));
         return new ClusterHealth(

@@ -9,7 +9,9 @@ namespace ActorDist.Lab.Processes;
 /// <remarks>Create it before the change.</remarks>
 internal sealed class ShardWait(ClusterHome home, string action, NodeProcess[] nodes, TimelineWatch watch)
 {
-    /// <summary>Long enough for the production profile's split-brain resolver, which decides if there is no crash evidence.</summary>
+    /// <summary>
+    /// The longest wait. It covers the production profile's split-brain resolver, which decides if there is no crash evidence.
+    /// </summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
@@ -64,7 +66,7 @@ internal sealed class ShardWait(ClusterHome home, string action, NodeProcess[] n
             return "not every node lists its shards";
         _after = homes;
 
-        // Akka rebalances until no two regions differ by more than one shard.
+        // The shards count as balanced once no two regions differ by more than one, which is when Akka stops rebalancing.
         var counts = shards.Regions.Select(region => region.Shards.Count).ToList();
         var hasRegion = shards.Regions.Any(region => string.Equals(region.Name, nodes[0].Name, StringComparison.Ordinal));
         return !_before.Keys.All(homes.ContainsKey) ? "some shards have not restarted"

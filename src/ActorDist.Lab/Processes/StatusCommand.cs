@@ -32,7 +32,7 @@ internal static class StatusCommand
                 }
                 else
                 {
-                    // In a narrow terminal, the table would break addresses and numbers across lines.
+                    // Use at least 120 columns, or the table would break addresses and numbers across lines.
                     AnsiConsole.Profile.Width = Math.Max(AnsiConsole.Profile.Width, 120);
                     AnsiConsole.Write(TableOf(nodes, health));
                     foreach (var node in nodes.Where(node => node.IsCoordinator))

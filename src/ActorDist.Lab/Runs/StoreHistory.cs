@@ -63,7 +63,7 @@ internal sealed class StoreHistory(RunRecorder run, string store, int clients, F
         run.Timeline.Add(seen.ToMark());
         run.Seen?.Invoke(seen);
 
-        // An operation that spans two phases says nothing about the availability in either.
+        // Do not attribute an operation that spans two phases to either, because it says nothing about their availability.
         phase = string.Equals(phase, run.CurrentPhase, StringComparison.Ordinal) ? phase : RunRecorder.AcrossPhases;
         lock (_lock)
         {

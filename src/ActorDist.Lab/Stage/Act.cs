@@ -62,7 +62,7 @@ internal sealed class Act(string experiment, RunRecorder recorder, int number)
     /// <summary>Its recording so far, without the first <paramref name="known"/> marks.</summary>
     public TakeBody Take(int known)
     {
-        // Read first: a body with a verdict must have all marks, and an open fault must last until Seconds.
+        // Read these before the marks and faults, so that a body with a verdict has all marks and an open fault lasts until Seconds.
         var (ending, seconds) = (_ending, recorder.Timeline.Now);
         return new TakeBody(
             Id, experiment, HasModelTime ? 0 : ending?.Seconds ?? seconds,

@@ -25,7 +25,7 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
     /// <summary>A few operations per second and node: enough to watch, and few enough to check minutes of history.</summary>
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Short enough that an orphaned shard gets a request within seconds.</summary>
+    /// <summary>The gap between scaling requests. It is short, so that an orphaned shard gets a request within seconds.</summary>
     private static readonly TimeSpan RequestGap = TimeSpan.FromMilliseconds(100);
 
     private const int Requests = 500;

@@ -74,7 +74,7 @@ internal sealed class MemberStory(string name, bool isMember)
 
         TimelineStep Crashed(EventLine decided)
         {
-            // The detail is "refused n1, n3; vetoed by nobody".
+            // The event's detail reads "refused n1, n3; vetoed by nobody". The text below uses only its first part.
             _phase = Phase.Down;
             var text = $"{decided.From} downed {name} on crash evidence, not phi: its port {decided.Detail?.Split(';')[0]}";
             return Step("downed", text) with { By = decided.From ?? decided.Node };

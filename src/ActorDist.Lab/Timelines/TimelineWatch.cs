@@ -10,7 +10,7 @@ namespace ActorDist.Lab.Timelines;
 /// <summary>Feeds a <see cref="Timeline"/> from a local cluster. It follows a node of the majority, and fails over. Thread-safe.</summary>
 internal sealed class TimelineWatch : IAsyncDisposable
 {
-    /// <summary>Nodes collect each other's events every 200 ms. Waiting longer than that puts them in order.</summary>
+    /// <summary>How long events are held back for sorting. It must exceed the 200 ms at which nodes collect each other's events.</summary>
     private static readonly TimeSpan Lag = TimeSpan.FromSeconds(1);
 
     /// <summary>A node may die with events uncollected, so the shards are listed again after this long without an event.</summary>

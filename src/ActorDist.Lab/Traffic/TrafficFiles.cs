@@ -15,7 +15,7 @@ internal static class TrafficFiles
         if (stored is not { State: not "ended" } || IsClaimed(home))
             return stored;
 
-        // The run may have written its verdict and ended since the first read.
+        // Read again, because the run may have written its verdict and ended since the first read.
         var last = HomeFile.Read<TrafficStatus>(home, StatusFile) ?? stored;
         var unfinished = last.Audit with { Verdict = "unknown", Sentence = "The traffic ended before its final audit." };
         return last with { State = "ended", Audit = last.State is "ended" || last.Audit.Verdict is "violated" ? last.Audit : unfinished };

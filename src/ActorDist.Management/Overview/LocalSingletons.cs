@@ -38,7 +38,7 @@ internal sealed class LocalSingletons(ExtendedActorSystem system)
             actors.AddRange(actors[i].Children.OfType<ActorRefWithCell>().Take(limit - actors.Count));
         actors.AddRange(LocalRegions.Of(system).Actors.OfType<ActorRefWithCell>());
 
-        // An actor that is being created has no cell yet.
+        // Underlying is null for an actor that is still being created.
         _managers = [.. actors.Where(actor => actor.Underlying?.Props?.Type == typeof(ClusterSingletonManager))];
         _proxiedPaths =
         [

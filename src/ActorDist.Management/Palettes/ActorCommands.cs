@@ -37,7 +37,7 @@ internal sealed class ActorCommands : CommandHandlerActor
         var pending = new Stack<IActorRef>([_system.SystemGuardian, _system.Guardian]);
         while (pending.TryPop(out var actor))
         {
-            // An actor that stops meanwhile loses its props.
+            // Skip an actor that has stopped during the walk, whose Props are gone.
             if (actor is not ActorRefWithCell { Underlying: { IsTerminated: false, Props.Type: { } type } } cell)
                 continue;
             counts[type] = counts.GetValueOrDefault(type) + 1;

@@ -90,7 +90,7 @@ public sealed class KnownSettings
         }
         catch (Exception e)
         {
-            // These readers report bad values with exceptions of many types.
+            // Catch broadly, because these readers report bad values with exceptions of many types.
             return e.Message.ReplaceLineEndings(" ");
         }
     }

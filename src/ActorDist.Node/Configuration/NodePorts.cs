@@ -43,7 +43,7 @@ internal sealed class NodePorts(NodeSettings settings)
                 if (endPoint.Address.Equals(IPAddress.IPv6Any))
                     probe.DualMode = true;
 
-                // On Windows, this option would let the probe bind a port that is in use.
+                // Skip this option on Windows, where it would let the probe bind a port that is in use.
                 if (!OperatingSystem.IsWindows())
                     probe.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, optionValue: true);
                 probe.Bind(endPoint);

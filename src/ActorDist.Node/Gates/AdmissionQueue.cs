@@ -58,7 +58,8 @@ internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
     /// <summary>Frees the places of blocked operations, and rejects the operations that have waited too long.</summary>
     public void Tick(TimeSpan now, bool hasUnreachableMember)
     {
-        // Overload slows all operations. One is blocked only if a later one has overtaken it, or if a member is known to be silent.
+        // Slowness alone does not make an operation blocked, because overload slows them all. A later one must have overtaken it, or a
+        // member must be unreachable.
         var blockedBefore = now - TimeSpan.FromTicks(Math.Max(MinHold.Ticks, BlockedFactor * _usualDuration.Ticks));
         _running.RemoveWhere(each => each.Until <= now
             || (each.Started <= blockedBefore && (hasUnreachableMember || each.Number < _newestFinished)));

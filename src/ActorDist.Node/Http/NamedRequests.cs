@@ -74,7 +74,7 @@ internal static class NamedRequests
             return;
         }
 
-        // Older versions scope a key by the path as it was sent. If that is an unusual spelling, the key is claimed under both.
+        // Claim the key under both the raw and the canonical path if they differ, because older versions scope it by the raw path.
         string[] scopes = [$"{http.Request.Path}", CanonicalRequest.PathOf(http.Request, endpoint)];
         List<EffectClaim> claims = [];
         foreach (var scope in scopes.Distinct(StringComparer.Ordinal))

@@ -153,7 +153,7 @@ internal sealed class NodeCheck(NodeSettings settings)
         try
         {
             var clock = Stopwatch.StartNew();
-            // A write-through write reports a failed sync. FileStream.Flush(true) does not.
+            // Use write-through, because it reports a failed sync and FileStream.Flush(true) does not.
             const FileOptions Synced = FileOptions.DeleteOnClose | FileOptions.WriteThrough;
             using (var file = File.OpenHandle(probe, FileMode.CreateNew, FileAccess.Write, options: Synced))
             {

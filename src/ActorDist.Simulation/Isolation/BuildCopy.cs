@@ -38,7 +38,7 @@ internal static class BuildCopy
             var earlier = Directory.GetDirectories(copies).Where(each => each.Length == copy.Length)
                 .OrderByDescending(Directory.GetLastWriteTimeUtc).ToList();
             Create(tests, staging, earlier.Find(each => each.Contains(rewriter, StringComparison.Ordinal)));
-            // Another test run may still use a recent copy.
+            // Keep the newest copies, which another test run may still be using.
             foreach (var old in earlier.Skip(KeptCopies))
                 Directory.Delete(old, recursive: true);
         });

@@ -35,7 +35,8 @@ internal static class StaticsRewriter
         var enterByReference = module.ImportReference(typeof(Statics).GetMethod(nameof(Statics.EnterByReference)));
         foreach (var type in module.GetTypes().ToList())
         {
-            // An explicit static constructor runs before the type's first method, and may set the fields of other types.
+            // If a type has an explicit static constructor, trigger it on entry to its methods, as the runtime does. It may set the fields
+            // of other types.
             var isEager = !type.IsBeforeFieldInit && type.GetStaticConstructor() is not null && !IsCompilerCache(type);
             foreach (var method in type.Methods.Where(method => method.HasBody))
                 Instrument(method, enter, enterByReference, entersOwnType: isEager && method.IsStatic != method.IsConstructor);
@@ -65,7 +66,8 @@ internal static class StaticsRewriter
         var code = method.Body.GetILProcessor();
         foreach (var (instruction, type) in uses)
         {
-            // Branches, handlers and breakpoints refer to the first instruction, so that object becomes the start of the inserted code.
+            // Overwrite the original instruction with the start of the inserted code, and add a copy after it. Branches, handlers and
+            // breakpoints point to the original object, so they then run the inserted code too.
             var first = instruction.Previous is { OpCode.OpCodeType: OpCodeType.Prefix } prefix ? prefix : instruction;
             var moved = Instruction.Create(OpCodes.Nop);
             (moved.OpCode, moved.Operand, first.OpCode, first.Operand) = (first.OpCode, first.Operand, OpCodes.Ldtoken, type);

@@ -57,7 +57,7 @@ internal sealed class TcpSocket
         var isAny = wanted.Equals(IPAddress.Any);
         if (!isAny && !IPAddress.IsLoopback(wanted) && !wanted.Equals(machine.Address))
             return Errno.AddressNotAvailable;
-        // Kestrel listens on localhost with an IPv4 and an IPv6 socket. The first one gets all connections.
+        // Let one process bind a port once per address family, as Kestrel does for localhost. Its first socket gets all connections.
         if (Network.Listeners.GetValueOrDefault(address.Port, []).Exists(other =>
             !other.IsClosed && (isAny || other.Covers(wanted)) && (machine.Address is null || other.Owner == Owner)
             && (other.Owner != Owner || other.Local.AddressFamily == address.AddressFamily)))

@@ -14,7 +14,7 @@ internal static class Counterexample
         var shown = operations.Take(Operations / 2).Union(operations.TakeLast(Operations / 2)).ToList();
         return [.. shown.Concat(Nearest(faults, Faults)).Concat(Nearest(errors, Errors)).OrderBy(each => each.Seconds)];
 
-        // Each operation gets a share, so a busy moment cannot displace a quiet one.
+        // Takes the nearest events of each operation in turn, so that those around one busy moment cannot use up the limit.
         IEnumerable<TimelineEvent> Nearest(List<TimelineEvent> events, int count) => events.Intersect(shown
             .SelectMany(operation => events.OrderBy(each => Math.Abs(each.Seconds - operation.Seconds)).Take(count).Index())
             .OrderBy(ranked => ranked.Index).Select(ranked => ranked.Item).Distinct().Take(count));

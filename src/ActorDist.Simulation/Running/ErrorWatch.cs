@@ -19,7 +19,7 @@ internal sealed class ErrorWatch
 
     public void Read(Machine machine, string line)
     {
-        // Microsoft's console logger puts the message on the line after the level.
+        // Count the line after a "fail:" or "crit:" header as an error, because Microsoft's console logger puts the message there.
         var isError = _followsHeader || Array.Exists(Markers, line.Contains);
         _followsHeader = line.StartsWith("fail: ", StringComparison.Ordinal) || line.StartsWith("crit: ", StringComparison.Ordinal);
         if (!isError)

@@ -49,7 +49,7 @@ internal sealed class PrivateRuntime
         var start = StartInfo(seed, arguments);
         // Each collection scans the stacks of all simulated threads, so fewer are faster. This is 128 MiB in hexadecimal.
         start.Environment.TryAdd("DOTNET_GCgen0size", "8000000");
-        // Settings from the caller's environment would make a seed mean different things to different people.
+        // Remove inherited settings, so that a seed gives the same run in every environment.
         foreach (var name in start.Environment.Keys.Where(name => IsSetting(name) || IsProxy(name) || OverridesHome(name)).ToList())
             start.Environment.Remove(name);
         start.WorkingDirectory = Directory.CreateDirectory(Path.Combine(folder, $"disks-{Guid.NewGuid():N}")).FullName;
@@ -84,7 +84,7 @@ internal sealed class PrivateRuntime
         Environment =
         {
             [Patcher.HashSeedVariable] = $"{seed}",
-            // Libraries size their thread pools and spin counts by the number of processors.
+            // Fix the processor count, because libraries size their thread pools and spin counts by it.
             ["DOTNET_PROCESSOR_COUNT"] = "1",
             ["DOTNET_SYSTEM_IO_DISABLEFILELOCKING"] = "1",
             ["DOTNET_EnableDiagnostics"] = "0",

@@ -93,7 +93,7 @@ internal static class Ownership
     {
         ref var context = ref ContextOf(Thread.CurrentThread);
         var own = context;
-        // The task of an async method keeps its context in place of a state.
+        // Switch to the task's execution context to read its process. An async method's task keeps that context in its state field.
         context = StateOf(task) as ExecutionContext ?? CapturedBy(task);
         var process = context is null || IsEmpty(context) ? null : Carried.Value;
         context = own;

@@ -45,7 +45,10 @@ internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, FaultInjecto
     private static string? Expiring(RegisterKey key, RegisterState state) =>
         state.Exists && key.Kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName && !IsUptimeNote(key) ? "the idempotency record" : null;
 
-    /// <summary>Uptime notes are not leaks: there is at most one per period, and they must last as long as the scaling requests.</summary>
+    /// <summary>
+    /// Whether the key is an uptime note. Those are not leaks: there is at most one per period, and they must last as long as the scaling
+    /// requests.
+    /// </summary>
     private static bool IsUptimeNote(RegisterKey key) => key.Text.StartsWith($"{ReceiptStateMachine.KindName}/{KeyLifetime.Notes:x16}", StringComparison.Ordinal);
 
     private static string? Garbage(RegisterKey key, RegisterState state) =>

@@ -24,7 +24,8 @@ internal sealed class KilledActor : ActorBase
     /// <summary>Replaces the application's actors, and those of Akka that would start new ones.</summary>
     public static void ReplaceAll(ExtendedActorSystem system)
     {
-        // Further passes find the children of actors that were handling a message during the previous pass.
+        // The limit on passes over the actors. Later passes find the children of actors that were handling a message during the previous
+        // one.
         const int MostPasses = 10;
         for (var pass = 0; pass < MostPasses; pass++)
         {

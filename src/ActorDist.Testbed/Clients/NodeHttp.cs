@@ -17,7 +17,7 @@ internal static class NodeHttp
     {
         SslOptions = LabCredentials.ClientOptions(),
         ConnectTimeout = TimeSpan.FromSeconds(2),
-        // An idle connection may belong to a node process that has since been killed.
+        // Drop idle connections quickly, because they may belong to a node process that has since been killed.
         PooledConnectionIdleTimeout = TimeSpan.FromSeconds(1),
     });
 

@@ -13,7 +13,7 @@ namespace ActorDist.Testbed.Judging;
 /// </summary>
 internal sealed partial class TextValues
 {
-    /// <summary>Chosen so that it cannot collide with a time, count or process ID in a verdict's text.</summary>
+    /// <summary>The first number assigned to a value. It cannot collide with a time, count or process ID in a verdict's text.</summary>
     private const long FirstNumber = -9_000_000_000_000_000_000;
 
     private readonly Dictionary<string, long> _numbers = new(StringComparer.Ordinal);

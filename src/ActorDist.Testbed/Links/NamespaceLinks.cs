@@ -90,7 +90,7 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        // The kernel removes the bridge together with the lab's namespace.
+        // Delete only the nodes' namespaces. The kernel removes the bridge together with the lab's own.
         foreach (var name in _made)
             await RunAsync($"ip netns del {name}", CancellationToken.None);
         _made.Clear();

@@ -67,7 +67,7 @@ public class HostedNode : TestedNode
         {
             _configure(builder.Services, this);
             host = builder.Build();
-            // Start-up code that waits for other nodes may block its thread and ignore the token.
+            // Start on another thread, because start-up code that waits for other nodes may block and ignore the token.
             await Task.Run(() => host.StartAsync(cancellation), cancellation).WaitAsync(cancellation);
             _system = host.Services.GetService<ActorSystem>() ?? throw new InvalidOperationException(
                 $"{Name} has no actor system. Call services.AddAkka, or register an ActorSystem as a singleton.");
@@ -111,7 +111,7 @@ public class HostedNode : TestedNode
         if (WasKilled)
             KilledActor.ReplaceAll((ExtendedActorSystem)_system!);
 
-        // Terminate() would run coordinated shutdown if the application's HOCON says so.
+        // Stop the guardian directly, because Terminate() would run coordinated shutdown if the application's HOCON enables that.
         ((ExtendedActorSystem)_system!).Guardian.Stop();
         await _stopped.WaitAsync(StopTimeout);
     }

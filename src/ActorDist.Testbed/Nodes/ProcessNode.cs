@@ -43,7 +43,7 @@ public sealed class ProcessNode : TestedNode
         (var process, _logged) = LoggedProcess.Start(Prepare(), LogFile);
         (_process, _identity, _isPaused) = (process, ProcessIdentity.Of(process.Id), false);
         var ended = process.WaitForExitAsync(CancellationToken.None);
-        // Its start-up code may wait for all the nodes that start after it.
+        // Extend the timeout per node, because this node's start-up code may wait for all those that start after it.
         var timeout = Patience + (TimeSpan.FromSeconds(10) * (Cluster.Nodes.Count - 1));
         if (await Task.WhenAny(started, ended, Task.Delay(timeout, cancellation)) != started)
         {

@@ -17,7 +17,7 @@ internal static class AtomicFile
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException && OperatingSystem.IsWindows() && attempt < 100)
             {
-                // Windows cannot replace a file while a reader has it open.
+                // Wait and retry, because Windows cannot replace a file while a reader has it open.
                 Thread.Sleep(20);
             }
         }

@@ -87,7 +87,7 @@ internal sealed class PortableProcessTable : ProcessTable
             UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            // A shell warns on standard error if the user's locale is not installed.
+            // Use the C locale, because a shell warns on standard error if the user's locale is not installed.
             Environment = { ["LC_ALL"] = "C" },
         });
         if (tool.WaitForExit(ToolTimeout))

@@ -16,7 +16,8 @@ internal static class WindowsProcesses
 
     public static bool Send(Process process, Signal signal)
     {
-        // The .NET host shuts down on Ctrl+Break. It reaches only a process group on the sender's console.
+        // Send Ctrl+Break in place of SIGTERM, because the .NET host shuts down on it. It reaches only a process group on the sender's
+        // console.
         if (signal == Signal.Terminate)
             return GenerateConsoleCtrlEvent(CtrlBreak, process.Id);
 

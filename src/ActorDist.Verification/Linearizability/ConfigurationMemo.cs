@@ -138,7 +138,8 @@ internal sealed class ConfigurationMemo<TState>
     {
         const int Evicted = -1;
 
-        // The buckets are rebuilt afterwards, so they can hold the new positions meanwhile. Parents precede their children.
+        // Reuse the bucket array, which is rebuilt afterwards, to map old positions to new ones. One pass suffices, because parents precede
+        // their children.
         var (moved, completed, kept) = (_buckets, _slots[_current].Completed, 0);
         for (var index = Root; index < _count; index++)
         {

@@ -34,7 +34,7 @@ internal sealed class CycleSearch(TransactionHistory history, long steps)
         AddFirst("G2-item", order => Adjacent(All | order));
         if (IsSpent)
         {
-            // Classifying a cycle is expensive but detecting one is cheap, and an unclassified cycle still rules out serializability.
+            // The budget ran out, so just look for any cycle. That is cheap, and an unclassified cycle still rules out serializability.
             foreach (var (kind, suffix) in Orders)
             {
                 if (found.Exists(each => string.Equals(SuffixOf(each.Name), suffix, StringComparison.Ordinal)))

@@ -41,7 +41,7 @@ internal sealed class BenchClient(int number, IReadOnlyList<IRegisterDoor> doors
     {
         var key = BenchKeys.Name(which);
         var reply = await NextDoor().GetAsync(key, stale, cancellation);
-        // A stale read may predate the key's creation.
+        // Accept a missing value from a stale read, which may predate the key's creation.
         return reply.Error is not null || reply.Value is { Length: BenchKeys.ValueBytes } || (stale && reply.Value is null)
             ? reply
             : throw new ClusterException($"A wrong answer: {key} was written with {BenchKeys.ValueBytes} bytes and "

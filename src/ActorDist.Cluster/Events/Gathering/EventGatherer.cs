@@ -55,7 +55,7 @@ public sealed class EventGatherer : ReceiveActor, IWithTimers
 
     private void Gather()
     {
-        // A node does not know the full membership until it is Up.
+        // Wait until this node is Up, because it does not know the full membership before.
         if (_cluster.SelfMember.Status == MemberStatus.Up)
             _gathered.KnowMembers(_cluster.State.Members.Select(NodeDirectory.NameOf).ToHashSet(StringComparer.Ordinal));
         if (_gathered.Readers > 0)

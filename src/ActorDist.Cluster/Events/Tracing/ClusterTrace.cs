@@ -68,7 +68,9 @@ internal sealed class ClusterTrace(ActorSystem system, TraceRecorder recorder) :
             .Select(lane => $"The record of {lane.Key} ends after {TraceRecorder.MaxSteps} steps. Trace a key with less traffic."),
     ];
 
-    /// <summary>A peer that does not answer is not asked again.</summary>
+    /// <summary>
+    /// Sends a request to the recording peers and returns their steps. A peer that does not answer is dropped from later requests.
+    /// </summary>
     private async Task<Dictionary<string, TraceStep[]>> AskPeersAsync(object question)
     {
         var answers = await Task.WhenAll(_recording.Select(async peer =>

@@ -27,7 +27,7 @@ internal static class Refusals
         }
         catch (SocketException e) when (e.SocketErrorCode is SocketError.OperationNotSupported or SocketError.InvalidArgument)
         {
-            // Wine lacks the option, and does not need it.
+            // Ignore the error: Wine lacks the option, and does not need it.
         }
     }
 

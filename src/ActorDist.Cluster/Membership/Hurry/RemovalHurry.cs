@@ -59,7 +59,8 @@ internal sealed class RemovalHurry(UniqueAddress crashed) : UntypedActor, IWithT
 
     private void Follow((bool IsConverged, IReadOnlySet<Address> SeenBy) gossip)
     {
-        // If the seen set shrank, another change has created a new gossip version that must be spread.
+        // Trigger the leader once gossip has converged. If fewer members have seen it than before, there is a new gossip version, so spread
+        // that.
         if (gossip.IsConverged)
             _core.Tell(AkkaTicks.LeaderActions);
         else if (!gossip.SeenBy.IsSupersetOf(_seenBy))

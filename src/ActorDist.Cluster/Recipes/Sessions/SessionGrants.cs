@@ -184,7 +184,10 @@ internal sealed class SessionGrants(IRecipes recipes, SessionId session, Cancell
         return result;
     }
 
-    /// <summary>Sends from the thread pool: a command may run the replica engine on the calling thread, which may hold the gate.</summary>
+    /// <summary>
+    /// Releases a grant from the thread pool, because a command may run the replica engine on the calling thread, which may hold this
+    /// class's lock.
+    /// </summary>
     private Task<RecipeResult> ReleaseAsync(ContenderKey key, long token)
     {
         var release = new RecipeCommand(RecipeOperation.Release) { Session = $"{session}", Name = key.Contender, Token = token };

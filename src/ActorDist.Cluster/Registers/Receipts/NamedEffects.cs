@@ -100,7 +100,7 @@ public sealed class NamedEffects
 
     private async Task<EffectClaim> WriteAsync(Attempt attempt, byte[] reply)
     {
-        // At the key limit, retries of existing keys must still be answered.
+        // At the key limit, look the key up first, because retries of existing keys must still be answered.
         if (_book.NoRoomFor(attempt.Request) is not null && await FindAsync(attempt) is { } known)
             return known;
         var period = await _book.PeriodAsync();

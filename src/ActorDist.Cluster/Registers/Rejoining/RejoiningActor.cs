@@ -111,7 +111,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         if (_parts.Engine is { Replica: null, Cluster: not null })
         {
-            // The engine is still loading its stored state.
+            // Try again shortly, because the engine is still loading its stored state.
             Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Moment);
             return;
         }

@@ -29,7 +29,7 @@ internal sealed class FrameWriter(Stream stream) : IDisposable
             var bytes = Encode(frame);
             _waiting.Enqueue(bytes);
             _waitingBytes += bytes.Array!.Length;
-            // This completes synchronously unless the socket is full.
+            // Start draining if the queue was empty. That completes synchronously unless the socket is full.
             if (_waiting.Count == 1)
                 _ = DrainAsync(bytes);
         }

@@ -51,7 +51,7 @@ internal sealed class PeerStream : IDisposable
             }
             catch (Exception e)
             {
-                // No error may end the loop: the node would stay on Akka.Remote without a warning.
+                // Catch every error. If this loop ended, the node would stay on Akka.Remote without a warning.
                 error = e is OperationCanceledException ? $"no answer within {connectTimeout.TotalSeconds:0} s" : e.Message.TrimEnd('.');
             }
 

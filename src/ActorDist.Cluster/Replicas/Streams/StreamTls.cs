@@ -27,7 +27,7 @@ internal static class StreamTls
                 {
                     TargetHost = peer.Host,
                     ClientCertificateContext = tls.Certificate.Context,
-                    // A resumed session would keep the certificates from before a renewal.
+                    // Disable session resumption, which would keep using the certificates from before a renewal.
                     AllowTlsResume = false,
                     CertificateChainPolicy = TrustAnchors.Offline(),
                     RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>

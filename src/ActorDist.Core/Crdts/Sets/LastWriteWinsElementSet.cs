@@ -80,7 +80,7 @@ public sealed class LastWriteWinsElementSet : ICrdt<LastWriteWinsElementSet>
     private static LastWriteWinsElementSet Of(string element, ElementTimes times) =>
         new(Empty.Times.Add(new Element(element), times));
 
-    /// <summary>Rejects the timestamp 0, which is reserved for "never".</summary>
+    /// <summary>Validates a timestamp. 0 is rejected, because it is reserved for "never".</summary>
     private static HybridTimestamp Later(HybridTimestamp time) =>
         time.Packed > 0 ? time : throw new ArgumentOutOfRangeException(nameof(time), time, "the time 0 stands for never");
 }

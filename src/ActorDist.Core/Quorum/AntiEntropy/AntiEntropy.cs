@@ -149,7 +149,8 @@ internal sealed class AntiEntropy(
                 current.HasLeftSome |= differ.IsPartial;
                 if (differ.LastLeaf < current.LastLeaf)
                 {
-                    // The peer compared only the first leaf. The next exchange will find the others.
+                    // The peer compared only the first of the requested leaves. Ask it for one leaf at a time from now on, and leave the
+                    // rest to the next exchange.
                     current.HasLeftSome = true;
                     _narrow.Add(current.Peer);
                 }

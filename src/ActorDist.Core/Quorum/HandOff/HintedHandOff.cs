@@ -118,7 +118,7 @@ internal sealed class HintedHandOff(
             return;
         }
 
-        // A batch that never arrives must not hold up the hints behind it. The next pass tries it again.
+        // Give up on this batch until the next pass, so that it does not hold up the hints behind it.
         _underWay.Remove(target);
         _incompletePasses.Add(target);
         SendNext(target);

@@ -68,7 +68,7 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
         var place = state.WaiterList.FindIndex(waiter => waiter.Is(command.Session, command.Name));
         if (place >= 0)
         {
-            // An earlier request of this contender is already queued. Its reply may have been lost.
+            // This contender is already queued, perhaps after a lost reply. Keep its place if it asks for the same number of permits.
             return state.WaiterList[place].Permits == permits
                 ? WaitInPlace(state, place, command, ticket)
                 : Unchanged(RecipeStatus.Mismatch, number: state.WaiterList[place].Permits);

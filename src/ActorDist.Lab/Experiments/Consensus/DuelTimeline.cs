@@ -17,7 +17,7 @@ internal static class DuelTimeline
         var (started, marks, rows) = (new List<Ballot>(), new List<Mark>(), new List<SequenceRow>());
         var end = (Duel.Run(seed, _ => new AtOnce(), Ballots, Sent).Milliseconds + 0.5) / 1000;
 
-        // The pace comes first, because a live player starts with the first marks that it gets.
+        // Insert the playback speed first, because a live player starts playing as soon as it gets any marks.
         marks.InsertRange(0, [
             new Mark(0, MarkKind.Pace, "", Value: end / SecondsOnScreen),
             new Mark(0, MarkKind.Caption, "A ballot is a numbered attempt: prepare, then accept. A node that has promised a ballot rejects all lower ones."),

@@ -50,7 +50,7 @@ internal sealed class LoadConnection : IDisposable
     /// <returns>The body of the answer, or null after a timeout, a reset or the loss of the connection.</returns>
     public async Task<byte[]?> PutAsync(string path, string json, TimeSpan timeout)
     {
-        // A failed TLS handshake must not pass for a slow node.
+        // Rethrow a connection failure, so that a failed TLS handshake is not mistaken for a slow node.
         if (_running.IsFaulted)
             await _running;
         var (answer, body) = (new Answer(), Encoding.UTF8.GetBytes(json));

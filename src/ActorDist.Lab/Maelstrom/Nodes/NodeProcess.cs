@@ -85,7 +85,7 @@ internal sealed class NodeProcess : INodeProcess
     /// <summary>Signals the process group, or the process alone if it has none.</summary>
     private void Send(Signal signal)
     {
-        // The group does not exist until setsid has run.
+        // Fall back to the process if signalling the group fails, because the group does not exist until setsid has run.
         if (_identity is { IsAlive: true } own && !(HasGroups && LinuxProcessTable.SendToGroup(own, signal)))
             own.Send(signal);
     }

@@ -140,7 +140,7 @@ internal sealed class TestClients(
         if (type == EventType.Info || (type == EventType.Ok && call.EndsProcess))
             _processOf[client] += options.Work.Clients;
 
-        // An operation that spans two phases says nothing about the availability in either.
+        // Do not attribute an operation that spans two phases to either, because it says nothing about their availability.
         phase = string.Equals(phase, run.CurrentPhase, StringComparison.Ordinal) ? phase : RunRecorder.AcrossPhases;
         lock (_lock)
         {

@@ -42,7 +42,7 @@ internal sealed class Transactions(SeededRandom random, KeyPool keys, string wri
         return new JsonArray(write, key, value);
     }
 
-    /// <summary>The reply must repeat the request, with the values of the reads filled in.</summary>
+    /// <summary>Checks that the reply repeats the request, with the values of the reads filled in.</summary>
     private void Check(JsonArray asked, JsonNode? done)
     {
         if (done is not JsonArray steps || steps.Count != asked.Count)

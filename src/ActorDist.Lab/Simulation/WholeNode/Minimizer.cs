@@ -14,7 +14,7 @@ internal sealed class Minimizer(Func<ClusterPlan, Task<ClusterOutcome>> run, Tex
     public async Task<(ClusterPlan Plan, ClusterOutcome Outcome)> RunAsync(IReadOnlyList<ClusterPlan> batch, ClusterOutcome failure)
     {
         var (earlier, plan, runs) = (batch.SkipLast(1).ToArray(), batch[^1], 0);
-        // Earlier seeds change the order of events, so a failure may need them.
+        // Drop the earlier seeds only if the failure remains without them, because they change the order of events.
         if (earlier.Length > 0 && await FailsAsync([], plan, "the earlier seeds of the batch"))
             earlier = [];
         if (plan.Workloads.Count > 1)

@@ -93,7 +93,7 @@ internal sealed class PlanGenerator(int seed)
     {
         var isDemo = OneIn(16);
         var plan = WithFaults(isDemo ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], []) : DrawCluster());
-        // Resending requests after a restore requires their idempotency records.
+        // Do not shorten the retention in a plan with backups, because resending requests after a restore needs their idempotency records.
         var backsUp = plan.Faults.Any(fault => fault.Kind is "backup" or "restore");
         var shortRetention = !backsUp && plan.Profile is "production" && OneIn(8);
         var away = Some(plan.Names.Take(plan.Replicas), plan.Replicas / 2);

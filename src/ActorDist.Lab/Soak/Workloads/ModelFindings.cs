@@ -35,7 +35,7 @@ internal sealed class ModelFindings(ClientHistory history)
                 : Judgement.Undecided(Property, UnknownReason.NothingTested, "The workload ended before its answers were compared with the model.", size);
         }
 
-        // A read that was repeated until a timeout counts once.
+        // Show a read that was polled until a timeout only once in the counterexample.
         var witness = operations.Where(each => string.Equals(each.Key, first.Key, StringComparison.Ordinal) && each.Call <= first.Time)
             .DistinctBy(each => (each.Summary, each.Requests is [var only] && each.Input is null && each.Return < first.Time ? only.At : (object)each.Call))
             .TakeLast(MostWitnesses).Select(each => new WitnessOperation(each.Process, each.Call, each.Return, each.Summary));

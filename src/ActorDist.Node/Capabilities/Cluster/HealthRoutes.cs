@@ -117,7 +117,7 @@ public static class HealthRoutes
             var region = ClusterSharding.Get(system).ShardRegion(ScalingRequestRegistration.TypeName);
             await region.Ask<CurrentRegions>(GetCurrentRegions.Instance, RegionTimeout);
 
-            // This reason comes last, because it tells the operator that the restore can start.
+            // Report "awaiting a restore" only if nothing else is wrong, because it tells the operator that the restore can start.
             var awaitsRestore = services.GetService<ConsensusClient>() is { AwaitsRestore: true }
                 && services.GetRequiredService<IReplicas>().View.WaitingFor is null;
             var fault = (awaitsRestore ? null : await services.GetRequiredService<QuorumProbe>().FaultAsync())

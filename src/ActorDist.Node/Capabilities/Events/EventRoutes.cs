@@ -49,7 +49,7 @@ public static class EventRoutes
                 $"This node has reached its limit of {events.Readers} event readers (actordist.events.max-readers). Use another node.");
         }
 
-        // Events are not buffered per client, so a slow client loses some.
+        // Track the position that the client has reached. Events are not buffered per client, so a slow one can miss some.
         var told = EventPosition.Parse(after);
         await ServerSentEvents.ServeAsync(http, ReadAllAsync(reader, default), (output, read) => Write(output, told, read, kinds, since), stopping);
     }

@@ -81,7 +81,8 @@ internal sealed class FailoverMonitor
         var fastSurvivors = ExpectedSurvivors.Of(fastGroups, replicas);
         foreach (var each in running)
         {
-            // A node that is cut off during a replica change decides by the replica set that it knows.
+            // Also compute the survivors for the replica set that this node knows, which is outdated if it was cut off during a replica
+            // change.
             var known = each.Replicas.Epoch == replicas.Epoch ? survivors : ExpectedSurvivors.Of(groups, each.Replicas);
             bool[] survives = [survivors.Contains(each), fastSurvivors.Contains(each), known.Contains(each)];
             CheckStays(each, survives.Contains(false), survivors, elapsed);

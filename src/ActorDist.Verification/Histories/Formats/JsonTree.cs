@@ -18,7 +18,7 @@ internal static class JsonTree
 
     private static JsonObject Map((string Name, JsonNode? Value)[] fields, bool isEvent)
     {
-        // Inside a value, names that differ only in case are different keys.
+        // Match names case-sensitively in a value whose keys differ only in case, so that they stay distinct.
         var ignoresCase = isEvent || fields.DistinctBy(field => field.Name, StringComparer.OrdinalIgnoreCase).Count() == fields.Length;
         var map = new JsonObject(new JsonNodeOptions { PropertyNameCaseInsensitive = ignoresCase });
         foreach (var (name, value) in fields)

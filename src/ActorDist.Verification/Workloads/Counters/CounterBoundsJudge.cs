@@ -48,7 +48,7 @@ public sealed class CounterBoundsJudge
 
             if (each.Input.Amount is not null)
             {
-                // An add may count from its call, and must count from its return.
+                // An add may take effect from its call, which moves one bound. It must have done so by its return, which moves the other.
                 var mayOnly = stage == 0;
                 least += mayOnly == amount < 0 ? amount : 0;
                 most += mayOnly == amount > 0 ? amount : 0;

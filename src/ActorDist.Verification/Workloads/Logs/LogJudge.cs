@@ -122,7 +122,7 @@ public sealed class LogJudge
         return null;
     }
 
-    /// <summary>The history ends with an empty poll, although an acknowledged message was never returned.</summary>
+    /// <summary>Finds an acknowledged message that was never returned, although the history ends with an empty poll.</summary>
     private static Finding? FindUnseen(Operation[] operations, Operation[] unseen) =>
         unseen is [var send, ..] && operations[^1] is var last && IsAnsweredPoll(last) && last.Output.Entries.Count == 0 && last.Call > send.Return
             ? new Finding("unseen", [send, last], $"its final poll was empty, but no poll ever returned {send.Output.Entries[0]}, which was acknowledged")

@@ -69,7 +69,8 @@ internal sealed class CrdtModel
     {
         ConflictRule.Permanent => true,
         ConflictRule.Timestamp => HasLaterTimestamp(removal, addition),
-        // Akka's map holds one value per key, so a concurrent write that has lost to the value keeps that value alive.
+        // In Akka's map, a removal must win only if no write of the key is concurrent with it. Even a concurrent write that lost to the
+        // current value keeps that value alive.
         ConflictRule.OneValue when _type.Type is "lww-map" =>
             Additions(addition.Update!.Adds[0]).TrueForAll(other => ReferenceEquals(other, removal) || MustSee(removal, other) || MustSee(other, removal))
             && MustSee(removal, addition),

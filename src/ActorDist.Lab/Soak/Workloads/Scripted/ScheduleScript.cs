@@ -23,7 +23,8 @@ internal static class ScheduleScript
         script.Require(size == ScriptedGroup.Min || !wasInTime, "a scheduled policy fired early");
         script.AtTheEnd(async () =>
         {
-            // An accepted policy fires, even if it was stored late. Under a wrong clock, each still fires at most once.
+            // The kept policy must fire, and the other may too if it was cancelled late. With a wrong clock, require only that each fires
+            // at most once.
             int?[] allowed = !script.ClocksAgree ? [0, Kept, Cancelled, Kept + Cancelled] : wasInTime ? [Kept] : [Kept, Kept + Cancelled];
             var added = await group.SizeAsync() - ScriptedGroup.Min;
             if (!allowed.Contains(added))
