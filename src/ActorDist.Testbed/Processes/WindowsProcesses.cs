@@ -21,7 +21,7 @@ internal static class WindowsProcesses
         if (signal == Signal.Terminate)
             return GenerateConsoleCtrlEvent(CtrlBreak, process.Id);
 
-        // Windows counts suspensions, so a second one would require a second resume.
+        // Do not suspend twice. Windows counts suspensions, so that would require a second resume.
         if (signal == Signal.Stop && IsSuspended(process))
             return true;
         var status = signal == Signal.Stop ? NtSuspendProcess(process.SafeHandle) : NtResumeProcess(process.SafeHandle);

@@ -64,7 +64,8 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
     {
         var stopped = _stopped.Token;
         var listed = await _search.List.ReadAsync(stopped);
-        // One family only, so that a dual-stack machine counts once. A node that listens on :: may have peers with only IPv4.
+        // Use one address family, so that a dual-stack machine counts once. Fall back to IPv4, because a node that listens on :: may have
+        // IPv4-only peers.
         var family = listed.Any(address => address.AddressFamily == _search.Family) ? _search.Family : AddressFamily.InterNetwork;
         var places = listed.Where(address => address.AddressFamily == family).Distinct()
             .Select(address => new IPEndPoint(address, _search.HelloPort));

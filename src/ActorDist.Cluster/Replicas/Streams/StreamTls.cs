@@ -76,7 +76,8 @@ internal static class StreamTls
             stream.Dispose();
             if (e is IOException or ObjectDisposedException && refusal is null)
                 throw;
-            // The client is not authenticated yet, so no error that it causes may escape the thread and end the process.
+            // Report every error as a failed handshake, so that an unauthenticated client cannot cause an unhandled exception and end the
+            // process.
             throw new AuthenticationException(refusal ?? e.Message, e);
         }
     }

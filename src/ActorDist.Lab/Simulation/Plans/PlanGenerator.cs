@@ -14,7 +14,9 @@ internal static class PlanGenerator
     /// <summary>The fault-free period at the start, in ms. A run in which no operation succeeded proves nothing.</summary>
     private const int Quiet = 60;
 
-    /// <summary>The operations on a counter register. A non-numeric put would make later increments fail.</summary>
+    /// <summary>
+    /// The operations drawn for a counter register. They exclude non-numeric puts, which would make later increments fail.
+    /// </summary>
     private static readonly OperationKind[] Counting =
         [OperationKind.Increment, OperationKind.Increment, OperationKind.Increment, OperationKind.Get, OperationKind.StaleGet];
 

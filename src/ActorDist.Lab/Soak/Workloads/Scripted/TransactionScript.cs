@@ -1,6 +1,8 @@
 namespace ActorDist.Lab.Soak.Workloads.Scripted;
 
-/// <summary>The conditions, branches and steps of transactions on small numbers. The other transaction workloads add contention.</summary>
+/// <summary>
+/// Checks transactions' conditions, branches and steps against a sequential model. The other transaction workloads cover contention.
+/// </summary>
 internal sealed class TransactionScript(Script script)
 {
     private readonly string[] _keys = [$"{script.Name}.a", $"{script.Name}.b"];
