@@ -79,7 +79,7 @@ done
 # Each bundled package has a notice.
 find tools/.store -name '*.deps.json' | while IFS= read -r bundled; do
   sed -nE 's|^ *"path": "(.+)/.+",|\1|p' "$bundled" | while read -r package; do
-    [[ -z $(find "${bundled%/*}" -iname "$package.dll") ]] || grep -qiF "$package " "${bundled%.deps.json}.NOTICES.txt" || {
+    [[ -z $(find "${bundled%/*}" -iname "$package.dll") ]] || grep -qi "^${package}[ .]" "${bundled%.deps.json}.NOTICES.txt" || {
       echo "The notices beside $bundled lack $package." >&2
       exit 1
     }
