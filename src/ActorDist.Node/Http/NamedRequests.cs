@@ -17,6 +17,9 @@ internal static class NamedRequests
 {
     private const int MaxBody = 1024 * 1024;
 
+    /// <summary>How long a request keeps running after its client has disconnected, so that a retry can learn its outcome.</summary>
+    private static readonly TimeSpan DisconnectGrace = TimeSpan.FromMinutes(1);
+
     /// <summary>The response headers that are stored and replayed.</summary>
     private static readonly string[] KeptHeaders = ["Content-Type", "ETag", "Quorum-Context", "Quorum-Session", "Quorum-Clock", "Quorum-Dot"];
 
@@ -123,6 +126,10 @@ internal static class NamedRequests
         var sent = response.Body;
         using var kept = new MemoryStream();
         response.Body = kept;
+        var disconnected = http.RequestAborted;
+        using var abandoned = new CancellationTokenSource();
+        await using var registration = disconnected.Register(() => abandoned.CancelAfter(DisconnectGrace));
+        http.RequestAborted = abandoned.Token;
         try
         {
             await next(http);
@@ -131,6 +138,7 @@ internal static class NamedRequests
         finally
         {
             response.Body = sent;
+            http.RequestAborted = disconnected;
         }
 
         var answer = kept.ToArray();
