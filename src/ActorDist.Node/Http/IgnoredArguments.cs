@@ -24,6 +24,11 @@ internal static class IgnoredArguments
         "prevexist", "previndex", "prevvalue", "acquire", "release", "context", "vclock", "ttl", "lease", "expires", "dryrun",
         "idempotencykey", "recurse", "recursive", "prefix", "operation", "w", "pw", "dw", "value", "delta", "by", "amount", "change", "wait");
 
+    private static readonly FrozenSet<string> LevelNames = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "r", "w", "pr", "read", "write", "level", "readlevel", "writelevel", "cl", "acks", "quorum", "majority", "consistent",
+        "consistency", "consistencylevel", "readconsistency", "writeconsistency", "readconcern", "writeconcern");
+
     /// <summary>Runs after routing. It also explains a path that no route matches.</summary>
     public static void UseArgumentGuard(this IApplicationBuilder app)
     {
@@ -32,12 +37,27 @@ internal static class IgnoredArguments
         {
             null => NodeJson.WriteErrorAsync(
                 http, StatusCodes.Status404NotFound, "No route has this path. Write a slash in a name as %2F. /api lists the routes."),
+            RouteEndpoint route when http.Request.QueryString.HasValue && MisnamedLevel(http.Request, route) is { } error =>
+                NodeJson.WriteErrorAsync(http, StatusCodes.Status400BadRequest, $"{error} Nothing was done."),
             RouteEndpoint route when !TokenGuard.IsRead(http.Request.Method) && routes.GetOrAdd(route, InputsOf, http) is { } inputs =>
                 !inputs.TakesBody && http.Request.ContentLength is null && http.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: true }
                     ? CheckChunkedAsync(http, next, inputs)
                     : CheckAsync(http, next, inputs, http.Request.ContentLength),
             _ => next(http),
         });
+    }
+
+    /// <summary>CRDTs default to the weakest level, so ignoring a misnamed one would weaken a read or write.</summary>
+    private static string? MisnamedLevel(HttpRequest request, RouteEndpoint route)
+    {
+        if (route.Metadata.GetMetadata<RouteDescription>() is not { Capability: "crdts" or "documents" } described)
+            return null;
+        var level = described.Inputs.Select(input => input.Name).FirstOrDefault(name => name is "r" or "w");
+        if (level is not null && request.Query.ContainsKey(level))
+            return null;
+        var advice = level is null ? "It has no consistency level." : $"Set the consistency level with ?{level}=local, majority or all.";
+        return request.Query.Where(pair => LevelNames.Contains(Plain(pair.Key)) && Plain($"{pair.Value}") is not "local")
+            .Select(pair => $"This route does not support the parameter '{pair.Key}'. {advice}").FirstOrDefault();
     }
 
     private static Task CheckAsync(HttpContext http, RequestDelegate next, Inputs inputs, long? bodyLength) =>
