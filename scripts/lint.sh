@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the C# analyzers, shellcheck on shell scripts, ESLint on JavaScript, and tsc --checkJs on JavaScript outside tests/.
-#   lint.sh           the solution, and every script in the repository that tests/lint/exempt.txt does not list
+#   lint.sh           the solution, and every script of ours that tests/lint/exempt.txt does not list
 #   lint.sh FILE...   these scripts or .csproj files, by their paths from the repository root
 # install-test-tools.sh installs the three tools. Exit code 0: clean. 1: findings. 2: a tool or file is missing.
 set -euo pipefail
@@ -24,7 +24,8 @@ done
 
 files=("$@")
 if [[ $# -eq 0 ]]; then
-  listed=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard ':!*.csproj' | grep -vxFf tests/lint/exempt.txt)
+  listed=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard ':!*.csproj' ':!*/Page/Vendor/*' |
+    grep -vxFf tests/lint/exempt.txt)
   mapfile -t files <<<"$listed"
 fi
 

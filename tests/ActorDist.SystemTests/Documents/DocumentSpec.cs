@@ -1,6 +1,8 @@
 using System.Net.Http.Json;
+using System.Security.Cryptography;
 using System.Text.Json;
 using ActorDist.SystemTests.Page;
+using ActorDist.Testbed.Processes;
 using Microsoft.Playwright;
 using Xunit;
 
@@ -61,9 +63,71 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of 409", complaint));
     }
 
-    private async Task<IPage> OpenAsync(Browser browser, string node, ColorScheme scheme)
+    [Fact]
+    public async Task Should_keep_typing_and_undo_while_offline_and_through_a_restart()
     {
-        var page = await browser.OpenAsync(new Uri(Home.Node(node).Spec.Http, "document?name=note"), scheme);
+        await using var browser = await Browser.StartAsync();
+        await using var second = await Browser.StartAsync();
+        var one = await OpenAsync(browser, "n2", ColorScheme.Light, "bill");
+        var other = await OpenAsync(second, "n3", ColorScheme.Light, "bill");
+        await ReplaceAsync(other, "", "pay 100\nold line\nend");
+        await BothShowAsync("pay 100\nold line\nend");
+
+        await one.Context.SetOfflineAsync(offline: true);
+        await ReplaceAsync(one, "pay", "<pay");
+        await ReplaceAsync(one, "end", "end>");
+        await ReplaceAsync(other, "100", "250");
+        await ReplaceAsync(other, "old line\ne", "e");
+        await Browser.ShowsAsync(one, "the outage", "() => document.getElementById('kept').textContent.startsWith('Not saved yet')");
+        await one.Context.SetOfflineAsync(offline: false);
+        await BothShowAsync("<pay 250\nend>");
+
+        // Redo ends the undo step, however soon the next edit follows.
+        await one.PressAsync("#text", "Control+z");
+        await one.PressAsync("#text", "Control+y");
+        await BothShowAsync("<pay 250\nend>");
+        await one.RouteAsync("**/edits", route => route.AbortAsync());
+        await ReplaceAsync(one, "250", "250 euros");
+        await Home.Node("n2").KillAsync(Cancellation);
+        await ReplaceAsync(other, "pay", "send");
+        await ReplaceAsync(other, ">", ">!");
+        await Browser.ShowsAsync(one, "both edits", "() => document.getElementById('text').value === '<send 250 euros\\nend>!'");
+        await Browser.PictureAsync(one, "document-elsewhere");
+        await one.UnrouteAsync("**/edits");
+        await new ClusterControl(Home).StartAsync("n2", new Progress<string>(), Cancellation);
+        await BothShowAsync("<send 250 euros\nend>!");
+
+        await one.PressAsync("#text", "Control+z");
+        await BothShowAsync("<send 250\nend>!");
+        await one.PressAsync("#text", "Control+Shift+Z");
+        await BothShowAsync("<send 250 euros\nend>!");
+
+        await ReplaceAsync(one, "euros", Convert.ToBase64String(RandomNumberGenerator.GetBytes(150_000)).Replace('+', ' '));
+        await Browser.ShowsAsync(one, "the rejection", "() => document.getElementById('refused').textContent.includes('max-state')");
+        Assert.Equal("Not saved.", await one.InnerTextAsync("#kept"));
+        await Browser.PictureAsync(one, "document-rejected");
+        await one.PressAsync("#text", "Control+z");
+        await BothShowAsync("<send 250 euros\nend>!");
+        Assert.All(browser.Complaints.Concat(second.Complaints), complaint => Assert.Matches("net::ERR_|status of", complaint));
+
+        async Task BothShowAsync(string text)
+        {
+            await SameAsync(one, other, text);
+            Assert.Equal(text, await one.InputValueAsync("#text"));
+        }
+    }
+
+    private static async Task ReplaceAsync(IPage page, string old, string text)
+    {
+        await page.FocusAsync("#text");
+        await page.Locator("#text").EvaluateAsync(
+            "(area, old) => area.setSelectionRange(area.value.indexOf(old), area.value.indexOf(old) + old.length)", old);
+        await page.Keyboard.InsertTextAsync(text);
+    }
+
+    private async Task<IPage> OpenAsync(Browser browser, string node, ColorScheme scheme, string name = "note")
+    {
+        var page = await browser.OpenAsync(new Uri(Home.Node(node).Spec.Http, $"document?name={name}"), scheme);
         await Browser.ShowsAsync(page, $"the document is open at {node}", Kept);
         return page;
     }

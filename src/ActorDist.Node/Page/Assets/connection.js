@@ -38,6 +38,8 @@ export class Connection {
 
   get isElsewhere() { return this.base !== ''; }
 
+  get isSilent() { return !this.#failing && !this.#source.isAlive; }
+
   start() {
     this.reopen();
     this.#poll();

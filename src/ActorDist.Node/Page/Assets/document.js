@@ -1,12 +1,16 @@
 import { request } from './access.js';
+import { compare } from './changes.js';
 import { Connection } from './connection.js';
 import { DocumentFeed } from './documentfeed.js';
 import { byId, setText } from './dom.js';
-import { Draft, difference, splice } from './draft.js';
+import { Draft } from './draft.js';
 import { Outbox } from './outbox.js';
+import { TextBox } from './textbox.js';
 import { Writers, startOwnName } from './writers.js';
 
 const cursorPause = 500;
+const freshReport = 3000;
+const retryInterval = 1000;
 const postTimeout = 20_000;
 
 const name = new URLSearchParams(location.search).get('name') ?? '';
@@ -29,112 +33,98 @@ function open() {
   const draft = new Draft();
   const writers = new Writers(session);
   const nameOf = startOwnName(() => tellCursor());
-  const feed = new DocumentFeed(path, session, nameOf, message => (composing ? waiting.push(message) : take(message)));
-  const outbox = new Outbox(draft, feed, edit => post('edits', { ...edit, session, cursor: area.selectionStart }), isLost => {
-    if (isLost) {
-      feed.revision = '';
-      connection.reopen();
-    }
-    show();
+  const box = new TextBox(area, draft, send);
+  // The last revision received from this page's node. The draft lags behind it while an input method is composing.
+  let received = '';
+  const feed = new DocumentFeed(path, session, nameOf, () => (connection.isElsewhere ? '' : received), message => {
+    const { isElsewhere } = connection;
+    if (message.revision && !isElsewhere) received = message.revision;
+    box.whenIdle(() => take(message, isElsewhere));
   });
-  const doors = { nodes: new Map(), takeOverview: overview => { doors.doors = new Map(overview.doors.map(door => [door.node, door.http])); } };
+  const outbox = new Outbox(draft, edit => post('edits', { ...edit, session, cursor: area.selectionStart }));
+  const doors = {
+    nodes: new Map(),
+    takeOverview(overview) {
+      doors.doors = new Map(overview.doors.map(door => [door.node, door.http]));
+      doors.nodes = new Map(overview.nodes.map(({ report, ageMs }) => [report.node, { state: ageMs < freshReport ? 'up' : 'unknown' }]));
+      // Reopens a stream that a network change has broken without closing it.
+      return connection.isSilent;
+    },
+  };
   const connection = new Connection(doors, feed, (state, sentence) => {
     const status = byId('connection');
     status.dataset.state = state;
     setText(status, sentence);
+    if (state === 'lost') isListening = false;
     show();
   });
-  let composing = false;
-  let waiting = [];
+  // Another node may lack edits that this page's node has saved, so it is followed with a read-only copy of the draft.
+  let visible = draft;
+  let isListening = false;
+  let isDeleted = false;
   let present = [];
-  let isOpen = false;
   let toldCursor = -1;
 
   document.title = `${name} – ActorDist`;
   setText(byId('title'), name);
   setText(byId('object'), `text/${name}`);
   byId('editor').hidden = false;
-  area.oninput = () => {
-    // What an input method is about to compose belongs to nobody yet.
-    if (composing) return;
-    const written = difference(shown(draft.text), area.value);
-    if (written) draft.text = splice(draft.text, written);
-    outbox.refused = '';
-    send();
+  byId('lost-dismiss').onclick = () => {
+    draft.doubtful = '';
+    show();
   };
-  area.addEventListener('compositionstart', () => { composing = true; });
-  area.addEventListener('compositionend', () => {
-    composing = false;
-    area.oninput();
-    for (const message of waiting.splice(0)) take(message);
-  });
+  window.addEventListener('beforeunload', event => { if (!draft.isSaved) event.preventDefault(); });
+  setInterval(send, retryInterval);
   followCursor();
   connection.start();
 
-  function take(message) {
+  function take(message, isElsewhere) {
+    isListening = !isElsewhere;
+    const next = !isElsewhere ? draft : message.text === undefined ? visible : draft.fork();
+    let changes;
     if (message.present) present = message.present;
-    else if (message.deleted) end();
-    else if (message.splices) takeChange(message);
-    else takeText(message);
-    if (message.revision) {
-      feed.revision = message.revision;
-      isOpen = true;
-      send();
+    else if (message.deleted) isDeleted = true;
+    else if (message.splices) changes = next.takeChange(message.revision, message.splices, message.session === session);
+    else {
+      changes = next.takeText(message.revision, message.text);
+      toldCursor = -1;
     }
-    writers.draw(present, draft.text);
-    show();
+    if (next !== visible) changes = compare(visible.text, next.text);
+    visible = next;
+    if (changes) box.show(visible.text, changes);
+    writers.draw(present, visible.text);
+    send();
   }
 
-  function takeChange({ splices, session: by }) {
-    if (by === session) {
-      draft.takeOwn(splices);
-      outbox.settle();
-      return;
-    }
-    for (const other of splices) change(draft.takeOther(other));
-  }
+  function isEditable() { return draft.revision !== '' && !isDeleted && visible === draft; }
 
-  function takeText({ text }) {
-    toldCursor = -1;
-    const unsent = draft.unsent;
-    if (unsent && outbox.isUnderWay) {
-      byId('lost-text').hidden = false;
-      setText(byId('lost-insert'), unsent.insert);
-      change(difference(draft.text, draft.base));
-      draft.open(draft.base);
-    }
-    outbox.settle();
-    const missed = difference(draft.base, text);
-    if (missed) change(draft.takeOther(missed));
-  }
-
-  /** Changes what is seen, and leaves the cursor with the words where it is. */
-  function change(made) {
-    if (made) area.setRangeText(shown(made.insert), made.index, made.index + made.delete, 'preserve');
-  }
+  function isConnected() { return isEditable() && isListening; }
 
   function send() {
-    if (!connection.isElsewhere) outbox.send();
+    if (isConnected()) outbox.send().then(show);
     show();
+  }
+
+  function saveState() {
+    if (isDeleted) return ['failed', 'Not saved.'];
+    if (!visible.revision) return ['opening', 'Opening …'];
+    if (draft.isSaved) return ['kept', 'Saved.'];
+    if (!isConnected()) return ['unsent', 'Not saved yet. Keep this page open until its node answers again.'];
+    return outbox.error ? ['failed', 'Not saved.'] : ['unsent', 'Saving …'];
   }
 
   function show() {
-    const isHere = isOpen && !connection.isElsewhere;
-    area.readOnly = !isHere;
-    const unsent = draft.unsent;
-    const state = !isOpen ? 'opening' : unsent ? 'unsent' : 'kept';
+    area.readOnly = !isEditable();
+    const [state, sentence] = saveState();
     byId('kept').dataset.state = state;
-    setText(byId('kept'), { opening: 'Opening …', unsent: 'Saving …', kept: 'Saved.' }[state]);
-    setText(byId('refused'), outbox.refused);
+    setText(byId('kept'), sentence);
+    setText(byId('refused'), isDeleted ? 'The document was deleted.' : outbox.error);
+    byId('lost-text').hidden = !draft.doubtful;
+    setText(byId('lost-insert'), draft.doubtful);
     const link = byId('elsewhere');
     link.hidden = !connection.isElsewhere;
     link.href = `${connection.base}/document?${new URLSearchParams({ name })}`;
     setText(link, `Continue editing on ${connection.node}`);
-  }
-
-  function end() {
-    isOpen = false;
-    outbox.refused = 'The document was deleted.';
   }
 
   function followCursor() {
@@ -148,7 +138,7 @@ function open() {
   }
 
   async function tellCursor() {
-    if (!isOpen || connection.isElsewhere) return;
+    if (!isConnected()) return;
     toldCursor = area.selectionStart;
     // Who is not told now is told at the next move.
     await post('cursors', { session, name: nameOf(), index: toldCursor }).catch(() => null);
@@ -162,9 +152,4 @@ function open() {
       body: JSON.stringify(body),
     });
   }
-}
-
-/** A text area makes another line end of a carriage return, and positions would no longer be the same: it is shown as its sign. */
-function shown(text) {
-  return text.replaceAll('\r', '\u240d');
 }

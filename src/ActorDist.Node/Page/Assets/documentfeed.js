@@ -2,27 +2,28 @@ import { request } from './access.js';
 
 /** The changes of a document for a connection: from the revision where the last one ended. */
 export class DocumentFeed {
-  /** The revision that was taken last; empty for none, and then the whole text comes. */
-  revision = '';
   #path;
   #session;
   #nameOf;
+  #seen;
   #take;
 
   /**
    * @param path where the document is
    * @param session this page
    * @param nameOf gives what the person is called
+   * @param seen gives the revision to resume after, or '' for the whole text
    * @param take called with every message
    */
-  constructor(path, session, nameOf, take) {
+  constructor(path, session, nameOf, seen, take) {
     this.#path = path;
     this.#session = session;
     this.#nameOf = nameOf;
+    this.#seen = seen;
     this.#take = take;
   }
 
-  get path() { return `${this.#path}/changes?${new URLSearchParams({ session: this.#session, as: this.#nameOf(), after: this.revision })}`; }
+  get path() { return `${this.#path}/changes?${new URLSearchParams({ session: this.#session, as: this.#nameOf(), after: this.#seen() })}`; }
 
   attach(source) {
     source.onmessage = message => this.#take(JSON.parse(message.data));

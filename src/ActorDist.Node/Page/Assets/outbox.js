@@ -1,57 +1,62 @@
-/**
- * Sends what was written, one edit at a time and each for the text that it was written in. It stays under way until the changes tell of it;
- * of one whose answer was lost nobody knows whether it is part of the text, so it is not sent again.
- */
+/** @import { Splice } from './changes.js' */
+/** @import { Draft, Edit } from './draft.js' */
+
+const wayOut = ' Deleted text counts towards the size. Undo the edit, or copy the text into a new document.';
+
+/** Posts a draft's edits, one at a time. Call `send` after each change, and periodically to retry. */
 export class Outbox {
-  /** Why the last edit was refused; empty where it was not. Nothing is sent then before something else is written. */
-  refused = '';
-  #underWay = null;
+  /** @type {Edit | null} */
+  #posting = null;
+  /** @type {string | null} The draft's text when the node rejected it. */
+  #rejected = null;
+  #failure = { revision: '', message: '' };
   #draft;
-  #feed;
   #post;
-  #changed;
 
   /**
-   * @param draft what is written
-   * @param feed has the revision
-   * @param post sends an edit
-   * @param changed called when it begins or ends to be under way; with true where nobody knows what became of it
+   * @param {Draft} draft
+   * @param {(edit: Splice & { revision: string }) => Promise<Response>} post
    */
-  constructor(draft, feed, post, changed) {
+  constructor(draft, post) {
     this.#draft = draft;
-    this.#feed = feed;
     this.#post = post;
-    this.#changed = changed;
   }
 
-  get isUnderWay() { return this.#underWay !== null; }
-
-  /** The changes have told what became of the edit under way, or nobody can tell any more. */
-  settle() { this.#underWay = null; }
+  /** Why the draft is not being saved, or ''. */
+  get error() { return !this.#draft.isSaved && this.#failure.revision === this.#draft.revision ? this.#failure.message : ''; }
 
   async send() {
-    const edit = this.#draft.unsent;
-    if (!edit || this.isUnderWay || this.refused || !this.#feed.revision) return;
-    const mine = this.#underWay = { revision: this.#feed.revision, ...edit };
-    this.#changed(false);
-    const [status, body] = await this.#answerTo(mine);
-    // Where it is part of the text, the changes tell so; they may have done it before.
-    if (this.#underWay !== mine || status === 200) return;
-    const isStale = status === 409 && body.outcome === 'stale';
-    const isLost = !isStale && (status < 400 || status >= 500);
-    if (!isLost) this.settle();
-    if (!isLost && !isStale) this.refused = body.error;
-    this.#changed(isLost);
-    // It was sent for another text than the node has: what has changed comes, if it has not yet.
-    if (isStale && this.#feed.revision !== mine.revision) await this.send();
+    if (this.error && this.#rejected === this.#draft.text) return;
+    const edit = this.#draft.next();
+    if (!edit || edit === this.#posting || edit.outcome === 'accepted') return;
+    [this.#posting, this.#rejected] = [edit, null];
+    const text = this.#draft.text;
+    const { status, outcome, error = `The node answered with status ${status}` } = await this.#replyTo(edit);
+    // The stream can overtake the reply.
+    if (edit.revision !== this.#draft.revision) return;
+    this.#posting = null;
+    if (outcome === 'accepted' || outcome === 'unknown') edit.outcome = outcome;
+    const message = status === 200 || outcome === 'stale' ? '' : error.replace(/\.?$/, '.') + (status === 413 ? wayOut : '');
+    this.#failure = { revision: edit.revision, message };
+    if (status === 400 || status === 413) {
+      this.#draft.withdraw();
+      this.#rejected = text;
+    }
   }
 
-  async #answerTo(edit) {
+  /**
+   * @param {Edit} edit
+   * @returns {Promise<{ status: number, outcome?: string, error?: string }>}
+   */
+  async #replyTo({ revision, splice }) {
+    let status = 0;
     try {
-      const answer = await this.#post(edit);
-      return [answer.status, await answer.json()];
+      const reply = await this.#post({ revision, ...splice });
+      status = reply.status;
+      return { ...await reply.json(), status };
     } catch {
-      return [0, {}];
+      // A proxy's error page has a status, but is not JSON.
+      return status ? { status } : { status, error: 'The node does not answer. The edit will be sent again.' };
     }
   }
 }
