@@ -165,7 +165,7 @@ internal sealed class NodeRequests : IDisposable
             await LookAroundAsync(node, cancellation);
             using (response)
             {
-                await foreach (var item in SseParser.Create(new PatientStream(await response.Content.ReadAsStreamAsync(cancellation))).EnumerateAsync(cancellation))
+                await foreach (var item in SseParser.Create(new IdleTimeoutStream(await response.Content.ReadAsStreamAsync(cancellation))).EnumerateAsync(cancellation))
                 {
                     // Only complete events advance the position, so a truncated one is fetched again.
                     position = item.EventId ?? position;

@@ -33,7 +33,7 @@ public static class ClusterDashboardHosting
     public static IEndpointConventionBuilder MapClusterDashboard(
         this IEndpointRouteBuilder routes, string prefix = "/dashboard", bool allowRemote = false)
     {
-        var assets = new PageAssets(typeof(PageAssets).Assembly);
+        var assets = new DashboardAssets(typeof(DashboardAssets).Assembly);
         var pages = assets.Names.ToDictionary(name => $"/{name}", RequestDelegate (name) => http => assets.ServeAsync(http, name), StringComparer.Ordinal);
         pages["/"] = http => ServePageAsync(http, assets);
         pages["/overview"] = ServeOverviewAsync;
@@ -67,7 +67,7 @@ public static class ClusterDashboardHosting
         http, StatusCodes.Status403Forbidden, "The dashboard serves only direct requests to localhost. "
             + "To serve others, call MapClusterDashboard(prefix, allowRemote: true).RequireAuthorization().");
 
-    private static Task ServePageAsync(HttpContext http, PageAssets assets)
+    private static Task ServePageAsync(HttpContext http, DashboardAssets assets)
     {
         var lastSegment = (http.Request.PathBase + http.Request.Path).ToUriComponent().Split('/')[^1];
         if (lastSegment.Length == 0)

@@ -2,22 +2,22 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using ActorDist.Bench.Autoscale;
 using ActorDist.Bench.Autoscale.Scaling;
+using ActorDist.Bench.Checkers;
 using ActorDist.Bench.Crdts;
 using ActorDist.Bench.Curves;
-using ActorDist.Bench.Judges;
+using ActorDist.Bench.Failover;
+using ActorDist.Bench.MaintenanceCost;
 using ActorDist.Bench.Quorum;
 using ActorDist.Bench.Recipes;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Starts;
-using ActorDist.Bench.Takeover;
 using ActorDist.Bench.Telemetry;
 using ActorDist.Bench.Transactions;
-using ActorDist.Bench.Upkeep;
+using ActorDist.Lab.Benchmarks;
+using ActorDist.Lab.Checking;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
-using ActorDist.Lab.Figures;
-using ActorDist.Lab.Judging;
 using ActorDist.Lab.KillMatrix;
 using ActorDist.Lab.Maelstrom;
 using ActorDist.Lab.Nemeses;
@@ -46,13 +46,13 @@ public static class LabCommand
         [
             ("Run a cluster", [DemoCommand.Create(), StageCommand.Create(), ClusterCommand.Create(), CloudCommand.Create()]),
             ("Run experiments", [.. experiments[true], .. RunFolderCommands.Create(), NemesesCommand.Create(), HoldLockCommand.Create()]),
-            ("Test your own system", [NodeCommand.Create(), JudgeCommand.Create()]),
+            ("Test your own system", [NodeCommand.Create(), CheckHistoryCommand.Create()]),
             ("Test ActorDist", [SoakCommand.Create(), SimulateCommand.Create(), KillMatrixCommand.Create(), UpgradeCommand.Create()]),
             ("Benchmarks",
             [
-                FiguresCommand.Create(),
+                BenchmarkTablesCommand.Create(),
                 BenchRegistersCommand.Create(),
-                BenchTakeoverCommand.Create(),
+                BenchFailoverCommand.Create(),
                 BenchRecipesCommand.Create(),
                 BenchQuorumCommand.Create(),
                 BenchAutoscaleCommand.Create(),
@@ -60,9 +60,9 @@ public static class LabCommand
                 BenchTransactionsCommand.Create(),
                 BenchCurvesCommand.Create(),
                 BenchStartCommand.Create(),
-                BenchUpkeepCommand.Create(),
+                BenchMaintenanceCommand.Create(),
                 BenchRepairCommand.Create(),
-                BenchJudgeCommand.Create(),
+                BenchCheckerCommand.Create(),
                 BenchTelemetryCommand.Create(),
                 .. BenchCrdtCommand.Create(),
             ]),

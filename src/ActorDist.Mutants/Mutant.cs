@@ -45,7 +45,7 @@ internal sealed record Mutant(string Name)
         WithMachine("apply-twice", new RepeatingGroup(onRetry: false)),
         WithMachine("retry-applies-again", new RepeatingGroup(onRetry: true)),
         new("lost-operation-ids") { Replace = parts => parts.Replace<IEffectStore>((own, _) => new ForgottenIds(own)) },
-        new("forgotten-names") { Replace = parts => parts.Replace<IConsensus>((own, _) => new NamelessConsensus(own)) },
+        new("forgotten-names") { Replace = parts => parts.Replace<IConsensus>((own, _) => new KeyDroppingConsensus(own)) },
         new("names-soon-forgotten") { Replace = parts => parts.Replace<IConsensus>((own, _) => new ShortMemory(own)) },
         new("names-looked-up-anew")
         {
@@ -67,19 +67,19 @@ internal sealed record Mutant(string Name)
         new("copied-disk-votes") { Settings = ["actordist.storage.accept-loss=on"] },
         new("no-room-kept") { Settings = ["actordist.storage.keep-free=0"] },
         new("syncs-ignored") { Replace = _ => IgnoredSyncs.Begin() },
-        new("request-name-ignored") { Replace = parts => parts.Replace<ITransactions>((own, _) => new NamelessTransactions(own)) },
+        new("request-name-ignored") { Replace = parts => parts.Replace<ITransactions>((own, _) => new KeyDroppingTransactions(own)) },
         new("no-commit-wait") { Replace = parts => parts.Replace<ITransactions>((own, _) => new UnwaitedTimestamps(own)) },
         .. Weaker(
             ("transactions-in-parts", Isolation.None), ("locks-ignored-by-readers", Isolation.ReadUncommitted), ("reads-not-confirmed", Isolation.ReadCommitted),
             ("reads-not-locked", Isolation.Snapshot), ("snapshots-of-the-past", Isolation.Serializable)),
         new("last-write-wins-merge") { Settings = ["actordist.quorum.mode=last-write-wins"] },
-        new("overwrite-not-merge") { Replace = parts => parts.Replace<ICrdts>((own, _) => new OverwrittenObjects(own)) },
+        new("overwrite-not-merge") { Replace = parts => parts.Replace<ICrdts>((own, _) => new OverwrittenCrdts(own)) },
         new("old-copies-count") { Replace = parts => parts.Replace<CrdtSettings>((own, _) => own with { MarksLast = TimeSpan.FromDays(10) }) },
         new("event-lost-on-return") { Replace = parts => parts.Replace<GatheredEvents>((_, node) => new SkippingEvents(node.GetRequiredService<EventSettings>())) },
         new("links-not-slowed") { Replace = parts => parts.AddHostedService<UnslowedLinks>() },
-        new("cut-off-is-dead") { Replace = parts => parts.AddHostedService(node => new HastyRemoval(node.GetRequiredService<ActorSystem>(), HastyRemoval.IsUnreachable)) },
-        new("late-is-dead") { Replace = parts => parts.AddHostedService(node => new HastyRemoval(node.GetRequiredService<ActorSystem>(), HastyRemoval.IsLate)) },
-        new("founds-another-cluster") { Replace = parts => parts.AddHostedService<OwnFounder>() },
+        new("cut-off-is-dead") { Replace = parts => parts.AddHostedService(node => new PrematureRemoval(node.GetRequiredService<ActorSystem>(), PrematureRemoval.IsUnreachable)) },
+        new("late-is-dead") { Replace = parts => parts.AddHostedService(node => new PrematureRemoval(node.GetRequiredService<ActorSystem>(), PrematureRemoval.IsLate)) },
+        new("founds-another-cluster") { Replace = parts => parts.AddHostedService<SecondBootstrap>() },
         new("resolver-only") { Settings = ["actordist.takeover.early-minority.enabled=off"] },
         new("quarantine-ignored") { Replace = parts => parts.AddHostedService<IgnoredQuarantine>() },
         new("silent-stays-member")

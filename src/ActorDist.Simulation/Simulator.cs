@@ -57,12 +57,12 @@ internal static class Simulator
     /// <summary>Ends the real process. A normal exit would wait for the simulated programs' shutdown handlers, which never run.</summary>
     public static void Exit(int code) => Libc.Exit(code);
 
-    /// <summary>Ends the simulation from inside: the calling thread keeps the baton for ever.</summary>
+    /// <summary>Ends the simulation from inside: the calling thread keeps the permit for ever.</summary>
     [DoesNotReturn]
     public static void Stop(string? failure)
     {
         Outcome = new StrongBox<string?>(failure);
-        new Baton().Wait();
+        new RunPermit().Wait();
         throw new UnreachableException();
     }
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorDist.Testbed.Judging;
+using ActorDist.Testbed.Checking;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Linearizability;

@@ -47,7 +47,7 @@ internal sealed class AcknowledgedLoad
 
     /// <summary>Waits until the owner of every request known before answers some survivor; fails when the deadline passes.</summary>
     public async Task AllShardsAnswerAsync(IReadOnlyList<NodeProcess> survivors, CancellationToken cancellation) => Assert.True(
-        await TakeoverProbe.WaitAsync(_known, [.. survivors.Select(node => node.Client)], RealCluster.Deadline, cancellation),
+        await FailoverProbe.WaitAsync(_known, [.. survivors.Select(node => node.Client)], RealCluster.Deadline, cancellation),
         $"Not every shard answers again within {RealCluster.Deadline.TotalSeconds:0} s.");
 
     /// <summary>How many requests were both sent and acknowledged since a time of the cluster's clock.</summary>

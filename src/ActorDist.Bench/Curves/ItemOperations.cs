@@ -17,27 +17,27 @@ internal static class ItemOperations
 
     public static ItemOperation PutObject(int bytes) => Put("v1/quorum/lww", bytes);
 
-    public static Task<DoorReply> AddElementAsync(NodeConnection node, int item, CancellationToken cancellation) =>
+    public static Task<EndpointReply> AddElementAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         PostAsync(node, "v1/crdts/aw-set/bench?w=local", new CrdtAct("add", BenchKeys.Name(item)), cancellation);
 
-    public static Task<DoorReply> IncrementCounterAsync(NodeConnection node, int item, CancellationToken cancellation) =>
+    public static Task<EndpointReply> IncrementCounterAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         PostAsync(node, $"v1/crdts/pncounter/{BenchKeys.Name(item)}?w=local", new { Act = "inc" }, cancellation);
 
-    public static Task<DoorReply> CreateGroupAsync(NodeConnection node, int item, CancellationToken cancellation) => CreateAsync(node, GroupsOf(item), item, cancellation);
+    public static Task<EndpointReply> CreateGroupAsync(NodeConnection node, int item, CancellationToken cancellation) => CreateAsync(node, GroupsOf(item), item, cancellation);
 
-    public static Task<DoorReply> CreateGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) => CreateAsync(node, GroupsOf(0), item, cancellation);
+    public static Task<EndpointReply> CreateGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) => CreateAsync(node, GroupsOf(0), item, cancellation);
 
     /// <summary>Uses the write path of the connection, so that 404 counts as an error.</summary>
-    public static Task<DoorReply> FindGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) =>
+    public static Task<EndpointReply> FindGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         node.ChangeAsync(node.Request(HttpMethod.Get, $"{GroupsOf(0)}/{BenchKeys.Name(item)}/state"), seen: null, cancellation);
 
-    public static Task<DoorReply> ScaleGroupAsync(NodeConnection node, int item, CancellationToken cancellation) =>
+    public static Task<EndpointReply> ScaleGroupAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         PostAsync(node, $"{GroupsOf(item)}/{BenchKeys.Name(item)}/scale", new { Change = 1 }, cancellation);
 
     /// <summary>
     /// Acquires a lock and releases it by closing the session. Each call opens a session, because one session may use only a few recipes.
     /// </summary>
-    public static async Task<DoorReply> HoldLockAsync(NodeConnection node, int item, CancellationToken cancellation)
+    public static async Task<EndpointReply> HoldLockAsync(NodeConnection node, int item, CancellationToken cancellation)
     {
         var opened = await PostAsync(node, "v1/recipes/sessions", new { LeaseMs }, cancellation);
         if (opened.Value is not { } body)
@@ -48,7 +48,7 @@ internal static class ItemOperations
         return held.Error is null ? closed : held;
     }
 
-    private static Task<DoorReply> CreateAsync(NodeConnection node, string groups, int item, CancellationToken cancellation) =>
+    private static Task<EndpointReply> CreateAsync(NodeConnection node, string groups, int item, CancellationToken cancellation) =>
         PostAsync(node, groups, GroupClient.Definition(BenchKeys.Name(item), MostServers, changes: []), cancellation);
 
     private static string GroupsOf(int item) => $"v1.0/{BenchKeys.Name(item / GroupsOfTenant)}/groups";
@@ -60,6 +60,6 @@ internal static class ItemOperations
         return node.ChangeAsync(node.Request(HttpMethod.Put, $"{route}/{BenchKeys.Name(item)}", new ByteArrayContent(value)), seen: null, cancellation);
     };
 
-    private static Task<DoorReply> PostAsync(NodeConnection node, string path, object body, CancellationToken cancellation) =>
+    private static Task<EndpointReply> PostAsync(NodeConnection node, string path, object body, CancellationToken cancellation) =>
         node.ChangeAsync(node.Request(HttpMethod.Post, path, NodeHttp.Json(body)), seen: null, cancellation);
 }

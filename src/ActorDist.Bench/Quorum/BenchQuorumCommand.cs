@@ -89,7 +89,7 @@ internal static class BenchQuorumCommand
             machine,
             beside is null ? Setting : $"this build beside {beside}: three nodes each, 64 clients over HTTP/2 with TLS, 256-byte values, r=2 and w=2.",
             isAll ? await new StoreComparison(load, parsed.GetValue(Rounds), profile, settings, timeline) { Beside = beside }.RunAsync(cancellation) : null,
-            (isAll && beside is null) || clocks ? ClockFigures.Measure() : null,
+            (isAll && beside is null) || clocks ? ClockTimings.Measure() : null,
             (isAll && beside is null) || siblings ? await new ResolutionRun(profile, settings, timeline).RunAsync(cancellation) : null,
             hints is { } hintCount ? await new HandOffRun(hintCount, profile, settings, timeline).RunAsync(cancellation) : null,
             keys is { } keyCount ? await new KeysRun(keyCount, profile, settings, timeline).RunAsync(cancellation) : null);

@@ -82,12 +82,12 @@ internal static class BenchRecipesCommand
         var rows = new List<LockRow>();
         if (others.Length > 0)
         {
-            var measured = await new Turns(systems, options.Load, options.Rounds, timeline).MeasureAsync(
+            var measured = await new AlternatingWindows(systems, options.Load, options.Rounds, timeline).MeasureAsync(
                 workloads,
                 (system, _) => new LockRun(
                     system.Name,
                     [.. system.Members.Select(member => member.Address)],
-                    address => string.Equals(system.Name, SystemNames.Etcd, StringComparison.Ordinal) ? new EtcdLockDoor(address) : new NodeLockDoor(address),
+                    address => string.Equals(system.Name, SystemNames.Etcd, StringComparison.Ordinal) ? new EtcdLockEndpoint(address) : new NodeLockEndpoint(address),
                     options.Load),
                 cancellation);
             rows.AddRange(measured.GroupBy(windows => windows.Key.System, StringComparer.Ordinal)
@@ -109,7 +109,7 @@ internal static class BenchRecipesCommand
     {
         await using var ensemble = new ZooKeeperEnsemble();
         ensemble.Start();
-        var run = new LockRun(ZooKeeperEnsemble.Name, ensemble.Members, server => new KazooLockDoor(server), options.Load);
+        var run = new LockRun(ZooKeeperEnsemble.Name, ensemble.Members, server => new KazooLockEndpoint(server), options.Load);
         await run.PrepareAsync(cancellation);
         var rows = new List<LockRow>();
         foreach (var workload in workloads)

@@ -7,9 +7,9 @@ namespace ActorDist.Bench.Recipes;
 /// <summary>Clients, spread over the members, that acquire and release one lock as fast as possible.</summary>
 /// <param name="system">The system's name.</param>
 /// <param name="members">Where its members listen.</param>
-/// <param name="doorOf">Creates a client for a member.</param>
+/// <param name="endpointOf">Creates a client for a member.</param>
 /// <param name="load">How long they work.</param>
-internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Uri, ILockDoor> doorOf, LoadOptions load) : IWorkloadRun<LockWorkload>
+internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Uri, ILockEndpoint> endpointOf, LoadOptions load) : IWorkloadRun<LockWorkload>
 {
     private int _inside;
     private int _runs;
@@ -29,28 +29,28 @@ internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Ur
     private async Task<LoadMeter> RunAsync(LockWorkload workload, TimeSpan warmUp, TimeSpan window, CancellationToken cancellation)
     {
         // The proposing member is faster than the others, so a lone contender moves to the next member in each run.
-        var doors = Enumerable.Range(_runs++, workload.Contenders).Select(i => doorOf(members[i % members.Count])).ToArray();
+        var endpoints = Enumerable.Range(_runs++, workload.Contenders).Select(i => endpointOf(members[i % members.Count])).ToArray();
         try
         {
-            await Task.WhenAll(doors.Select(door => door.OpenAsync(cancellation)));
+            await Task.WhenAll(endpoints.Select(endpoint => endpoint.OpenAsync(cancellation)));
             var name = $"bench-{Guid.NewGuid():N}";
-            return await new MeteredClients([], doors.Length).RunAsync(
-                warmUp, window, MeteredClients.OneAfterAnother((number, _, _) => CycleAsync(doors[number], name, cancellation)), cancellation);
+            return await new MeteredClients([], endpoints.Length).RunAsync(
+                warmUp, window, MeteredClients.OneAfterAnother((number, _, _) => CycleAsync(endpoints[number], name, cancellation)), cancellation);
         }
         finally
         {
-            foreach (var door in doors)
-                door.Dispose();
+            foreach (var endpoint in endpoints)
+                endpoint.Dispose();
         }
     }
 
-    private async Task<DoorReply> CycleAsync(ILockDoor door, string name, CancellationToken cancellation)
+    private async Task<EndpointReply> CycleAsync(ILockEndpoint endpoint, string name, CancellationToken cancellation)
     {
-        if (await door.AcquireAsync(name, cancellation) is { } refused)
-            return DoorReply.Failed(refused);
+        if (await endpoint.AcquireAsync(name, cancellation) is { } refused)
+            return EndpointReply.Failed(refused);
         if (Interlocked.Increment(ref _inside) != 1)
             throw new ClusterException($"two clients held the {system} lock at the same time");
         Interlocked.Decrement(ref _inside);
-        return await door.ReleaseAsync(name, cancellation) is { } error ? DoorReply.Failed(error) : DoorReply.Done;
+        return await endpoint.ReleaseAsync(name, cancellation) is { } error ? EndpointReply.Failed(error) : EndpointReply.Done;
     }
 }

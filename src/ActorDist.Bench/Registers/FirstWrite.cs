@@ -11,14 +11,14 @@ internal static class FirstWrite
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     /// <exception cref="ClusterException">The wait timed out. The message includes the last error.</exception>
-    public static async Task WaitAsync(string member, IRegisterDoor door, string log, CancellationToken cancellation)
+    public static async Task WaitAsync(string member, IRegisterEndpoint endpoint, string log, CancellationToken cancellation)
     {
         var last = "no answer";
         var done = await Polling.UntilAsync(
             async token =>
             {
-                var write = await door.PutAsync(Key, new byte[] { 1 }, token);
-                var read = write.Outcome == OperationOutcome.Ok ? await door.GetAsync(Key, stale: false, token) : write;
+                var write = await endpoint.PutAsync(Key, new byte[] { 1 }, token);
+                var read = write.Outcome == OperationOutcome.Ok ? await endpoint.GetAsync(Key, stale: false, token) : write;
                 last = read.Error ?? "the register is absent after it was written";
                 return read.Value is { Length: 1 };
             },

@@ -18,7 +18,7 @@ internal interface ISystemMember
     Uri Address { get; }
 
     /// <summary>The register client of this member.</summary>
-    IRegisterDoor Door { get; }
+    IRegisterEndpoint Endpoint { get; }
 
     /// <summary>Returns when it has acknowledged a write.</summary>
     /// <exception cref="ClusterException">The wait timed out.</exception>

@@ -12,7 +12,7 @@ internal interface ISystemUnderTest : IAsyncDisposable
     IReadOnlyList<ISystemMember> Members { get; }
 
     /// <summary>The connections that closed-loop clients use round-robin.</summary>
-    IReadOnlyList<IRegisterDoor> Doors { get; }
+    IReadOnlyList<IRegisterEndpoint> Endpoints { get; }
 
     /// <summary>Starts the members; returns when each has acknowledged a write.</summary>
     /// <exception cref="ClusterException">A member did not come up; the message names it and its log.</exception>

@@ -11,7 +11,7 @@ internal sealed class OneDown(ISystemUnderTest whole) : ISystemUnderTest
     public IReadOnlyList<ISystemMember> Members => [.. whole.Members.SkipLast(1)];
 
     /// <inheritdoc/>
-    public IReadOnlyList<IRegisterDoor> Doors => [.. Members.Select(member => member.Door)];
+    public IReadOnlyList<IRegisterEndpoint> Endpoints => [.. Members.Select(member => member.Endpoint)];
 
     /// <inheritdoc/>
     public async Task StartAsync(IProgress<string> progress, CancellationToken cancellation)

@@ -58,7 +58,7 @@ internal static class BenchTransactionsCommand
         var systems = new SystemSource(options, timeline);
         var machine = BenchMachine.Here();
         timeline.Say(machine.ToString());
-        var measured = await new Turns(systems, options.Load, options.Rounds, timeline).MeasureAsync(
+        var measured = await new AlternatingWindows(systems, options.Load, options.Rounds, timeline).MeasureAsync(
             workloads, (system, _) => new TransactionRun(system, options.Load), cancellation);
         TransactionRow[] rows = [.. workloads.Select(workload => new TransactionRow(workload, Of(SystemNames.Ours, workload), Of(SystemNames.Etcd, workload)))];
         if (json)

@@ -11,9 +11,9 @@ internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions option
 {
     private static readonly string Value = new('v', BenchKeys.ValueBytes);
 
-    private readonly ITransactionDoor[] _doors = [.. system.Members.Select(member => string.Equals(system.Name, SystemNames.Etcd, StringComparison.Ordinal)
-        ? (ITransactionDoor)new EtcdTransactionDoor(member.Address)
-        : new NodeTransactionDoor(member.Address))];
+    private readonly ITransactionEndpoint[] _endpoints = [.. system.Members.Select(member => string.Equals(system.Name, SystemNames.Etcd, StringComparison.Ordinal)
+        ? (ITransactionEndpoint)new EtcdTransactionEndpoint(member.Address)
+        : new NodeTransactionEndpoint(member.Address))];
 
     /// <summary>Loads the keys, and lets all kinds of transactions warm the processes up.</summary>
     public async Task PrepareAsync(CancellationToken cancellation)
@@ -41,21 +41,21 @@ internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions option
     /// <inheritdoc/>
     public void Dispose()
     {
-        foreach (var door in _doors)
-            door.Dispose();
+        foreach (var endpoint in _endpoints)
+            endpoint.Dispose();
     }
 
     private Task<LoadMeter> RunAsync(
         TransactionWorkload workload, string[] hot, TimeSpan warmUp, TimeSpan window, CancellationToken cancellation) =>
         new MeteredClients(system.Members, workload.Clients).RunAsync(warmUp, window, MeteredClients.OneAfterAnother(async (number, done, bound) =>
         {
-            var door = _doors[(number + done) % _doors.Length];
+            var endpoint = _endpoints[(number + done) % _endpoints.Length];
             var keys = workload.Kind == TransactionKind.Add ? hot : Some(workload.Keys);
             var reply = await (workload.Kind switch
             {
-                TransactionKind.Write => door.WriteAsync(keys, Value, bound),
-                TransactionKind.Add => door.AddAsync(keys, bound),
-                _ => door.ReadAsync(keys, bound),
+                TransactionKind.Write => endpoint.WriteAsync(keys, Value, bound),
+                TransactionKind.Add => endpoint.AddAsync(keys, bound),
+                _ => endpoint.ReadAsync(keys, bound),
             });
             if (workload.Kind == TransactionKind.Read && reply is { Outcome: OperationOutcome.Ok, Value.Length: not BenchKeys.ValueBytes })
                 throw new ClusterException($"A wrong answer: {keys[^1]} was written with {BenchKeys.ValueBytes} bytes and read as '{Encoding.UTF8.GetString((reply.Value ?? default).Span)}'.");

@@ -7,7 +7,7 @@ using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
-using ActorDist.Cluster.Registers.Returning;
+using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Core.StateMachines.Receipts;
 using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Core.Transactions;
@@ -66,7 +66,7 @@ public static class BackupHosting
             provider.GetRequiredService<IConsensus>(),
             provider.GetRequiredService<ReplicaEngine>(),
             provider.GetRequiredService<EngineOptions>(),
-            provider.GetRequiredService<ReceiptBook>(),
+            provider.GetRequiredService<IdempotencyStore>(),
             time)
         {
             Previews = provider.GetServices<IRestorePreview>(),

@@ -128,12 +128,12 @@ public static class OfflineBackup
     private static void WriteOperationCrdts(OperationStore store, ReplicaId self, BackupWriter file)
     {
         // The real types are safe to use offline: loading an object replays its log in memory, and sends and commits nothing.
-        var shared = new OperationObjects(new Origin(self, 1), CrdtSettings.Default, store, replica => $"{replica}", static (_, _, _) => { });
+        var shared = new OperationCrdtReplicas(new Origin(self, 1), CrdtSettings.Default, store, replica => $"{replica}", static (_, _, _) => { });
         foreach (var stored in store.Load())
         {
             var parts = stored.Object.Split('/', 2);
             var name = new CrdtName(CrdtTypes.Named(parts[0]), parts[1]);
-            if (new OperationObject(name, shared, stored.Checkpoint, stored.Operations, stored.Next) is { IsDeleted: false } crdt)
+            if (new OperationCrdtReplica(name, shared, stored.Checkpoint, stored.Operations, stored.Next) is { IsDeleted: false } crdt)
                 file.Add(OperationPart.EntryOf(name, crdt.Value));
         }
     }

@@ -2,8 +2,8 @@ using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Crdts.CatchUp;
 using ActorDist.Cluster.Crdts.Merging;
 using ActorDist.Cluster.Crdts.Operations;
+using ActorDist.Cluster.Crdts.Recovery;
 using ActorDist.Cluster.Crdts.Replication;
-using ActorDist.Cluster.Crdts.Returning;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Hocon;
@@ -27,7 +27,7 @@ public static class CrdtHosting
         .AddSingleton<CrdtCatalogue>()
         .AddSingleton<CrdtCatchUp>()
         .AddSingleton<CounterRights>()
-        .AddSingleton<IReplicatedStore, ObjectHandOver>()
+        .AddSingleton<IReplicatedStore, CrdtHandOver>()
         .AddSingleton<IReplicatedStore, OperationHandOver>()
         .AddSingleton<ICrdts, CrdtClient>();
 
@@ -51,14 +51,14 @@ public static class CrdtHosting
             DurableDataGate.Get(system).WaitFor(mayLoad.Task);
             var (engine, options) = (services.GetService<ReplicaEngine>(), services.GetService<EngineOptions>());
             system.ActorOf(
-                ObjectUseActor.Props(new ObjectUseActor.Parts(
+                CrdtUptimeActor.Props(new CrdtUptimeActor.Parts(
                     mayLoad,
                     services.GetService<CrdtSettings>()!.MarksLast
                         ?? system.Settings.Config.WithFallback(DistributedData.DefaultConfig()).Time("akka.cluster.distributed-data.durable.pruning-marker-time-to-live"),
                     options?.Self ?? new ReplicaId(0, (uint)Akka.Cluster.Cluster.Get(system).SelfUniqueAddress.Uid),
                     engine,
                     options?.OnFatal ?? (static _ => { }))),
-                ObjectUseActor.Name);
+                CrdtUptimeActor.Name);
 
             DistributedData.Get(system);
             system.ActorOf(CatchUpActor.Props(services.GetService<CrdtSettings>()!.Timeout), CatchUpActor.Name);

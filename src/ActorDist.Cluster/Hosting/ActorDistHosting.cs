@@ -6,7 +6,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Replication;
-using ActorDist.Cluster.Registers.Returning;
+using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Recipes;

@@ -41,7 +41,7 @@ public static class MembershipRegistration
                 system.ActorOf(EarlyMinorityActor.Props(after), EarlyMinorityActor.Name);
             var hurries = settings.Hurries && CanHurry(system.Log);
             if (hurries)
-                system.ActorOf(ShardHurry.Props(), "shard-hurry");
+                system.ActorOf(ShardAccelerator.Props(), "shard-hurry");
             if (settings.Hello is not { } endPoint)
                 return;
             var hello = Listen(endPoint, self, Logging.GetLogger(system, typeof(HelloListener)));

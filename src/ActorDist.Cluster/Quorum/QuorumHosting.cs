@@ -48,7 +48,7 @@ public static class QuorumHosting
             var akka = new AkkaQuorumChannel(provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<NodeDirectory>());
             return provider.GetService<IReplicaStreams>() is { } streams ? new StreamQuorumChannel(streams, akka) : akka;
         });
-        services.AddSingleton<IStreamPassenger, QuorumPassenger>();
+        services.AddSingleton<ISharedStreamReceiver, QuorumStreamReceiver>();
         services.AddSingleton(options).AddSingleton(store).AddSingleton<QuorumActors>();
         services.AddSingleton<IReplicatedStore, QuorumHandOver>();
         services.AddSingleton<IQuorum, QuorumClient>();

@@ -211,7 +211,7 @@ internal sealed class RecipeClient(
     /// </summary>
     private async Task<RecipeResult> WithOriginalStepKeysAsync(RegisterKey queue, RecipeCommand take, string key, RecipeResult first)
     {
-        var oldPrefix = NamedOperations.OldStepKeyPrefix(key);
+        var oldPrefix = IdempotentOperations.OldStepKeyPrefix(key);
         if (string.Equals(first.StepKeyPrefix, oldPrefix, StringComparison.Ordinal))
             return first;
         var replay = await SendOnceAsync(queue, take.Encode(), new OperationOptions(IdempotencyKey: key) { Request = RequestOf(take) });

@@ -38,7 +38,7 @@ internal sealed class ConsensusClient(
     /// Makes one attempt. For an operation with an idempotency key, the reply may tell the caller to look up its receipt.
     /// </summary>
     public Task<ConsensusAnswer> PresentAsync(
-        RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, NamedOperation? named, TimeSpan timeout)
+        RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, IdempotentOperation? named, TimeSpan timeout)
     {
         if (Refusal(key, body) is { } refusal && key.Kind is not (ReceiptStateMachine.KindName or ReceiptLedgerStateMachine.KindName))
             return Task.FromResult(Failed(refusal));

@@ -3,16 +3,16 @@ using ActorDist.Cluster.Engines;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Registers.Bootstrap;
 using ActorDist.Cluster.Registers.Channel;
 using ActorDist.Cluster.Registers.Collection;
-using ActorDist.Cluster.Registers.Founding;
-using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.HandingOver;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Reports;
-using ActorDist.Cluster.Registers.Returning;
+using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Replicas.Streams;
@@ -71,25 +71,25 @@ public static class RegisterHosting
     /// <summary>Adds the services that need neither the settings nor the open storage until they are resolved.</summary>
     internal static IServiceCollection AddRegisterEngine(this IServiceCollection services, DataDirectory directory)
     {
-        services.AddSingleton(PeerBook.Load(directory.Path));
+        services.AddSingleton(PeersFile.Load(directory.Path));
         services.AddSingleton<IReplicaChannel>(provider =>
         {
             var akka = new AkkaReplicaChannel(provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<NodeDirectory>());
             return provider.GetService<IReplicaStreams>() is { } streams ? new StreamReplicaChannel(streams, akka) : akka;
         });
         services.AddSingleton<ChosenFeed>();
-        services.AddSingleton<ReceiptOffers>();
-        services.AddSingleton<RightOfWay>();
+        services.AddSingleton<ArchiveCandidates>();
+        services.AddSingleton<WritePriority>();
         services.AddSingleton<ReplicaEngine>();
-        services.AddSingleton<HandOverBoard>();
+        services.AddSingleton<HandOverTracker>();
         services.AddSingleton<ReplicaAdministration>();
         services.AddSingleton<IReplicas>(provider => provider.GetRequiredService<ReplicaAdministration>());
         services.AddSingleton<ConsensusClient>();
-        services.AddSingleton<ReceiptBook>();
-        services.AddSingleton<NamedOperations>();
-        services.AddSingleton<IConsensus>(provider => provider.GetRequiredService<NamedOperations>());
+        services.AddSingleton<IdempotencyStore>();
+        services.AddSingleton<IdempotentOperations>();
+        services.AddSingleton<IConsensus>(provider => provider.GetRequiredService<IdempotentOperations>());
         services.AddSingleton(provider => new NamedEffects(
-            provider.GetRequiredService<ConsensusClient>(), provider.GetRequiredService<ReceiptBook>()));
+            provider.GetRequiredService<ConsensusClient>(), provider.GetRequiredService<IdempotencyStore>()));
         services.AddSingleton<IRegisters, RegisterClient>();
         services.AddSingleton<IRegisterWatch, RegisterWatch>();
         return services;
@@ -105,7 +105,7 @@ public static class RegisterHosting
     public static bool BelongsToCluster(this IServiceProvider services) => services.GetRequiredService<AcceptorStore>().Meta.Configuration.Epoch > 0;
 
     /// <summary>Returns the last known addresses of the cluster's other nodes, excluding the given own address.</summary>
-    public static IEnumerable<Address> RememberedPeers(this IServiceProvider services, Address self) => services.GetRequiredService<PeerBook>().Of(self);
+    public static IEnumerable<Address> RememberedPeers(this IServiceProvider services, Address self) => services.GetRequiredService<PeersFile>().Of(self);
 
     /// <summary>Adds the registers' actors, without a list of seeds.</summary>
     /// <param name="builder">The actor system's builder.</param>
@@ -128,30 +128,31 @@ public static class RegisterHosting
             var disk = services.GetService<NodeDisk>()!;
             var feed = services.GetService<ChosenFeed>()!;
             feed.DeliverTo(system.ActorOf(WatchKeeper.Props(options.Self, feed, directory, services.GetService<IConsensus>()!), WatchKeeper.Name));
-            var receipts = services.GetService<ReceiptOffers>()!;
-            var book = services.GetService<ReceiptBook>()!;
-            receipts.DeliverTo(system.ActorOf(ReceiptKeeper.Props(book, engine, options), ReceiptKeeper.Name));
-            system.ActorOf(ReceiptExpiry.Props(book, engine, store, options), "receipt-expiry");
-            var way = services.GetService<RightOfWay>()!;
+            var receipts = services.GetService<ArchiveCandidates>()!;
+            var book = services.GetService<IdempotencyStore>()!;
+            receipts.DeliverTo(system.ActorOf(IdempotencyArchiver.Props(book, engine, options), IdempotencyArchiver.Name));
+            system.ActorOf(IdempotencyExpiry.Props(book, engine, store, options), "receipt-expiry");
+            var way = services.GetService<WritePriority>()!;
             way.DeliverTo(system.ActorOf(ClaimKeeper.Props(way, directory), ClaimKeeper.Name));
             ReplicaMembership.Get(system).Follow(
                 new ReplicaMembership.Source(() => engine.Replica?.Configuration ?? Configuration.None, directory, ReplicaNodes.ByDisk));
             engine.Start();
             system.ActorOf(ReplicaChannelActor.Props(engine), ReplicaChannelActor.Name);
             system.ActorOf(ReplicaReporter.Props(engine, store, options.Node), ReplicaReporter.Name);
-            system.ActorOf(FoundingActor.Props(engine, directory, options.Node, isFirstSeed, options.Settings, seeds), FoundingActor.Name);
+            system.ActorOf(
+                BootstrapActor.Props(engine, directory, options.Node, isFirstSeed, options.Settings, seeds), BootstrapActor.Name);
             system.ActorOf(
                 StoreReporter.Props(engine, options.Self, [.. services.GetService<IEnumerable<IReplicatedStore>>()!]), StoreReporter.Name);
             system.ActorOf(HandOverDriver.Props(
-                engine, options.Self, directory, services.GetService<HandOverBoard>()!, options.Settings.ResumeChangeAfter), "replica-hand-over");
+                engine, options.Self, directory, services.GetService<HandOverTracker>()!, options.Settings.ResumeChangeAfter), "replica-hand-over");
             system.ActorOf(
-                ReturningActor.Props(new ReturningActor.Parts(
+                RollbackCheckActor.Props(new RollbackCheckActor.Parts(
                     engine, disk.Storage, disk.Directory.Path, options.Node, options.Incarnation, options.Session, options.Settings.AcceptLoss,
                     directory, options.OnFatal)),
-                ReturningActor.Name);
+                RollbackCheckActor.Name);
             system.ActorOf(
                 RejoiningActor.Props(new RejoiningActor.Parts(
-                    engine, directory, services.GetService<PeerBook>()!, new PlainMembers(disk.Directory.Path),
+                    engine, directory, services.GetService<PeersFile>()!, new PlainMembers(disk.Directory.Path),
                     options.Node, seeds, options.OnFatal)),
                 RejoiningActor.Name);
             if (options.Settings.CollectAfter > TimeSpan.Zero)
@@ -163,7 +164,7 @@ public static class RegisterHosting
     /// <summary>Accepts replica streams. Other stores share them by wrapping their frames in otherwise empty register frames.</summary>
     private static StreamListeners Listen(EngineOptions options, IServiceProvider services)
     {
-        var (engine, passenger) = (services.GetRequiredService<ReplicaEngine>(), services.GetService<IStreamPassenger>());
+        var (engine, passenger) = (services.GetRequiredService<ReplicaEngine>(), services.GetService<ISharedStreamReceiver>());
         var (system, directory) = (services.GetRequiredService<ActorSystem>(), services.GetRequiredService<NodeDirectory>());
         var flows = services.GetService<NodeFaults>() is { } faults ? new StreamFlows(faults, directory) : null;
         return new StreamListeners(options.Settings.StreamEndPoint, options.Settings.TlsStreamEndPoint, options.Self, system, directory, Take);

@@ -1,6 +1,6 @@
 using System.Net;
 using ActorDist.Cluster.Hocon;
-using ActorDist.Cluster.Registers.Founding;
+using ActorDist.Cluster.Registers.Bootstrap;
 using ActorDist.Cluster.Registers.Receipts;
 using Akka.Configuration;
 

@@ -1,10 +1,10 @@
+using ActorDist.Cluster.Registers.Bootstrap;
 using ActorDist.Cluster.Registers.Channel;
-using ActorDist.Cluster.Registers.Founding;
-using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.HandingOver;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Cluster.Registers.Reports;
-using ActorDist.Cluster.Registers.Returning;
+using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Serialization;
@@ -23,11 +23,11 @@ public sealed class RegistersSerializer : ProtobufSerializer
     {
         Bind("rf", Schema.Frame.Parser, (ReplicaFrame m) => m.Frame, m => new ReplicaFrame(m));
         Bind("rp", Replicas.Schema.Piece.Parser, (ReplicaPiece m) => m.Piece, m => new ReplicaPiece(m));
-        Bind("fa", Schema.Ask.Parser, FoundingProtocol.Ask.Instance);
-        Bind("fs", Schema.Standing.Parser, (FoundingProtocol.Told m) => Encode(m.Standing), m => new FoundingProtocol.Told(Decode(m)));
+        Bind("fa", Schema.Ask.Parser, BootstrapProtocol.Ask.Instance);
+        Bind("fs", Schema.Standing.Parser, (BootstrapProtocol.Told m) => Encode(m.Standing), m => new BootstrapProtocol.Told(Decode(m)));
         Bind(
-            "fj", Schema.Join.Parser, (FoundingProtocol.Join m) => new Schema.Join { Cluster = m.Cluster },
-            m => new FoundingProtocol.Join(m.Cluster));
+            "fj", Schema.Join.Parser, (BootstrapProtocol.Join m) => new Schema.Join { Cluster = m.Cluster },
+            m => new BootstrapProtocol.Join(m.Cluster));
         Bind(
             "rw", Schema.Whereabouts.Parser,
             (RejoiningProtocol.Here m) => new Schema.Whereabouts

@@ -15,7 +15,7 @@ public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimePro
 {
     private readonly object _gate = new();
     private readonly long _started = Stopwatch.GetTimestamp();
-    private readonly Timetable<Job> _timetable;
+    private readonly TimedJobQueue<Job> _timetable;
     private readonly TimeSpan _shutdownTimeout;
     private readonly Thread _thread;
     private bool _isClosed;
@@ -28,7 +28,7 @@ public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimePro
         var tick = config.GetTimeSpan("akka.scheduler.tick-duration");
         if (tick <= TimeSpan.Zero)
             throw new ConfigurationException($"akka.scheduler.tick-duration must be positive, it is {tick}");
-        _timetable = new Timetable<Job>(tick, static job => job.IsCancelled);
+        _timetable = new TimedJobQueue<Job>(tick, static job => job.IsCancelled);
         _shutdownTimeout = config.GetTimeSpan("akka.scheduler.shutdown-timeout");
         _thread = new Thread(Run) { IsBackground = true, Name = "scheduler" };
         _thread.UnsafeStart();

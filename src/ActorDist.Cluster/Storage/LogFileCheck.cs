@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Storage;
 /// <remarks>
 /// The format (RocksDB wiki, "Write Ahead Log File Format") has 32 KiB blocks. A record has a masked CRC-32C of its type and payload (4
 /// bytes), a length (2), a type (1) and the payload. A block remainder shorter than a header is padding. A killed process leaves a partial
-/// last write, and a power loss may leave zeros. Such a tail can be dropped, unless <see cref="SyncedMark"/> shows that it was
+/// last write, and a power loss may leave zeros. Such a tail can be dropped, unless <see cref="SyncedSequenceFile"/> shows that it was
 /// acknowledged.
 /// </remarks>
 internal static class LogFileCheck

@@ -17,17 +17,17 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     private readonly Lock _createGate = new();
     private readonly string _path;
     private readonly RocksDbDatabase _db;
-    private readonly SyncedMark _mark;
+    private readonly SyncedSequenceFile _mark;
     private readonly Journal _journal;
     private readonly GroupCommitter _committer;
-    private readonly DiskRoom _room;
+    private readonly FreeSpaceMonitor _room;
     private readonly SyncTimes _times = new();
 
     private NodeStorage(
-        string path, RocksDbDatabase db, SyncedMark mark, JournalRemains remains, ulong logged, NodeStorageOptions options,
+        string path, RocksDbDatabase db, SyncedSequenceFile mark, RecoveredJournal remains, ulong logged, NodeStorageOptions options,
         Action<StorageFailedException> onFatal)
     {
-        _room = new DiskRoom(path, options.KeepFree);
+        _room = new FreeSpaceMonitor(path, options.KeepFree);
         _path = path;
         _db = db;
         _mark = mark;
@@ -58,13 +58,13 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     public static NodeStorage Open(string path, NodeStorageOptions options, Action<StorageFailedException> onFatal)
     {
         RocksDbDatabase? db = null;
-        SyncedMark? mark = null;
+        SyncedSequenceFile? mark = null;
         try
         {
             DurableFile.CreateDirectory(path);
-            mark = SyncedMark.Open(path + MarkExtension);
+            mark = SyncedSequenceFile.Open(path + MarkExtension);
             var settings = RocksDbSettings.From(options);
-            var remains = new JournalRemains(path);
+            var remains = new RecoveredJournal(path);
             var logged = StorageCheck.Verify(path, settings, mark, remains, options.AcceptLoss);
             db = RocksDbDatabase.Open(path, settings);
             if (db.TableFilesSize() <= options.VerifyChecksumsLimit)
@@ -84,7 +84,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     }
 
     /// <summary>Returns the reason that a storage in this directory would reject writes, or null if there is enough free space.</summary>
-    public static string? ShortageOf(string path, NodeStorageOptions options) => new DiskRoom(path, options.KeepFree).Shortage;
+    public static string? ShortageOf(string path, NodeStorageOptions options) => new FreeSpaceMonitor(path, options.KeepFree).Shortage;
 
     /// <inheritdoc/>
     public IColumnFamily OpenColumnFamily(string name)

@@ -18,7 +18,7 @@ internal static class StorageCheck
     /// <param name="acceptsLoss">Whether to continue with the remaining data instead.</param>
     /// <returns>The last sequence number in the write-ahead logs, or 0 if they are empty.</returns>
     /// <exception cref="DataDirectoryException">The storage is damaged or has lost writes.</exception>
-    public static ulong Verify(string path, string settings, SyncedMark mark, JournalRemains journal, bool acceptsLoss)
+    public static ulong Verify(string path, string settings, SyncedSequenceFile mark, RecoveredJournal journal, bool acceptsLoss)
     {
         var isMade = File.Exists(Path.Combine(path, Current));
         var synced = Math.Max(mark.Sequence, journal.Last);

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
 
@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Transactions;
 /// Group commit (DeWitt et al., "Implementation Techniques for Main Memory Database Systems", 1984). Local transactions that are queued for
 /// the same registers commit as one. The registers vote once for the group, so many clients on a few hot keys cost about as much as one.
 /// </summary>
-internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes, KeyTurns turns, NodeDirectory directory)
+internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes, StripedKeyLocks turns, NodeDirectory directory)
 {
     private const int Most = 64;
     private readonly Lock _lock = new();

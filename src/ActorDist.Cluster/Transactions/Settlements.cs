@@ -7,7 +7,7 @@ namespace ActorDist.Cluster.Transactions;
 /// <summary>
 /// Settles committed transactions: tells each register to apply its write and unlock. Once all have, the commit markers can be removed.
 /// </summary>
-internal sealed class Settlements(ConsensusClient registers, SpentMarks spent)
+internal sealed class Settlements(ConsensusClient registers, CommitMarkerCleanup spent)
 {
     private static readonly TimeSpan Together = TimeSpan.FromMilliseconds(50);
     private readonly Lock _lock = new();

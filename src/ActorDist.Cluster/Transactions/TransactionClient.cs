@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
@@ -19,9 +19,9 @@ internal sealed class TransactionClient(
     CommitClock clock,
     PlainSteps plain,
     GroupCommit groups,
-    KeyTurns turns,
-    RightOfWay way,
-    ReceiptBook book,
+    StripedKeyLocks turns,
+    WritePriority way,
+    IdempotencyStore book,
     NodeDirectory directory,
     RegisterSettings settings) : ITransactions
 {
@@ -33,7 +33,7 @@ internal sealed class TransactionClient(
         OutcomeKind.Unknown, false, [], "no majority of the replicas confirmed the outcome; it may have been done");
 
     /// <summary>Lets transactions that span several requests claim their registers.</summary>
-    public RightOfWay Way => way;
+    public WritePriority Way => way;
 
     /// <inheritdoc/>
     public async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
@@ -52,12 +52,12 @@ internal sealed class TransactionClient(
             throw new FormatException($"the clock bound must be 0 to {CommitTimestamp.MostBound.TotalMilliseconds:0} ms; it is {bound.TotalMilliseconds:0.###} ms");
         if (request.Isolation == Isolation.None || PlainSteps.IsOneChange(request) && !request.IsUnderWay)
             return await plain.ExecuteAsync(request);
-        var named = request.Name is { } name ? new NamedTransaction(request, name) : null;
+        var named = request.Name is { } name ? new IdempotentTransaction(request, name) : null;
         var answer = await CoordinateAsync(request, keys, named);
         return named?.Conclude(answer) ?? answer;
     }
 
-    private async Task<TransactionAnswer> CoordinateAsync(TransactionRequest request, TransactionKeys keys, NamedTransaction? named)
+    private async Task<TransactionAnswer> CoordinateAsync(TransactionRequest request, TransactionKeys keys, IdempotentTransaction? named)
     {
         if (directory.Nodes.FirstOrDefault(node => node.RegisterFormat < RegisterState.NewestFormat) is { } old)
             return TransactionAnswer.Failed($"{old.Name} runs a version without transactions; upgrade it first. Nothing was done");
@@ -94,7 +94,7 @@ internal sealed class TransactionClient(
 
     /// <summary>Makes one attempt. Returns null, with no effect, after a conflict.</summary>
     private async Task<TransactionAnswer?> TryAsync(
-        TransactionRequest request, TransactionKeys keys, NamedTransaction? named, KeyTurn turn, Contender contender)
+        TransactionRequest request, TransactionKeys keys, IdempotentTransaction? named, KeyTurn turn, Contender contender)
     {
         var mayBePast = request.Isolation.MayReadThePast() && keys.Changed.Count == 0 && request.Reads.Count == 0;
         if (mayBePast && reads.Past(keys.All) is { } past)
@@ -152,7 +152,8 @@ internal sealed class TransactionClient(
     }
 
     private async Task<TransactionAnswer?> CommitAsync(
-        NamedTransaction? named, IReadOnlyList<Participant> participants, TransactionDraft draft, KeyTurn turn, TransactionAnswer answer)
+        IdempotentTransaction? named, IReadOnlyList<Participant> participants, TransactionDraft draft, KeyTurn turn,
+        TransactionAnswer answer)
     {
         var ended = await votes.CommitAsync(participants, draft.Writes, turn);
         reads.Forget(draft.Writes.Keys);

@@ -10,14 +10,14 @@ public static class TransactionHosting
     /// <summary>Registers the transaction client, and makes plain operations wait for transaction locks.</summary>
     public static IServiceCollection AddTransactions(this IServiceCollection services)
     {
-        services.AddSingleton<SpentMarks>();
+        services.AddSingleton<CommitMarkerCleanup>();
         services.AddSingleton<Settlements>();
         services.AddSingleton<TransactionLocks>();
         services.AddSingleton<AbandonedLockHandler>(provider => provider.GetRequiredService<TransactionLocks>().EndAsync);
-        services.AddSingleton<IConsensus, PatientConsensus>();
+        services.AddSingleton<IConsensus, LockAwareConsensus>();
         services.AddSingleton<TransactionReads>();
         services.AddSingleton<TransactionVotes>();
-        services.AddSingleton<KeyTurns>();
+        services.AddSingleton<StripedKeyLocks>();
         services.AddSingleton<GroupCommit>();
         services.AddSingleton<PlainSteps>();
         services.AddSingleton<CommitClock>();

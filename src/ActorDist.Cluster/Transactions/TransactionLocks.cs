@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
@@ -14,7 +14,7 @@ namespace ActorDist.Cluster.Transactions;
 /// Sends transaction steps to registers, and resolves abandoned transactions. If a lock is held for too long, a waiter tells all
 /// participants to refuse further votes for it. If all had already voted, the transaction is committed. Otherwise it can never commit.
 /// </summary>
-internal sealed class TransactionLocks(ConsensusClient registers, Settlements settlements, SpentMarks spent)
+internal sealed class TransactionLocks(ConsensusClient registers, Settlements settlements, CommitMarkerCleanup spent)
 {
     /// <summary>
     /// The minimum wait for a lock holder, in milliseconds. A lock normally lasts two or three consensus rounds, and aborting a live holder
@@ -30,7 +30,7 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
 
     private static readonly byte[] Get = RegisterCommand.Get();
     private static readonly byte[] GetResult = TransactionResultStateMachine.Get();
-    private readonly MetHolders _holders = new();
+    private readonly BlockingTransactions _holders = new();
     private double _usualRound;
 
     /// <summary>
@@ -127,8 +127,8 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
     /// </summary>
     private Task MeetAsync(TransactionLock holder) => _holders.Meet(holder.Transaction, Environment.TickCount64, Patience) switch
     {
-        Meeting.Overdue => EndAsync(holder),
-        Meeting.Lingering when holder.Participants.All(participant => participant.IsWritten) => SettleIfCommittedAsync(holder),
+        BlockerAction.Overdue => EndAsync(holder),
+        BlockerAction.Lingering when holder.Participants.All(participant => participant.IsWritten) => SettleIfCommittedAsync(holder),
         _ => Task.CompletedTask,
     };
 

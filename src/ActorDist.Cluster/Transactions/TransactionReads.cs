@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 
@@ -19,7 +19,7 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
     /// <param name="keys">The registers.</param>
     /// <param name="contender">Tracks the deadline and the conflicts.</param>
     /// <param name="isPlanSeen">Selects the registers for which uncommitted writes are visible.</param>
-    public async Task<TransactionSight> ReadAsync(IReadOnlyCollection<RegisterKey> keys, Contender contender, Predicate<RegisterKey>? isPlanSeen = null)
+    public async Task<TransactionReadResult> ReadAsync(IReadOnlyCollection<RegisterKey> keys, Contender contender, Predicate<RegisterKey>? isPlanSeen = null)
     {
         var found = new Dictionary<string, RegisterState>(keys.Count, StringComparer.Ordinal);
         var isOfOneMoment = true;
@@ -35,11 +35,11 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
             isOfOneMoment = false;
             var (waited, error) = await locks.ReadAsync(key, contender, isPlanSeen?.Invoke(key) ?? false);
             if (waited is null)
-                return new TransactionSight(null, false, error);
+                return new TransactionReadResult(null, false, error);
             found.Add(key.Text, waited);
         }
 
-        return new TransactionSight(found, isOfOneMoment || found.Count == 1, null);
+        return new TransactionReadResult(found, isOfOneMoment || found.Count == 1, null);
     }
 
     /// <summary>

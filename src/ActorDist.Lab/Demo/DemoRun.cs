@@ -231,7 +231,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
             }
         });
         var watching = watch.RunAsync(TakeoverTimeout, stop.Token);
-        var answered = await TakeoverProbe.WaitAsync(
+        var answered = await FailoverProbe.WaitAsync(
             probes, [.. survivors.Select(survivor => survivor.Client)], TakeoverTimeout, cancellation);
         var takeoverAt = Clock.Elapsed;
         await watching;

@@ -78,7 +78,7 @@ internal static class KillMatrixCommand
         var console = AnsiConsole.Create(new AnsiConsoleSettings());
         if (!console.Profile.Out.IsTerminal)
             console.Profile.Width = PlainWidth;
-        var (meetings, broken) = (new List<Meeting>(), new List<string>());
+        var (meetings, broken) = (new List<MutantTrial>(), new List<string>());
         var clock = Stopwatch.StartNew();
         if (hasControl)
         {
@@ -97,7 +97,7 @@ internal static class KillMatrixCommand
         {
             var began = clock.Elapsed;
             var (verdict, reason) = await mutant.MeetAsync(catcher, cancellation);
-            var meeting = new Meeting(mutant.Name, mutant.World, catcher, verdict, reason, Math.Round((clock.Elapsed - began).TotalSeconds, 1));
+            var meeting = new MutantTrial(mutant.Name, mutant.World, catcher, verdict, reason, Math.Round((clock.Elapsed - began).TotalSeconds, 1));
             meetings.Add(meeting);
             if (!json)
                 Print(console, meeting, meetings.Count, chosen.Count);
@@ -126,7 +126,7 @@ internal static class KillMatrixCommand
         }
     }
 
-    private static void Print(IAnsiConsole console, Meeting meeting, int number, int of)
+    private static void Print(IAnsiConsole console, MutantTrial meeting, int number, int of)
     {
         var (color, mark) = meeting.IsCaught ? ("green", "caught") : ("red", $"{meeting.Verdict.ToString().ToLowerInvariant()}");
         console.MarkupLine(

@@ -1,7 +1,7 @@
 namespace ActorDist.Lab.KillMatrix;
 
 /// <summary>The results of all mutant and experiment pairs, in run order.</summary>
-internal sealed record Matrix(IReadOnlyList<Meeting> Meetings)
+internal sealed record Matrix(IReadOnlyList<MutantTrial> Meetings)
 {
     /// <summary>Mutants that no experiment caught.</summary>
     public IReadOnlyList<string> Escaped => WithoutCatch(meeting => meeting.Mutant);
@@ -12,6 +12,6 @@ internal sealed record Matrix(IReadOnlyList<Meeting> Meetings)
     /// <summary>Whether every mutant was caught and every experiment caught one.</summary>
     public bool IsFull => Meetings.Count > 0 && Escaped.Count == 0 && Blind.Count == 0;
 
-    private List<string> WithoutCatch(Func<Meeting, string> by) =>
+    private List<string> WithoutCatch(Func<MutantTrial, string> by) =>
         [.. Meetings.GroupBy(by, StringComparer.Ordinal).Where(group => !group.Any(meeting => meeting.IsCaught)).Select(group => group.Key)];
 }

@@ -18,7 +18,7 @@ internal sealed class ReplicaMutant(BrokenReplica replica) : IMutant
 
     public async Task<(Verdict Verdict, string? Reason)> MeetAsync(string catcher, CancellationToken cancellation)
     {
-        var hunt = await Task.Run(() => ReplicaHunt.Hunt(replica, cancellation), CancellationToken.None);
+        var hunt = await Task.Run(() => ReplicaMutantResult.Hunt(replica, cancellation), CancellationToken.None);
         cancellation.ThrowIfCancellationRequested();
         return hunt.CaughtBy.Count > 0
             ? (Verdict.Violated, string.Join("; ", hunt.CaughtBy.Select(caught => $"{caught.Invariant} {caught.Name}, seed {caught.Seed}")))

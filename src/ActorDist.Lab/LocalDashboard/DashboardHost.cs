@@ -15,7 +15,7 @@ internal static class DashboardHost
         var app = ClusterProxy.Create(port, () => recorder.Scene);
 
         // The page must also load while no node runs, because it has the button that starts one.
-        var assets = new PageAssets(typeof(DashboardHost).Assembly);
+        var assets = new DashboardAssets(typeof(DashboardHost).Assembly);
         foreach (var (path, name) in assets.Names.Select(name => ($"/{name}", name)).Append(("/", "index.html")))
             app.MapGet(path, http => assets.ServeAsync(http, name, $" ws://{http.Request.Host}"));
 

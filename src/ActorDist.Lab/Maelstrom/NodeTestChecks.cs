@@ -1,7 +1,7 @@
 using ActorDist.Lab.Maelstrom.Nodes;
 using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Maelstrom.Workloads;
-using ActorDist.Testbed.Judging;
+using ActorDist.Testbed.Checking;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.CasRegister;
@@ -32,7 +32,7 @@ internal sealed class NodeTestChecks(
         // Skip the checkers if the final reads were cancelled. Without them, a node that was merely behind would seem to have lost data.
         var judges = isCancelled && workload.IsEventuallyConsistent ? [] : workload.Judges;
         var judged = judges.ToDictionary(
-            judge => judge, judge => HistoryJudges.Run(judge, history, reading, timeout.Token), StringComparer.Ordinal);
+            judge => judge, judge => HistoryCheckers.Run(judge, history, reading, timeout.Token), StringComparer.Ordinal);
         if (workload.FinalViolation is { } missing && !IsViolated())
             Add(Violated(NodeTestResult.FinalReads, "unseen", missing));
         if (complaint is not null)

@@ -140,7 +140,7 @@ internal static class KnownNemeses
                 : null,
         };
 
-    private static Farewell Drawn(Random random) => random.GetItems(Enum.GetValues<Farewell>(), 1)[0];
+    private static MachineRetirement Drawn(Random random) => random.GetItems(Enum.GetValues<MachineRetirement>(), 1)[0];
 
     private static Nemesis OfStartAlone(string name, string does, bool isWiped) => OfLinks(name, does, Away.Minority, (nodes, random) =>
     {

@@ -19,7 +19,7 @@ internal static class ConsistencyMap
 
     private static readonly Dictionary<string, string[]> Weaker = new(StringComparer.Ordinal)
     {
-        [StoreJudging.Linearizable] = ["sequential"],
+        [StoreChecking.Linearizable] = ["sequential"],
         ["sequential"] = ["causal"],
         ["causal"] = ["writes-follow-reads", Pram],
         [Pram] = ["monotonic-reads", "monotonic-writes", "read-your-writes"],
@@ -31,7 +31,7 @@ internal static class ConsistencyMap
 
     private static readonly Dictionary<string, (int X, int Y)> Places = new(StringComparer.Ordinal)
     {
-        [StoreJudging.Linearizable] = (300, 10),
+        [StoreChecking.Linearizable] = (300, 10),
         ["sequential"] = (300, 80),
         ["causal"] = (300, 150),
         ["writes-follow-reads"] = (10, 285),
@@ -43,7 +43,7 @@ internal static class ConsistencyMap
 
     private static readonly Dictionary<string, string> Promises = new(StringComparer.Ordinal)
     {
-        [StoreJudging.Linearizable] = "Every operation seems to happen at one instant between its call and its answer, as if there were one copy.",
+        [StoreChecking.Linearizable] = "Every operation seems to happen at one instant between its call and its answer, as if there were one copy.",
         ["sequential"] = "All clients see the operations in one order that keeps each client's own, but it may lag behind real time.",
         ["causal"] = "No client sees an effect without its cause.",
         ["writes-follow-reads"] = "A client that sees a write also sees the writes that its author had read.",
@@ -86,7 +86,7 @@ internal static class ConsistencyMap
     }
 
     /// <summary>The map as a drawing.</summary>
-    public static string Draw(JudgedHistory history)
+    public static string Draw(CheckedHistory history)
     {
         var svg = new StringBuilder(Svg.Open(Width, Height));
         foreach (var (model, weaker) in Weaker)

@@ -17,7 +17,7 @@ internal static class LatencyChart
     private const double MostMs = 10_000;
 
     /// <summary>Renders the chart as SVG.</summary>
-    public static string Draw(JudgedHistory history, RunRecord run)
+    public static string Draw(CheckedHistory history, RunRecord run)
     {
         var operations = DrawnOperation.Of(history.Events);
         var start = Math.Floor(operations.Select(each => each.From).DefaultIfEmpty(0).Min());

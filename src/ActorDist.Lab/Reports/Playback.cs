@@ -16,7 +16,7 @@ internal sealed record Playback(IReadOnlyList<string> Nodes, IReadOnlyList<Mark>
     public IReadOnlyList<Counterexample> Violations { get; init; } = [];
 
     /// <summary>A finished run. If it recorded no marks, they are derived from its histories, messages and counts.</summary>
-    public static Playback Of(RunRecord run, IReadOnlyList<JudgedHistory> histories)
+    public static Playback Of(RunRecord run, IReadOnlyList<CheckedHistory> histories)
     {
         var drawn = run.Marks.Where(mark => mark.Kind == MarkKind.Operation).Select(mark => mark.Subject).ToHashSet(StringComparer.Ordinal);
         List<Mark> marks =
@@ -46,7 +46,7 @@ internal sealed record Playback(IReadOnlyList<string> Nodes, IReadOnlyList<Mark>
         return new Playback(run.Nodes, marks, run.Events, run.Faults) { Violations = [.. histories.SelectMany(history => ShortestViolation(history, run.Marks))] };
     }
 
-    private static IEnumerable<Mark> Operations(JudgedHistory history)
+    private static IEnumerable<Mark> Operations(CheckedHistory history)
     {
         var operations = DrawnOperation.Of(history.Events);
         var stride = (operations.Count + MaxOperations - 1) / MaxOperations;
@@ -62,7 +62,7 @@ internal sealed record Playback(IReadOnlyList<string> Nodes, IReadOnlyList<Mark>
     }
 
     /// <summary>The shortest counterexample, if any. A lone read is the last choice, because it does not show the write that it missed.</summary>
-    public static IEnumerable<Counterexample> ShortestViolation(JudgedHistory history, IReadOnlyList<Mark> marks) => history.Verdicts
+    public static IEnumerable<Counterexample> ShortestViolation(CheckedHistory history, IReadOnlyList<Mark> marks) => history.Verdicts
         .Where(each => each.Value is { Verdict: Verdict.Violated, Witness.Count: > 0 })
         .OrderBy(each => each.Value.Witness.Count == 1)
         .ThenBy(each => each.Value.Witness.Count)

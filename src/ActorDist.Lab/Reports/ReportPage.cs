@@ -11,7 +11,7 @@ namespace ActorDist.Lab.Reports;
 internal static partial class ReportPage
 {
     /// <summary>Writes the page.</summary>
-    public static string Of(RunRecord run, IReadOnlyList<JudgedHistory> histories)
+    public static string Of(RunRecord run, IReadOnlyList<CheckedHistory> histories)
     {
         var page = new StringBuilder();
         var (word, conclusion) = (run.Verdict.ToString().ToLowerInvariant(), run.Reason ?? run.Summary);
@@ -51,10 +51,10 @@ internal static partial class ReportPage
     }
 
     /// <summary>Renders each model as a coloured link to its details.</summary>
-    private static string Promised(JudgedHistory history) => $"<p>{T(history.Store)}: " + string.Join(" ", Cells(history).Select(each =>
+    private static string Promised(CheckedHistory history) => $"<p>{T(history.Store)}: " + string.Join(" ", Cells(history).Select(each =>
         $"<a class=\"{Word(each.Value.Verdict)}\" href=\"#{T(history.Store)}-{T(each.Key)}\">{T(each.Key)}&nbsp;{(each.Value.Verdict switch { Verdict.Held => "&#10003;", Verdict.Violated => "&#10007;", _ => "?" })}</a>")) + "</p>";
 
-    private static Dictionary<string, ModelCell> Cells(JudgedHistory history)
+    private static Dictionary<string, ModelCell> Cells(CheckedHistory history)
     {
         var cells = history.Judges is null
             ? new Dictionary<string, ModelCell>(ConsistencyMap.Cells(history.Verdicts), StringComparer.Ordinal)
@@ -66,7 +66,7 @@ internal static partial class ReportPage
 
     private static string Word(Verdict verdict) => verdict.ToString().ToLowerInvariant();
 
-    private static void Append(StringBuilder page, RunRecord run, JudgedHistory history)
+    private static void Append(StringBuilder page, RunRecord run, CheckedHistory history)
     {
         page.Append(CultureInfo.InvariantCulture, $"""
             <h2>{T(history.Store)}</h2>
@@ -94,14 +94,14 @@ internal static partial class ReportPage
             """);
     }
 
-    private static string Again(JudgedHistory history) => history.Judges switch
+    private static string Again(CheckedHistory history) => history.Judges switch
     {
         null => $"A failed cas had no effect, and a read of nil is an observation. Check it again: {Command(history, "cas-register")}",
         [] => "The check also used client state that is not in this history.",
         var judges => $"Check it again: {string.Join(", ", judges.Select(judge => Command(history, judge)))}",
     };
 
-    private static string Command(JudgedHistory history, string judge) =>
+    private static string Command(CheckedHistory history, string judge) =>
         Installation.Current.Hint($"<code>lab.sh judge history-{T(history.Store)}.jsonl --model {T(judge)}</code>");
 
     private static void Table(StringBuilder page, string title, string[] heads, IEnumerable<string[]> rows)

@@ -23,7 +23,7 @@ internal static class SpaceTimeDiagram
     private const string Marked = "#c0282d";
 
     /// <summary>Draws the history. A long one is cropped to the last counterexample operation, or to its beginning.</summary>
-    public static string Draw(JudgedHistory history, RunRecord run)
+    public static string Draw(CheckedHistory history, RunRecord run)
     {
         var operations = DrawnOperation.Of(history.Events);
         var past = CausalPast.Of(operations, history.Clients);
@@ -91,7 +91,7 @@ internal static class SpaceTimeDiagram
         static int Top(int client) => 26 + (client * Row);
     }
 
-    private static HashSet<(int Process, long Call)> Witness(JudgedHistory history) =>
+    private static HashSet<(int Process, long Call)> Witness(CheckedHistory history) =>
         [.. history.Verdicts.Values.Where(each => each.Verdict == Verdict.Violated).SelectMany(each => each.Witness).Select(each => (each.Process, each.Call))];
 
     private static (int First, int End) Part(IReadOnlyList<DrawnOperation> operations, HashSet<(int Process, long Call)> witness)

@@ -28,7 +28,7 @@ internal sealed class RunFolder(string folder)
     public string Report => Path.Combine(folder, "report.html");
 
     /// <summary>Writes a run and its report.</summary>
-    public void Write(RunRecord run, IReadOnlyList<JudgedHistory> histories)
+    public void Write(RunRecord run, IReadOnlyList<CheckedHistory> histories)
     {
         Directory.CreateDirectory(folder);
         foreach (var history in histories)
@@ -54,12 +54,12 @@ internal sealed class RunFolder(string folder)
 
     /// <summary>Reads a run.</summary>
     /// <exception cref="FormatException">The folder has no run that can be read; the message names the file.</exception>
-    public (RunRecord Run, IReadOnlyList<JudgedHistory> Histories) Read()
+    public (RunRecord Run, IReadOnlyList<CheckedHistory> Histories) Read()
     {
         var run = ReadJson<RunRecord>(RunFile);
         var verdicts = ReadJson<IReadOnlyList<Verdicts>>(VerdictsFile);
         return (run, [
-            .. verdicts.Select(each => new JudgedHistory(each.Store, each.Clients, ReadHistory(each.Store), each.Models) { Judges = each.Judges }),
+            .. verdicts.Select(each => new CheckedHistory(each.Store, each.Clients, ReadHistory(each.Store), each.Models) { Judges = each.Judges }),
         ]);
     }
 

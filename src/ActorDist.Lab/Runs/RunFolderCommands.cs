@@ -48,7 +48,7 @@ internal static class RunFolderCommands
     private static int Rejudge(RunFolder folder)
     {
         var (run, histories) = folder.Read();
-        var (differ, judged) = (false, new List<JudgedHistory>());
+        var (differ, judged) = (false, new List<CheckedHistory>());
         foreach (var history in histories)
         {
             var again = history.JudgedAgain();

@@ -213,15 +213,15 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         if (!_verdicts.TryGetValue(store.Store, out var verdicts))
         {
             timeline.Event("judging", store.Store);
-            _verdicts.Add(store.Store, verdicts = StoreJudging.Judge(store.Events()));
+            _verdicts.Add(store.Store, verdicts = StoreChecking.Judge(store.Events()));
         }
 
         return verdicts;
     }
 
     /// <summary>Returns all histories with their Jepsen-style nemesis events and verdicts.</summary>
-    public IReadOnlyList<JudgedHistory> Histories() =>
-        [.. _stores.Select(store => new JudgedHistory(store.Store, store.Clients, WithFaults(store.Events()), Judge(store)))];
+    public IReadOnlyList<CheckedHistory> Histories() =>
+        [.. _stores.Select(store => new CheckedHistory(store.Store, store.Clients, WithFaults(store.Events()), Judge(store)))];
 
     /// <summary>Merges the faults into a history as nemesis events, in time order.</summary>
     public IReadOnlyList<HistoryEvent> WithFaults(IReadOnlyList<HistoryEvent> events) =>

@@ -17,7 +17,7 @@ internal sealed record WorkloadResult(
     public bool NeedsMajorityOnly { get; init; } = true;
 
     /// <summary>The history to save in the report, if any.</summary>
-    public JudgedHistory? History { get; init; }
+    public CheckedHistory? History { get; init; }
 
     /// <summary>Counts the operations with an outcome.</summary>
     public int Count(OperationOutcome outcome) => Operations.Count(each => each.Outcome == outcome);
@@ -44,7 +44,7 @@ internal sealed record WorkloadResult(
         return new WorkloadResult(name, workload.Kinds, workload.History.Operations, judgements)
         {
             NeedsMajorityOnly = workload.NeedsMajorityOnly,
-            History = new JudgedHistory(
+            History = new CheckedHistory(
                 name,
                 workload.History.Clients,
                 run.WithFaults(workload.History.Events()),

@@ -16,12 +16,12 @@ internal static class ClusterProxy
         builder.Services.AddRoutingCore();
         builder.Services.AddHttpForwarder();
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(1));
-        builder.Services.AddSingleton(services => new NodeDoor(services.GetRequiredService<IHttpForwarder>(), scene));
+        builder.Services.AddSingleton(services => new NodeProxy(services.GetRequiredService<IHttpForwarder>(), scene));
         var app = builder.Build();
         app.UseStageGuard();
         app.UseWebSockets();
         app.UseRouting();
-        var nodes = app.Services.GetRequiredService<NodeDoor>();
+        var nodes = app.Services.GetRequiredService<NodeProxy>();
         app.Map("/stage/nodes/{name}/http/{**path}", http => nodes.ToAsync(http, (string)http.Request.RouteValues["name"]!));
         app.MapFallback("{**path}", nodes.ToAnyAsync);
         return app;

@@ -101,7 +101,7 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
 
     private Finding Judge()
     {
-        var (kept, given) = (Recorder.Judge(_registers!)[StoreJudging.Linearizable], Recorder.Judge(_quorum!)[StoreJudging.Linearizable]);
+        var (kept, given) = (Recorder.Judge(_registers!)[StoreChecking.Linearizable], Recorder.Judge(_quorum!)[StoreChecking.Linearizable]);
         (string, long)[] counts = [("operations on registers judged", kept.Operations), ("operations on the quorum store judged", given.Operations)];
         var other = $"the quorum store: {given.Sentence}";
         Recorder.Say("registers", kept.Sentence);

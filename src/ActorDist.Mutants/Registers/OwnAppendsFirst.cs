@@ -5,7 +5,7 @@ using ActorDist.Cluster.Registers;
 namespace ActorDist.Mutants.Registers;
 
 /// <summary>Broken: a read moves the last value appended through this node to the front.</summary>
-internal sealed class OwnAppendsFirst(IRegisters own) : PassingRegisters(own)
+internal sealed class OwnAppendsFirst(IRegisters own) : ForwardingRegisters(own)
 {
     private readonly ConcurrentDictionary<string, string> _appended = new(StringComparer.Ordinal);
 

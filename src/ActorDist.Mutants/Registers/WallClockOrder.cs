@@ -7,7 +7,7 @@ namespace ActorDist.Mutants.Registers;
 /// <summary>
 /// Broken: puts are ordered by wall clock instead of by acknowledgement. The timestamp is stored as a prefix of the value.
 /// </summary>
-internal sealed class WallClockOrder(IRegisters own, NodeClock clock) : PassingRegisters(own)
+internal sealed class WallClockOrder(IRegisters own, NodeClock clock) : ForwardingRegisters(own)
 {
     public override async Task<RegisterResult> GetAsync(string name, ReadMode mode = ReadMode.Linearizable)
     {

@@ -81,11 +81,11 @@ internal static class HttpGate
         if (http.Request.Path.StartsWithSegments("/v1.0", StringComparison.OrdinalIgnoreCase))
         {
             http.Response.Headers.RetryAfter = NodeJson.Soon;
-            return OtterError.WriteAsync(http, Status, NamedRequests.MayBeRetry(http.Request) ? "OutcomeUnknown" : "ServiceUnavailable", error);
+            return OtterError.WriteAsync(http, Status, IdempotentRequests.MayBeRetry(http.Request) ? "OutcomeUnknown" : "ServiceUnavailable", error);
         }
 
         return http.Request.RouteValues["requestId"] is string id
             ? NodeJson.WriteAsync(http, Status, new NodeJson.RequestBody(id, "unknown", null, null, null, error))
-            : NamedRequests.RejectAsync(http, error, mayHaveKey: store is "txn");
+            : IdempotentRequests.RejectAsync(http, error, mayHaveKey: store is "txn");
     }
 }

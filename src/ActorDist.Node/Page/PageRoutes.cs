@@ -10,7 +10,7 @@ public static class PageRoutes
     private const string Document = "document.html";
     private const string Api = "api.html";
 
-    private static readonly PageAssets Assets = new(typeof(PageAssets).Assembly, typeof(PageRoutes).Assembly);
+    private static readonly DashboardAssets Assets = new(typeof(DashboardAssets).Assembly, typeof(PageRoutes).Assembly);
 
     /// <summary>Maps /, /document, /api and the pages' files.</summary>
     public static void MapPage(this IEndpointRouteBuilder routes)

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using ActorDist.Cluster.Hocon;
-using ActorDist.Cluster.Registers.Founding;
+using ActorDist.Cluster.Registers.Bootstrap;
 using ActorDist.Cluster.Tls;
 using ActorDist.Core;
 using ActorDist.Node.Configuration;

@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Registers.Founding;
+using ActorDist.Cluster.Registers.Bootstrap;
 using ActorDist.Node.Configuration;
 
 namespace ActorDist.Node.Provisioning;

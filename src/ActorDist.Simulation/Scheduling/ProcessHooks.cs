@@ -67,7 +67,7 @@ internal static class ProcessHooks
     public static string CreateTemporaryFolder(string? prefix) =>
         Directory.CreateDirectory(Path.Combine(Path.GetTempPath(), prefix + Path.GetRandomFileName())).FullName;
 
-    /// <summary>The default host watches appsettings.json, on a thread that would take the baton into a native wait.</summary>
+    /// <summary>The default host watches appsettings.json, on a thread that would take the permit into a native wait.</summary>
     [Hook("System.IO.FileSystemWatcher::StartRaisingEvents", "System.IO.FileSystem.Watcher")]
     public static void IgnoreWatcher()
     {

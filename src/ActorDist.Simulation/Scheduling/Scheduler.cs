@@ -6,7 +6,7 @@ namespace ActorDist.Simulation.Scheduling;
 
 /// <summary>
 /// Runs steps one at a time in the order of their virtual times. A step runs until it ends or blocks, and takes no virtual time. Only the
-/// thread with the baton calls this class, so it needs no locks.
+/// thread with the permit calls this class, so it needs no locks.
 /// </summary>
 internal static class Scheduler
 {
@@ -15,16 +15,16 @@ internal static class Scheduler
     private static readonly TimeSpan ShortDelay = TimeSpan.FromMicroseconds(50);
     private static readonly TimeSpan LongDelay = TimeSpan.FromMilliseconds(5);
     private static readonly PriorityQueue<Step, (long Ticks, long Sequence)> Queue = new();
-    private static readonly Stack<Baton> IdleWorkers = new();
+    private static readonly Stack<RunPermit> IdleWorkers = new();
     private static readonly List<Waiter> Waiters = [];
     private static long Sequence;
 
     [ThreadStatic]
-    private static Baton? OwnBaton;
+    private static RunPermit? OwnPermit;
 
     public static TimeSpan Now { get; private set; }
 
-    public static bool IsSimulatedThread => OwnBaton is not null;
+    public static bool IsSimulatedThread => OwnPermit is not null;
 
     public static long Steps { get; private set; }
 
@@ -47,13 +47,13 @@ internal static class Scheduler
     /// <returns>False if the wait timed out.</returns>
     public static bool Block(object? on, TimeSpan timeout)
     {
-        var waiter = new Waiter(on, Current, OwnBaton!, timeout < TimeSpan.Zero ? null : After(timeout, Current, OwnBaton!));
+        var waiter = new Waiter(on, Current, OwnPermit!, timeout < TimeSpan.Zero ? null : After(timeout, Current, OwnPermit!));
         Waiters.Add(waiter);
         var next = NextThread();
-        if (next != OwnBaton)
+        if (next != OwnPermit)
         {
             next.Give();
-            OwnBaton!.Wait();
+            OwnPermit!.Wait();
             Statics.Resume();
         }
 
@@ -69,7 +69,7 @@ internal static class Scheduler
                 continue;
             Waiters.RemoveAt(i--);
             waiter.Timeout?.Cancel();
-            After(TimeSpan.Zero, waiter.Process, waiter.Baton);
+            After(TimeSpan.Zero, waiter.Process, waiter.RunPermit);
             if (!all)
                 return;
         }
@@ -91,11 +91,11 @@ internal static class Scheduler
         Waiters.RemoveAll(waiter => waiter.Process == process);
     }
 
-    /// <summary>Runs the body of a new real thread as a simulated thread, once it gets its baton.</summary>
-    public static void RunThread(Baton baton, Action body)
+    /// <summary>Runs the body of a new real thread as a simulated thread, once it gets its permit.</summary>
+    public static void RunThread(RunPermit permit, Action body)
     {
-        baton.Wait();
-        OwnBaton = baton;
+        permit.Wait();
+        OwnPermit = permit;
         Hooks.Enable(true);
         Execute(body);
         var next = NextThread();
@@ -118,10 +118,10 @@ internal static class Scheduler
         return step;
     }
 
-    private static Baton NextThread()
+    private static RunPermit NextThread()
     {
-        if (Peek().Work is Baton)
-            return (Baton)Take();
+        if (Peek().Work is RunPermit)
+            return (RunPermit)Take();
         if (IdleWorkers.TryPop(out var worker))
             return worker;
         Hooks.Enable(false);
@@ -130,11 +130,11 @@ internal static class Scheduler
         return worker;
     }
 
-    private static Baton NewWorker()
+    private static RunPermit NewWorker()
     {
-        var baton = new Baton();
-        new Thread(() => RunThread(baton, Work)) { IsBackground = true }.UnsafeStart();
-        return baton;
+        var permit = new RunPermit();
+        new Thread(() => RunThread(permit, Work)) { IsBackground = true }.UnsafeStart();
+        return permit;
     }
 
     private static void Work()
@@ -144,11 +144,11 @@ internal static class Scheduler
         while (true)
         {
             var work = Take();
-            if (work is Baton thread)
+            if (work is RunPermit thread)
             {
-                IdleWorkers.Push(OwnBaton!);
+                IdleWorkers.Push(OwnPermit!);
                 thread.Give();
-                OwnBaton!.Wait();
+                OwnPermit!.Wait();
             }
             else
             {
@@ -220,13 +220,13 @@ internal static class Scheduler
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     private static extern void ExecuteFromThreadPool(Task task, Thread? thread);
 
-    private sealed class Waiter(object? on, SimulatedProcess process, Baton baton, Step? timeout)
+    private sealed class Waiter(object? on, SimulatedProcess process, RunPermit permit, Step? timeout)
     {
         public object? On => on;
 
         public SimulatedProcess Process => process;
 
-        public Baton Baton => baton;
+        public RunPermit RunPermit => permit;
 
         public Step? Timeout => timeout;
     }

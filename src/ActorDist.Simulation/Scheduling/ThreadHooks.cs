@@ -28,8 +28,8 @@ internal static class ThreadHooks
     {
         var helper = typeof(Thread).GetField("_startHelper", Private)!.GetValue(thread)!;
         var start = helper.GetType().GetField("_start", Private)!;
-        var (body, baton) = (start.GetValue(helper)!, new Baton());
-        start.SetValue(helper, new ParameterizedThreadStart(argument => Scheduler.RunThread(baton, () =>
+        var (body, permit) = (start.GetValue(helper)!, new RunPermit());
+        start.SetValue(helper, new ParameterizedThreadStart(argument => Scheduler.RunThread(permit, () =>
         {
             if (body is ThreadStart plain)
                 plain();
@@ -38,7 +38,7 @@ internal static class ThreadHooks
             Ended.Add(thread);
             Scheduler.Wake(thread);
         })));
-        Scheduler.After(TimeSpan.Zero, Scheduler.Current, baton);
+        Scheduler.After(TimeSpan.Zero, Scheduler.Current, permit);
     }
 
     [Hook("System.Threading.Thread::Join(Int32)")]

@@ -77,10 +77,10 @@ internal sealed class DisasterCheck(
     private async Task<long> LockAsync()
     {
         long? token = null;
-        await Polling.UntilAsync(async _ => (token = await TryAsync(new RecipeDoor(place.Nodes.Shuffle().First()))) is not null, Operator.RecoveryTimeout, Interval, CancellationToken.None);
+        await Polling.UntilAsync(async _ => (token = await TryAsync(new RecipeEndpoint(place.Nodes.Shuffle().First()))) is not null, Operator.RecoveryTimeout, Interval, CancellationToken.None);
         return token ?? throw new ClusterException("no node granted a lock");
 
-        static async Task<long?> TryAsync(RecipeDoor node) => await node.OpenAsync(Lease) is { } session
+        static async Task<long?> TryAsync(RecipeEndpoint node) => await node.OpenAsync(Lease) is { } session
             && await node.DoAsync("lock/disaster", "acquire", new { session, WaitMs = 2000 }) is (_, { IsOk: true } grant) ? grant.Token : null;
     }
 }

@@ -25,7 +25,7 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
         _losses?.Look(seen.SelectMany(links => links));
         return _losses?.InWords;
 
-        async Task<IReadOnlyList<LinkSight>> LookOneAsync(NodeProcess node)
+        async Task<IReadOnlyList<LinkFaultReading>> LookOneAsync(NodeProcess node)
         {
             try
             {
@@ -49,13 +49,13 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
         return lost;
     }
 
-    private async Task<IReadOnlyList<LinkSight>> TellAsync(
-        string what, Func<NodeSwitch, CancellationToken, Task<NodeSight>> tellAsync, CancellationToken cancellation)
+    private async Task<IReadOnlyList<LinkFaultReading>> TellAsync(
+        string what, Func<NodeSwitch, CancellationToken, Task<NodeFaultReading>> tellAsync, CancellationToken cancellation)
     {
         var seen = await Task.WhenAll(nodes().Where(node => node.State == NodeState.Running).Select(TellOneAsync));
         return [.. seen.SelectMany(links => links)];
 
-        async Task<IReadOnlyList<LinkSight>> TellOneAsync(NodeProcess node)
+        async Task<IReadOnlyList<LinkFaultReading>> TellOneAsync(NodeProcess node)
         {
             try
             {

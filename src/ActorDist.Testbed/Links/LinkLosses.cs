@@ -5,9 +5,9 @@ namespace ActorDist.Testbed.Links;
 /// exits.
 /// </summary>
 /// <param name="first">The baseline counters.</param>
-internal sealed class LinkLosses(IEnumerable<LinkSight> first)
+internal sealed class LinkLosses(IEnumerable<LinkFaultReading> first)
 {
-    private readonly Dictionary<(string, string, string, string), LinkSight> _known = first.Where(IsBetweenTwo).ToDictionary(Of);
+    private readonly Dictionary<(string, string, string, string), LinkFaultReading> _known = first.Where(IsBetweenTwo).ToDictionary(Of);
     private long _lost;
     private long _delayed;
 
@@ -21,7 +21,7 @@ internal sealed class LinkLosses(IEnumerable<LinkSight> first)
     };
 
     /// <summary>Adds a new sample of the counters. A restarted node counts from 0 again.</summary>
-    public void Look(IEnumerable<LinkSight> links)
+    public void Look(IEnumerable<LinkFaultReading> links)
     {
         // A node's messages to itself cross no link.
         foreach (var link in links.Where(IsBetweenTwo))
@@ -33,9 +33,9 @@ internal sealed class LinkLosses(IEnumerable<LinkSight> first)
         }
     }
 
-    private static (string, string, string, string) Of(LinkSight link) => (link.SeenBy, link.From, link.To, link.Channel);
+    private static (string, string, string, string) Of(LinkFaultReading link) => (link.SeenBy, link.From, link.To, link.Channel);
 
-    private static bool IsBetweenTwo(LinkSight link) => !string.Equals(link.From, link.To, StringComparison.Ordinal);
+    private static bool IsBetweenTwo(LinkFaultReading link) => !string.Equals(link.From, link.To, StringComparison.Ordinal);
 
     private static long More(long now, long earlier) => now >= earlier ? now - earlier : now;
 }

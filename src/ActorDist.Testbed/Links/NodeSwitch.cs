@@ -16,31 +16,32 @@ internal sealed class NodeSwitch(NodeProcess node)
 
     /// <summary>Applies the rules that concern this node's links, and returns its counters.</summary>
     /// <exception cref="HttpRequestException">The node rejected the request or did not answer.</exception>
-    public Task<NodeSight> BreakAsync(IReadOnlyList<object> rules, CancellationToken cancellation) =>
+    public Task<NodeFaultReading> BreakAsync(IReadOnlyList<object> rules, CancellationToken cancellation) =>
         SendAsync(HttpMethod.Post, Route, new { Rules = rules }, cancellation);
 
     /// <summary>Heals the node's links and returns its counters.</summary>
     /// <exception cref="HttpRequestException">The node rejected the request or did not answer.</exception>
-    public Task<NodeSight> HealAsync(CancellationToken cancellation) => SendAsync(HttpMethod.Delete, Route, body: null, cancellation);
+    public Task<NodeFaultReading> HealAsync(CancellationToken cancellation) =>
+        SendAsync(HttpMethod.Delete, Route, body: null, cancellation);
 
     /// <summary>Offsets the clock used by hybrid clocks and last-write-wins, for example by -5s. 0s removes the skew.</summary>
     /// <exception cref="HttpRequestException">The node rejected the request or did not answer.</exception>
-    public Task<NodeSight> SkewAsync(string skew, CancellationToken cancellation) =>
+    public Task<NodeFaultReading> SkewAsync(string skew, CancellationToken cancellation) =>
         SendAsync(HttpMethod.Put, $"{Route}/clock", new { Skew = skew }, cancellation);
 
     /// <summary>Reads the node's counters, with a short timeout.</summary>
     /// <exception cref="HttpRequestException">It refused, or did not answer.</exception>
-    public Task<NodeSight> LookAsync(CancellationToken cancellation) => SendAsync(HttpMethod.Get, Route, body: null, cancellation, LookPatience);
+    public Task<NodeFaultReading> LookAsync(CancellationToken cancellation) => SendAsync(HttpMethod.Get, Route, body: null, cancellation, LookPatience);
 
-    private async Task<NodeSight> SendAsync(HttpMethod method, string route, object? body, CancellationToken cancellation, TimeSpan? patience = null)
+    private async Task<NodeFaultReading> SendAsync(HttpMethod method, string route, object? body, CancellationToken cancellation, TimeSpan? patience = null)
     {
         var at = new Uri(node.Spec.Http, route);
-        return (await NodeHttp.SendAsync(method, at, body is null ? null : NodeHttp.Json(body), patience ?? Patience, cancellation)).Read<NodeSight>(at);
+        return (await NodeHttp.SendAsync(method, at, body is null ? null : NodeHttp.Json(body), patience ?? Patience, cancellation)).Read<NodeFaultReading>(at);
     }
 }
 
 /// <summary>A node's clock skew, and its link counters since it started.</summary>
-internal sealed record NodeSight(string ClockSkew, IReadOnlyList<LinkSight> Links);
+internal sealed record NodeFaultReading(string ClockSkew, IReadOnlyList<LinkFaultReading> Links);
 
 /// <summary>The dropped and delayed frames on one channel of a directed link, as counted by the node <c>SeenBy</c>.</summary>
-internal sealed record LinkSight(string From, string To, string SeenBy, string Channel, long Dropped, long Delayed);
+internal sealed record LinkFaultReading(string From, string To, string SeenBy, string Channel, long Dropped, long Delayed);

@@ -16,5 +16,5 @@ public sealed class ListAppendJudge(string model = "strict-serializable", long s
     /// <param name="operations">In any order. Include failed ones, whose writes must not be visible.</param>
     /// <exception cref="ArgumentException">There is no such model.</exception>
     public TransactionResult Judge(IReadOnlyList<Operation> operations) =>
-        new TransactionJudge(model, steps).Judge(operations, AppendHistory.TryRead);
+        new TransactionCheckerCore(model, steps).Judge(operations, AppendHistory.TryRead);
 }

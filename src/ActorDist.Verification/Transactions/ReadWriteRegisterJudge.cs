@@ -17,5 +17,5 @@ public sealed class ReadWriteRegisterJudge(string model = "strict-serializable",
     /// <param name="operations">In any order. Include failed ones, whose writes must not be visible.</param>
     /// <exception cref="ArgumentException">There is no such model.</exception>
     public TransactionResult Judge(IReadOnlyList<Operation> operations) =>
-        new TransactionJudge(model, steps).Judge(operations, RegisterHistory.TryRead);
+        new TransactionCheckerCore(model, steps).Judge(operations, RegisterHistory.TryRead);
 }

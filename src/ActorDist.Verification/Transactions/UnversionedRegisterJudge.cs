@@ -20,5 +20,5 @@ public sealed class UnversionedRegisterJudge(string model = "strict-serializable
     /// <param name="operations">In any order. Include failed ones, whose writes must not be visible.</param>
     /// <exception cref="ArgumentException">There is no such model.</exception>
     public TransactionResult Judge(IReadOnlyList<Operation> operations) =>
-        new TransactionJudge(model, steps).Judge(operations, RegisterHistory.TryReadUnversioned);
+        new TransactionCheckerCore(model, steps).Judge(operations, RegisterHistory.TryReadUnversioned);
 }

@@ -54,14 +54,14 @@ public sealed class RegisterPartSpec
         await foreach (var entry in PartOf(lost["n1"]).ReadAsync(Cancellation))
             await PartOf(found["n1"]).RestoreAsync(entry, Plan, Cancellation);
 
-        var book = found["n1"].Part<ReceiptBook>();
+        var book = found["n1"].Part<IdempotencyStore>();
         Assert.Equal(foundPeriods, await book.LearnAsync());
-        Assert.Equal(foundPeriods, (await book.FindAsync(NamedOperations.Identity("shop", "order-1"))).Receipt?.Period);
+        Assert.Equal(foundPeriods, (await book.FindAsync(IdempotentOperations.Identity("shop", "order-1"))).Receipt?.Period);
 
         static async Task PassAsync(RegisterNode node, int periods)
         {
             for (var period = 0; period < periods; period++)
-                await node.Part<ReceiptBook>().AdvanceAsync(period, count: 0);
+                await node.Part<IdempotencyStore>().AdvanceAsync(period, count: 0);
         }
     }
 
@@ -105,5 +105,5 @@ public sealed class RegisterPartSpec
         Assert.Equal(expected, VersionFloor.Above(highest, DateTimeOffset.FromUnixTimeSeconds(unixSeconds)));
 
     private static RegisterPart PartOf(RegisterNode node) =>
-        new(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<ReceiptBook>(), TimeProvider.System);
+        new(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<IdempotencyStore>(), TimeProvider.System);
 }

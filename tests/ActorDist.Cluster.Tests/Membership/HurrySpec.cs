@@ -42,7 +42,7 @@ public sealed class HurrySpec : IAsyncLifetime
 
         decider.System.EventStream.Publish(new QuarantinedEvent(crashed.SelfAddress, crashed.SelfUniqueAddress.Uid));
         decider.Down(crashed.SelfAddress);
-        var hurry = decider.System.ActorOf(RemovalHurry.Props(crashed.SelfUniqueAddress));
+        var hurry = decider.System.ActorOf(RemovalAccelerator.Props(crashed.SelfUniqueAddress));
 
         await Eventually.HoldsAsync(() => members[..^1].All(member => member.State.Members.Count == 3), "all have removed it");
         Assert.True(await hurry.WatchAsync(Cancel).WaitAsync(Eventually.Patience, Cancel));

@@ -75,7 +75,7 @@ public sealed class StepKeySpec : IAsyncLifetime
 
     private async Task TakeWithoutFingerprintAsync(string key)
     {
-        var named = new NamedOperation(NamedOperations.Identity("queue/jobs", key), Request: 0, Releases: null);
+        var named = new IdempotentOperation(IdempotentOperations.Identity("queue/jobs", key), Request: 0, Releases: null);
         var answer = await _nodes["n1"].Part<ConsensusClient>()
             .PresentAsync(new RegisterKey("queue/jobs"), Take.Encode(), default, named, Eventually.Patience);
         Assert.Equal(OutcomeKind.Done, answer.Outcome.Kind);

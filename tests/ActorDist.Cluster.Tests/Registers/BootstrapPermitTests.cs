@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Registers.Founding;
+using ActorDist.Cluster.Registers.Bootstrap;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers;

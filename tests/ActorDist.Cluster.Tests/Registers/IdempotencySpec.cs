@@ -68,7 +68,7 @@ public sealed class IdempotencySpec
         // Ticks are frequent, but only the test ends epochs.
         var settings = RegisterNodes.Settings with { Idempotency = new ReceiptSettings(TimeSpan.FromMinutes(2), MaxReceipts: 1) };
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel, settings);
-        var (node, book, effects) = (nodes["n1"], nodes["n1"].Part<ReceiptBook>(), nodes["n1"].Part<NamedEffects>());
+        var (node, book, effects) = (nodes["n1"], nodes["n1"].Part<IdempotencyStore>(), nodes["n1"].Part<NamedEffects>());
         await node.Transactions.ExecuteAsync(Named("fills-the-limit", "incr other 1"));
         await effects.EndAsync(await effects.ClaimAsync("cart", Key, default), default);
         Assert.Equal((OutcomeKind.Done, OutcomeKind.Done, ClaimStanding.Answered), await SendAsync());
@@ -141,8 +141,8 @@ public sealed class IdempotencySpec
         Assert.Equal(OutcomeKind.Done, (await nodes["n1"].Transactions.ExecuteAsync(Named(Key, "incr a 1"))).Outcome);
 
         await Eventually.HoldsAsync(async () => await nodes["n1"].Transactions.FindAsync(Key) is null);
-        await Eventually.HoldsAsync(() => nodes["n1"].Part<ReceiptBook>().ShortLivedKeys.Count == 0);
-        Assert.NotNull((await nodes["n1"].Part<ReceiptBook>().FindAsync(permanent)).Receipt);
+        await Eventually.HoldsAsync(() => nodes["n1"].Part<IdempotencyStore>().ShortLivedKeys.Count == 0);
+        Assert.NotNull((await nodes["n1"].Part<IdempotencyStore>().FindAsync(permanent)).Receipt);
     }
 
     [Fact]

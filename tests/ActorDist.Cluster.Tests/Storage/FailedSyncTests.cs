@@ -38,7 +38,7 @@ public sealed class FailedSyncTests : IDisposable
     [Fact]
     public void The_synced_mark_reports_a_failed_sync()
     {
-        using var mark = SyncedMark.Open(Unsyncable("storage.synced"));
+        using var mark = SyncedSequenceFile.Open(Unsyncable("storage.synced"));
 
         Assert.Throws<IOException>(() => mark.SetJournaled(isJournaled: true));
     }

@@ -1,6 +1,6 @@
 using System.Text;
 using ActorDist.Cluster.Backups.Parts;
-using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Tests.Backups;
@@ -54,7 +54,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
         await node.Registers.PutAsync(changed, "old"u8.ToArray());
         var transaction = await VoteAsync([changed, made], voted: 2);
 
-        var saved = await new RegisterPart(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<ReceiptBook>(), TimeProvider.System)
+        var saved = await new RegisterPart(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<IdempotencyStore>(), TimeProvider.System)
             .ReadAsync(TestContext.Current.CancellationToken).ToListAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(
@@ -109,9 +109,9 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
     [Fact]
     public async Task Its_claim_holds_changes_back_at_other_nodes_and_lapses()
     {
-        var (key, way) = (TransactionPlan.Key($"c{Guid.NewGuid():N}"), nodes.All["n2"].Part<RightOfWay>());
+        var (key, way) = (TransactionPlan.Key($"c{Guid.NewGuid():N}"), nodes.All["n2"].Part<WritePriority>());
 
-        nodes.All["n1"].Part<RightOfWay>().Announce(new Claim(1, [key]));
+        nodes.All["n1"].Part<WritePriority>().Announce(new Claim(1, [key]));
 
         await Eventually.HoldsAsync(() => !way.GiveAsync(key).IsCompleted);
         Assert.True(way.GiveAsync(TransactionPlan.Key("another")).IsCompleted);

@@ -6,7 +6,7 @@ namespace ActorDist.Lab.Tests.Experiments;
 
 public sealed class CascadeVerdictTests
 {
-    private static readonly LoadClimb Protected = Climb(goodput: 800), Collapsed = Climb(goodput: 50, rejected: 0);
+    private static readonly LoadRampResult Protected = Climb(goodput: 800), Collapsed = Climb(goodput: 50, rejected: 0);
 
     [Fact]
     public void It_holds_if_only_the_protected_nodes_keep_serving()
@@ -36,9 +36,9 @@ public sealed class CascadeVerdictTests
         [(Climb(800, offered: 1500), Collapsed), (Protected, Climb(50, offered: 50)), (Protected, Climb(490))],
         pair => Assert.Equal(Verdict.Unknown, CascadeVerdict.Of(pair.Item1, pair.Item2).Verdict));
 
-    private static LoadClimb Climb(double goodput, double offered = 3000, double? rejected = null, double p99Ms = 400) => new(
+    private static LoadRampResult Climb(double goodput, double offered = 3000, double? rejected = null, double p99Ms = 400) => new(
         Capacity: 1000,
-        [.. LoadClimb.Steps.Select(step => step < 3 ? new OfferedLoad.Window(500, 500, 0, 20) : new(offered, goodput, rejected ?? offered - goodput, p99Ms))],
+        [.. LoadRampResult.Steps.Select(step => step < 3 ? new OfferedLoad.Window(500, 500, 0, 20) : new(offered, goodput, rejected ?? offered - goodput, p99Ms))],
         After: new(500, 500, 0, 20),
         ResidentMiB: (200, 250));
 }

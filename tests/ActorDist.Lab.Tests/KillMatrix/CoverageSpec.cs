@@ -46,5 +46,6 @@ public sealed class CoverageSpec
     }
 
     private static Matrix Of(params (string Mutant, string Catcher, Verdict Verdict)[] meetings) =>
-        new([.. meetings.Select(each => new Meeting(each.Mutant, Worlds.Processes, each.Catcher, each.Verdict, Reason: null, Seconds: 0))]);
+        new([.. meetings.Select(each =>
+            new MutantTrial(each.Mutant, Worlds.Processes, each.Catcher, each.Verdict, Reason: null, Seconds: 0))]);
 }

@@ -14,7 +14,7 @@ public sealed class ReplicaMutantsSpec(ITestOutputHelper output)
     public void EveryMutant_IsCaught(string name)
     {
         var mutant = ReplicaMutants.All.Single(each => string.Equals(each.Name, name, StringComparison.Ordinal));
-        var row = ReplicaHunt.Hunt(mutant, TestContext.Current.CancellationToken);
+        var row = ReplicaMutantResult.Hunt(mutant, TestContext.Current.CancellationToken);
         foreach (var caught in row.CaughtBy)
             output.WriteLine($"{caught.Invariant} {caught.Name}, seed {caught.Seed}: {caught.Detail}");
         Assert.NotEmpty(row.CaughtBy);
@@ -24,7 +24,7 @@ public sealed class ReplicaMutantsSpec(ITestOutputHelper output)
     public void WhatIsNotBroken_IsNotCaught()
     {
         var nothing = new BrokenReplica("nothing", () => ReplicaFactory.Correct);
-        var row = ReplicaHunt.Hunt(nothing, batches: 1, TestContext.Current.CancellationToken);
+        var row = ReplicaMutantResult.Hunt(nothing, batches: 1, TestContext.Current.CancellationToken);
         Assert.Empty(row.CaughtBy);
     }
 

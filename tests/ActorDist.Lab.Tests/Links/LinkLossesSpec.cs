@@ -40,5 +40,5 @@ public sealed class LinkLossesSpec
         Assert.Null(losses.InWords);
     }
 
-    private static LinkSight Seen(string by, long dropped) => new("n1", "n2", by, "akka", dropped, Delayed: 0);
+    private static LinkFaultReading Seen(string by, long dropped) => new("n1", "n2", by, "akka", dropped, Delayed: 0);
 }

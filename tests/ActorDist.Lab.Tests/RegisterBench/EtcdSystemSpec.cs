@@ -20,31 +20,31 @@ public sealed class EtcdSystemSpec
         await using var etcd = new EtcdSystem(EtcdInstallation.Find()!, leaderOnly: false);
         await etcd.StartAsync(new Progress<string>(), Cancellation);
 
-        Assert.Equal(3, etcd.Doors.Count);
+        Assert.Equal(3, etcd.Endpoints.Count);
         Assert.NotEmpty(etcd.Version);
         var value = Encoding.UTF8.GetBytes("a value");
-        Assert.Equal(DoorReply.Done, await etcd.Doors[0].PutAsync("key", value, Cancellation));
-        foreach (var door in etcd.Doors)
+        Assert.Equal(EndpointReply.Done, await etcd.Endpoints[0].PutAsync("key", value, Cancellation));
+        foreach (var endpoint in etcd.Endpoints)
         {
-            Assert.Equal(value, (await door.GetAsync("key", stale: false, Cancellation)).Value?.ToArray());
-            Assert.Equal(OperationOutcome.Ok, (await door.GetAsync("key", stale: true, Cancellation)).Outcome);
-            Assert.Null((await door.GetAsync("absent", stale: false, Cancellation)).Value);
+            Assert.Equal(value, (await endpoint.GetAsync("key", stale: false, Cancellation)).Value?.ToArray());
+            Assert.Equal(OperationOutcome.Ok, (await endpoint.GetAsync("key", stale: true, Cancellation)).Outcome);
+            Assert.Null((await endpoint.GetAsync("absent", stale: false, Cancellation)).Value);
         }
 
         const int Each = 20;
-        var replies = await Task.WhenAll(etcd.Doors.Select(async door =>
+        var replies = await Task.WhenAll(etcd.Endpoints.Select(async endpoint =>
         {
-            List<DoorReply> own = [];
+            List<EndpointReply> own = [];
             for (var i = 0; i < Each; i++)
             {
-                own.Add(await door.IncrementAsync("counter", Cancellation));
+                own.Add(await endpoint.IncrementAsync("counter", Cancellation));
             }
 
             return own;
         }));
-        Assert.All(replies.SelectMany(own => own), reply => Assert.Equal(DoorReply.Done, reply));
+        Assert.All(replies.SelectMany(own => own), reply => Assert.Equal(EndpointReply.Done, reply));
         await HotCounter.VerifyAsync(etcd, "counter", 3 * Each, unknown: 0, Cancellation);
-        var counter = (await etcd.Doors[0].GetAsync("counter", stale: false, Cancellation)).Value!.Value;
+        var counter = (await etcd.Endpoints[0].GetAsync("counter", stale: false, Cancellation)).Value!.Value;
         Assert.Equal(3 * Each, int.Parse(counter.Span, CultureInfo.InvariantCulture));
     }
 
@@ -55,7 +55,7 @@ public sealed class EtcdSystemSpec
         await using var etcd = new EtcdSystem(EtcdInstallation.Find()!, leaderOnly: true);
         await etcd.StartAsync(new Progress<string>(), Cancellation);
 
-        Assert.Single(etcd.Doors);
+        Assert.Single(etcd.Endpoints);
     }
 
     [Fact]

@@ -13,10 +13,10 @@ public sealed class LoadMeterSpec
     public void Should_count_what_ended_in_the_window_and_all_that_was_done()
     {
         var meter = new LoadMeter(10 * Second, 20 * Second);
-        meter.Record(8 * Second, 9 * Second, DoorReply.Done);
-        meter.Record(9 * Second, 11 * Second, DoorReply.Done);
-        meter.Record(12 * Second, 13 * Second, DoorReply.Done);
-        meter.Record(19 * Second, 25 * Second, DoorReply.Done);
+        meter.Record(8 * Second, 9 * Second, EndpointReply.Done);
+        meter.Record(9 * Second, 11 * Second, EndpointReply.Done);
+        meter.Record(12 * Second, 13 * Second, EndpointReply.Done);
+        meter.Record(19 * Second, 25 * Second, EndpointReply.Done);
 
         Assert.Equal((2, 4), (meter.InWindow, meter.Done));
     }
@@ -25,8 +25,8 @@ public sealed class LoadMeterSpec
     public void Should_have_the_latency_of_an_operation_that_hung_beyond_the_window()
     {
         var meter = new LoadMeter(10 * Second, 20 * Second);
-        meter.Record(11 * Second, 12 * Second, DoorReply.Done);
-        meter.Record(19 * Second, 27 * Second, DoorReply.Done);
+        meter.Record(11 * Second, 12 * Second, EndpointReply.Done);
+        meter.Record(19 * Second, 27 * Second, EndpointReply.Done);
 
         Assert.InRange(meter.LatencyMilliseconds(100), 8000, 8010);
         Assert.InRange(meter.LatencyMilliseconds(50), 1000, 1001);
@@ -36,8 +36,8 @@ public sealed class LoadMeterSpec
     public void Should_count_errors_before_the_window_too_and_no_error_as_done()
     {
         var meter = new LoadMeter(10 * Second, 20 * Second);
-        meter.Record(1 * Second, 2 * Second, DoorReply.Failed("busy"));
-        meter.Record(11 * Second, 12 * Second, DoorReply.Unknown("gone"));
+        meter.Record(1 * Second, 2 * Second, EndpointReply.Failed("busy"));
+        meter.Record(11 * Second, 12 * Second, EndpointReply.Unknown("gone"));
 
         Assert.Equal((0, 0, 1, 1), (meter.InWindow, meter.Done, meter.Failed, meter.Unknown));
         Assert.Equal("busy", meter.FirstError);
@@ -48,9 +48,9 @@ public sealed class LoadMeterSpec
     public void Should_add_up_what_clients_saw()
     {
         var (one, other) = (new LoadMeter(0, Second), new LoadMeter(0, Second));
-        one.Record(0, Second / 1000, DoorReply.Done);
-        other.Record(0, Second / 2, DoorReply.Done);
-        other.Record(0, Second / 2, DoorReply.Unknown("gone"));
+        one.Record(0, Second / 1000, EndpointReply.Done);
+        other.Record(0, Second / 2, EndpointReply.Done);
+        other.Record(0, Second / 2, EndpointReply.Unknown("gone"));
         one.Add(other);
 
         Assert.Equal((2, 2, 1, "gone"), (one.InWindow, one.Done, one.Unknown, one.FirstError));

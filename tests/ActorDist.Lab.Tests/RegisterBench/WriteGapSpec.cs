@@ -9,7 +9,7 @@ public sealed class WriteGapSpec
     private static readonly TimeSpan End = Ms(3000);
 
     [Fact]
-    public void Should_find_the_longest_silence_after_the_kill_over_all_doors_and_at_one()
+    public void Should_find_the_longest_silence_after_the_kill_over_all_endpoints_and_at_one()
     {
         SteadyWrite[] writes =
         [
@@ -50,7 +50,7 @@ public sealed class WriteGapSpec
         Assert.Equal((Ms(2000), Ms(2000), TimeSpan.Zero), (gap.Gap, gap.DoorGap, gap.LongestWrite));
     }
 
-    private static SteadyWrite Write(int door, int began, int ended) => new(door, Ms(began), Ms(ended), IsAcknowledged: true);
+    private static SteadyWrite Write(int endpoint, int began, int ended) => new(endpoint, Ms(began), Ms(ended), IsAcknowledged: true);
 
     private static TimeSpan Ms(int milliseconds) => TimeSpan.FromMilliseconds(milliseconds);
 }

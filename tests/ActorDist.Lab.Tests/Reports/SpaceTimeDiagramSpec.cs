@@ -53,7 +53,7 @@ public sealed class SpaceTimeDiagramSpec
     private static string Draw(string lines)
     {
         using var reader = new StringReader(lines);
-        var history = new JudgedHistory(
+        var history = new CheckedHistory(
             "registers", Clients: 3, JsonLinesHistory.Read(reader), new Dictionary<string, Judgement>(StringComparer.Ordinal));
         return SpaceTimeDiagram.Draw(history, new RunRecord(
             "any", "a claim", "processes", 1, "lab.sh run any", DateTimeOffset.UnixEpoch, [], [], ActorDist.Lab.Demo.Verdict.Held, null,

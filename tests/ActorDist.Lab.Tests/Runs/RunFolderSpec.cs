@@ -146,10 +146,10 @@ public sealed partial class RunFolderSpec : IDisposable
         RunFolderCommands.Create().Single(each => string.Equals(each.Name, command, StringComparison.Ordinal)).Parse([folder])
             .InvokeAsync(cancellationToken: TestContext.Current.CancellationToken);
 
-    private static JudgedHistory Judged(string lines)
+    private static CheckedHistory Judged(string lines)
     {
         var events = JsonLinesHistory.Read(new StringReader(lines));
-        return new JudgedHistory("quorum", 2, events, StoreJudging.Judge(events));
+        return new CheckedHistory("quorum", 2, events, StoreChecking.Judge(events));
     }
 
     private static string Line(HistoryEvent each)

@@ -27,9 +27,11 @@ public sealed class MachineFaultSpec() : ClusterTest(RealCluster.Of(3, Downing.O
         }
 
         var faulty = new FaultyCluster(Home, new FaultSwitchLinks(() => Home.Nodes), _run);
-        (string Name, Farewell First, Farewell Last)[] changes =
+        (string Name, MachineRetirement First, MachineRetirement Last)[] changes =
         [
-            ("n3", Farewell.Died, Farewell.LeavesAfter), ("n2", Farewell.DiesMeanwhile, Farewell.Left), ("n1", Farewell.LeavesAfter, Farewell.Died),
+            ("n3", MachineRetirement.Died, MachineRetirement.LeavesAfter),
+            ("n2", MachineRetirement.DiesMeanwhile, MachineRetirement.Left),
+            ("n1", MachineRetirement.LeavesAfter, MachineRetirement.Died),
         ];
         foreach (var (name, first, last) in changes)
             await faulty.MakeAsync([new ChangedMachines(name, comes: true, (first, last))], TimeSpan.Zero, () => () => true, Cancellation);

@@ -37,7 +37,8 @@ public sealed class LoopbackTlsSpec
         await links.HealAsync(Cancel);
         await Eventually.HoldsAsync(async () => await PutAsync() == OperationOutcome.Ok);
 
-        async Task<OperationOutcome> PutAsync() => (await system.Doors[0].PutAsync("key", new byte[BenchKeys.ValueBytes], Cancel)).Outcome;
+        async Task<OperationOutcome> PutAsync() =>
+            (await system.Endpoints[0].PutAsync("key", new byte[BenchKeys.ValueBytes], Cancel)).Outcome;
 
         async Task<long> CountAsync(string frames)
         {

@@ -82,7 +82,7 @@ internal static class BenchScalingCommand
         else if (!parsed.GetValue(NoEtcd))
             timeline.Say(EtcdInstallation.HowToInstall);
         var runs = new Dictionary<string, ScalingRun>(StringComparer.Ordinal);
-        var windows = await new Turns(names, CreateSystem, times, parsed.GetValue(Rounds), timeline).MeasureAsync(
+        var windows = await new AlternatingWindows(names, CreateSystem, times, parsed.GetValue(Rounds), timeline).MeasureAsync(
             [load],
             (system, progress) => runs[system.Name] = system is NodeSystem nodes
                 ? new NodeScalingRun(nodes, load with { WarmUp = load.WarmUp * nodes.Members.Count / NodeSystem.Size }, progress)

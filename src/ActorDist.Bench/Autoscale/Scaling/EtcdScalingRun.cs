@@ -16,8 +16,8 @@ internal sealed class EtcdScalingRun(ISystemUnderTest etcd, ScalingLoad load, IP
 {
     private readonly GrpcChannel[] _channels =
     [
-        .. etcd.Members.Where(member => etcd.Doors.Contains(member.Door)).Select(member => GrpcChannel.ForAddress(
-            member.Address, new GrpcChannelOptions { HttpHandler = DoorConnection.Handler(), DisposeHttpClient = true })),
+        .. etcd.Members.Where(member => etcd.Endpoints.Contains(member.Endpoint)).Select(member => GrpcChannel.ForAddress(
+            member.Address, new GrpcChannelOptions { HttpHandler = EndpointConnection.Handler(), DisposeHttpClient = true })),
     ];
 
     private readonly (long Revision, int Size)[] _groups = new (long, int)[load.Groups + 1];
@@ -32,7 +32,7 @@ internal sealed class EtcdScalingRun(ISystemUnderTest etcd, ScalingLoad load, IP
         Learn(group, (await call).Header.Revision, 0);
     }
 
-    protected override async Task<DoorReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation)
+    protected override async Task<EndpointReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation)
     {
         var (requestKey, groupKey) = (ByteString.CopyFromUtf8($"request/{id}"), KeyOf(group));
         try
@@ -51,14 +51,14 @@ internal sealed class EtcdScalingRun(ISystemUnderTest etcd, ScalingLoad load, IP
                 if (reply.Succeeded)
                     Learn(group, reply.Header.Revision, size + change);
                 if (reply.Succeeded || reply.Responses[0].ResponseRange.Count > 0)
-                    return DoorReply.Done;
+                    return EndpointReply.Done;
                 var current = reply.Responses[1].ResponseRange.Kvs[0];
                 (revision, size) = Learn(group, current.ModRevision, SizeIn(current));
             }
         }
         catch (RpcException e)
         {
-            return DoorReply.Unknown(e.Status.Detail);
+            return EndpointReply.Unknown(e.Status.Detail);
         }
     }
 

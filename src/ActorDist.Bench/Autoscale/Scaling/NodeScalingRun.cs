@@ -23,7 +23,7 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
     protected override async ValueTask CreateAsync(int group, CancellationToken cancellation) =>
         _groups[group] = await ClientOf(group).CreateAsync($"group-{group}", MaxServers, [], $"create-{group}", cancellation);
 
-    protected override Task<DoorReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation)
+    protected override Task<EndpointReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation)
     {
         var node = _connections[client % _connections.Length];
         var body = string.Create(

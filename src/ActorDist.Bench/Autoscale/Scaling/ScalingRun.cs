@@ -71,7 +71,7 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
 
     protected abstract ValueTask CreateAsync(int group, CancellationToken cancellation);
 
-    protected abstract Task<DoorReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation);
+    protected abstract Task<EndpointReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation);
 
     protected abstract Task<int> SizeAsync(int group, CancellationToken cancellation);
 
@@ -86,7 +86,7 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
         return await meter;
     }
 
-    private async Task<DoorReply> NextAsync(int client, CancellationToken cancellation)
+    private async Task<EndpointReply> NextAsync(int client, CancellationToken cancellation)
     {
         var added = _added[client];
         var (group, change) = added.Count < ServersPerClient ? (Random.Shared.Next(load.Groups), 1) : (added.Dequeue(), -1);
@@ -107,7 +107,7 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
         }
     }
 
-    private async Task<DoorReply> SendAsync(int client, int group, int change, CancellationToken cancellation)
+    private async Task<EndpointReply> SendAsync(int client, int group, int change, CancellationToken cancellation)
     {
         var id = Random.Shared.GetHexString(32);
         if (group >= CheckedGroups && group != load.Groups)

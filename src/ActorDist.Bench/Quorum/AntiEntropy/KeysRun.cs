@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Bench.Quorum.Doors;
+using ActorDist.Bench.Quorum.Endpoints;
 using ActorDist.Bench.Quorum.Loads;
 using ActorDist.Bench.Quorum.Reports;
 using ActorDist.Bench.Registers.Memory;
@@ -40,14 +40,14 @@ internal sealed class KeysRun(int keys, string profile, IReadOnlyList<string> se
 
     private async Task<List<MemoryRow>> LoadAsync(NodeSystem system, IProgress<string> progress, CancellationToken cancellation)
     {
-        using var doors = new DoorRing(system.Members, node => new QuorumDoor(node, Bucket));
+        using var endpoints = new EndpointRing(system.Members, node => new QuorumEndpoint(node, Bucket));
         List<MemoryRow> rows = [Row(system, 0, 0, 0)];
         for (var loaded = 0; loaded < keys;)
         {
             var count = Math.Min(Step, keys - loaded);
             progress.Report($"loading keys {loaded:N0} to {loaded + count:N0} of {keys:N0}");
             var clock = Stopwatch.StartNew();
-            var repeated = await new ObjectLoad(doors).WriteAsync([.. Enumerable.Range(loaded, count)], cancellation);
+            var repeated = await new ObjectLoad(endpoints).WriteAsync([.. Enumerable.Range(loaded, count)], cancellation);
             loaded += count;
             rows.Add(Row(system, loaded, count / clock.Elapsed.TotalSeconds, repeated));
         }
@@ -64,10 +64,10 @@ internal sealed class KeysRun(int keys, string profile, IReadOnlyList<string> se
         int[] changed = [.. Enumerable.Range(0, (keys + OneOf - 1) / OneOf).Select(i => i * OneOf)];
         progress.Report($"{away.Name} is down; rewriting {changed.Length:N0} keys");
         var contexts = new KnownContexts();
-        using (var doors = new DoorRing(others, node => new QuorumDoor(node, Bucket, contexts)))
+        using (var endpoints = new EndpointRing(others, node => new QuorumEndpoint(node, Bucket, contexts)))
         {
-            await new ObjectLoad(doors).ReadAsync(changed, cancellation);
-            await new ObjectLoad(doors).WriteAsync(changed, cancellation);
+            await new ObjectLoad(endpoints).ReadAsync(changed, cancellation);
+            await new ObjectLoad(endpoints).WriteAsync(changed, cancellation);
         }
 
         progress.Report($"starting {away.Name}");

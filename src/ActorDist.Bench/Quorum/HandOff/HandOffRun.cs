@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Bench.Quorum.Doors;
+using ActorDist.Bench.Quorum.Endpoints;
 using ActorDist.Bench.Quorum.Loads;
 using ActorDist.Bench.Quorum.Reports;
 using ActorDist.Bench.Registers;
@@ -85,8 +85,8 @@ internal sealed class HandOffRun(int hints, string profile, IReadOnlyList<string
     private async Task<long> WriteAsync(
         IReadOnlyList<ISystemMember> others, StoreReports reports, IProgress<string> progress, CancellationToken cancellation)
     {
-        using var doors = new DoorRing(others, node => new QuorumDoor(node, Bucket));
-        var load = new ObjectLoad(doors);
+        using var endpoints = new EndpointRing(others, node => new QuorumEndpoint(node, Bucket));
+        var load = new ObjectLoad(endpoints);
         var written = 0;
         while (true)
         {

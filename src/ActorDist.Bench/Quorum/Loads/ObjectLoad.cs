@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Bench.Quorum.Doors;
+using ActorDist.Bench.Quorum.Endpoints;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Testbed.Processes;
@@ -8,7 +8,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Bench.Quorum.Loads;
 
 /// <summary>Closed-loop clients that call the nodes round-robin. Each key has one writer.</summary>
-internal sealed class ObjectLoad(DoorRing doors)
+internal sealed class ObjectLoad(EndpointRing endpoints)
 {
     private const int Attempts = 20;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
@@ -41,7 +41,7 @@ internal sealed class ObjectLoad(DoorRing doors)
         new ParallelOptions { MaxDegreeOfParallelism = BenchWorkload.MostClients, CancellationToken = cancellation },
         async (key, token) =>
         {
-            if (await doors[key].GetAsync(BenchKeys.Name(key), token) is { Outcome: not OperationOutcome.Ok, Error: var error })
+            if (await endpoints[key].GetAsync(BenchKeys.Name(key), token) is { Outcome: not OperationOutcome.Ok, Error: var error })
                 throw new ClusterException($"{BenchKeys.Name(key)} was not read: {error}");
         });
 
@@ -67,8 +67,8 @@ internal sealed class ObjectLoad(DoorRing doors)
                 if (isPut)
                     Random.Shared.NextBytes(value);
                 var reply = isPut
-                    ? await doors[turn].PutAsync(key, value, bound.Token)
-                    : Checked(key, await doors[turn].GetAsync(key, bound.Token));
+                    ? await endpoints[turn].PutAsync(key, value, bound.Token)
+                    : Checked(key, await endpoints[turn].GetAsync(key, bound.Token));
                 var ended = Stopwatch.GetTimestamp();
                 meter.Record(began, ended, reply);
                 began = ended;
@@ -90,7 +90,7 @@ internal sealed class ObjectLoad(DoorRing doors)
         string? error = null;
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
-            var reply = await doors[number + attempt].PutAsync(key, value, cancellation);
+            var reply = await endpoints[number + attempt].PutAsync(key, value, cancellation);
             if (reply.Outcome == OperationOutcome.Ok)
                 return attempt;
             error = reply.Error;
@@ -100,7 +100,7 @@ internal sealed class ObjectLoad(DoorRing doors)
         throw new ClusterException($"{key} was not acknowledged in {Attempts} attempts: {error}");
     }
 
-    private static DoorReply Checked(string key, in DoorReply reply) =>
+    private static EndpointReply Checked(string key, in EndpointReply reply) =>
         reply.Error is not null || reply.Value is { Length: BenchKeys.ValueBytes }
             ? reply
             : throw new ClusterException($"A wrong answer: {key} was written with {BenchKeys.ValueBytes} bytes and "

@@ -1,4 +1,4 @@
-using ActorDist.Bench.Quorum.Doors;
+using ActorDist.Bench.Quorum.Endpoints;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
@@ -6,7 +6,9 @@ using ActorDist.Bench.Registers.Output;
 
 namespace ActorDist.Bench.Quorum.Loads;
 
-/// <summary>Compares the quorum store with Akka.DistributedData, each on three fresh nodes, alternating via <see cref="Turns"/>.</summary>
+/// <summary>
+/// Compares the quorum store with Akka.DistributedData, each on three fresh nodes, alternating via <see cref="AlternatingWindows"/>.
+/// </summary>
 internal sealed class StoreComparison(LoadOptions load, int rounds, string profile, IReadOnlyList<string> settings, BenchTimeline timeline)
 {
     private const string Other = "akka-ddata";
@@ -21,7 +23,7 @@ internal sealed class StoreComparison(LoadOptions load, int rounds, string profi
     /// <summary>Runs the benchmark and returns one row per store and workload.</summary>
     public async Task<IReadOnlyList<StoreRow>> RunAsync(CancellationToken cancellation)
     {
-        var measured = await new Turns([SystemNames.Ours, Beside is null ? Other : SystemNames.Other], Create, load, rounds, timeline).MeasureAsync(StoreWorkload.All, Connect, cancellation);
+        var measured = await new AlternatingWindows([SystemNames.Ours, Beside is null ? Other : SystemNames.Other], Create, load, rounds, timeline).MeasureAsync(StoreWorkload.All, Connect, cancellation);
         return
         [
             .. measured.OrderBy(windows => IsOther(windows.Key.System)).Select(windows => new StoreRow(
@@ -42,8 +44,8 @@ internal sealed class StoreComparison(LoadOptions load, int rounds, string profi
     {
         var (members, contexts) = (system.Members, new KnownContexts());
         return IsOther(system.Name)
-            ? new StoreRun(members, new DoorRing(members, node => new DistributedDataDoor(node)), siblings: null, load, progress)
+            ? new StoreRun(members, new EndpointRing(members, node => new DistributedDataEndpoint(node)), siblings: null, load, progress)
             : new StoreRun(
-                members, new DoorRing(members, node => new QuorumDoor(node, "lww")), new DoorRing(members, node => new QuorumDoor(node, "bench", contexts)), load, progress);
+                members, new EndpointRing(members, node => new QuorumEndpoint(node, "lww")), new EndpointRing(members, node => new QuorumEndpoint(node, "bench", contexts)), load, progress);
     }
 }

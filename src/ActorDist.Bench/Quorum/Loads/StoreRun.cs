@@ -1,4 +1,4 @@
-using ActorDist.Bench.Quorum.Doors;
+using ActorDist.Bench.Quorum.Endpoints;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 
@@ -10,21 +10,21 @@ namespace ActorDist.Bench.Quorum.Loads;
 /// <param name="siblings">The clients that keep siblings, or null if the store does not support them.</param>
 /// <param name="load">The key count and durations.</param>
 /// <param name="progress">Receives status text.</param>
-internal sealed class StoreRun(IReadOnlyList<ISystemMember> members, DoorRing lastWrite, DoorRing? siblings, LoadOptions load, IProgress<string> progress)
+internal sealed class StoreRun(IReadOnlyList<ISystemMember> members, EndpointRing lastWrite, EndpointRing? siblings, LoadOptions load, IProgress<string> progress)
     : IWorkloadRun<StoreWorkload>, IDisposable
 {
     /// <inheritdoc/>
-    public bool Does(StoreWorkload workload) => DoorsOf(workload) is not null;
+    public bool Does(StoreWorkload workload) => EndpointsOf(workload) is not null;
 
     /// <inheritdoc/>
     public async Task PrepareAsync(CancellationToken cancellation)
     {
         List<StoreWorkload> workloads = [.. StoreWorkload.All.Where(Does)];
         progress.Report($"loading {load.Keys:N0} keys");
-        foreach (var doors in workloads.Select(workload => DoorsOf(workload)!).Distinct())
+        foreach (var endpoints in workloads.Select(workload => EndpointsOf(workload)!).Distinct())
         {
-            await doors.WaitAsync(cancellation);
-            await new ObjectLoad(doors).WriteAsync([.. Enumerable.Range(0, load.Keys)], cancellation);
+            await endpoints.WaitAsync(cancellation);
+            await new ObjectLoad(endpoints).WriteAsync([.. Enumerable.Range(0, load.Keys)], cancellation);
         }
 
         progress.Report($"warming up for {load.WarmUp.TotalSeconds:0} s");
@@ -46,8 +46,8 @@ internal sealed class StoreRun(IReadOnlyList<ISystemMember> members, DoorRing la
         siblings?.Dispose();
     }
 
-    private DoorRing? DoorsOf(StoreWorkload workload) => workload.HasSiblings ? siblings : lastWrite;
+    private EndpointRing? EndpointsOf(StoreWorkload workload) => workload.HasSiblings ? siblings : lastWrite;
 
     private Task<LoadMeter> RunAsync(StoreWorkload workload, TimeSpan warmUp, TimeSpan window, CancellationToken cancellation) =>
-        new ObjectLoad(DoorsOf(workload)!).MeasureAsync(members, workload.IsPut, load.Keys, warmUp, window, cancellation);
+        new ObjectLoad(EndpointsOf(workload)!).MeasureAsync(members, workload.IsPut, load.Keys, warmUp, window, cancellation);
 }

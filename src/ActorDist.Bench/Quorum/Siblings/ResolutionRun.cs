@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Bench.Quorum.Doors;
+using ActorDist.Bench.Quorum.Endpoints;
 using ActorDist.Bench.Quorum.Loads;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
@@ -32,8 +32,8 @@ internal sealed class ResolutionRun(string profile, IReadOnlyList<string> settin
         {
             await system.StartAsync(progress, cancellation);
             progress.Report($"making {SiblingCount} siblings of each of {Objects:N0} objects");
-            using var blind = new DoorRing(system.Members, node => new QuorumDoor(node, Bucket));
-            using var seeing = new DoorRing(system.Members, node => new QuorumDoor(node, Bucket, new KnownContexts()));
+            using var blind = new EndpointRing(system.Members, node => new QuorumEndpoint(node, Bucket));
+            using var seeing = new EndpointRing(system.Members, node => new QuorumEndpoint(node, Bucket, new KnownContexts()));
             int[] keys = [.. Enumerable.Range(0, WarmUpObjects + Objects)];
             for (var i = 0; i < SiblingCount; i++)
                 await new ObjectLoad(blind).WriteAsync(keys, cancellation);
@@ -43,26 +43,26 @@ internal sealed class ResolutionRun(string profile, IReadOnlyList<string> settin
         });
     }
 
-    private static async Task<ResolutionRow> MeasureAsync(DoorRing doors, int[] keys, CancellationToken cancellation)
+    private static async Task<ResolutionRow> MeasureAsync(EndpointRing endpoints, int[] keys, CancellationToken cancellation)
     {
         var meter = new LoadMeter(0, long.MaxValue);
         var left = 0;
         var value = new byte[BenchKeys.ValueBytes];
         foreach (var number in keys)
         {
-            var (door, key) = (doors[number], BenchKeys.Name(number));
+            var (endpoint, key) = (endpoints[number], BenchKeys.Name(number));
             var began = Stopwatch.GetTimestamp();
-            var seen = Done(await door.GetAsync(key, cancellation));
-            var written = Done(await door.PutAsync(key, value, cancellation));
+            var seen = Done(await endpoint.GetAsync(key, cancellation));
+            var written = Done(await endpoint.PutAsync(key, value, cancellation));
             meter.Record(began, Stopwatch.GetTimestamp(), written);
             // Check the resolution by length. Siblings come as one JSON document, which is longer than a single value.
-            var resolved = Done(await doors[number + 1].GetAsync(key, cancellation));
+            var resolved = Done(await endpoints[number + 1].GetAsync(key, cancellation));
             left += seen.Value is { Length: > SiblingCount * BenchKeys.ValueBytes } && resolved.Value is { Length: BenchKeys.ValueBytes } ? 0 : 1;
         }
 
         return new ResolutionRow(keys.Length, SiblingCount, meter.LatencyMilliseconds(50), meter.LatencyMilliseconds(99), left);
     }
 
-    private static DoorReply Done(in DoorReply reply) =>
+    private static EndpointReply Done(in EndpointReply reply) =>
         reply.Outcome == OperationOutcome.Ok ? reply : throw new ClusterException($"The operation did not succeed: {reply.Error}");
 }

@@ -7,7 +7,7 @@ internal sealed class EtcdMember(string executable, string folder, EtcdPlace pla
 {
     private static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly EtcdDoor _door = new(new Uri(place.ClientUrl));
+    private readonly EtcdRegisterEndpoint _endpoint = new(new Uri(place.ClientUrl));
     private ProcessIdentity? _process;
 
     public string Name => place.Name;
@@ -18,7 +18,7 @@ internal sealed class EtcdMember(string executable, string folder, EtcdPlace pla
 
     public Uri Address { get; } = new(place.ClientUrl);
 
-    public IRegisterDoor Door => _door;
+    public IRegisterEndpoint Endpoint => _endpoint;
 
     private string Log => Path.Combine(folder, "console.log");
 
@@ -44,14 +44,14 @@ internal sealed class EtcdMember(string executable, string folder, EtcdPlace pla
         return WaitForWriteAsync(cancellation);
     }
 
-    public Task WaitForWriteAsync(CancellationToken cancellation) => FirstWrite.WaitAsync(Name, _door, Log, cancellation);
+    public Task WaitForWriteAsync(CancellationToken cancellation) => FirstWrite.WaitAsync(Name, _endpoint, Log, cancellation);
 
     public Task<(ulong Member, ulong Leader, string Version)> StatusAsync(CancellationToken cancellation) =>
-        _door.StatusAsync(cancellation);
+        _endpoint.StatusAsync(cancellation);
 
     public async ValueTask DisposeAsync()
     {
-        _door.Dispose();
+        _endpoint.Dispose();
         await KillAsync(CancellationToken.None);
     }
 

@@ -35,7 +35,7 @@ internal sealed class EtcdSystem : ISystemUnderTest
     public IReadOnlyList<ISystemMember> Members => _members;
 
     /// <inheritdoc/>
-    public IReadOnlyList<IRegisterDoor> Doors { get; private set; } = [];
+    public IReadOnlyList<IRegisterEndpoint> Endpoints { get; private set; } = [];
 
     /// <inheritdoc/>
     public async Task StartAsync(IProgress<string> progress, CancellationToken cancellation)
@@ -53,9 +53,9 @@ internal sealed class EtcdSystem : ISystemUnderTest
 
         var states = await Task.WhenAll(_members.Select(member => member.StatusAsync(cancellation)));
         Version = states[0].Version;
-        Doors = [.. _members.Zip(states)
+        Endpoints = [.. _members.Zip(states)
             .Where(pair => !_leaderOnly || pair.Second.Member == pair.Second.Leader)
-            .Select(pair => pair.First.Door)];
+            .Select(pair => pair.First.Endpoint)];
     }
 
     /// <inheritdoc/>

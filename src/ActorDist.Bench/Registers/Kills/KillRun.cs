@@ -53,7 +53,7 @@ internal sealed class KillRun(BenchOptions options, int perSecond, SystemSource 
 
     private async Task<KillRow> KillAsync(ISystemUnderTest system, ISystemMember victim, CancellationToken cancellation)
     {
-        var survivors = system.Members.Where(member => member != victim).Select(member => member.Door).ToArray();
+        var survivors = system.Members.Where(member => member != victim).Select(member => member.Endpoint).ToArray();
         var writers = new SteadyWriters(survivors, options.Load.Keys, perSecond);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var writing = writers.RunAsync(stop.Token);

@@ -6,10 +6,10 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Bench.Registers.Kills;
 
 /// <summary>Open-loop writers. Each write starts on schedule regardless of earlier replies, which avoids coordinated omission.</summary>
-/// <param name="doors">The members' clients.</param>
+/// <param name="endpoints">The members' clients.</param>
 /// <param name="keys">How many keys there are.</param>
 /// <param name="perSecond">The total write rate.</param>
-internal sealed class SteadyWriters(IReadOnlyList<IRegisterDoor> doors, int keys, int perSecond)
+internal sealed class SteadyWriters(IReadOnlyList<IRegisterEndpoint> endpoints, int keys, int perSecond)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(1);
@@ -30,7 +30,7 @@ internal sealed class SteadyWriters(IReadOnlyList<IRegisterDoor> doors, int keys
         {
             while (underWay.Count * interval <= _clock.Elapsed)
             {
-                underWay.Add(WriteAsync(underWay.Count % doors.Count, random.Next(keys)));
+                underWay.Add(WriteAsync(underWay.Count % endpoints.Count, random.Next(keys)));
             }
 
             await Task.Delay(Tick, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -40,13 +40,13 @@ internal sealed class SteadyWriters(IReadOnlyList<IRegisterDoor> doors, int keys
         return [.. _writes];
     }
 
-    private async Task WriteAsync(int door, int key)
+    private async Task WriteAsync(int endpoint, int key)
     {
         using var bound = new CancellationTokenSource(Patience);
         var value = new byte[BenchKeys.ValueBytes];
         Random.Shared.NextBytes(value);
         var began = _clock.Elapsed;
-        var reply = await doors[door].PutAsync(BenchKeys.Name(key), value, bound.Token);
-        _writes.Enqueue(new SteadyWrite(door, began, _clock.Elapsed, reply.Outcome == OperationOutcome.Ok, reply.Error));
+        var reply = await endpoints[endpoint].PutAsync(BenchKeys.Name(key), value, bound.Token);
+        _writes.Enqueue(new SteadyWrite(endpoint, began, _clock.Elapsed, reply.Outcome == OperationOutcome.Ok, reply.Error));
     }
 }

@@ -17,7 +17,8 @@ internal sealed record WriteGap(
         SteadyWrite[] undone = [.. after.Where(write => !write.IsAcknowledged)];
         return new WriteGap(
             LongestSilence(writes, killed, end),
-            writes.GroupBy(write => write.Door).Select(door => LongestSilence(door, killed, end)).DefaultIfEmpty(end - killed).Max(),
+            writes.GroupBy(
+                write => write.Endpoint).Select(endpoint => LongestSilence(endpoint, killed, end)).DefaultIfEmpty(end - killed).Max(),
             after.Select(write => write.Ended - write.Began).DefaultIfEmpty().Max(),
             after.Length,
             undone.Length,

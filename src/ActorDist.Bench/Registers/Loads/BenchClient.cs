@@ -4,10 +4,10 @@ namespace ActorDist.Bench.Registers.Loads;
 
 /// <summary>A sequential client that calls the members round-robin.</summary>
 /// <param name="number">The client's index, which selects its first member.</param>
-/// <param name="doors">The members' connections.</param>
+/// <param name="endpoints">The members' connections.</param>
 /// <param name="keys">How many keys there are.</param>
 /// <param name="hotKey">The key that is incremented.</param>
-internal sealed class BenchClient(int number, IReadOnlyList<IRegisterDoor> doors, int keys, string hotKey)
+internal sealed class BenchClient(int number, IReadOnlyList<IRegisterEndpoint> endpoints, int keys, string hotKey)
 {
     private readonly Random _random = new();
     private readonly byte[] _value = new byte[BenchKeys.ValueBytes];
@@ -21,26 +21,26 @@ internal sealed class BenchClient(int number, IReadOnlyList<IRegisterDoor> doors
 
     /// <summary>Runs one operation on the next member.</summary>
     /// <exception cref="ClusterException">The reply was incorrect.</exception>
-    public Task<DoorReply> DoAsync(OperationKind kind, CancellationToken cancellation) => kind switch
+    public Task<EndpointReply> DoAsync(OperationKind kind, CancellationToken cancellation) => kind switch
     {
         OperationKind.Put => PutAsync(_random.Next(keys), cancellation),
         OperationKind.Get => GetAsync(_random.Next(keys), stale: false, cancellation),
         OperationKind.StaleGet => GetAsync(_random.Next(keys), stale: true, cancellation),
         OperationKind.PutOrGetOfOne => Choose(2) == 0 ? PutAsync(0, cancellation) : GetAsync(0, stale: false, cancellation),
-        _ => NextDoor().IncrementAsync(hotKey, cancellation),
+        _ => NextEndpoint().IncrementAsync(hotKey, cancellation),
     };
 
     /// <summary>Writes a random value through the next member.</summary>
-    public Task<DoorReply> PutAsync(int key, CancellationToken cancellation)
+    public Task<EndpointReply> PutAsync(int key, CancellationToken cancellation)
     {
         _random.NextBytes(_value);
-        return NextDoor().PutAsync(BenchKeys.Name(key), _value, cancellation);
+        return NextEndpoint().PutAsync(BenchKeys.Name(key), _value, cancellation);
     }
 
-    private async Task<DoorReply> GetAsync(int which, bool stale, CancellationToken cancellation)
+    private async Task<EndpointReply> GetAsync(int which, bool stale, CancellationToken cancellation)
     {
         var key = BenchKeys.Name(which);
-        var reply = await NextDoor().GetAsync(key, stale, cancellation);
+        var reply = await NextEndpoint().GetAsync(key, stale, cancellation);
         // Accept a missing value from a stale read, which may predate the key's creation.
         return reply.Error is not null || reply.Value is { Length: BenchKeys.ValueBytes } || (stale && reply.Value is null)
             ? reply
@@ -48,5 +48,5 @@ internal sealed class BenchClient(int number, IReadOnlyList<IRegisterDoor> doors
                 + (reply.Value is { } value ? $"read with {value.Length}." : "read as absent."));
     }
 
-    private IRegisterDoor NextDoor() => doors[(int)((uint)_next++ % (uint)doors.Count)];
+    private IRegisterEndpoint NextEndpoint() => endpoints[(int)((uint)_next++ % (uint)endpoints.Count)];
 }

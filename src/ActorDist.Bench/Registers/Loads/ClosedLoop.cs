@@ -24,7 +24,7 @@ internal sealed class ClosedLoop(ISystemUnderTest system, int keys)
         CancellationToken cancellation) => new MeteredClients(system.Members, clients).RunAsync(
         warmUp,
         window,
-        (number, meter, to, bound) => WorkAsync(new BenchClient(number, system.Doors, keys, hotKey), choose, meter, to, bound),
+        (number, meter, to, bound) => WorkAsync(new BenchClient(number, system.Endpoints, keys, hotKey), choose, meter, to, bound),
         cancellation);
 
     private static async Task<LoadMeter> WorkAsync(

@@ -10,7 +10,7 @@ internal sealed class ComparisonRun(BenchOptions options, SystemSource systems, 
 {
     public async Task<IReadOnlyList<ComparisonRow>> RunAsync(CancellationToken cancellation)
     {
-        var measured = await new Turns(systems, options.Load, options.Rounds, timeline).MeasureAsync(
+        var measured = await new AlternatingWindows(systems, options.Load, options.Rounds, timeline).MeasureAsync(
             options.Workloads, (system, progress) => new SystemRun(system, options.Load, progress), cancellation);
         return
         [

@@ -18,7 +18,7 @@ internal static class HotCounter
     {
         foreach (var member in system.Members)
         {
-            var reply = await member.Door.GetAsync(key, stale: false, cancellation);
+            var reply = await member.Endpoint.GetAsync(key, stale: false, cancellation);
             if (reply.Error is { } error)
                 throw new ClusterException($"{key} cannot be read through {member.Name}: {error}");
             if (Fault(Number(reply.Value), acknowledged, unknown) is { } fault)

@@ -18,13 +18,13 @@ internal static class KeyLoader
         count,
         number =>
         {
-            var client = new BenchClient(number, system.Doors, count, "");
+            var client = new BenchClient(number, system.Endpoints, count, "");
             return key => client.PutAsync(key, cancellation);
         },
         cancellation);
 
     /// <summary>Loads any numbered items. <paramref name="clientOf"/> creates each client's write function.</summary>
-    public static async Task<long> LoadAsync(int first, int count, Func<int, Func<int, Task<DoorReply>>> clientOf, CancellationToken cancellation)
+    public static async Task<long> LoadAsync(int first, int count, Func<int, Func<int, Task<EndpointReply>>> clientOf, CancellationToken cancellation)
     {
         var next = first - 1;
         long repeated = 0;
@@ -42,7 +42,7 @@ internal static class KeyLoader
         return repeated;
     }
 
-    private static async Task<int> PutAsync(Func<int, Task<DoorReply>> client, int key, CancellationToken cancellation)
+    private static async Task<int> PutAsync(Func<int, Task<EndpointReply>> client, int key, CancellationToken cancellation)
     {
         string? error = null;
         for (var attempt = 0; attempt < Attempts; attempt++)

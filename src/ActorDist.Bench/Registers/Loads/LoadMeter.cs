@@ -39,7 +39,7 @@ internal sealed class LoadMeter(long from, long to)
     public TimeSpan DriverCpu { get; set; }
 
     /// <summary>Counts an operation. Its latency is recorded if it began in the window, even if it ended later.</summary>
-    public void Record(long began, long ended, in DoorReply reply)
+    public void Record(long began, long ended, in EndpointReply reply)
     {
         switch (reply.Outcome)
         {

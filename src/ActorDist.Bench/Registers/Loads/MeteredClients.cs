@@ -39,7 +39,8 @@ internal sealed class MeteredClients(IReadOnlyList<ISystemMember> members, int c
 
     /// <summary>Creates a closed client loop.</summary>
     /// <param name="operation">Runs one operation, given the client's index and its operation count.</param>
-    public static Work OneAfterAnother(Func<int, int, CancellationToken, Task<DoorReply>> operation) => async (number, meter, to, bound) =>
+    public static Work OneAfterAnother(
+        Func<int, int, CancellationToken, Task<EndpointReply>> operation) => async (number, meter, to, bound) =>
     {
         for (var (began, done) = (Stopwatch.GetTimestamp(), 0); began < to && !bound.IsCancellationRequested; began = Stopwatch.GetTimestamp())
         {

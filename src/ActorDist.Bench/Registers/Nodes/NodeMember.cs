@@ -5,7 +5,7 @@ namespace ActorDist.Bench.Registers.Nodes;
 /// <summary>One of our nodes.</summary>
 internal sealed class NodeMember(NodeProcess node, ClusterControl control) : ISystemMember, IDisposable
 {
-    private readonly HttpDoor _door = new(node.Spec.Http2);
+    private readonly NodeRegisterEndpoint _endpoint = new(node.Spec.Http2);
 
     public string Name => node.Name;
 
@@ -15,7 +15,7 @@ internal sealed class NodeMember(NodeProcess node, ClusterControl control) : ISy
 
     public Uri Address => node.Spec.Http2;
 
-    public IRegisterDoor Door => _door;
+    public IRegisterEndpoint Endpoint => _endpoint;
 
     public Task KillAsync(CancellationToken cancellation) => node.KillAsync(cancellation);
 
@@ -25,7 +25,7 @@ internal sealed class NodeMember(NodeProcess node, ClusterControl control) : ISy
         await WaitForWriteAsync(cancellation);
     }
 
-    public Task WaitForWriteAsync(CancellationToken cancellation) => FirstWrite.WaitAsync(Name, _door, node.ConsoleLog, cancellation);
+    public Task WaitForWriteAsync(CancellationToken cancellation) => FirstWrite.WaitAsync(Name, _endpoint, node.ConsoleLog, cancellation);
 
-    public void Dispose() => _door.Dispose();
+    public void Dispose() => _endpoint.Dispose();
 }

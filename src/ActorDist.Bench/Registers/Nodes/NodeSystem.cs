@@ -57,7 +57,7 @@ internal sealed class NodeSystem : ISystemUnderTest
     public IReadOnlyList<ISystemMember> Members => _members;
 
     /// <inheritdoc/>
-    public IReadOnlyList<IRegisterDoor> Doors => [.. _members.Select(member => member.Door)];
+    public IReadOnlyList<IRegisterEndpoint> Endpoints => [.. _members.Select(member => member.Endpoint)];
 
     /// <summary>A member's base URL for requests that are not measured.</summary>
     public Uri HttpOf(ISystemMember member) => _home.Node(member.Name).Spec.Http;

@@ -18,7 +18,7 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// Backs up and restores registers of every kind: user values, recipes, scaling groups and idempotency records. Each register is read as
 /// one state chosen by consensus.
 /// </summary>
-internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options, ReceiptBook book, TimeProvider time) : IBackupPart
+internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options, IdempotencyStore book, TimeProvider time) : IBackupPart
 {
     private const int Page = 1000;
     private const int AtOnce = 64;

@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Crdts.Recovery;
 using ActorDist.Cluster.Crdts.Replication;
-using ActorDist.Cluster.Crdts.Returning;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Core.Crdts.Counters;
 using Akka.Actor;

@@ -24,13 +24,13 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     public OpId Latest(string cluster) => Named($"latest from {cluster}");
 
     /// <summary>Set once another cluster's backup has been restored completely.</summary>
-    public OpId Restored(string cluster, long began) => NamedOperations.Identity($"restored in {engine.Cluster} from {cluster}", $"{began}");
+    public OpId Restored(string cluster, long began) => IdempotentOperations.Identity($"restored in {engine.Cluster} from {cluster}", $"{began}");
 
     /// <summary>Set when the restore of a CRDT begins.</summary>
-    public OpId Begun(string name) => NamedOperations.Identity($"beginning of a restore in {engine.Cluster}", name);
+    public OpId Begun(string name) => IdempotentOperations.Identity($"beginning of a restore in {engine.Cluster}", name);
 
     /// <summary>Set when the restore of a CRDT completes.</summary>
-    public OpId Ended(string name) => NamedOperations.Identity($"end of a restore in {engine.Cluster}", name);
+    public OpId Ended(string name) => IdempotentOperations.Identity($"end of a restore in {engine.Cluster}", name);
 
     /// <summary>Whether the note is set.</summary>
     /// <exception cref="BackupException">No majority answers.</exception>
@@ -56,7 +56,7 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     private static Receipt With(long number) => new(Request: 0, number, Reply: default, Period: long.MaxValue);
 
     private OpId Named(string name) => engine.Cluster is { } cluster
-        ? NamedOperations.Identity($"restore in {cluster}", name)
+        ? IdempotentOperations.Identity($"restore in {cluster}", name)
         : throw new BackupException($"The node is not ready: {engine.WaitingFor}.");
 
     /// <summary>Runs a command on a note, with retries. This is safe because the commands are idempotent.</summary>

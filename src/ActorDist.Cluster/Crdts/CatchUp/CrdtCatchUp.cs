@@ -68,7 +68,7 @@ internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, C
     {
         var (own, began) = (system.ActorSelection($"/user/{OperationActor.Name}"), Stopwatch.GetTimestamp());
         using var timer = new PeriodicTimer(Interval);
-        while (await own.Ask<OperationProtocol.Lack>(new OperationProtocol.FindLack(has), settings.Timeout, cancellation) is { Object: { } lacked } lack)
+        while (await own.Ask<OperationProtocol.MissingOperations>(new OperationProtocol.FindMissing(has), settings.Timeout, cancellation) is { Object: { } lacked } lack)
         {
             if (!lack.IsReplica)
                 throw new CrdtUnansweredException($"this node is no replica, so it has no operation-based CRDTs such as {lacked}; use {node.Name}");

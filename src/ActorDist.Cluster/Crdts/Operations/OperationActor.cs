@@ -34,13 +34,13 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     private const int TellEvery = 5;
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly Dictionary<CrdtName, OperationObject> _objects = [];
-    private readonly HashSet<OperationObject> _live = [];
+    private readonly Dictionary<CrdtName, OperationCrdtReplica> _objects = [];
+    private readonly HashSet<OperationCrdtReplica> _live = [];
     private readonly Parts _parts;
     private readonly ReplicaPeers _peers;
     private readonly ReachableNodes _reachable;
-    private readonly Dictionary<OperationObject, VectorClock> _owed = [];
-    private readonly OperationObjects _shared;
+    private readonly Dictionary<OperationCrdtReplica, VectorClock> _owed = [];
+    private readonly OperationCrdtReplicas _shared;
     private readonly OperationEvents _events;
     private BroadcastView _view = BroadcastView.None;
     private (long Epoch, long Round) _handingOver;
@@ -53,7 +53,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         _peers = new ReplicaPeers(Context.System, parts.Directory, Name);
         _reachable = new ReachableNodes(Akka.Cluster.Cluster.Get(Context.System), parts.Directory);
         var self = Self;
-        _shared = new OperationObjects(
+        _shared = new OperationCrdtReplicas(
             new Origin(parts.Disk, 1),
             parts.Settings,
             new OperationStore(parts.Storage),
@@ -78,7 +78,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Receive<HandOver>(order => Sender.Tell(OnHandOver(order)));
         Receive<OperationFrame>(frame => frame.Items.IsEmpty, question => Sender.Tell(Unconfirmed(question.From)));
         Receive<OperationFrame>(Take);
-        Receive<FindLack>(find => Sender.Tell(new Lack(Lacked(find.Has), !IsOutside())));
+        Receive<FindMissing>(find => Sender.Tell(new MissingOperations(Lacked(find.Has), !IsOutside())));
         Receive<Committed>(OnCommitted);
         Receive<Tick>(_ => OnTick());
     }
@@ -103,7 +103,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         foreach (var stored in _shared.Store.Load())
         {
             if (NameOf(stored.Object) is { } name)
-                Add(new OperationObject(name, _shared, stored.Checkpoint, stored.Operations, stored.Next));
+                Add(new OperationCrdtReplica(name, _shared, stored.Checkpoint, stored.Operations, stored.Next));
         }
 
         Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Interval);
@@ -114,7 +114,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     /// <summary>The deadline for a request that starts now.</summary>
     private long Until => Now + (long)_parts.Settings.Timeout.TotalMilliseconds;
 
-    private void Make(CrdtName name, string act, CrdtLevel level, Action<OperationObject> make)
+    private void Make(CrdtName name, string act, CrdtLevel level, Action<OperationCrdtReplica> make)
     {
         var crdt = GetForClient(name);
         make(crdt);
@@ -243,7 +243,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     }
 
     /// <summary>Answers waiting clients and notifies watchers. Call it after any event that affects a CRDT.</summary>
-    private void Done(OperationObject crdt)
+    private void Done(OperationCrdtReplica crdt)
     {
         crdt.Settle(Now);
         if (crdt.IsDeleted)
@@ -289,23 +289,23 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         }
     }
 
-    private OperationObject GetForClient(CrdtName name) => _live.Count < MaxObjects || _objects.ContainsKey(name)
+    private OperationCrdtReplica GetForClient(CrdtName name) => _live.Count < MaxObjects || _objects.ContainsKey(name)
         ? Get(name)
         : throw new CrdtRefusedException(
             CrdtRefusal.TooLarge,
             $"{name} was not created: there are {_live.Count} operation-based CRDTs (limit {MaxObjects}). "
                 + "Delete one, or use a state-based type");
 
-    private OperationObject Get(CrdtName name)
+    private OperationCrdtReplica Get(CrdtName name)
     {
         if (_objects.TryGetValue(name, out var crdt))
             return crdt;
         if (name.Type is not OperationType)
             throw new CrdtRefusedException(CrdtRefusal.Malformed, $"{name} is not an operation-based CRDT");
-        return Add(new OperationObject(name, _shared, BroadcastCheckpoint.None, [], place: 0));
+        return Add(new OperationCrdtReplica(name, _shared, BroadcastCheckpoint.None, [], place: 0));
     }
 
-    private OperationObject Add(OperationObject crdt)
+    private OperationCrdtReplica Add(OperationCrdtReplica crdt)
     {
         _objects.Add(crdt.Name, crdt);
         if (!crdt.IsDeleted)
@@ -324,7 +324,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     private string NameOf(ReplicaId replica) =>
         ReplicaNodes.ByDisk(_parts.Directory.Nodes).TryGetValue(replica, out var node) ? node.Name : replica.ToString();
 
-    private sealed record Committed(OperationObject Object, long Commit, StorageFailedException? Failure) : INoSerializationVerificationNeeded;
+    private sealed record Committed(OperationCrdtReplica Object, long Commit, StorageFailedException? Failure) : INoSerializationVerificationNeeded;
 
     private sealed record Tick : INoSerializationVerificationNeeded
     {

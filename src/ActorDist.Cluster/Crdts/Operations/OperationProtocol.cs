@@ -33,13 +33,15 @@ internal static class OperationProtocol
     /// </summary>
     internal sealed record HandOver(long Epoch, long Round) : INoSerializationVerificationNeeded;
 
-    /// <summary>Compares with another node's answer to <see cref="OperationFrame.Question"/>; answered by <see cref="Lack"/>.</summary>
-    internal sealed record FindLack(OperationFrame Has) : INoSerializationVerificationNeeded;
+    /// <summary>
+    /// Compares with another node's answer to <see cref="OperationFrame.Question"/>; answered by <see cref="MissingOperations"/>.
+    /// </summary>
+    internal sealed record FindMissing(OperationFrame Has) : INoSerializationVerificationNeeded;
 
     /// <summary>
     /// Names a CRDT with operations missing on this node, or null if there is none. They will arrive only if this node is a replica.
     /// </summary>
-    internal sealed record Lack(string? Object, bool IsReplica) : INoSerializationVerificationNeeded;
+    internal sealed record MissingOperations(string? Object, bool IsReplica) : INoSerializationVerificationNeeded;
 
     /// <summary>Cancels a subscription.</summary>
     internal sealed record Unfollow(CrdtName Name, ChannelWriter<CrdtView> Views) : INoSerializationVerificationNeeded;

@@ -275,7 +275,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
         _cluster.Down(victim.Address);
         TellAll(new Decision(_self, key));
         if (_hurries)
-            Context.ActorOf(RemovalHurry.Props(victim));
+            Context.ActorOf(RemovalAccelerator.Props(victim));
     }
 
     private void TellAll(IMessage message)

@@ -45,7 +45,7 @@ internal sealed class PartitionTail : ReceiveActor
     protected override void PreStart()
     {
         Context.Watch(_client);
-        _joining = _join(new Told(Self));
+        _joining = _join(new StatusForwarder(Self));
         _ = _joining.PipeTo(Self);
     }
 
@@ -88,7 +88,7 @@ internal sealed class PartitionTail : ReceiveActor
         }
     }
 
-    private sealed class Told(IActorRef tail) : IProgress<SetPartitioner>
+    private sealed class StatusForwarder(IActorRef tail) : IProgress<SetPartitioner>
     {
         public void Report(SetPartitioner value) => tail.Tell(new Standing(
             value.Member, value.State, value.Reason, [.. value.Owned.Select(item => new Item(item.Name, item.Epoch))]));

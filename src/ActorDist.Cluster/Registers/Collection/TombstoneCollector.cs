@@ -24,13 +24,13 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
     private readonly AcceptorStore _store;
     private readonly NodeDirectory _directory;
     private readonly EngineOptions _options;
-    private readonly ReceiptOffers _receipts;
+    private readonly ArchiveCandidates _receipts;
     private readonly Func<TransactionLock, Task> _endTransaction;
     private TombstoneWatch? _watch;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
     public TombstoneCollector(
-        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ReceiptOffers receipts,
+        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ArchiveCandidates receipts,
         Func<TransactionLock, Task> endTransaction)
     {
         _endTransaction = endTransaction;
@@ -43,7 +43,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 
     /// <summary>The actor's props.</summary>
     public static Props Props(
-        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ReceiptOffers receipts,
+        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ArchiveCandidates receipts,
         Func<TransactionLock, Task> endTransaction) =>
         Akka.Actor.Props.Create(() => new TombstoneCollector(engine, store, directory, options, receipts, endTransaction));
 

@@ -24,7 +24,7 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
     private readonly ReplicaEngine _engine;
     private readonly ReplicaId _self;
     private readonly ReachableNodes _nodes;
-    private readonly HandOverBoard _board;
+    private readonly HandOverTracker _board;
     private readonly TimeSpan _resumeAfter;
     private StoreHandOver? _handOver;
     private (long Epoch, long Since) _standing;
@@ -32,7 +32,7 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
     private int _ticks;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
-    public HandOverDriver(ReplicaEngine engine, ReplicaId self, NodeDirectory directory, HandOverBoard board, TimeSpan resumeAfter)
+    public HandOverDriver(ReplicaEngine engine, ReplicaId self, NodeDirectory directory, HandOverTracker board, TimeSpan resumeAfter)
     {
         (_engine, _self, _board, _resumeAfter) = (engine, self, board, resumeAfter);
         _nodes = new ReachableNodes(Akka.Cluster.Cluster.Get(Context.System), directory);
@@ -53,7 +53,7 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
     /// <param name="directory">The members' names and replica IDs.</param>
     /// <param name="board">Receives progress updates.</param>
     /// <param name="resumeAfter">How long a change may stall before it is resumed.</param>
-    public static Props Props(ReplicaEngine engine, ReplicaId self, NodeDirectory directory, HandOverBoard board, TimeSpan resumeAfter) =>
+    public static Props Props(ReplicaEngine engine, ReplicaId self, NodeDirectory directory, HandOverTracker board, TimeSpan resumeAfter) =>
         Akka.Actor.Props.Create(() => new HandOverDriver(engine, self, directory, board, resumeAfter));
 
     /// <inheritdoc />

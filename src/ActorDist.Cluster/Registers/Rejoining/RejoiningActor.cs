@@ -66,7 +66,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     /// <param name="Seeds">The seed nodes.</param>
     /// <param name="OnFatal">Stops or restarts the node.</param>
     public sealed record Parts(
-        ReplicaEngine Engine, NodeDirectory Directory, PeerBook Book, PlainMembers Plain, Core.Consensus.Member Self,
+        ReplicaEngine Engine, NodeDirectory Directory, PeersFile Book, PlainMembers Plain, Core.Consensus.Member Self,
         IReadOnlyList<Address> Seeds, Action<Exception> OnFatal);
 
     /// <inheritdoc />

@@ -13,7 +13,8 @@ namespace ActorDist.Cluster.Registers.Replication;
 /// <param name="read">The read mode of a read-only command.</param>
 /// <param name="stays">Whether to propose it locally instead of at the preferred proposer.</param>
 /// <param name="timeout">The timeout in milliseconds.</param>
-internal sealed class Operation(RegisterKey key, ReadOnlyMemory<byte> body, NamedOperation? named, ReadMode? read, bool stays, long timeout)
+internal sealed class Operation(
+    RegisterKey key, ReadOnlyMemory<byte> body, IdempotentOperation? named, ReadMode? read, bool stays, long timeout)
     : TaskCompletionSource<ConsensusAnswer>(TaskCreationOptions.RunContinuationsAsynchronously), IEngineInput<ReplicaEngine>
 {
     public RegisterKey Key => key;
@@ -24,7 +25,7 @@ internal sealed class Operation(RegisterKey key, ReadOnlyMemory<byte> body, Name
 
     public bool Stays => stays || read is not null;
 
-    public NamedOperation? Named => named;
+    public IdempotentOperation? Named => named;
 
     public OpId Id { get; set; } = named?.Id ?? OpId.None;
 

@@ -20,7 +20,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     private readonly EngineOptions _options;
     private readonly AcceptorStore _store;
     private readonly OutgoingFrames _frames;
-    private readonly OperationDesk _desk;
+    private readonly OperationTracker _tracker;
     private readonly ChosenFeed _feed;
     private readonly NodeEventLog _events;
     private readonly RegisterTrace _trace;
@@ -30,7 +30,8 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
 
     /// <summary>Does nothing until it is started.</summary>
     public ReplicaEngine(
-        EngineOptions options, AcceptorStore store, IReplicaChannel channel, NodeEventLog events, ChosenFeed feed, ReceiptOffers receipts)
+        EngineOptions options, AcceptorStore store, IReplicaChannel channel, NodeEventLog events, ChosenFeed feed,
+        ArchiveCandidates receipts)
         : base("registers", options.OnFatal)
     {
         _options = options;
@@ -39,7 +40,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         _events = events;
         _trace = new RegisterTrace(events.Traces, options.Self, () => store.Meta.Configuration);
         _frames = new OutgoingFrames(options.Self, channel) { Events = events, Trace = _trace };
-        _desk = new OperationDesk(options, _frames, events, feed, receipts);
+        _tracker = new OperationTracker(options, _frames, events, feed, receipts);
     }
 
     /// <summary>This node's replica; null until the disk belongs to a cluster.</summary>
@@ -67,7 +68,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     /// <inheritdoc/>
     protected override long NextWake => Math.Min(
         _store.Unsynced > 0 ? _holdUntil : long.MaxValue,
-        Math.Min(Replica?.NextWake ?? long.MaxValue, Math.Min(_desk.NextWake, _frames.NextWake)));
+        Math.Min(Replica?.NextWake ?? long.MaxValue, Math.Min(_tracker.NextWake, _frames.NextWake)));
 
     /// <summary>
     /// Delays syncs for at most <see cref="MaxHoldMs"/>, or ends that delay. To the protocol this looks like a slow disk. Call it only
@@ -102,7 +103,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         if ((WaitingFor ?? (operation.Read is null ? _store.Shortage : null)) is { } reason)
             operation.Answer(new ConsensusAnswer(new Outcome(OutcomeKind.Failed, null, default, reason), null, null));
         else
-            _desk.Take(operation, Replica!, now, _outbox);
+            _tracker.Take(operation, Replica!, now, _outbox);
     }
 
     /// <summary>Handles a request to read or restore a complete register state.</summary>
@@ -122,7 +123,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         _events.CatchUp(frame.Lamport);
         if (_trace.IsOn)
             _trace.Received(frame);
-        _desk.Heard(frame.From, now);
+        _tracker.Heard(frame.From, now);
         var shortage = _store.Shortage;
         foreach (ref readonly var envelope in frame.Messages.AsSpan())
         {
@@ -134,15 +135,15 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         foreach (var forward in frame.Forwards)
         {
             if (shortage is null)
-                _desk.TakeForward(frame.From, forward, Replica, now, _outbox);
+                _tracker.TakeForward(frame.From, forward, Replica, now, _outbox);
             else
-                _desk.Refuse(frame.From, forward, shortage);
+                _tracker.Refuse(frame.From, forward, shortage);
         }
 
         foreach (var changed in frame.Changes)
             _feed.Deliver(changed);
         foreach (var reply in frame.Replies)
-            _desk.TakeReply(reply, Replica, now, _outbox);
+            _tracker.TakeReply(reply, Replica, now, _outbox);
     }
 
     /// <inheritdoc/>
@@ -166,7 +167,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
             return true;
         if (Replica.NextWake <= now)
             Replica.Tick(now, _outbox);
-        _desk.Tick(Replica, now, _outbox);
+        _tracker.Tick(Replica, now, _outbox);
         Drain(now);
 
         // Requests leave before the sync, so that the other disks work at the same time as this one.
@@ -195,14 +196,14 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     {
         var (messages, completions) = (_outbox.Messages, _outbox.Completions);
         for (var i = 0; i < completions.Count; i++)
-            _desk.Complete(completions[i], Replica!, now, _outbox);
+            _tracker.Complete(completions[i], Replica!, now, _outbox);
         for (var i = 0; i < messages.Count; i++)
             _frames.Add(messages[i]);
         _outbox.Clear();
     }
 
     /// <inheritdoc/>
-    protected override void Close(IReadOnlyList<IEngineInput<ReplicaEngine>> left) => _desk.Close(
+    protected override void Close(IReadOnlyList<IEngineInput<ReplicaEngine>> left) => _tracker.Close(
         left.SelectMany(input => input switch
         {
             Operation operation => [operation],

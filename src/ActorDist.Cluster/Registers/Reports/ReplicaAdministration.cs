@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Registers.Reports;
 
 /// <summary>Implements inspection and changes of the replica set from this node.</summary>
 internal sealed class ReplicaAdministration(
-    ActorSystem system, ReplicaEngine engine, NodeDirectory directory, HandOverBoard board, IEnumerable<IReplicatedStore> stores)
+    ActorSystem system, ReplicaEngine engine, NodeDirectory directory, HandOverTracker board, IEnumerable<IReplicatedStore> stores)
     : IReplicas
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(200);

@@ -64,7 +64,7 @@ internal sealed class Journal
     /// <param name="familyOf">Opens a column family.</param>
     /// <exception cref="DataDirectoryException">The journal does not continue from the database. It is kept.</exception>
     public static void Replay(
-        string directory, JournalRemains remains, RocksDbDatabase db, ulong logged, ulong synced, Func<string, IColumnFamily> familyOf)
+        string directory, RecoveredJournal remains, RocksDbDatabase db, ulong logged, ulong synced, Func<string, IColumnFamily> familyOf)
     {
         // Advance the database to the logged sequence number. It can be behind because older releases logged deletions of empty ranges,
         // which RocksDB's recovery does not count. The padding goes to the "default" family, which no store uses.

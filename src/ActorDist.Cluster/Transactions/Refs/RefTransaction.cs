@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
 

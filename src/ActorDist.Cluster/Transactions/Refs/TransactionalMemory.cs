@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Transactions.Refs;
@@ -15,7 +15,7 @@ public static class TransactionalMemory
     /// </summary>
     private static readonly TimeSpan LongestTurn = TimeSpan.FromMilliseconds(500);
 
-    private static readonly ConditionalWeakTable<ITransactions, KeyTurns> Turns = [];
+    private static readonly ConditionalWeakTable<ITransactions, StripedKeyLocks> Turns = [];
 
     /// <summary>
     /// Serializer options that include fields. By default, System.Text.Json drops them, and so writes every tuple as <c>{}</c>.
@@ -52,7 +52,7 @@ public static class TransactionalMemory
         options ??= new TransactOptions();
 
         // A custom ITransactions implementation cannot broadcast claims, so they have no effect.
-        using var contender = new Contender((transactions as TransactionClient)?.Way ?? new RightOfWay(), [], options.Timeout);
+        using var contender = new Contender((transactions as TransactionClient)?.Way ?? new WritePriority(), [], options.Timeout);
         IReadOnlyCollection<string> contended = [];
         var isInDoubt = false;
         try

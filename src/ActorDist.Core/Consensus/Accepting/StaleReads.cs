@@ -12,7 +12,7 @@ internal static class StaleReads
     public static (Outcome Outcome, long Commit) Read(
         RegisterKey key, Command command, IStateMachine machine, IAcceptorStore store, ChosenMark mark)
     {
-        var record = MarkSaver.Save(store, key, mark.Ballot, out var commit);
+        var record = ChosenMarkSaver.Save(store, key, mark.Ballot, out var commit);
         if (record is null || record.Chosen == Ballot.None)
         {
             var absent = new StateEvaluation(RegisterState.Absent(store.Meta.Floor.Version), machine).Apply(command, since: null);

@@ -12,7 +12,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
 {
     private readonly EpochLease _epochs = new(store, options.EpochLease);
     private readonly PersistentClock _clock = new(store, options);
-    private readonly RecentMints _recent = new(options.RememberedMints);
+    private readonly RecentWrites _recent = new(options.RememberedMints);
 
     /// <summary>Returns the local copy, merged with the hint if this replica is a fallback.</summary>
     public QuorumReply Read(Read read)

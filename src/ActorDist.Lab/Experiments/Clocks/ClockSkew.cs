@@ -46,7 +46,7 @@ internal sealed class ClockSkew : IClusterExperiment
 
         cluster.Run.Phase("judging");
         var (consistent, available) = (
-            cluster.Run.Judge(registers.History)[StoreJudging.Linearizable], cluster.Run.Judge(lastWrite.History)[StoreJudging.Linearizable]);
+            cluster.Run.Judge(registers.History)[StoreChecking.Linearizable], cluster.Run.Judge(lastWrite.History)[StoreChecking.Linearizable]);
         (string, long)[] counts =
         [
             ("acknowledged by last write wins, right clocks", before.Acknowledged), ("lost by last write wins, right clocks", before.Lost),

@@ -33,7 +33,7 @@ internal sealed class EventLoop : ISimulatedExperiment
     /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
     {
-        ["next message before the last one's task has ended"] = new EventLoop(HastyCounterActor.Props),
+        ["next message before the last one's task has ended"] = new EventLoop(RacyCounterActor.Props),
     };
 
     /// <inheritdoc/>

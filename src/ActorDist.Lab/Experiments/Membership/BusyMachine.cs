@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Bench.Takeover;
+using ActorDist.Bench.Failover;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;

@@ -100,5 +100,5 @@ internal abstract class SplitExperiment : IClusterExperiment
     /// <summary>Checks the surviving side. By default, the owner of every earlier request must answer.</summary>
     protected virtual Task<bool> ServesAsync(
         IReadOnlyList<string> requestIds, IReadOnlyList<NodeProcess> survivors, CancellationToken cancellation) =>
-        TakeoverProbe.WaitAsync(requestIds, [.. survivors.Select(node => node.Client)], ExperimentCluster.Patience, cancellation);
+        FailoverProbe.WaitAsync(requestIds, [.. survivors.Select(node => node.Client)], ExperimentCluster.Patience, cancellation);
 }

@@ -15,9 +15,9 @@ internal static class CascadeVerdict
 
     private const double LeastOverload = 2, LeastAnswered = 0.95, MostP99Ms = 1000, MostP99MsInOneWindow = 2000, MostMemoryGrowth = 2;
 
-    public static Finding Of(LoadClimb on, LoadClimb off)
+    public static Finding Of(LoadRampResult on, LoadRampResult off)
     {
-        var highest = LoadClimb.Steps[^1];
+        var highest = LoadRampResult.Steps[^1];
         var (with, without) = (on.ShareAt(highest), off.ShareAt(highest));
         var (offered, p99) = (on.Overload, on.MedianAt(highest, each => each.P99Ms ?? double.PositiveInfinity));
         var seen = $"At {offered:0.0} times the capacity, goodput was {100 * with:0}% of it with admission control and {100 * without:0}% without.";

@@ -12,7 +12,7 @@ internal sealed class NodeCascade : IClusterExperiment
 {
     private const int WindowSeconds = 5, LeastWarmUps = 4, MostWarmUps = 8;
 
-    private static double Highest => LoadClimb.Steps[^1];
+    private static double Highest => LoadRampResult.Steps[^1];
 
     public string Name => "cascade";
 
@@ -39,7 +39,7 @@ internal sealed class NodeCascade : IClusterExperiment
         cluster.Run.Measured(new RunTable(
             "Goodput in % of capacity",
             ["offered load in % of capacity", "admission control on", "admission control off"],
-            [.. LoadClimb.Steps.Distinct().Select(step => (string[])[$"{100 * step:0}", $"{100 * on.ShareAt(step):0}", $"{100 * off.ShareAt(step):0}"])])
+            [.. LoadRampResult.Steps.Distinct().Select(step => (string[])[$"{100 * step:0}", $"{100 * on.ShareAt(step):0}", $"{100 * off.ShareAt(step):0}"])])
         {
             IsPlotted = true,
         });
@@ -49,13 +49,13 @@ internal sealed class NodeCascade : IClusterExperiment
         return CascadeVerdict.Of(on, off).Given(audit);
     }
 
-    private static async Task<LoadClimb> ClimbAsync(ExperimentCluster cluster, string admission, OfferedLoad load, CancellationToken cancellation)
+    private static async Task<LoadRampResult> ClimbAsync(ExperimentCluster cluster, string admission, OfferedLoad load, CancellationToken cancellation)
     {
         cluster.Run.Phase($"admission-{admission}");
         var capacity = await WarmUpAsync(cluster, load, cancellation);
         var before = ResidentMiB(cluster);
         List<OfferedLoad.Window> windows = [];
-        foreach (var step in LoadClimb.Steps)
+        foreach (var step in LoadRampResult.Steps)
         {
             windows.Add(await OfferAsync(cluster, load, step * capacity, cancellation));
             capacity = Math.Max(capacity, windows[^1].Goodput);
@@ -66,7 +66,7 @@ internal sealed class NodeCascade : IClusterExperiment
         // Measure the capacity again and keep the higher value, because an underestimate would make the goodput look too good.
         capacity = Math.Max(capacity, (await load.SaturateAsync(WindowSeconds, cancellation)).Goodput);
         cluster.Say("capacity", $"{capacity:0} requests/s");
-        return new LoadClimb(capacity, windows, after, memory);
+        return new LoadRampResult(capacity, windows, after, memory);
     }
 
     /// <summary>Saturates the nodes until compilation no longer makes them faster, and returns their best rate.</summary>
@@ -90,7 +90,7 @@ internal sealed class NodeCascade : IClusterExperiment
 
     /// <returns>What went wrong, or null.</returns>
     private static async Task<string?> KillInBurstAsync(
-        ExperimentCluster cluster, OfferedLoad load, Auditor auditor, LoadClimb climb, CancellationToken cancellation)
+        ExperimentCluster cluster, OfferedLoad load, Auditor auditor, LoadRampResult climb, CancellationToken cancellation)
     {
         cluster.Run.Phase("kill-during-burst");
         NodeProcess[] survivors = [.. cluster.Nodes.Skip(1)];

@@ -24,8 +24,8 @@ internal sealed class CapTheorem : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         var (registers, quorum) = await TwoSides.RunAsync(cluster, areMoving: false, cancellation);
-        var consistent = cluster.Run.Judge(registers)[StoreJudging.Linearizable];
-        var available = cluster.Run.Judge(quorum)[StoreJudging.Linearizable];
+        var consistent = cluster.Run.Judge(registers)[StoreChecking.Linearizable];
+        var available = cluster.Run.Judge(quorum)[StoreChecking.Linearizable];
         var (majority, minority) = (TwoSides.Answered(registers, TwoSides.Majority), TwoSides.Answered(registers, TwoSides.Minority));
         var (left, right) = (TwoSides.Answered(quorum, TwoSides.Majority), TwoSides.Answered(quorum, TwoSides.Minority));
         (string, long)[] counts =

@@ -30,8 +30,8 @@ internal sealed class OneOfThree : IClusterExperiment
     {
         var writes = await RoundsAsync(cluster, "writes", value => CasRegisterInput.Write(value), cancellation);
         var swaps = await RoundsAsync(cluster, "swaps", value => CasRegisterInput.Cas(Before, value), cancellation);
-        var judgement = cluster.Run.Judge(writes.History)[StoreJudging.Linearizable];
-        var judgementOfSwaps = cluster.Run.Judge(swaps.History)[StoreJudging.Linearizable];
+        var judgement = cluster.Run.Judge(writes.History)[StoreChecking.Linearizable];
+        var judgementOfSwaps = cluster.Run.Judge(swaps.History)[StoreChecking.Linearizable];
         (string, long)[] counts =
         [
             ("rounds each", Rounds), ("writes acknowledged", writes.Acknowledged), ("different values left by writes", writes.Left.Count),

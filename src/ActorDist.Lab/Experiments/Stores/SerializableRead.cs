@@ -31,8 +31,8 @@ internal sealed class SerializableRead : IClusterExperiment
         var copies = new OwnCopies(cluster);
         var (linearizable, stale) = await TwoSides.RunAsync(
             cluster, ("linearizable-reads", new ConsensusRegisters(cluster)), ("stale-reads", copies), areMoving: false, cancellation);
-        var fresh = cluster.Run.Judge(linearizable)[StoreJudging.Linearizable];
-        var old = cluster.Run.Judge(stale)[StoreJudging.Linearizable];
+        var fresh = cluster.Run.Judge(linearizable)[StoreChecking.Linearizable];
+        var old = cluster.Run.Judge(stale)[StoreChecking.Linearizable];
 
         // Each client is sequential and uses one node, so its reads line up with that node's reported ages.
         var reads = new StalenessMeter().Measure(stale.Operations()).Reads.ToLookup(read => read.Process % stale.Clients);

@@ -80,7 +80,7 @@ internal sealed class Exchange(
 
     /// <summary>A client asks a node and waits.</summary>
     /// <returns>The answer's body. Null after a timeout, a cancellation or the node's exit.</returns>
-    /// <exception cref="NodeAwayException">The node is unavailable, so the request was not sent.</exception>
+    /// <exception cref="NodeDownException">The node is unavailable, so the request was not sent.</exception>
     public async Task<JsonObject?> AskAsync(string client, string node, long number, JsonObject request, TimeSpan patience, CancellationToken cancellation)
     {
         var answer = new TaskCompletionSource<JsonObject?>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -89,7 +89,7 @@ internal sealed class Exchange(
         lock (_lock)
         {
             if (!_nodes.TryGetValue(node, out var connection) || !(connection.ServesClients || message.Type is "init" or "topology"))
-                throw new NodeAwayException();
+                throw new NodeDownException();
             connection.HasInit = true;
             _waiting.Add((client, number), (node, answer));
             Put(message);
@@ -191,4 +191,4 @@ internal sealed class Exchange(
 }
 
 /// <summary>The node is unavailable, so the request definitely had no effect.</summary>
-internal sealed class NodeAwayException : Exception;
+internal sealed class NodeDownException : Exception;

@@ -163,7 +163,7 @@ internal sealed class TestClients(
             {
                 reply = await exchange.AskAsync(_names[client], node, ++_numbers[client], step.Request, timeout, CancellationToken.None);
             }
-            catch (NodeAwayException)
+            catch (NodeDownException)
             {
                 return (ReferenceEquals(step, call) ? EventType.Fail : unanswered, call.Value, node + Away);
             }

@@ -94,7 +94,7 @@ internal sealed class TestedNode(string name, NodePlace place)
                     $"{name} answered {request["type"]} with {Message.Shown(answer.ToJsonString())} instead of {expected}.");
             return answer is not null || !IsThere || _life.MayEnd || cancellation.IsCancellationRequested;
         }
-        catch (NodeAwayException)
+        catch (NodeDownException)
         {
             return true;
         }

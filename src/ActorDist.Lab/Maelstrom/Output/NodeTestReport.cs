@@ -49,7 +49,7 @@ internal static class NodeTestReport
                 Tables = NodeTestTables.Of(result),
                 Messages = result.Journal.Around(worst.Witness.Select(each => each.Return ?? each.Call).DefaultIfEmpty(0).Max(), MostMessages),
             },
-            [new JudgedHistory(options.Workload, options.Work.Clients, run.WithFaults(result.Events), result.Judgements) { Judges = result.Workload.Judges }]);
+            [new CheckedHistory(options.Workload, options.Work.Clients, run.WithFaults(result.Events), result.Judgements) { Judges = result.Workload.Judges }]);
     }
 
     /// <summary>The test as JSON.</summary>

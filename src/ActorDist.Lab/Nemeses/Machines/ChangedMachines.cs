@@ -9,7 +9,7 @@ namespace ActorDist.Lab.Nemeses.Machines;
 /// <param name="goes">The node to remove, if any.</param>
 /// <param name="comes">Whether to add a node with an empty disk.</param>
 /// <param name="farewells">How the removed node departs, in the change and in its reversal.</param>
-internal sealed class ChangedMachines(string? goes, bool comes, (Farewell First, Farewell Last) farewells)
+internal sealed class ChangedMachines(string? goes, bool comes, (MachineRetirement First, MachineRetirement Last) farewells)
     : Fault(
         goes is null ? "machines" : $"machine {goes}",
         goes is null ? "a new machine joins the replica set" : $"{goes} is removed{(comes ? " and replaced by a new machine" : "")}")
@@ -33,18 +33,18 @@ internal sealed class ChangedMachines(string? goes, bool comes, (Farewell First,
         return seen;
     }
 
-    private static async Task<string> ChangeAsync(FaultyCluster cluster, string? leaver, string? newcomer, Farewell farewell, CancellationToken cancellation)
+    private static async Task<string> ChangeAsync(FaultyCluster cluster, string? leaver, string? newcomer, MachineRetirement farewell, CancellationToken cancellation)
     {
-        if (farewell is Farewell.Died or Farewell.Left)
+        if (farewell is MachineRetirement.Died or MachineRetirement.Left)
             await GoAsync();
         // If the original change was interrupted, this node may still be running.
         if (newcomer is not null && !cluster.IsRunning(newcomer))
             await cluster.StartAsync(newcomer, cancellation);
         var change = cluster.ChangeReplicasAsync(newcomer is null ? [] : [newcomer], leaver is null ? [] : [leaver], cancellation);
-        if (farewell == Farewell.DiesMeanwhile)
+        if (farewell == MachineRetirement.DiesMeanwhile)
             await Task.WhenAll(change, GoMeanwhileAsync());
         var replicas = await change;
-        if (farewell == Farewell.LeavesAfter)
+        if (farewell == MachineRetirement.LeavesAfter)
             await GoAsync();
         return $"{(leaver is null ? "" : $"{leaver} {Told(farewell)}; ")}the replicas are {Names.Of(replicas)}";
 
@@ -59,16 +59,16 @@ internal sealed class ChangedMachines(string? goes, bool comes, (Farewell First,
             if (leaver is null)
                 return;
             var node = cluster.Node(leaver);
-            await node.EndAsync(farewell is Farewell.Died or Farewell.DiesMeanwhile ? TimeSpan.Zero : ClusterControl.LeaveTimeout, cancellation);
+            await node.EndAsync(farewell is MachineRetirement.Died or MachineRetirement.DiesMeanwhile ? TimeSpan.Zero : ClusterControl.LeaveTimeout, cancellation);
             node.WipeDisk();
         }
     }
 
-    private static string Told(Farewell farewell) => farewell switch
+    private static string Told(MachineRetirement farewell) => farewell switch
     {
-        Farewell.Died => "died before the change",
-        Farewell.Left => "left before the change",
-        Farewell.DiesMeanwhile => "died during the change",
+        MachineRetirement.Died => "died before the change",
+        MachineRetirement.Left => "left before the change",
+        MachineRetirement.DiesMeanwhile => "died during the change",
         _ => "left after the change",
     };
 }

@@ -14,7 +14,7 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan LongestLate = TimeSpan.FromMilliseconds(300);
-    private readonly RecipeDoor[] _doors = [.. place.Nodes.Select(node => new RecipeDoor(node))];
+    private readonly RecipeEndpoint[] _doors = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Parties).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly Lock _lock = new();
     private readonly List<BarrierPass> _passes = [];

@@ -17,7 +17,7 @@ internal sealed class ClientSession(RunRecorder run, TimeSpan lease)
     public long ValidUntil => Id is null ? 0 : _renewedAt + (long)lease.TotalNanoseconds;
 
     /// <summary>Renews or opens the session if needed. Returns whether more than half a lease remains.</summary>
-    public async Task<bool> EnsureAsync(RecipeDoor door)
+    public async Task<bool> EnsureAsync(RecipeEndpoint door)
     {
         var half = (long)(lease / 2).TotalNanoseconds;
         if (Id is not null && ValidUntil - run.Now > half)
@@ -38,7 +38,7 @@ internal sealed class ClientSession(RunRecorder run, TimeSpan lease)
     }
 
     /// <summary>Closes the session, which releases any grant that the client does not know about.</summary>
-    public async Task DropAsync(RecipeDoor door)
+    public async Task DropAsync(RecipeEndpoint door)
     {
         if (Id is not { } known)
             return;

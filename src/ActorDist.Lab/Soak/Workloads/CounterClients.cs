@@ -65,7 +65,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
-        yield return StoreJudging.Judge(Judged, History.Events());
+        yield return StoreChecking.Judge(Judged, History.Events());
         var size = new HistorySize(_sums.Length, 0);
         yield return _sums.Distinct().Count() switch
         {

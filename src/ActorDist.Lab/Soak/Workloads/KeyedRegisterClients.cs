@@ -8,7 +8,7 @@ internal sealed class KeyedRegisterClients(WorkloadPlace place) : RegisterClient
 {
     private int _keys;
 
-    protected override async Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientChance random, string name, RegisterCommand command)
+    protected override async Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientRandom random, string name, RegisterCommand command)
     {
         if (command.Function == RegisterFunction.Get)
             return await base.SendAsync(random, name, command);

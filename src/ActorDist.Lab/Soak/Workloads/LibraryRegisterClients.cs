@@ -36,7 +36,7 @@ internal sealed class LibraryRegisterClients(WorkloadPlace place) : RegisterClie
         }
     }
 
-    protected override async Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientChance random, string name, RegisterCommand command)
+    protected override async Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientRandom random, string name, RegisterCommand command)
     {
         var registers = random.NextDoor(_clients).Registers;
         try

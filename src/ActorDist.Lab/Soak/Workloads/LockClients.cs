@@ -17,7 +17,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Late = TimeSpan.FromMilliseconds(600);
-    private readonly RecipeDoor[] _doors = [.. place.Nodes.Select(node => new RecipeDoor(node))];
+    private readonly RecipeEndpoint[] _doors = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Clients).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly Lock _lock = new();
     private readonly List<LockHold> _holds = [];
@@ -40,7 +40,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
         return [LockJudge.Exclusion(holds), LockJudge.Fencing(InOrder(Writes()))];
     }
 
-    private async Task HoldAsync(int client, ClientChance random)
+    private async Task HoldAsync(int client, ClientRandom random)
     {
         var (door, session) = (random.NextDoor(_doors), _sessions[client]);
         if (!await session.EnsureAsync(door))
@@ -84,7 +84,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
         }
     }
 
-    private Task WriteAsync(int client, ClientChance random, long token) => History.DoAsync(client, "put", $"fenced-{place.Prefix}", token, async () =>
+    private Task WriteAsync(int client, ClientRandom random, long token) => History.DoAsync(client, "put", $"fenced-{place.Prefix}", token, async () =>
     {
         var (end, reply) = await random.NextDoor(_doors).DoAsync(
             $"fenced/{place.Prefix}", "put", new { Token = token, Value = $"{client}" });

@@ -17,7 +17,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(150);
-    private readonly RecipeDoor[] _doors = [.. place.Nodes.Select(node => new RecipeDoor(node))];
+    private readonly RecipeEndpoint[] _doors = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Clients).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly int _limit = kind switch { "semaphore" => 3, "rwlock" => Clients, _ => 1 };
     private readonly Lock _lock = new();
@@ -41,7 +41,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
             return [new PermitJudge(_limit).Judge([.. _holds])];
     }
 
-    private async Task HoldAsync(int client, ClientChance random)
+    private async Task HoldAsync(int client, ClientRandom random)
     {
         var (door, session) = (random.NextDoor(_doors), _sessions[client]);
         if (!await session.EnsureAsync(door))

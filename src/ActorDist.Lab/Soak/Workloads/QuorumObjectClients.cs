@@ -54,11 +54,11 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
         }
     });
 
-    public IEnumerable<Judgement> Judge() => [StoreJudging.Judge(Checker, History.Events())];
+    public IEnumerable<Judgement> Judge() => [StoreChecking.Judge(Checker, History.Events())];
 
     private string Key(long number) => $"{Buckets[number % Buckets.Length]}/{place.Prefix}-{number}";
 
-    private Task AddAsync(int client, ClientChance random)
+    private Task AddAsync(int client, ClientRandom random)
     {
         var number = Interlocked.Increment(ref _objects);
         return History.DoAsync(client, "add", key: null, number, async () =>

@@ -39,10 +39,10 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
     public IEnumerable<Judgement> Judge()
     {
         var events = History.Events();
-        return Judges.Select(judge => StoreJudging.Judge(judge, events));
+        return Judges.Select(judge => StoreChecking.Judge(judge, events));
     }
 
-    private Task StepAsync(int client, ClientChance random) => random.Next(3) == 0
+    private Task StepAsync(int client, ClientRandom random) => random.Next(3) == 0
         ? WriteAsync(client, random.NextDoor(_doors))
         : ReadAsync(client, random.Next(2) == 0 ? client : random.Next(History.Clients), random.NextDoor(_doors));
 

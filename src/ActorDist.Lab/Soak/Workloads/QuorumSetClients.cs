@@ -81,7 +81,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
-        yield return StoreJudging.Judge(Judged, History.Events());
+        yield return StoreChecking.Judge(Judged, History.Events());
         var size = new HistorySize(Keys, 0);
         yield return _torn switch
         {
@@ -95,7 +95,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
 
     private string Key(int key) => $"{place.Prefix}/{key}";
 
-    private async Task AddAsync(int client, ClientChance random)
+    private async Task AddAsync(int client, ClientRandom random)
     {
         var (key, door) = (Key(random.Next(Keys)), random.NextDoor(_doors));
         var read = await door.GetAsync(key, "r=2&timeout=2s", CancellationToken.None);

@@ -92,7 +92,7 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
 
     private string Key(int number) => $"siblings/{place.Prefix}-{number}";
 
-    private Task StepAsync(int client, ClientChance random)
+    private Task StepAsync(int client, ClientRandom random)
     {
         var step = Interlocked.Increment(ref _steps);
         var (key, node) = (Key(step / StepsPerKey), random.NextDoor(_nodes));

@@ -32,19 +32,19 @@ internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoak
     public virtual Task RunAsync(CancellationToken stop) => place.EachAsync(History.Clients, Think, StepAsync, stop);
 
     /// <inheritdoc/>
-    public IEnumerable<Judgement> Judge() => [StoreJudging.Judge(Judged, History.Events()) with { Property = Judged }];
+    public IEnumerable<Judgement> Judge() => [StoreChecking.Judge(Judged, History.Events()) with { Property = Judged }];
 
     protected WorkloadPlace Place => place;
 
     protected virtual bool HasConditionalDelete => true;
 
     /// <summary>Sends a command once, without an idempotency key.</summary>
-    protected virtual Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientChance random, string name, RegisterCommand command) =>
+    protected virtual Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientRandom random, string name, RegisterCommand command) =>
         AnyNode(random).DoAsync(name, command, CancellationToken.None);
 
-    protected RegisterHttpClient AnyNode(ClientChance random) => random.NextDoor(_doors);
+    protected RegisterHttpClient AnyNode(ClientRandom random) => random.NextDoor(_doors);
 
-    private async Task StepAsync(int client, ClientChance random)
+    private async Task StepAsync(int client, ClientRandom random)
     {
         var register = random.Next(Math.Max(Registers, History.Clients / 3));
         var (name, seen) = ($"{place.Prefix}-{register}", _seen[client]);

@@ -74,11 +74,11 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() =>
     [
-        StoreJudging.Judge(Judged, History.Events()),
+        StoreChecking.Judge(Judged, History.Events()),
         new ConvergenceJudge().Judge(Acknowledged(), Elements(operation => operation.Outcome != OperationOutcome.Failed), _views),
     ];
 
-    private Task AddAsync(int client, ClientChance random)
+    private Task AddAsync(int client, ClientRandom random)
     {
         var element = (client * (long)ElementsOfAClient) + _added[client]++;
         var act = new CrdtAct("add", element.ToString(CultureInfo.InvariantCulture));

@@ -19,7 +19,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(150);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
-    private readonly RecipeDoor[] _doors = [.. place.Nodes.Select(node => new RecipeDoor(node))];
+    private readonly RecipeEndpoint[] _doors = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Producers + Consumers).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly int[] _put = new int[Producers];
     private bool _isDrained;
@@ -74,7 +74,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
 
     private static string Item(ClientOperation operation) => operation.Input!.GetValue<string>();
 
-    private Task PutAsync(int client, ClientChance random)
+    private Task PutAsync(int client, ClientRandom random)
     {
         var item = $"{client}-{_put[client]++}";
         return History.DoAsync(client, "put", key: null, item, async () =>
@@ -84,7 +84,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
         });
     }
 
-    private async Task TakeAsync(int client, ClientChance random)
+    private async Task TakeAsync(int client, ClientRandom random)
     {
         var (door, session) = (random.NextDoor(_doors), _sessions[client]);
         if (!await session.EnsureAsync(door))

@@ -49,7 +49,7 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>
     /// Creates a client's random source. Odd clients avoid slow nodes. Even clients keep calling them, to test partitioned nodes too.
     /// </summary>
-    public ClientChance Chance(int client) => new(unchecked((Seed * 31) + client), isWary: client % 2 == 1, TimeProvider.System);
+    public ClientRandom Chance(int client) => new(unchecked((Seed * 31) + client), isWary: client % 2 == 1, TimeProvider.System);
 
     /// <summary>Resends a keyed request until it succeeds. One in four is sent once more, as if its reply had been lost.</summary>
     public async Task<OperationOutcome> RetryAsync(Random random, Func<Task<OperationOutcome>> send)
@@ -69,7 +69,7 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     }
 
     /// <summary>Runs each client's steps with a pause between them until stopped, then waits for steps in flight.</summary>
-    public Task EachAsync(int clients, TimeSpan think, Func<int, ClientChance, Task> step, CancellationToken stop) =>
+    public Task EachAsync(int clients, TimeSpan think, Func<int, ClientRandom, Task> step, CancellationToken stop) =>
         Task.WhenAll(Enumerable.Range(0, clients).Select(async client =>
         {
             var random = Chance(client);

@@ -35,7 +35,7 @@ internal static class ConsensusSteps
             await cluster.UntilAsync("the minority's registers answer again", () => Minority(registers, "healing").Ok >= 3);
         }
 
-        var (consistent, available) = (run.Judge(registers)[StoreJudging.Linearizable], run.Judge(quorum)[StoreJudging.Linearizable]);
+        var (consistent, available) = (run.Judge(registers)[StoreChecking.Linearizable], run.Judge(quorum)[StoreChecking.Linearizable]);
         return consistent.Verdict == Verdict.Violated ? Finding.Violated($"The registers are not linearizable: {consistent.Sentence}")
             : consistent.Verdict == Verdict.Unknown ? Finding.Unknown($"Registers: {consistent.Sentence}")
             : available.Verdict != Verdict.Violated ? Finding.Unknown($"Quorum store: {available.Sentence}")

@@ -63,7 +63,7 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
     [
         NodeChecks.Budget(
             "idempotency keys",
-            services.GetRequiredService<ReceiptBook>().Keys.Count,
+            services.GetRequiredService<IdempotencyStore>().Keys.Count,
             services.GetRequiredService<RegisterSettings>().Idempotency.MaxReceipts,
             "Wait for keys to expire, or raise actordist.idempotency.max-keys."),
         NodeChecks.Budget(

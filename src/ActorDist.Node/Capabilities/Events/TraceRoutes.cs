@@ -31,7 +31,7 @@ internal static class TraceRoutes
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.TraceCommandBody, MaxBodyBytes, Example);
         if (body?.Command is not [("autoscale" or "register" or "quorum" or "crdt") and var palette, var name, .. var arguments])
             throw RefusedRequestException.BadRequest($"command must be the words of an autoscale, register, quorum or crdt command, as in {Example}");
-        if (NamedRequests.MayBeRetry(http.Request))
+        if (IdempotentRequests.MayBeRetry(http.Request))
             throw RefusedRequestException.BadRequest("This route does not support Idempotency-Key. Use the command's --id, if it has one. Nothing was done.");
 
         var sink = new LastResponse();

@@ -48,7 +48,7 @@ internal sealed class DeskCluster : IReplicaChannel
     private Node Origin => _nodes[1];
 
     /// <summary>Starts an operation at a node that is not the preferred proposer.</summary>
-    public Operation Start(RegisterKey key, byte[] body, NamedOperation? named = null)
+    public Operation Start(RegisterKey key, byte[] body, IdempotentOperation? named = null)
     {
         var operation = new Operation(key, body, named, read: null, stays: false, Timeout);
         Origin.Desk.Take(operation, Origin.Replica, _now, Origin.Outbox);
@@ -146,7 +146,7 @@ internal sealed class DeskCluster : IReplicaChannel
             var events = new NodeEventLog("node", 1, EventSettings.Usual, TimeProvider.System);
             Id = member.Id;
             _frames = new OutgoingFrames(Id, channel) { Cluster = "test" };
-            Desk = new OperationDesk(options, _frames, events, new ChosenFeed(), new ReceiptOffers());
+            Desk = new OperationTracker(options, _frames, events, new ChosenFeed(), new ArchiveCandidates());
             var backoff = new JitteredBackoff(4, 200, new Random((int)Id.Low).NextDouble);
             Replica = new Replica(options.ReplicaOptions("test") with { Backoff = backoff, IsReturning = false }, Store);
         }
@@ -157,7 +157,7 @@ internal sealed class DeskCluster : IReplicaChannel
 
         public Outbox Outbox { get; } = new();
 
-        public OperationDesk Desk { get; }
+        public OperationTracker Desk { get; }
 
         public Replica Replica { get; }
 

@@ -60,7 +60,7 @@ public sealed class LateForwardTests
     {
         RaiseFloor(5);
         var put = RegisterCommand.Put("first"u8);
-        var named = new NamedOperation(new OpId(7777, 7777), KeyedRequest.Of(put), Releases: null);
+        var named = new IdempotentOperation(new OpId(7777, 7777), KeyedRequest.Of(put), Releases: null);
         var look = await _cluster.FinishAsync(_cluster.Start(Key, put, named));
         Assert.Equal(NameVerdict.LookAgain, look.Name);
         await HedgeAsync(put, named.WithoutReceipt(look));
@@ -183,7 +183,7 @@ public sealed class LateForwardTests
     };
 
     /// <summary>Has the sender complete an operation by itself while the forwarded copy is held back.</summary>
-    private async Task HedgeAsync(byte[] body, NamedOperation? named = null)
+    private async Task HedgeAsync(byte[] body, IdempotentOperation? named = null)
     {
         _cluster.HoldsForwards = true;
         Assert.Equal(OutcomeKind.Done, (await _cluster.FinishAsync(_cluster.Start(Key, body, named))).Kind);

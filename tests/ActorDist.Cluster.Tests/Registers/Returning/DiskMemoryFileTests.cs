@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Registers.Returning;
+using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Core.Consensus;
 using Xunit;
 

@@ -17,7 +17,7 @@ namespace ActorDist.Lab.Experiments.Transactions.Orders;
 internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadOnlyList<TransactionSearch.Plan> transactions, params int[] plainWrites)
 {
     private static readonly RegisterStateMachine Machine = new();
-    private static readonly HastyMachine Hasty = new();
+    private static readonly NonWaitingMachine Hasty = new();
 
     /// <summary>Adds a burst of plain writes that evicts the first register's operation history.</summary>
     public bool HasCrowd { get; init; }
@@ -210,7 +210,7 @@ internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadO
     public sealed record Plan(int[] Keys, int[] Writes);
 
     /// <summary>A mutant that classifies writes as reads, so that they bypass locks.</summary>
-    private sealed class HastyMachine : IStateMachine
+    private sealed class NonWaitingMachine : IStateMachine
     {
         public string Kind => Machine.Kind;
 

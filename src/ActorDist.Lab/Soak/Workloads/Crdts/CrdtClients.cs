@@ -63,7 +63,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
 
     private static string Describe(Reply reply) => reply.Status is 200 or 404 ? reply.Json["value"]?.ToJsonString(ClientOperation.Format) ?? "nothing" : reply.Error;
 
-    private async Task StepAsync(int client, ClientChance random)
+    private async Task StepAsync(int client, ClientRandom random)
     {
         // One client never waits for other nodes, so it keeps updating both sides of a partition.
         var (node, level) = (random.NextNode(place.Nodes.Count), client == 0 ? "local" : Levels[random.Next(Levels.Length)]);

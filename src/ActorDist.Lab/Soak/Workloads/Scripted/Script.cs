@@ -10,7 +10,7 @@ namespace ActorDist.Lab.Soak.Workloads.Scripted;
 
 /// <summary>One client's requests about its own objects. Each is resent to random nodes, under one idempotency key, until it is decided.</summary>
 internal sealed class Script(
-    WorkloadPlace place, ClientHistory history, ModelFindings findings, int client, ClientChance random, string name, CancellationToken stop)
+    WorkloadPlace place, ClientHistory history, ModelFindings findings, int client, ClientRandom random, string name, CancellationToken stop)
 {
     public const string Function = "request";
     public const string ContextHeader = "Quorum-Context";

@@ -35,7 +35,7 @@ internal sealed class ScriptedClients(WorkloadPlace place, int clients, params F
 
     public IEnumerable<Judgement> Judge() => [Findings.Judge()];
 
-    private Task PlayAsync(int client, ClientChance random, CancellationToken stop)
+    private Task PlayAsync(int client, ClientRandom random, CancellationToken stop)
     {
         var number = Interlocked.Increment(ref _started);
         var script = new Script(place, History, Findings, client, random, $"{place.Prefix}-{number}", stop);

@@ -30,7 +30,7 @@ internal sealed class StreamClients : ISoakWorkload
     private static readonly long Moment = TimeSpan.FromMilliseconds(250).Ticks * 100;
 
     private readonly WorkloadPlace _place;
-    private readonly RecipeDoor[] _recipes;
+    private readonly RecipeEndpoint[] _recipes;
     private readonly CrdtHttpClient[] _objects;
     private readonly EventWatcher[] _events;
     private readonly (StateWatcher States, StreamWatcher Stream)[] _ofObject;
@@ -46,7 +46,7 @@ internal sealed class StreamClients : ISoakWorkload
     public StreamClients(WorkloadPlace place)
     {
         _place = place;
-        _recipes = [.. place.Nodes.Select(node => new RecipeDoor(node))];
+        _recipes = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
         _objects = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
         History = place.History(Writers + (3 * WatchersOfEach));
         _answeredAt = new long[History.Clients];
@@ -150,7 +150,7 @@ internal sealed class StreamClients : ISoakWorkload
         }
     }
 
-    private async Task WriteAsync(int client, ClientChance random)
+    private async Task WriteAsync(int client, ClientRandom random)
     {
         var number = Interlocked.Increment(ref _number);
         await History.DoAsync(client, Set, _place.Prefix, number, async () =>

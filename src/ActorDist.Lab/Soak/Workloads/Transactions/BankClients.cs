@@ -90,7 +90,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     }
 
     /// <summary>Sends a random transfer. Some are resent after success, as if the reply had been lost.</summary>
-    private Task TransferAsync(int client, ClientChance random)
+    private Task TransferAsync(int client, ClientRandom random)
     {
         var name = $"{place.Prefix} {Interlocked.Increment(ref _transfers)}";
         var input = new BankInput(_accounts[random.Next(_accounts.Length)], _accounts[random.Next(_accounts.Length)], random.Next(1, Most));
@@ -100,7 +100,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
             (await SendAsync(transfer, random), Codec.WriteInput(input).Value));
     }
 
-    private Task<OperationOutcome> SendAsync(TransactionAsk transfer, ClientChance random) =>
+    private Task<OperationOutcome> SendAsync(TransactionAsk transfer, ClientRandom random) =>
         place.RetryAsync(random, async () => (await random.NextDoor(_doors).SendAsync(transfer, CancellationToken.None)).Outcome);
 
     /// <summary>The balances, followed by the number of transfers.</summary>
@@ -112,7 +112,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
             : throw new HttpRequestException($"the accounts could not be read: {reply.Error}");
     }
 
-    private Task ReadAsync(int client, ClientChance random) => History.DoAsync(client, "read", key: null, input: null, async () =>
+    private Task ReadAsync(int client, ClientRandom random) => History.DoAsync(client, "read", key: null, input: null, async () =>
     {
         var reply = await random.NextDoor(_doors).SendAsync(new TransactionAsk([.. _accounts.Select(AskedStep.Read)]), CancellationToken.None);
         return (reply.Outcome, reply.Outcome != OperationOutcome.Ok ? null : Codec.WriteOutput(

@@ -54,7 +54,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
 
     private string[] Pair(int number) => [$"{place.Prefix}-{number}-a", $"{place.Prefix}-{number}-b"];
 
-    private Task CountAsync(int client, ClientChance random)
+    private Task CountAsync(int client, ClientRandom random)
     {
         var pair = random.Next(Pairs);
         return History.DoAsync(client, Count, $"pair {pair}", input: null, async () =>
@@ -64,7 +64,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         });
     }
 
-    private async Task ChangeAsync(int client, ClientChance random)
+    private async Task ChangeAsync(int client, ClientRandom random)
     {
         var (pair, person) = (random.Next(Pairs), random.Next(2));
         var seen = await LookAsync(random, pair);
@@ -84,7 +84,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         });
     }
 
-    private Task<TransactionReply> LookAsync(ClientChance random, int pair) =>
+    private Task<TransactionReply> LookAsync(ClientRandom random, int pair) =>
         random.NextDoor(_doors).SendAsync(new TransactionAsk([.. Pair(pair).Select(AskedStep.Read)]), CancellationToken.None);
 
     private static bool IsOn(FoundRegister person) => string.Equals(person.Value, On, StringComparison.Ordinal);

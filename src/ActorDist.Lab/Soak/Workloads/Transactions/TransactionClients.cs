@@ -61,7 +61,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     }
 
     /// <inheritdoc/>
-    public IEnumerable<Judgement> Judge() => [StoreJudging.Judge(Judged, History.Events()) with { Property = Judged }];
+    public IEnumerable<Judgement> Judge() => [StoreChecking.Judge(Judged, History.Events()) with { Property = Judged }];
 
     /// <summary>Creates the history entry for a write of a unique value.</summary>
     protected abstract MicroOperation Write(string key, long value);
@@ -78,7 +78,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     /// <param name="isWrittenLater">Whether a later step writes it.</param>
     protected abstract MicroOperation Told(in MicroOperation step, FoundRegister found, bool isWrittenLater);
 
-    private async Task StepAsync(int client, ClientChance random)
+    private async Task StepAsync(int client, ClientRandom random)
     {
         if (place.HotKeys && random.Next(2) == 0)
         {

@@ -1,0 +1,24 @@
+namespace ActorDist.Bench.Registers.Nodes;
+
+/// <summary>The registers of a node.</summary>
+/// <param name="node">The node's HTTP/2 base URL.</param>
+internal sealed class NodeRegisterEndpoint(Uri node) : IRegisterEndpoint, IDisposable
+{
+    private const string Route = "v1/registers/";
+    private readonly NodeConnection _node = new(node);
+
+    /// <inheritdoc/>
+    public Task<EndpointReply> PutAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellation) =>
+        _node.ChangeAsync(_node.Request(HttpMethod.Put, Route + key, new ReadOnlyMemoryContent(value)), seen: null, cancellation);
+
+    /// <inheritdoc/>
+    public Task<EndpointReply> IncrementAsync(string key, CancellationToken cancellation) =>
+        _node.ChangeAsync(_node.Request(HttpMethod.Post, $"{Route}{key}/increment"), seen: null, cancellation);
+
+    /// <inheritdoc/>
+    public Task<EndpointReply> GetAsync(string key, bool stale, CancellationToken cancellation) =>
+        _node.ReadAsync(_node.Request(HttpMethod.Get, stale ? $"{Route}{key}?read=stale" : Route + key), seen: null, cancellation);
+
+    /// <summary>Closes the connection.</summary>
+    public void Dispose() => _node.Dispose();
+}

@@ -1,0 +1,31 @@
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Registers.Receipts;
+
+/// <summary>Lets the engine notify the receipt keeper of registers that hold many idempotency records.</summary>
+internal sealed class ArchiveCandidates
+{
+    /// <summary>
+    /// The record count at which the keeper is notified. It is half of a register's capacity, which leaves space for new records while the
+    /// receipts are written.
+    /// </summary>
+    private const int Many = RegisterState.MaxKeyedOperations / 2;
+
+    private IActorRef _keeper = ActorRefs.Nobody;
+
+    /// <summary>Sets the actor that writes the receipts.</summary>
+    public void DeliverTo(IActorRef keeper) => Volatile.Write(ref _keeper, keeper);
+
+    /// <summary>Called after a command with an idempotency key has completed on a register.</summary>
+    public void Chosen(RegisterKey key, RegisterState state)
+    {
+        if (state.Keyed.Count() >= Many)
+            Offer(key, [.. state.Keyed]);
+    }
+
+    /// <summary>Asks the keeper to write receipts and then remove the records from the register.</summary>
+    public void Offer(RegisterKey key, IReadOnlyList<OperationRecord> operations) =>
+        Volatile.Read(ref _keeper).Tell(new IdempotencyArchiver.Offer(key, operations));
+}

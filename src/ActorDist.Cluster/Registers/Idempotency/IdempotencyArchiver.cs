@@ -1,0 +1,60 @@
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using Akka.Actor;
+using Akka.Event;
+
+namespace ActorDist.Cluster.Registers.Receipts;
+
+/// <summary>Moves idempotency records out of their registers into receipts, before the registers run out of space.</summary>
+internal sealed class IdempotencyArchiver : ReceiveActor
+{
+    public const string Name = "receipts";
+
+    private readonly HashSet<RegisterKey> _underWay = [];
+    private readonly ILoggingAdapter _log = Context.GetLogger();
+    private readonly IdempotencyStore _book;
+    private readonly ReplicaEngine _engine;
+    private readonly EngineOptions _options;
+
+    /// <summary>Created through <see cref="Props"/>.</summary>
+    public IdempotencyArchiver(IdempotencyStore book, ReplicaEngine engine, EngineOptions options)
+    {
+        (_book, _engine, _options) = (book, engine, options);
+        Receive<Offer>(offer =>
+        {
+            if (_underWay.Add(offer.Key))
+                _ = MoveAsync(offer).PipeTo(Self, Self, () => new Moved(offer.Key), e => new Moved(offer.Key, e));
+        });
+        Receive<Moved>(moved =>
+        {
+            _underWay.Remove(moved.Key);
+            if (moved.Failure is { } failure)
+                _log.Warning(failure,
+                    "The idempotency records of {Register} were not written. The next change of the register retries them", moved.Key);
+        });
+    }
+
+    /// <summary>The actor's props.</summary>
+    public static Props Props(IdempotencyStore book, ReplicaEngine engine, EngineOptions options) =>
+        Akka.Actor.Props.Create(() => new IdempotencyArchiver(book, engine, options));
+
+    private async Task MoveAsync(Offer offer)
+    {
+        if (await _book.WriteAsync(offer.Operations) is not { Length: > 0 } receipted)
+            return;
+        var deadline = (long)_options.Settings.OperationTimeout.TotalMilliseconds;
+        await _engine.CallAsync((engine, now) => engine.Replica!.Submit(
+            now,
+            new RegisterRequest(offer.Key, RequestPurpose.Release, Command: null, now + deadline, Tag: null)
+            {
+                Receipted = receipted,
+            },
+            engine.Outbox));
+    }
+
+    /// <summary>Requests receipts for a register's idempotency records.</summary>
+    internal sealed record Offer(RegisterKey Key, IReadOnlyList<OperationRecord> Operations) : INoSerializationVerificationNeeded;
+
+    private sealed record Moved(RegisterKey Key, Exception? Failure = null) : INoSerializationVerificationNeeded;
+}

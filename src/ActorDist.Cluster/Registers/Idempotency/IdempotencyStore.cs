@@ -1,0 +1,88 @@
+using ActorDist.Cluster.Membership;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Receipts;
+
+namespace ActorDist.Cluster.Registers.Receipts;
+
+/// <summary>Reads and writes idempotency records, and decides for every kind of keyed request whether a new key is admitted.</summary>
+internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettings settings, NodeDirectory directory)
+{
+    /// <summary>Tracks the age and count of user-supplied keys.</summary>
+    public LedgerClient Keys { get; } = new(registers, ReceiptLedgerStateMachine.Key, settings.Idempotency.Period);
+
+    /// <summary>Tracks the age and count of short-lived keys. Its period is their epoch.</summary>
+    public LedgerClient ShortLivedKeys { get; } =
+        new(registers, new RegisterKey(ReceiptLedgerStateMachine.KindName, "short-lived"), settings.Idempotency.Epoch);
+
+    /// <summary>The epoch for new short-lived keys. Null if it is not known, or if a node would not understand such keys.</summary>
+    public long? Epoch => directory.AllSpeak(NodeDescription.WireOfShortLivedKeys) ? ShortLivedKeys.RecentPeriod : null;
+
+    /// <summary>Whether every node understands reserved step keys.</summary>
+    public bool AllKnowStepKeys => directory.AllSpeak(NodeDescription.WireOfStepKeys);
+
+    /// <summary>The error for an attempt that could not find out whether its key was used before.</summary>
+    public static string NotLookedUp(string? reason) =>
+        $"could not check whether an earlier attempt succeeded ({reason}); retry with the same idempotency key";
+
+    /// <summary>Why a request with this fingerprint cannot get a record, or null if it can.</summary>
+    public string? NoRoomFor(ulong request) => KeyedRequest.EpochOf(request) is not null || Keys.Count < settings.Idempotency.MaxReceipts
+        ? null
+        : $"the cluster has reached its limit of {settings.Idempotency.MaxReceipts} idempotency keys, so nothing was done. Keys expire "
+            + $"after {settings.Idempotency.Remember.TotalHours:0.##} h. Wait, or raise actordist.idempotency.max-keys";
+
+    /// <summary>Why a request whose record was not found must still not run, or null if it may. Call it after the lookup.</summary>
+    public async ValueTask<string?> ExpiredAsync(ulong request)
+    {
+        if (KeyedRequest.EpochOf(request) is not { } epoch)
+            return null;
+        var now = await ShortLivedKeys.PeriodAsync();
+        return now < 0 ? NotLookedUp("no majority of the replicas answered")
+            : now < epoch + GeneratedKey.Epochs && epoch <= now + 1 ? null
+            : $"the short-lived idempotency key of epoch {epoch} is not valid in epoch {now}; this attempt did nothing";
+    }
+
+    /// <summary>Returns the reason that a new idempotency record cannot be written (limit reached or key expired), or null.</summary>
+    public async ValueTask<string?> RefusalAsync(ulong request) => NoRoomFor(request) ?? await ExpiredAsync(request);
+
+    /// <summary>Looks up a receipt with a linearizable read.</summary>
+    public async Task<(Receipt? Receipt, Outcome Outcome)> FindAsync(OpId operation)
+    {
+        var outcome = (await registers.ExecuteAsync(
+            ReceiptStateMachine.KeyOf(operation), ReceiptStateMachine.Get(), new OperationOptions(ReadMode.Linearizable))).Outcome;
+        return (outcome.Kind != OutcomeKind.Done || outcome.Reply.IsEmpty ? null : Receipt.Decode(outcome.Reply), outcome);
+    }
+
+    /// <summary>Writes the receipts of operations, as far as the limit allows.</summary>
+    /// <returns>The operations that now have a receipt.</returns>
+    public async Task<OpId[]> WriteAsync(IReadOnlyCollection<OperationRecord> operations)
+    {
+        var admitted = operations.Where(operation => NoRoomFor(operation.Settled) is null).ToList();
+        if (await PeriodAsync() is var period && period < 0)
+            return [];
+        var answers = await Task.WhenAll(admitted.Select(operation => registers.ExecuteAsync(
+            ReceiptStateMachine.KeyOf(operation.Id),
+            ReceiptStateMachine.Write(new Receipt(operation.Settled, operation.Version, operation.Reply, period)),
+            new OperationOptions(ProposeHere: true))));
+        admitted.ForEach(operation => Count(operation.Settled));
+        return [.. admitted.Where((_, i) => answers[i].Outcome.Kind == OutcomeKind.Done).Select(operation => operation.Id)];
+    }
+
+    /// <summary>Counts a record that was written for a request with this fingerprint.</summary>
+    public void Count(ulong request) => (KeyedRequest.EpochOf(request) is null ? Keys : ShortLivedKeys).Wrote(1);
+
+    /// <summary>Counts records against the limit.</summary>
+    public void Wrote(int receipts) => Keys.Wrote(receipts);
+
+    /// <inheritdoc cref="LedgerClient.PeriodAsync"/>
+    public Task<long> PeriodAsync() => Keys.PeriodAsync();
+
+    /// <inheritdoc cref="LedgerClient.LearnAsync"/>
+    public Task<long> LearnAsync() => Keys.LearnAsync();
+
+    /// <inheritdoc cref="LedgerClient.AdvanceAsync"/>
+    public Task AdvanceAsync(long from, long count) => Keys.AdvanceAsync(from, count);
+
+    /// <summary>Removes a receipt or a stored transaction result, using the given command.</summary>
+    public Task RemoveAsync(RegisterKey receipt, byte[] remove) => registers.ExecuteAsync(receipt, remove, new OperationOptions(ProposeHere: true));
+}

@@ -1,0 +1,152 @@
+using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Text;
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Receipts;
+
+namespace ActorDist.Cluster.Registers.Receipts;
+
+/// <summary>
+/// Implements idempotency keys for register commands. For at least <see cref="ReceiptSettings.Remember"/>, a retry on any node gets the
+/// original reply and changes nothing, regardless of other writes.
+/// </summary>
+/// <remarks>
+/// A register stores its recent idempotency records inline. Before it runs out of space, they move to separate registers called receipts. A
+/// retry checks the receipts if its record may have moved.
+/// </remarks>
+internal sealed class IdempotentOperations(ConsensusClient registers, IdempotencyStore book, RegisterSettings settings) : IConsensus
+{
+    /// <summary>
+    /// The maximum key length in characters. It is twice the limit for clients, because features add their own prefixes and suffixes.
+    /// </summary>
+    private const int MaxName = 512;
+
+    private const int ShortestPause = 2;
+    private const int LongestPause = 100;
+
+    /// <inheritdoc/>
+    public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) =>
+        options.IdempotencyKey is not { } name || options.Read is not null ? registers.ExecuteAsync(key, body, options)
+        : options.HasSteps ? ExecuteFirstStepAsync(key, body, options, name)
+        : ExecuteAsync(key, body, options, name);
+
+    /// <inheritdoc/>
+    public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => registers.ListAsync(kind, after, limit);
+
+    /// <inheritdoc/>
+    public async Task<byte[]?> FindReplyAsync(RegisterKey key, ReadOnlyMemory<byte> read, string idempotencyKey, ReadOnlyMemory<byte> request)
+    {
+        var (id, fingerprint) = (Identity(key.Text, idempotencyKey), GeneratedKey.Fingerprint(idempotencyKey, request.Span));
+
+        // A record leaves its register only after its receipt is written, so the register is read first.
+        var current = (await registers.ExecuteAsync(key, read, new OperationOptions(ReadMode.Linearizable, ProposeHere: true))).Outcome;
+        if (current.Kind != OutcomeKind.Done)
+            throw new QuorumUnavailableException($"{key}: {current.Reason}");
+        foreach (var record in (current.State?.Operations ?? default).Span)
+        {
+            if (record.Id == id)
+                return KeyedRequest.IsSame(record.Settled, fingerprint) ? record.Reply.ToArray() : null;
+        }
+
+        return await book.FindAsync(id) switch
+        {
+            ({ } receipt, _) => KeyedRequest.IsSame(receipt.Request, fingerprint) ? receipt.Reply.ToArray() : null,
+            (_, { Kind: OutcomeKind.Done }) => null,
+            var (_, lookup) => throw new QuorumUnavailableException($"{key}: {lookup.Reason}"),
+        };
+    }
+
+    /// <summary>The prefix of a request's step keys on older nodes.</summary>
+    internal static string OldStepKeyPrefix(string name) => $"{name}#";
+
+    /// <summary>
+    /// Runs the first step of a keyed request, and finds out which form of step keys the request uses. Older nodes give request K the step
+    /// keys K#1, K#2 and K#out, which can collide with user keys. Newer nodes use reserved keys. A retry must keep the original form, so
+    /// the two forms have different fingerprints. That also makes an older node reject a retry of the newer form instead of repeating its
+    /// steps.
+    /// </summary>
+    private async Task<ConsensusAnswer> ExecuteFirstStepAsync(
+        RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
+    {
+        // Generated keys are reserved already.
+        var prefersReserved = book.AllKnowStepKeys && !GeneratedKey.Is(name);
+        var answer = await TryAsync(prefersReserved);
+        return answer.Outcome.Name == NameVerdict.Reused ? await TryAsync(!prefersReserved) : answer;
+
+        async Task<ConsensusAnswer> TryAsync(bool isReserved)
+        {
+            var marked = isReserved ? options with { Request = (byte[])[.. "steps"u8, .. (options.Request ?? body).Span] } : options;
+            return await ExecuteAsync(key, body, marked, name) with { StepKeyPrefix = isReserved ? $"{name}\0step " : OldStepKeyPrefix(name) };
+        }
+    }
+
+    private async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
+    {
+        var named = new IdempotentOperation(Identity(key.Text, name), GeneratedKey.Fingerprint(name, (options.Request ?? body).Span), Releases: null);
+        var (began, pause, isInDoubt) = (Stopwatch.GetTimestamp(), ShortestPause, false);
+        while (true)
+        {
+            var left = settings.OperationTimeout - Stopwatch.GetElapsedTime(began);
+            var answer = await registers.PresentAsync(key, body, options, named, left);
+            isInDoubt |= answer.HasCopyInDoubt;
+            switch (answer.Outcome.Name)
+            {
+                case NameVerdict.LookAgain:
+                    var (receipt, outcome) = await book.FindAsync(named.Id);
+                    if (receipt is { } found)
+                        return Answered(found, named);
+                    if (outcome.Kind != OutcomeKind.Done)
+                        return GiveUp(OutcomeKind.Unknown, IdempotencyStore.NotLookedUp(outcome.Reason));
+                    if (await book.ExpiredAsync(named.Request) is { } expired)
+                        return GiveUp(OutcomeKind.Failed, expired);
+                    named = named.WithoutReceipt(answer.Outcome);
+                    break;
+                case NameVerdict.NoRoom when book.NoRoomFor(named.Request) is { } refusal:
+                    return GiveUp(OutcomeKind.Failed, refusal);
+                case NameVerdict.Locked when isInDoubt:
+                    return GiveUp(OutcomeKind.Unknown, answer.Outcome.Reason);
+                case NameVerdict.NoRoom:
+                    await Task.Delay(pause);
+                    pause = Math.Min(2 * pause, LongestPause);
+                    break;
+                case NameVerdict.None when answer.Outcome is { Kind: OutcomeKind.Failed, IsInvalid: false }:
+                    return End(GeneratedKey.OutcomeWithoutLookup(name), IdempotencyStore.NotLookedUp(answer.Outcome.Reason));
+                default:
+                    return answer;
+            }
+
+            if (Stopwatch.GetElapsedTime(began) >= settings.OperationTimeout)
+                return GiveUp(answer.Outcome.Kind, answer.Outcome.Reason);
+
+            ConsensusAnswer GiveUp(OutcomeKind kind, string? reason) => RegisterMetrics.GivenUp(began, End(kind, reason), isRead: false);
+
+            ConsensusAnswer End(OutcomeKind kind, string? reason) => answer with
+            {
+                Outcome = isInDoubt
+                    ? new Outcome(OutcomeKind.Unknown, null, default, $"a copy sent to another node may take effect; on this node: {reason}")
+                    : answer.Outcome with { Kind = kind, Reason = reason },
+            };
+        }
+    }
+
+    private static ConsensusAnswer Answered(in Receipt receipt, in IdempotentOperation named) => new(
+        KeyedRequest.IsSame(receipt.Request, named.Request)
+            ? new Outcome(OutcomeKind.Done, receipt.Version, receipt.Reply, Reason: null)
+            : Outcome.NameReused,
+        Age: null,
+        LastQuorumContact: null);
+
+    /// <summary>
+    /// Derives an operation ID from a scope, such as a register, and an idempotency key. With 128 bits of SHA-256, accidental collisions
+    /// are negligible.
+    /// </summary>
+    internal static OpId Identity(string scope, string name)
+    {
+        if (name.Length is 0 or > MaxName)
+            throw new FormatException($"an idempotency key has 1 to {MaxName} characters; this one has {name.Length}");
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{scope}\n{name}"));
+        return new OpId(BitConverter.ToUInt64(hash, 0), BitConverter.ToUInt64(hash, sizeof(ulong)));
+    }
+}

@@ -1,0 +1,142 @@
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Receipts;
+
+namespace ActorDist.Cluster.Registers.Receipts;
+
+/// <summary>
+/// Provides idempotency keys (<see cref="IdempotentOperations"/>) for operations outside the registers. The key is claimed by consensus
+/// before the operation starts, and the reply is stored afterwards. After a crash in between, the outcome stays unknown and the operation is not
+/// repeated, so it runs at most once.
+/// </summary>
+public sealed class NamedEffects
+{
+    /// <summary>The maximum size of a stored reply, in bytes.</summary>
+    public const int MaxAnswer = RegisterState.MaxReplyBytes - 1;
+
+    private const byte Begun = 0;
+    private const byte Ended = 1;
+    private readonly ConsensusClient _registers;
+    private readonly IdempotencyStore _book;
+
+    internal NamedEffects(ConsensusClient registers, IdempotencyStore book) => (_registers, _book) = (registers, book);
+
+    /// <summary>The epoch to send to the client that generated this key, for its next keys. Null if there is none to send.</summary>
+    public long? EpochFor(string key) => GeneratedKey.Is(key) ? _book.Epoch : null;
+
+    /// <summary>Claims an idempotency key.</summary>
+    /// <param name="scope">The key's namespace, such as the object being changed.</param>
+    /// <param name="name">The idempotency key.</param>
+    /// <param name="request">The request, which a retry must match.</param>
+    /// <exception cref="FormatException">The key is empty or too long.</exception>
+    public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request) =>
+        BeginAsync(new Attempt(scope, name, request.Span));
+
+    /// <summary>Claims an idempotency key for a request that has several equivalent encodings.</summary>
+    /// <param name="scope">The key's namespace, such as the object being changed.</param>
+    /// <param name="name">The idempotency key.</param>
+    /// <param name="request">The request as sent. Older nodes and records compare this.</param>
+    /// <param name="canonical">The request in canonical form.</param>
+    /// <exception cref="FormatException">The key is empty or too long.</exception>
+    public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request, ReadOnlyMemory<byte> canonical) =>
+        BeginAsync(new Attempt(scope, name, request.Span) { Canonical = (long)(KeyedRequest.Of(canonical.Span) >> 1) });
+
+    /// <summary>
+    /// Stores one value per idempotency key. The first one wins, and every caller gets it as <see cref="EffectClaim.Answer"/>.
+    /// </summary>
+    /// <param name="scope">The key's namespace.</param>
+    /// <param name="name">The idempotency key.</param>
+    /// <param name="request">The request, which a retry must match.</param>
+    /// <param name="choose">Produces the value, up to <see cref="MaxAnswer"/> bytes. An empty one is not stored. Concurrent callers may
+    /// each run it.</param>
+    /// <returns>A claim with the status Answered, Reused or Refused.</returns>
+    /// <exception cref="FormatException">The key is empty or too long.</exception>
+    public async Task<EffectClaim> ChooseAsync(string scope, string name, ReadOnlyMemory<byte> request, Func<Task<byte[]>> choose)
+    {
+        var attempt = new Attempt(scope, name, request.Span);
+        if (await FindAsync(attempt) is { } known)
+            return known;
+        return await choose() is { Length: > 0 } choice ? await WriteAsync(attempt, [Ended, .. choice]) : new EffectClaim(ClaimStanding.Answered);
+    }
+
+    /// <summary>Stores the reply of a completed operation.</summary>
+    /// <returns>Whether the write was confirmed. If it was lost, retries get the status Begun.</returns>
+    public async Task<bool> EndAsync(EffectClaim claim, ReadOnlyMemory<byte> answer)
+    {
+        var (id, begun) = claim.Claimed!.Value;
+        var ended = begun with { Reply = (byte[])[Ended, .. answer.Span] };
+        return (await ExecuteAsync(id, ReceiptStateMachine.Replace(begun, ended))).Kind == OutcomeKind.Done;
+    }
+
+    /// <summary>Releases the key of an operation that had no effect.</summary>
+    public async Task WithdrawAsync(EffectClaim claim)
+    {
+        if (claim.Claimed is ({ } id, { } begun))
+            await ExecuteAsync(id, ReceiptStateMachine.Withdraw(begun));
+    }
+
+    /// <summary>True for every record of a completed quorum store or CRDT request, whose answers are kept as JSON.</summary>
+    internal static bool HasJsonAnswer(in Receipt receipt) => receipt.Reply.Span is [Ended, (byte)'{', ..];
+
+    private static EffectClaim Refused(string reason) => new(ClaimStanding.Refused) { Reason = reason };
+
+    private static EffectClaim NotLookedUp(Attempt attempt, string? reason) =>
+        Refused(IdempotencyStore.NotLookedUp(reason)) with { RefusedAs = attempt.OutcomeWithoutLookup };
+
+    private static EffectClaim Of(in Receipt standing, Attempt attempt) =>
+        !attempt.IsRetryOf(standing) ? new EffectClaim(ClaimStanding.Reused)
+        : standing.Reply.Span[0] == Ended ? new EffectClaim(ClaimStanding.Answered) { Answer = standing.Reply[1..] }
+        : new EffectClaim(ClaimStanding.Begun);
+
+    /// <summary>Looks up a key. Returns null if it is new and may be admitted.</summary>
+    private async Task<EffectClaim?> FindAsync(Attempt attempt) => await _book.FindAsync(attempt.Id) switch
+    {
+        ({ } standing, _) => Of(standing, attempt),
+        (_, { Kind: not OutcomeKind.Done } outcome) => NotLookedUp(attempt, outcome.Reason),
+        _ => await _book.RefusalAsync(attempt.Request) is { } refusal ? Refused(refusal) : null,
+    };
+
+    private Task<EffectClaim> BeginAsync(Attempt attempt) => WriteAsync(attempt, [Begun, .. Guid.NewGuid().ToByteArray()]);
+
+    private async Task<EffectClaim> WriteAsync(Attempt attempt, byte[] reply)
+    {
+        // At the key limit, look the key up first, because retries of existing keys must still be answered.
+        if (_book.NoRoomFor(attempt.Request) is not null && await FindAsync(attempt) is { } known)
+            return known;
+        var period = await _book.PeriodAsync();
+        if (period < 0)
+            return NotLookedUp(attempt, "no majority of the replicas answered");
+        var claim = new Receipt(attempt.Request, attempt.Canonical, reply, period);
+        var outcome = await ExecuteAsync(attempt.Id, ReceiptStateMachine.Claim(claim));
+
+        // Return a claim that may have been written, so that the caller can withdraw it. Otherwise a retry would see it as begun.
+        if (outcome.Kind != OutcomeKind.Done)
+            return NotLookedUp(attempt, outcome.Reason) with { Claimed = outcome.Kind == OutcomeKind.Unknown ? (attempt.Id, claim) : null };
+        var standing = Receipt.Decode(outcome.Reply);
+        if (!standing.Reply.Span.SequenceEqual(reply))
+            return Of(standing, attempt);
+        _book.Count(attempt.Request);
+        if (reply[0] == Ended)
+            return Of(standing, attempt);
+        var expired = await _book.ExpiredAsync(attempt.Request);
+        return (expired is null ? new EffectClaim(ClaimStanding.Mine) : Refused(expired)) with { Claimed = (attempt.Id, claim) };
+    }
+
+    private async Task<Outcome> ExecuteAsync(OpId id, byte[] command) => (await _registers.ExecuteAsync(
+        ReceiptStateMachine.KeyOf(id), command, new OperationOptions(ProposeHere: true))).Outcome;
+
+    private sealed class Attempt(string scope, string name, ReadOnlySpan<byte> request)
+    {
+        public OpId Id { get; } = IdempotentOperations.Identity(scope, name);
+
+        public ulong Request { get; } = GeneratedKey.Fingerprint(name, request);
+
+        public OutcomeKind OutcomeWithoutLookup { get; } = GeneratedKey.OutcomeWithoutLookup(name);
+
+        /// <summary>Hash of the canonical form, or 0. It is stored as <see cref="Receipt.Version"/>, which claims do not use otherwise.</summary>
+        public long Canonical { get; init; }
+
+        public bool IsRetryOf(in Receipt receipt) =>
+            Canonical != 0 && receipt.Version != 0 ? Canonical == receipt.Version : KeyedRequest.IsSame(receipt.Request, Request);
+    }
+}

@@ -1,0 +1,109 @@
+using System.Buffers.Binary;
+using Microsoft.Win32.SafeHandles;
+
+namespace ActorDist.Cluster.Storage;
+
+/// <summary>
+/// A file next to the storage with the last synced sequence number. It reveals a log that was deleted, truncated or restored from an old
+/// copy. It is updated after each sync without an fsync of its own. It is exact after a process crash, and a safe lower bound after a power
+/// loss.
+/// </summary>
+/// <remarks>
+/// The format is little-endian: a magic number, the version, the sequence number and a checksum. The version is 2 while a journal may hold
+/// writes, so that a release without journal support refuses to start.
+/// </remarks>
+internal sealed class SyncedSequenceFile : IDisposable
+{
+    private const uint Magic = 0x4B4D5341;
+    private const uint Plain = 1;
+    private const uint Journaled = 2;
+    private const int Size = 20;
+
+    private readonly Lock _gate = new();
+    private readonly SafeFileHandle _file;
+    private readonly string _path;
+    private ulong _sequence;
+    private uint _version = Journaled;
+
+    private SyncedSequenceFile(string path, SafeFileHandle file, ulong sequence) => (_path, _file, _sequence) = (path, file, sequence);
+
+    /// <summary>The sequence number of the last durable write.</summary>
+    public ulong Sequence => Volatile.Read(ref _sequence);
+
+    /// <summary>The file.</summary>
+    public string Path => _path;
+
+    /// <summary>Opens or creates the file. A missing or damaged one reads as 0.</summary>
+    /// <exception cref="DataDirectoryException">It has a version that is not known.</exception>
+    public static SyncedSequenceFile Open(string path)
+    {
+        var file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
+        try
+        {
+            return new SyncedSequenceFile(path, file, Read(path, file));
+        }
+        catch
+        {
+            file.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Records that all writes up to this sequence number are durable.</summary>
+    public void Raise(ulong sequence)
+    {
+        lock (_gate)
+        {
+            if (sequence > _sequence)
+                Write(sequence);
+        }
+    }
+
+    /// <summary>Lowers the sequence number after the operator has accepted data loss.</summary>
+    public void Reset(ulong sequence)
+    {
+        lock (_gate)
+            Write(sequence);
+    }
+
+    /// <summary>Durably records whether journal files may exist.</summary>
+    public void SetJournaled(bool isJournaled)
+    {
+        lock (_gate)
+        {
+            _version = isJournaled ? Journaled : Plain;
+            Write(_sequence);
+            DurableFile.Sync(_file, _path);
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _file.Dispose();
+
+    private static ulong Read(string path, SafeFileHandle file)
+    {
+        Span<byte> bytes = stackalloc byte[Size];
+        if (RandomAccess.Read(file, bytes, fileOffset: 0) < Size
+            || BinaryPrimitives.ReadUInt32LittleEndian(bytes) != Magic
+            || BinaryPrimitives.ReadUInt32LittleEndian(bytes[16..]) != Crc32C.Of(bytes[..16]))
+        {
+            return 0;
+        }
+
+        var version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[4..]);
+        return version is Plain or Journaled
+            ? BinaryPrimitives.ReadUInt64LittleEndian(bytes[8..])
+            : throw new DataDirectoryException(DiskAdvice.UnknownVersion(path, version, Journaled));
+    }
+
+    private void Write(ulong sequence)
+    {
+        Span<byte> bytes = stackalloc byte[Size];
+        BinaryPrimitives.WriteUInt32LittleEndian(bytes, Magic);
+        BinaryPrimitives.WriteUInt32LittleEndian(bytes[4..], _version);
+        BinaryPrimitives.WriteUInt64LittleEndian(bytes[8..], sequence);
+        BinaryPrimitives.WriteUInt32LittleEndian(bytes[16..], Crc32C.Of(bytes[..16]));
+        RandomAccess.Write(_file, bytes, fileOffset: 0);
+        Volatile.Write(ref _sequence, sequence);
+    }
+}

@@ -1,0 +1,97 @@
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.Transactions;
+
+namespace ActorDist.Cluster.Transactions;
+
+/// <summary>
+/// Removes the commit markers of fully settled transactions. A removal is attached to this node's next vote on the register, or is sent
+/// separately after a delay. This saves one write per transaction on busy registers.
+/// </summary>
+internal sealed class CommitMarkerCleanup(ConsensusClient registers, NodeDirectory directory)
+{
+    /// <summary>The longest delay of a removal, in milliseconds. A crash in this window leaves markers of a few bytes each.</summary>
+    private const long Longest = 2000;
+
+    /// <summary>Due times are rounded to this many milliseconds, so that removals share frames and fsyncs.</summary>
+    private const long Together = 250;
+
+    private const int AtOnce = 256;
+    private readonly Lock _lock = new();
+    private readonly Dictionary<string, List<OpId>> _marks = new(StringComparer.Ordinal);
+    private readonly Queue<(long Due, string Key, OpId Transaction)> _queue = new();
+    private bool _isSweeping;
+
+    /// <summary>Schedules the removal of a transaction's markers. It must hold no lock on any register.</summary>
+    public void Add(TransactionLock transaction)
+    {
+        // In a large cluster, remove markers at once. Each node leaves one or two on a hot register, which can hold only a few.
+        var due = directory.Nodes.Count() <= RegisterLocks.MaxOpen / 2 ? (Environment.TickCount64 + Longest) / Together * Together : Environment.TickCount64;
+        lock (_lock)
+        {
+            foreach (var participant in transaction.Participants)
+            {
+                if (!_marks.TryGetValue(participant.Key, out var marks))
+                    _marks.Add(participant.Key, marks = []);
+                marks.Add(transaction.Transaction);
+                _queue.Enqueue((due, participant.Key, transaction.Transaction));
+            }
+
+            if (_isSweeping)
+                return;
+            _isSweeping = true;
+        }
+
+        _ = SweepAsync();
+    }
+
+    /// <summary>Takes the markers to remove with this node's next vote on the register.</summary>
+    public IReadOnlyList<OpId> TakeAt(string key)
+    {
+        if (!directory.AllSpeak(NodeDescription.WireOfGroupCommit))
+            return [];
+        lock (_lock)
+            return _marks.Remove(key, out var marks) ? marks : [];
+    }
+
+    private async Task SweepAsync()
+    {
+        while (UntilNext() is { } wait)
+        {
+            await Task.Delay(wait);
+            while (TakeDue() is { Count: > 0 } due)
+                await registers.ExecuteAllAsync(due);
+        }
+    }
+
+    /// <summary>Returns the time until the next removal. Null ends the sweep, and the next marker starts a new one.</summary>
+    private TimeSpan? UntilNext()
+    {
+        lock (_lock)
+        {
+            _isSweeping = _queue.TryPeek(out var next);
+            return _isSweeping ? TimeSpan.FromMilliseconds(Math.Max(0, next.Due - Environment.TickCount64)) : null;
+        }
+    }
+
+    private List<(RegisterKey Key, ReadOnlyMemory<byte> Body)> TakeDue()
+    {
+        List<(RegisterKey, ReadOnlyMemory<byte>)> due = [];
+        lock (_lock)
+        {
+            while (due.Count < AtOnce && _queue.TryPeek(out var next) && next.Due <= Environment.TickCount64)
+            {
+                _queue.Dequeue();
+                if (!_marks.TryGetValue(next.Key, out var marks) || !marks.Remove(next.Transaction))
+                    continue;
+                due.Add((new RegisterKey(next.Key), new TransactionStep(StepKind.Forget, new TransactionLock(next.Transaction, [], Write: null), default).Encode()));
+                if (marks.Count == 0)
+                    _marks.Remove(next.Key);
+            }
+        }
+
+        return due;
+    }
+}

@@ -1,0 +1,62 @@
+using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.Transactions;
+
+namespace ActorDist.Cluster.Transactions;
+
+/// <summary>
+/// One call of a transaction with an idempotency key. Recognizes a retry, and builds the record that commits with the writes.
+/// </summary>
+internal sealed class IdempotentTransaction(TransactionRequest request, string name)
+{
+    /// <summary>The fingerprint input for all requests with a memo, so that they match by idempotency key alone.</summary>
+    private static readonly byte[] ToldByName = [0];
+
+    private bool _isLookedUp;
+
+    public string Key { get; } = TransactionResultStateMachine.KeyOf(name).Text;
+
+    public ulong Fingerprint { get; } = FingerprintOf(request);
+
+    /// <summary>Returns the reply implied by the stored idempotency record, or null if the key is new.</summary>
+    public TransactionAnswer? Recall(RegisterState record)
+    {
+        _isLookedUp = true;
+        if (!record.Exists)
+            return null;
+        var result = TransactionResult.Decode(record.Content);
+
+        // Stored fingerprints include Delta even for steps that ignore it. It is 0 from pbm and C#, and 1 from HTTP, so accept both.
+        ulong[] spellings = [Fingerprint, FingerprintWith(unusedDelta: 0), FingerprintWith(unusedDelta: 1)];
+        return Array.Exists(spellings, each => KeyedRequest.IsSame(result.Request, each) || result.Request == OfRejected(each))
+            ? TransactionAnswerEncoding.DecodeAnswer(result.Answer)
+            : TransactionAnswer.Failed(
+                "the idempotency key was used for another transaction; nothing was done", TransactionRefusal.NameReused);
+    }
+
+    public byte[] Record(TransactionAnswer answer, long period) => new TransactionResult(
+        answer.Outcome == OutcomeKind.Done ? Fingerprint : OfRejected(Fingerprint), period, TransactionAnswerEncoding.Encode(answer)).Encode();
+
+    /// <summary>Adjusts a failure that came before the key was looked up, because an earlier attempt may have committed.</summary>
+    public TransactionAnswer Conclude(TransactionAnswer answer) => _isLookedUp || answer.Outcome != OutcomeKind.Failed
+        ? answer
+        : answer with { Outcome = GeneratedKey.OutcomeWithoutLookup(name), Error = IdempotencyStore.NotLookedUp(answer.Error) };
+
+    /// <summary>
+    /// The fingerprint stored with a rejection. An older node would replay the rejection as a success, but a different fingerprint makes it
+    /// reject the retry instead.
+    /// </summary>
+    private static ulong OfRejected(ulong fingerprint) => KeyedRequest.EpochOf(fingerprint) is null ? fingerprint ^ 1 : fingerprint;
+
+    private static ulong FingerprintOf(TransactionRequest named) =>
+        GeneratedKey.Fingerprint(named.Name!, named.Memo is null ? TransactionAnswerEncoding.Encode(named) : ToldByName);
+
+    private ulong FingerprintWith(long unusedDelta)
+    {
+        return FingerprintOf(request with { Success = [.. request.Success.Select(Spell)], Failure = [.. request.Failure.Select(Spell)] });
+
+        TransactionOperation Spell(TransactionOperation step) =>
+            step.Kind == TransactionOperationKind.Increment ? step : step with { Delta = unusedDelta };
+    }
+}

@@ -1,0 +1,84 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using ActorDist.Bench.Registers.Output;
+using ActorDist.Lab.Experiments.Overload;
+
+namespace ActorDist.Lab.Benchmarks;
+
+/// <summary>The tables of docs/figures.md. Paths are relative to the checkout.</summary>
+internal static class BenchmarkTables
+{
+    private const string Rate = "Per second (p50, p99 in ms)";
+
+    private static readonly string[] ShortRounds = ["--rounds", "5", "--seconds", "1", "--warm-up", "30"];
+    private static readonly string[] AgainstEtcd = ["Workload", Rate, "etcd", "Ratio"];
+
+    public static IReadOnlyList<BenchmarkTable> All { get; } =
+    [
+        new("contended", ["bench.sh", "scaling"], [.. AgainstEtcd, "Private MiB per node (etcd)"], result =>
+            [Scaling("10 groups, with the cloud", result, row: 0)]) { NeedsEtcd = true },
+        new(
+            "uncontended",
+            ["bench.sh", "scaling", "--groups", "1000", "--no-cloud", "--members", "6"],
+            [.. AgainstEtcd, "Private MiB per node (etcd)", "CPU µs per request on the busiest node"],
+            result => ((string[])["1,000 groups, no cloud", "The same on six members, three of them replicas"]).Select((title, row) =>
+                (string[])[.. Scaling(title, result, row), Number(result["rows"]![row]!["busiestCpuMicros"])])) { NeedsEtcd = true },
+        new("first-load", ["bench.sh", "scaling", "--first-load", "scripts/pbm", "--rounds", "3"], ["Workload", Rate], result =>
+            [["The first 1,000 requests on five new nodes", RateOf(result["rows"]![0]!["median"]!)]]),
+        new("overload", ["lab.sh", "run", "cascade", "--world", "processes"], [.. CascadeVerdict.Figures.Select(Capitalized)], result =>
+            [[.. CascadeVerdict.Figures.Select(name => Number(result["counts"]![name]))]]),
+        new(
+            "messages",
+            ["lab.sh", "simulate", "cluster", "--plan", "tests/message-counts.json"],
+            ["Members", "Messages per request, one client", "With 64 clients", "Idle messages per second"],
+            result => Each(result["runs"]).Select(run => run["messages"]!).Select(counts => (string[])
+                [$"{counts["members"]}", Number(counts["perSingleRequest"], "0.0"), Number(counts["perConcurrentRequest"], "0.0"), Number(counts["idlePerSecond"])])),
+        new(
+            "failover",
+            ["bench.sh", "takeover", "--system", "evidence", "--profile", "production", "--case", "plain", "--case", "oldest", "--kills", "5"],
+            ["Killed member", "Median s", "Longest s"],
+            result => Each(result["stages"]).Select(stage => (string[])
+            [
+                (string?)stage["case"] is "oldest" ? "The oldest, which hosts the shard coordinator" : "Any other",
+                Number(stage["answered"]!["p50"], "0.00"), Number(stage["answered"]!["max"], "0.00"),
+            ])),
+        new("registers", ["bench.sh", "registers", "--leader", "--only", "put", "--only", "linearizable get", .. ShortRounds], AgainstEtcd, result =>
+            Each(result["comparison"]).Select(Compared)) { NeedsEtcd = true },
+        new(
+            "transactions",
+            ["bench.sh", "transactions", "--only", "write 5 keys, 64 clients", "--only", "add to the same 2 keys, 64 clients", .. ShortRounds],
+            AgainstEtcd,
+            result => Each(result["transactions"]).Select(Compared)) { NeedsEtcd = true },
+        new("quorum", ["bench.sh", "quorum", .. ShortRounds], [Rate, "Put", "Get"], result =>
+            Each(result["stores"]).GroupBy(row => $"{row["store"]}", StringComparer.Ordinal)
+                .Select(store => (string[])[Capitalized(store.Key), .. store.Select(row => RateOf(row["median"]!))])),
+        new("repair", ["bench.sh", "repair"], ["Missed writes", "Seconds until complete", "Puts/s meanwhile", "Puts/s afterwards", "Idle % of a core"], result =>
+        [
+            [
+                .. ((string[])["missed", "seconds", "rateDuring", "rateAfter"]).Select(field => Number(result["repair"]![field])),
+                Number(result["repair"]!["idlePercent"], "0.00"),
+            ],
+        ]),
+    ];
+
+    private static string[] Scaling(string title, JsonNode result, int row)
+    {
+        var (ours, etcd) = (result["rows"]![row]!, Each(result["rows"]).Single(each => (string?)each["system"] is "etcd"));
+        var memory = $"{Cells.Mebibytes((double)ours["privateBytes"]!)} ({Cells.Mebibytes((double)etcd["privateBytes"]!)})";
+        return [.. Compared(title, ours["median"]!, etcd["median"]!), memory];
+    }
+
+    private static string[] Compared(JsonNode row) => Compared(Capitalized($"{row["workload"]!["title"]}"), row["ours"]!, row["etcd"]!);
+
+    private static string[] Compared(string title, JsonNode ours, JsonNode etcd) =>
+        [title, RateOf(ours), RateOf(etcd), Cells.Ratio((double)ours["opsPerSecond"]! / (double)etcd["opsPerSecond"]!)];
+
+    private static string RateOf(JsonNode measured) =>
+        $"{Number(measured["opsPerSecond"])} ({Cells.Milliseconds((double)measured["p50Ms"]!)}, {Cells.Milliseconds((double)measured["p99Ms"]!)})";
+
+    private static string Number(JsonNode? value, string format = "N0") => ((double)value!).ToString(format, CultureInfo.InvariantCulture);
+
+    private static string Capitalized(string text) => text is ['p', >= '0' and <= '9', ..] ? text : $"{char.ToUpperInvariant(text[0])}{text[1..]}";
+
+    private static IEnumerable<JsonNode> Each(JsonNode? array) => array!.AsArray().OfType<JsonNode>();
+}

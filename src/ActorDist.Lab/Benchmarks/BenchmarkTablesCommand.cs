@@ -1,0 +1,88 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using ActorDist.Bench.Commands;
+using ActorDist.Bench.Registers.Etcd;
+using ActorDist.Bench.Registers.Output;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Benchmarks;
+
+/// <summary><c>lab bench-figures</c>. It runs the command that it prints below each table.</summary>
+internal static class BenchmarkTablesCommand
+{
+    private static readonly string Checkout = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../.."));
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
+
+    public static Command Create()
+    {
+        var only = new Option<string[]>("--only") { Description = "Measure only this table. Repeatable.", HelpName = "TABLE" };
+        only.AcceptOnlyFromAmong([.. BenchmarkTables.All.Select(table => table.Name)]);
+        var write = new Option<FileInfo>("--write") { Description = "Also replace the tables in this Markdown page." }.AcceptExistingOnly();
+        return new Command(
+            "bench-figures",
+            "Measure all tables of the benchmarks page. Takes half an hour, and requires etcd and a source checkout. "
+            + "Exit code 0: success, 1: a table could not be measured. Example: bench.sh figures --write docs/figures.md")
+        {
+            only, write,
+        }.WithAction((parsed, cancellation) => RunAsync(
+            [.. BenchmarkTables.All.Where(table => parsed.GetValue(only) is not [_, ..] names || names.Contains(table.Name, StringComparer.Ordinal))],
+            parsed.GetValue(write)?.FullName,
+            cancellation));
+    }
+
+    private static async Task<int> RunAsync(List<BenchmarkTable> tables, string? page, CancellationToken cancellation)
+    {
+        if (!File.Exists(Path.Combine(Checkout, "ActorDist.sln")))
+            throw new ClusterException("These benchmarks require a source checkout.");
+        if (page is not null)
+            tables.ForEach(table => Updated(page, table, ""));
+        if (tables.Exists(table => table.NeedsEtcd) && EtcdInstallation.Find() is null)
+            throw new ClusterException(EtcdInstallation.HowToInstall);
+        var machine = BenchMachine.Here();
+        var version = FileVersionInfo.GetVersionInfo(typeof(BenchmarkTablesCommand).Assembly.Location).ProductVersion!.Split('+')[0];
+        var conditions = $"version {version} on {machine.Cores} cores ({machine.Cpu})";
+        List<string> failed = [];
+        foreach (var (number, table) in tables.Index())
+        {
+            await Console.Error.WriteLineAsync($"[{number + 1}/{tables.Count}] {table.Name}: {table.Command}");
+            var (exitCode, output) = await MeasureAsync(table, cancellation);
+            if (exitCode != CommandAction.Done)
+            {
+                await Console.Error.WriteLineAsync($"{table.Name} ended with exit code {exitCode}. {output}");
+                failed.Add(table.Name);
+                continue;
+            }
+
+            var text = table.Render(JsonNode.Parse(output)!, conditions);
+            Console.WriteLine(text);
+            if (page is not null)
+                await File.WriteAllTextAsync(page, Updated(page, table, text), CancellationToken.None);
+        }
+
+        return failed is [] ? CommandAction.Done : throw new ClusterException($"Some tables were not measured. Repeat with: --only {string.Join(" --only ", failed)}");
+    }
+
+    private static string Updated(string page, BenchmarkTable table, string text) => table.InsertInto(File.ReadAllText(page), text)
+        ?? throw new ClusterException($"{page} must contain {table.Marker} once, followed by its end marker, as docs/figures.md does.");
+
+    private static async Task<(int ExitCode, string Output)> MeasureAsync(BenchmarkTable table, CancellationToken cancellation)
+    {
+        using var process = Tool.Start(new ProcessStartInfo(Path.Combine(Checkout, "scripts", table.Arguments[0]), [.. table.Arguments[1..], "--json"])
+        {
+            UseShellExecute = false,
+            RedirectStandardOutput = true,
+            WorkingDirectory = Checkout,
+        });
+        using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        bound.CancelAfter(Timeout);
+        // SIGTERM lets the benchmark end its nodes.
+        await using var stop = ProcessTable.Current.Find(process.Id) is { } running
+            ? bound.Token.Register(() => ProcessTable.Current.Send(running, Signal.Terminate))
+            : default;
+        var output = await process.StandardOutput.ReadToEndAsync(CancellationToken.None);
+        await process.WaitForExitAsync(CancellationToken.None);
+        cancellation.ThrowIfCancellationRequested();
+        return (process.ExitCode, output);
+    }
+}

@@ -1,0 +1,204 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using ActorDist.Cluster.Backups.Snapshots;
+using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Core.Consensus;
+using Microsoft.Extensions.Primitives;
+
+namespace ActorDist.Node.Http;
+
+/// <summary>
+/// Implements idempotency keys for the stores that do not use consensus. The response is stored under the key and replayed to retries. A
+/// request interrupted by a crash is not run again, because it may have taken effect.
+/// </summary>
+internal static class IdempotentRequests
+{
+    private const int MaxBody = 1024 * 1024;
+
+    /// <summary>How long a request keeps running after its client has disconnected, so that a retry can learn its outcome.</summary>
+    private static readonly TimeSpan DisconnectGrace = TimeSpan.FromMinutes(1);
+
+    /// <summary>The response headers that are stored and replayed.</summary>
+    private static readonly string[] KeptHeaders = ["Content-Type", "ETag", "Quorum-Context", "Quorum-Session", "Quorum-Clock", "Quorum-Dot"];
+
+    /// <summary>Runs each write with an idempotency key at most once, for the routes under the given prefixes.</summary>
+    public static void UseNamedRequests(this IApplicationBuilder app, params string[] prefixes)
+    {
+        var effects = new Lazy<NamedEffects>(app.ApplicationServices.GetRequiredService<NamedEffects>, LazyThreadSafetyMode.PublicationOnly);
+        var paths = Array.ConvertAll(prefixes, prefix => new PathString(prefix));
+        app.Use((http, next) =>
+        {
+            if (TokenGuard.IsRead(http.Request.Method) || !http.Request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key))
+                return next(http);
+            if (effects.Value.EpochFor(key.ToString()) is { } epoch)
+                http.Response.Headers["Idempotency-Epoch"] = epoch.ToString(CultureInfo.InvariantCulture);
+            return IsBelow(http.Request.Path) ? ServeChangeAsync(http, next) : next(http);
+        });
+
+        bool IsBelow(PathString path) => Array.Exists(paths, prefix => path.StartsWithSegments(prefix, StringComparison.OrdinalIgnoreCase));
+
+        async Task ServeChangeAsync(HttpContext http, RequestDelegate next)
+        {
+            try
+            {
+                if (RegisterHeaders.IdempotencyKey(http.Request) is { } key && http.GetEndpoint() is RouteEndpoint endpoint)
+                    await ServeOnceAsync(http, next, effects.Value, key, endpoint);
+                else
+                    await next(http);
+            }
+            catch (RefusedRequestException refused)
+            {
+                await NodeJson.WriteErrorAsync(http, refused.Status, refused.Message);
+            }
+        }
+    }
+
+    /// <summary>Answers a request that did nothing. If it has a key, an earlier attempt may have succeeded.</summary>
+    public static Task RejectAsync(HttpContext http, string error, bool mayHaveKey = false) =>
+        NotDoneAsync(http, mayHaveKey || MayBeRetry(http.Request) ? "unknown" : "failed", error);
+
+    /// <summary>A client that generated its key has seen every attempt, and combines their outcomes itself.</summary>
+    public static bool MayBeRetry(HttpRequest request) =>
+        request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key) && !GeneratedKey.Is(key.ToString());
+
+    private static async Task ServeOnceAsync(HttpContext http, RequestDelegate next, NamedEffects effects, string key, RouteEndpoint endpoint)
+    {
+        var body = await RequestBody.ReadAsync(http.Request, MaxBody, "body");
+        http.Request.Body = new MemoryStream(body);
+        var target = $"{http.Request.Method} {http.Request.Path}{http.Request.QueryString}";
+        byte[] sent = [.. Encoding.UTF8.GetBytes(target), .. body];
+        var canonical = CanonicalRequest.ContentOf(http.Request, endpoint, body);
+        using var admitted = await http.RequestServices.GetRequiredService<KeyedWrites>().EnterAsync(ObjectOf(http.Request));
+        if (admitted is null)
+        {
+            await RejectAsync(http, "A running backup has not saved this object yet. Retry with the same Idempotency-Key.");
+            return;
+        }
+
+        // Claim the key under both the raw and the canonical path if they differ, because older versions scope it by the raw path.
+        string[] scopes = [$"{http.Request.Path}", CanonicalRequest.PathOf(http.Request, endpoint)];
+        List<EffectClaim> claims = [];
+        foreach (var scope in scopes.Distinct(StringComparer.Ordinal))
+        {
+            claims.Add(await effects.ClaimAsync(scope, key, sent, canonical));
+            if (claims[^1].Standing == ClaimStanding.Mine)
+                continue;
+            await Task.WhenAll(claims.Select(effects.WithdrawAsync));
+            await AnswerUnclaimedAsync(http, claims[^1]);
+            return;
+        }
+
+        await ServeAsync(http, next, effects, claims);
+    }
+
+    private static string ObjectOf(HttpRequest request) => CanonicalRequest.QuorumObjectOf(request) is { Length: > 0 } key
+        ? StoreSnapshot.QuorumPrefix + key
+        : $"{CrdtName.Prefix}{request.RouteValues["name"]}";
+
+    private static async Task AnswerUnclaimedAsync(HttpContext http, EffectClaim claim)
+    {
+        switch (claim.Standing)
+        {
+            case ClaimStanding.Answered:
+                await AnswerAgainAsync(http.Response, claim.Answer);
+                break;
+            case ClaimStanding.Reused:
+                await NodeJson.WriteErrorAsync(http, StatusCodes.Status422UnprocessableEntity, RegisterHeaders.KeyReused);
+                break;
+            case ClaimStanding.Begun:
+                await NotDoneAsync(
+                    http,
+                    "unknown",
+                    "A request with this Idempotency-Key is still running or was interrupted. It may have been done and will not run again. "
+                    + "If this answer persists, read the object, and send the change with a new key if it is missing.");
+                break;
+            default:
+                await NotDoneAsync(http, claim.RefusedAs == OutcomeKind.Failed ? "failed" : "unknown", claim.Reason);
+                break;
+        }
+    }
+
+    private static async Task ServeAsync(HttpContext http, RequestDelegate next, NamedEffects effects, List<EffectClaim> claims)
+    {
+        var response = http.Response;
+        var sent = response.Body;
+        using var kept = new MemoryStream();
+        response.Body = kept;
+        var disconnected = http.RequestAborted;
+        using var abandoned = new CancellationTokenSource();
+        await using var registration = disconnected.Register(() => abandoned.CancelAfter(DisconnectGrace));
+        http.RequestAborted = abandoned.Token;
+        try
+        {
+            await next(http);
+            await response.BodyWriter.FlushAsync();
+        }
+        finally
+        {
+            response.Body = sent;
+            http.RequestAborted = disconnected;
+        }
+
+        var answer = kept.ToArray();
+        if (response.StatusCode < StatusCodes.Status500InternalServerError)
+            await Task.WhenAll(claims.Select(claim => effects.EndAsync(claim, Keep(response, answer))));
+        else if (IsFailed(answer))
+            await Task.WhenAll(claims.Select(effects.WithdrawAsync));
+        await WriteAsync(response, answer);
+    }
+
+    /// <summary>Whether the response guarantees that the request had no effect.</summary>
+    private static bool IsFailed(byte[] answer)
+    {
+        try
+        {
+            using var json = JsonDocument.Parse(answer);
+            return json.RootElement.ValueKind == JsonValueKind.Object
+                && json.RootElement.TryGetProperty("outcome", out var outcome)
+                && outcome.ValueEquals("failed");
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// Serializes a response for replay. If it is too large, only the status is kept. The client can read the value from the store.
+    /// </summary>
+    private static byte[] Keep(HttpResponse response, byte[] body)
+    {
+        var headers = KeptHeaders.Where(response.Headers.ContainsKey).ToDictionary(name => name, name => $"{response.Headers[name]}", StringComparer.Ordinal);
+        var whole = JsonSerializer.SerializeToUtf8Bytes(new KeptAnswer(response.StatusCode, headers, body), NodeJsonContext.Default.KeptAnswer);
+        return whole.Length <= NamedEffects.MaxAnswer
+            ? whole
+            : JsonSerializer.SerializeToUtf8Bytes(new KeptAnswer(response.StatusCode, [], []), NodeJsonContext.Default.KeptAnswer);
+    }
+
+    private static async Task AnswerAgainAsync(HttpResponse response, ReadOnlyMemory<byte> answer)
+    {
+        var kept = JsonSerializer.Deserialize(answer.Span, NodeJsonContext.Default.KeptAnswer)!;
+        response.StatusCode = kept.Status;
+        foreach (var (name, value) in kept.Headers)
+            response.Headers[name] = new StringValues(value);
+        await WriteAsync(response, kept.Body);
+    }
+
+    /// <summary>
+    /// Writes the body unless it is empty. Kestrel treats even an empty write to a 204 response as an error and closes the connection,
+    /// breaking the client's next request.
+    /// </summary>
+    private static ValueTask WriteAsync(HttpResponse response, byte[] body) =>
+        body.Length > 0 ? response.Body.WriteAsync(body, response.HttpContext.RequestAborted) : ValueTask.CompletedTask;
+
+    private static Task NotDoneAsync(HttpContext http, string outcome, string error)
+    {
+        RegisterAnswer.SayRetry(http.Response);
+        return NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new RegisterJson.NotDoneBody(outcome, error));
+    }
+}
+
+/// <summary>The stored response to a request with an idempotency key.</summary>
+internal sealed record KeptAnswer(int Status, Dictionary<string, string> Headers, byte[] Body);

@@ -1,0 +1,43 @@
+using System.Text.Json.Nodes;
+using ActorDist.Corpora;
+using ActorDist.Lab.Benchmarks;
+using Xunit;
+
+namespace ActorDist.Lab.Tests.Figures;
+
+public sealed class BenchmarkTableTests
+{
+    private const string End = "<!-- end of figures -->";
+
+    private static readonly BenchmarkTable Contended = BenchmarkTables.All[0];
+
+    [Fact]
+    public void A_table_shows_the_measurements_and_their_ratio()
+    {
+        var result = JsonNode.Parse("""
+            {"rows":[{"system":"actordist","median":{"opsPerSecond":1500,"p50Ms":37,"p99Ms":75},"privateBytes":209715200},
+                     {"system":"etcd","median":{"opsPerSecond":2000,"p50Ms":7.5,"p99Ms":30},"privateBytes":52428800}]}
+            """)!;
+
+        Assert.Contains("| 1,500 (37.0, 75.0) | 2,000 (7.50, 30.0) | 0.75x | 200 (50) |", Contended.Render(result, "here"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Only_the_text_between_its_markers_is_replaced() => Assert.Equal(
+        $"before {Contended.Marker}\n\nnew\n{End} after {End}", Contended.InsertInto($"before {Contended.Marker} old {End} after {End}", "new"));
+
+    [Fact]
+    public void A_missing_end_marker_does_not_swallow_the_next_table() =>
+        Assert.Null(Contended.InsertInto($"{Contended.Marker} old {BenchmarkTables.All[1].Marker} other {End}", "new"));
+
+    [Fact]
+    public void The_page_has_only_these_tables_and_at_most_25_rows()
+    {
+        var page = File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "docs/figures.md"));
+
+        Assert.All(BenchmarkTables.All, table => Assert.Contains($"`{table.Command}`", page, StringComparison.Ordinal));
+        Assert.DoesNotContain("\n|", BenchmarkTables.All.Aggregate(page, (text, table) => table.InsertInto(text, "")!), StringComparison.Ordinal);
+        Assert.InRange(
+            page.Split('\n').Count(line => line.StartsWith('|')) - (2 * BenchmarkTables.All.Count), BenchmarkTables.All.Count, 25);
+    }
+}
