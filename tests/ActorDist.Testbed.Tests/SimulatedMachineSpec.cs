@@ -237,6 +237,28 @@ public sealed class SimulatedMachineSpec
         Assert.Equal("backup synced-copy synced", string.Join(' ', whole.Select(Path.GetFileName)));
     }
 
+    [SimulatedFact]
+    public async Task A_sync_does_not_cover_a_write_made_while_it_runs()
+    {
+        var (machine, block) = (new SimulatedMachine("a"), Enumerable.Repeat((byte)1, 20_000).ToArray());
+        using var slow = machine.SlowDisk(2 * Second);
+        await OnAsync(machine, async () =>
+        {
+            using var file = File.OpenHandle("log", FileMode.Create, FileAccess.Write, FileShare.ReadWrite);
+            await RandomAccess.WriteAsync(file, block, 0);
+            var sync = Task.Run(() => RandomAccess.FlushToDisk(file));
+            await Task.Delay(Second);
+            await RandomAccess.WriteAsync(file, block, block.Length);
+            await sync;
+            return true;
+        });
+
+        machine.LosePower();
+
+        var kept = await File.ReadAllBytesAsync($"{machine.Folder}/log");
+        Assert.InRange(kept.TakeWhile(value => value == 1).Count(), block.Length, 2 * block.Length - 1);
+    }
+
     internal static async Task<SimulatedMachine> StartWebAsync(string name)
     {
         var machine = new SimulatedMachine(name) { Aliases = { "shop.local" } };

@@ -102,12 +102,12 @@ internal sealed class Disk(string name)
     public void Sync(string? path)
     {
         Syncs++;
+
+        // A test can give several machines the same file.
+        var syncs = Network.Machines.Select(machine => machine.Disk).Union([this]).Select(disk => disk.BeginSync(path)).ToList();
         Scheduler.Block(on: null, SyncDelay + Scheduler.Random.Between(LeastSyncTime, MostSyncTime));
-        if (IgnoresSyncs)
-            return;
-        Forget(path);
-        // Mark the file as synced on every disk, because a test can give several machines the same file.
-        Network.Machines.ForEach(machine => machine.Disk.Forget(path));
+        if (!IgnoresSyncs)
+            syncs.ForEach(complete => complete?.Invoke());
     }
 
     public void Rename(string from, string to)
@@ -126,6 +126,19 @@ internal sealed class Disk(string name)
     }
 
     public UnsyncedFile? Forget(string? path) => KeyOf(path) is { } key && _unsynced.Remove(key, out var unsynced) ? unsynced : null;
+
+    private Action? BeginSync(string? path)
+    {
+        if (KeyOf(path) is not { } key || !_unsynced.TryGetValue(key, out var unsynced) || new FileInfo(path!) is not { Exists: true } file)
+            return null;
+        var complete = unsynced.BeginSync(file.Length);
+        return () =>
+        {
+            complete();
+            if (_unsynced.GetValueOrDefault(key) is { IsDurable: true })
+                _unsynced.Remove(key);
+        };
+    }
 
     private void RequireSpace(string path)
     {

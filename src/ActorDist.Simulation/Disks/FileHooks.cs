@@ -73,9 +73,12 @@ internal static class FileHooks
     private static void BeforeWrite(SafeFileHandle file, long offset, int length)
     {
         Disk.BeforeWrite(PathOf(file), offset, length);
-        // Syncing before the write is equivalent to syncing after it, because no other step runs between the two.
-        if (WriteThrough.TryGetValue(file, out var path))
-            Disk.Sync(path);
+        // No other step runs between the end of this wait and the write.
+        if (!WriteThrough.TryGetValue(file, out var path))
+            return;
+        Disk.Sync(path);
+        if (!Disk.IgnoresSyncs)
+            Disk.Forget(path);
     }
 
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_Path")]

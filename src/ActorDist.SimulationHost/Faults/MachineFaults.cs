@@ -56,7 +56,10 @@ internal sealed class MachineFaults(IReadOnlyList<SimulatedNode> nodes, FaultWin
             case "delay":
                 return await HoldAsync(during, links, link => link.Delay += amount, link => link.Delay -= amount, link => link.Packets, "packets were delayed");
             case "throttle":
-                return await HoldAsync(during, links, link => link.Shaper = Throttle(), link => link.Shaper = null, link => link.Packets, "packets were throttled");
+                var throttles = links.ConvertAll(link => (Link: link, Delay: Throttle()));
+                return await HoldAsync(
+                    during, throttles, each => each.Link.Shaper += each.Delay, each => each.Link.Shaper -= each.Delay,
+                    each => each.Link.Packets, "packets were throttled");
             case "reset":
                 var reset = 0;
                 return await UntilAsync(() => (reset = machines.Sum(Network.ResetConnections)) > 0) ? $"{reset} connections were reset" : null;
@@ -105,7 +108,7 @@ internal sealed class MachineFaults(IReadOnlyList<SimulatedNode> nodes, FaultWin
         return hadEffect ? $"{parts.Sum(counter) - before} {counted}" : null;
     }
 
-    private static async Task<string> StutterAsync(ScheduledFault fault, List<Machine> machines)
+    private static async Task<string?> StutterAsync(ScheduledFault fault, List<Machine> machines)
     {
         var (period, pauses) = (fault.Amount + Interval.TotalSeconds, 0);
         for (; pauses * period <= fault.For && machines.Shuffle().FirstOrDefault(machine => machine.IsRunning) is { } next; pauses++)
@@ -114,7 +117,7 @@ internal sealed class MachineFaults(IReadOnlyList<SimulatedNode> nodes, FaultWin
             await SleepAsync(period);
         }
 
-        return $"{pauses} pauses";
+        return pauses == 0 ? null : $"{pauses} pauses";
     }
 
     private static Func<int, TimeSpan> Throttle()

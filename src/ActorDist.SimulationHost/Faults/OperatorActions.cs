@@ -62,7 +62,7 @@ internal sealed class OperatorActions(IReadOnlyList<SimulatedNode> nodes, Operat
         return node.Refusals > refusals ? $"{node.Name} refused to start on the damaged {journal.Name}" : null;
     }
 
-    private async Task<string> ReplaceAsync(List<SimulatedNode> targets, TimeSpan clockError)
+    private async Task<string?> ReplaceAsync(List<SimulatedNode> targets, TimeSpan clockError)
     {
         List<SimulatedNode> replaced = [];
         foreach (var node in targets)
@@ -78,6 +78,7 @@ internal sealed class OperatorActions(IReadOnlyList<SimulatedNode> nodes, Operat
 
         await @operator.RepairAsync(RepairTimeout);
         replaced.ForEach(node => machines.ShiftClock(node.Machine, -clockError));
-        return $"{replaced.Count} machines were replaced, and {targets.Count - replaced.Count} removals were not confirmed";
+        return replaced.Count == 0 ? null
+            : $"{replaced.Count} machines were replaced, and {targets.Count - replaced.Count} removals were not confirmed";
     }
 }
