@@ -99,7 +99,7 @@ internal sealed class FailoverRun(FailoverOptions options, BenchTimeline timelin
             Interval,
             cancellation);
         if (!balanced)
-            throw new ClusterException($"Not every node has shards after {RestoreTimeout.TotalSeconds:0} s; the logs are in {home.Folder}.");
+            throw new ClusterException($"Not every node has shards after {RestoreTimeout.TotalSeconds:0} s.");
     }
 
     private async Task<FailoverKill> KillAsync(

@@ -11,6 +11,9 @@ namespace ActorDist.Bench.Recipes;
 /// <param name="load">How long they work.</param>
 internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Uri, ILockEndpoint> endpointOf, LoadOptions load) : IWorkloadRun<LockWorkload>
 {
+    /// <summary>Each client holds its first lock of a warm-up this long. Measured cycles are too short to overlap visibly.</summary>
+    private static readonly TimeSpan CheckedHold = TimeSpan.FromMilliseconds(20);
+
     private int _inside;
     private int _runs;
 
@@ -34,8 +37,9 @@ internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Ur
         {
             await Task.WhenAll(endpoints.Select(endpoint => endpoint.OpenAsync(cancellation)));
             var name = $"bench-{Guid.NewGuid():N}";
-            return await new MeteredClients([], endpoints.Length).RunAsync(
-                warmUp, window, MeteredClients.OneAfterAnother((number, _, _) => CycleAsync(endpoints[number], name, cancellation)), cancellation);
+            var cycles = MeteredClients.OneAfterAnother((number, done, _) =>
+                CycleAsync(doors[number], name, holds: done == 0 && window == TimeSpan.Zero, cancellation));
+            return await new MeteredClients([], doors.Length).RunAsync(warmUp, window, cycles, cancellation);
         }
         finally
         {
@@ -44,12 +48,14 @@ internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Ur
         }
     }
 
-    private async Task<EndpointReply> CycleAsync(ILockEndpoint endpoint, string name, CancellationToken cancellation)
+    private async Task<DoorReply> CycleAsync(ILockDoor door, string name, bool holds, CancellationToken cancellation)
     {
         if (await endpoint.AcquireAsync(name, cancellation) is { } refused)
             return EndpointReply.Failed(refused);
         if (Interlocked.Increment(ref _inside) != 1)
             throw new ClusterException($"two clients held the {system} lock at the same time");
+        if (holds)
+            await Task.Delay(CheckedHold, cancellation);
         Interlocked.Decrement(ref _inside);
         return await endpoint.ReleaseAsync(name, cancellation) is { } error ? EndpointReply.Failed(error) : EndpointReply.Done;
     }

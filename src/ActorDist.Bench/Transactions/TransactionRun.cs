@@ -57,7 +57,7 @@ internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions option
                 TransactionKind.Add => endpoint.AddAsync(keys, bound),
                 _ => endpoint.ReadAsync(keys, bound),
             });
-            if (workload.Kind == TransactionKind.Read && reply is { Outcome: OperationOutcome.Ok, Value.Length: not BenchKeys.ValueBytes })
+            if (workload.Kind == TransactionKind.Read && reply is { Outcome: OperationOutcome.Ok, Value: not { Length: BenchKeys.ValueBytes } })
                 throw new ClusterException($"A wrong answer: {keys[^1]} was written with {BenchKeys.ValueBytes} bytes and read as '{Encoding.UTF8.GetString((reply.Value ?? default).Span)}'.");
             return reply;
         }), cancellation);

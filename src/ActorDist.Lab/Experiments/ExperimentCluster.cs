@@ -86,7 +86,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     {
         var node = home.Node(name);
         node.Start(home.Spec, [node.Spec]);
-        Say("started", $"{name} shut itself down");
+        Say("started", $"{name}, as its own seed");
     }
 
     /// <summary>Launches a new node with the given seed node. Does not wait for readiness.</summary>

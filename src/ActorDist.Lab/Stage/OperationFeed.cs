@@ -32,8 +32,8 @@ internal sealed class OperationFeed
             var isRead = operation.Input.Function == CasRegisterFunction.Read;
             _rows.Enqueue(new OperationRow(
                 ++_last,
-                // The dashboard has two strips. The first store to complete an operation is assumed to be the linearizable one.
-                _stores.IndexOf(operation.Store) == 0 ? "registers" : "quorum",
+                // The dashboard has two strips. Stores with other names take them in order of appearance.
+                operation.Store is "registers" or "quorum" ? operation.Store : _stores.IndexOf(operation.Store) == 0 ? "registers" : "quorum",
                 operation.Node,
                 isRead ? "read" : "write",
                 operation.Outcome switch { OperationOutcome.Ok => "ok", OperationOutcome.Failed => "refused", _ => "unknown" },
