@@ -20,6 +20,10 @@ internal sealed class NodeRequests : IDisposable
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LookFor = TimeSpan.FromSeconds(1);
 
+    /// <summary>Limits the cost of a hint that leads to a silent node.</summary>
+    private static readonly TimeSpan HintTimeout = TimeSpan.FromSeconds(1);
+
+    private readonly ShardOwners _owners;
     private readonly SingleRequests _http;
     private readonly ClientOptions _options;
     private readonly GeneratedKeys _keys = new();
@@ -31,7 +35,7 @@ internal sealed class NodeRequests : IDisposable
     {
         if (options.Nodes.Count == 0)
             throw new ArgumentException("A client needs the address of at least one node.", nameof(options));
-        (_options, _nodes) = (options, options.Nodes);
+        (_options, _nodes, _owners) = (options, options.Nodes, new ShardOwners(options.Nodes));
         var connections = new SocketsHttpHandler
         {
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
@@ -82,12 +86,22 @@ internal sealed class NodeRequests : IDisposable
 
     /// <summary>Sends a request with an explicit retry policy.</summary>
     /// <inheritdoc cref="SendAsync(HttpMethod, string, ReadOnlyMemory{byte}?, CancellationToken, ValueTuple{string, string}[])"/>
-    public async Task<Reply> SendAsync(
-        HttpMethod method, string route, ReadOnlyMemory<byte>? body, Repetition repetition, CancellationToken cancellation, params (string Name, string? Value)[] headers)
+    public Task<Reply> SendAsync(
+        HttpMethod method, string route, ReadOnlyMemory<byte>? body, Repetition repetition, CancellationToken cancellation, params (string Name, string? Value)[] headers) =>
+        RetryAsync(method, route, body, repetition, requestId: null, headers, cancellation);
+
+    /// <summary>Sends a scaling request with retries, first to its shard's owner. The request ID serves as the idempotency key.</summary>
+    public Task<Reply> SubmitAsync(string requestId, ReadOnlyMemory<byte> body, CancellationToken cancellation) =>
+        RetryAsync(HttpMethod.Put, $"v1/requests/{Uri.EscapeDataString(requestId)}", body, Repetition.Harmless, requestId, [], cancellation);
+
+    private async Task<Reply> RetryAsync(
+        HttpMethod method, string route, ReadOnlyMemory<byte>? body, Repetition repetition, string? requestId,
+        (string Name, string? Value)[] headers, CancellationToken cancellation)
     {
         var epoch = _keys.EpochFor(_options.Patience);
         var (name, began) = (GeneratedKeys.Next(epoch), Stopwatch.GetTimestamp());
-        var (mayBeDone, node) = (false, InPreferredOrder()[0]);
+        var owner = requestId is null ? null : OwnerToTry(requestId);
+        var (mayBeDone, node) = (false, owner ?? InPreferredOrder()[0]);
         RetrySchedule? retries = null;
         while (true)
         {
@@ -99,7 +113,10 @@ internal sealed class NodeRequests : IDisposable
             foreach (var (header, value) in headers.Where(header => header.Value is not null))
                 request.Headers.TryAddWithoutValidation(header, value);
 
-            var reply = await _http.SendAsync(request, _options.Timeout, cancellation);
+            var followsHint = owner is not null && retries is null;
+            var reply = await _http.SendAsync(request, followsHint ? HintTimeout : _options.Timeout, cancellation);
+            if (requestId is not null && reply.Status != 400)
+                _owners.Learn(node, requestId, reply.Headers.GetValueOrDefault(ShardOwners.Header), Environment.TickCount64);
             if (repetition == Repetition.Named)
                 _keys.Learn(reply, began);
 
@@ -109,7 +126,9 @@ internal sealed class NodeRequests : IDisposable
             var isTooOld = repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
             if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld)
             {
-                Prefer(node);
+                // Other operations stay on their node, because local CRDT reads depend on it.
+                if (!followsHint)
+                    Prefer(node);
                 if (reply.IsDone || reply.Status == 304)
                     await LookAroundAsync(node, cancellation);
                 return reply;
@@ -180,6 +199,11 @@ internal sealed class NodeRequests : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
+
+    /// <summary>Null if the preferred node is as good, or if the timeouts leave no room for a wrong hint.</summary>
+    private Uri? OwnerToTry(string requestId) =>
+        _options.Timeout >= HintTimeout && _options.Patience > 2 * HintTimeout
+        && _owners.Choose(requestId, Environment.TickCount64) is { } owner && owner != InPreferredOrder()[0] ? owner : null;
 
     private void Prefer(Uri node) => Volatile.Write(ref _preferred, Math.Max(Volatile.Read(ref _nodes).ToList().IndexOf(node), 0));
 

@@ -21,8 +21,7 @@ public sealed class ScalingGroups
     public async Task SubmitAsync(string request, string group, int change, CancellationToken cancellation = default)
     {
         var body = Encoding.UTF8.GetBytes(new JsonObject { ["groupId"] = group, ["change"] = change }.ToJsonString());
-        // The request ID serves as the idempotency key.
-        (await _nodes.SendAsync(HttpMethod.Put, $"v1/requests/{Uri.EscapeDataString(request)}", body, Repetition.Harmless, cancellation)).Expect();
+        (await _nodes.SubmitAsync(request, body, cancellation)).Expect();
     }
 
     /// <summary>Changes the desired capacity. Servers are created or deleted afterwards.</summary>

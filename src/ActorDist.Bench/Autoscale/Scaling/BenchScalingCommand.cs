@@ -14,7 +14,7 @@ namespace ActorDist.Bench.Autoscale.Scaling;
 /// <summary><c>lab bench-scaling</c>.</summary>
 internal static class BenchScalingCommand
 {
-    private const string Other = "beside", Larger = "more members";
+    private const string Other = "beside", Larger = "more members", Routed = "to owners";
 
     private static readonly Option<int> Clients = Number("--clients", "Concurrent clients.", 64, 1, 256);
     private static readonly Option<int> Groups = Number("--groups", "Scaling groups.", 10, 1, 100_000);
@@ -24,6 +24,11 @@ internal static class BenchScalingCommand
     private static readonly Option<int> WarmUp = Number("--warm-up", "Seconds of load before the first round, per three nodes.", 150, 0, 600);
     private static readonly Option<bool> NoCloud = new("--no-cloud") { Description = "Run without the simulated cloud and convergence." };
     private static readonly Option<bool> NoEtcd = new("--no-etcd") { Description = "Do not compare with etcd." };
+    private static readonly Option<bool> ToOwners = new("--to-owners")
+    {
+        Description = "Also measure clients that send each request to its shard's owner, as ActorDist.Client does.",
+    };
+
     private static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object instead of a table." };
     private static readonly Option<string[]> Set = new("--set") { Description = "A node setting, path=value. May be repeated." };
 
@@ -45,7 +50,7 @@ internal static class BenchScalingCommand
         "Measure scaling requests over HTTP on three durable nodes with TLS and a simulated cloud, beside the same job on etcd. "
         + "Exit code 3: a request was not executed. Example: bench.sh scaling --groups 1000 --no-cloud")
     {
-        Clients, Groups, Stored, Rounds, Seconds, WarmUp, Members, Beside, FirstLoad, NoCloud, NoEtcd, Set, Json,
+        Clients, Groups, Stored, Rounds, Seconds, WarmUp, Members, ToOwners, Beside, FirstLoad, NoCloud, NoEtcd, Set, Json,
     }.WithAction(RunAsync);
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
@@ -76,6 +81,8 @@ internal static class BenchScalingCommand
         var spares = parsed.GetValue(Members) - NodeSystem.Size ?? 0;
         if (spares > 0)
             names = [.. names, Larger];
+        if (parsed.GetValue(ToOwners))
+            names = [.. names, Routed];
         var etcd = parsed.GetValue(NoEtcd) ? null : EtcdInstallation.Find();
         if (etcd is not null)
             names = [.. names, SystemNames.Etcd];
@@ -87,6 +94,7 @@ internal static class BenchScalingCommand
             (system, progress) => runs[system.Name] = system is NodeSystem nodes
                 ? new NodeScalingRun(nodes, load with { WarmUp = load.WarmUp * nodes.Members.Count / NodeSystem.Size }, progress)
                 {
+                    Owners = system.Name is Routed ? new([.. nodes.Members.Select(member => member.Address)]) : null,
                     Busiest = spares > 0 ? new BusiestMember(nodes.Members) : null,
                 }
                 : new EtcdScalingRun(system, load with { WarmUp = times.WorkloadWarmUp }, progress),

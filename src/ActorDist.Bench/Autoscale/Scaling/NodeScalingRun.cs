@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Client;
 using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Bench.Autoscale.Scaling;
@@ -18,6 +19,9 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
     private readonly Uri _http = nodes.HttpOf(nodes.Members[0]);
     private readonly GroupHandle[] _groups = new GroupHandle[load.Groups + 1];
 
+    /// <summary>The routing of <see cref="ClusterClient"/>. Without it, each client stays with one node.</summary>
+    public ShardOwners? Owners { get; init; }
+
     public void Dispose() => Array.ForEach(_connections, connection => connection.Dispose());
 
     protected override async ValueTask CreateAsync(int group, CancellationToken cancellation) =>
@@ -25,11 +29,15 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
 
     protected override Task<EndpointReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation)
     {
-        var node = _connections[client % _connections.Length];
+        var owner = Owners?.Choose(id, Environment.TickCount64);
+        var node = Array.Find(_connections, each => each.Address == owner) ?? _connections[client % _connections.Length];
         var body = string.Create(
             CultureInfo.InvariantCulture, $$"""{"groupId":"{{_groups[group].Tenant}}/{{_groups[group].Name}}","change":{{change}}}""");
         var request = node.Request(HttpMethod.Put, $"v1/requests/{id}", new StringContent(body, Encoding.UTF8, "application/json"));
-        return node.ChangeAsync(request, seen: null, cancellation);
+        return node.ChangeAsync(request, Learn, cancellation);
+
+        void Learn(HttpResponseMessage response) =>
+            Owners?.Learn(node.Address, id, response.Headers.GetValues(ShardOwners.Header).Single(), Environment.TickCount64);
     }
 
     protected override async Task<int> SizeAsync(int group, CancellationToken cancellation) =>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Overview;
 using ActorDist.Cluster.Registers;
 using ActorDist.Node.Http.Description;
@@ -64,16 +65,23 @@ public static class RequestRoutes
             return;
         }
 
-        await WriteAsync(http, body is null
+        var reply = body is null
             ? new Reply(RequestId(http), Outcome.Failed, Cause: FailureCause.Invalid, Error: "The body is missing.")
-            : await requests.SubmitAsync(new ScalingRequest(RequestId(http), body.GroupId, body.Change), http.RequestAborted));
+            : await requests.SubmitAsync(new ScalingRequest(RequestId(http), body.GroupId, body.Change), http.RequestAborted);
+
+        // Lets a client send the shard's next request straight to its owner.
+        if (reply.Owner.Length > 0 && ShardCount(http) is var shards and > 0 && http.RequestServices.GetService<NodeEventLog>() is { } log)
+            http.Response.Headers["Shard-Hint"] = $"{shards} {Uri.EscapeDataString(reply.Owner)} {Uri.EscapeDataString(log.Node)}";
+        await WriteAsync(http, reply);
     }
+
+    private static int ShardCount(HttpContext http) =>
+        http.RequestServices.GetService<ClusterOverview>()?.ShardCounts.GetValueOrDefault(ScalingRequestRegistration.TypeName) ?? 0;
 
     private static async Task ShowAsync(HttpContext http, IScalingRequests requests)
     {
         var id = RequestId(http);
-        var shard = http.RequestServices.GetService<ClusterOverview>()?.ShardCounts.GetValueOrDefault(ScalingRequestRegistration.TypeName)
-            is int shards and > 0 ? new ScalingRequestExtractor(shards).ShardId(id, messageHint: null) : null;
+        var shard = ShardCount(http) is var shards and > 0 ? new ScalingRequestExtractor(shards).ShardId(id, messageHint: null) : null;
         await WriteAsync(http, await requests.ShowAsync(id, http.RequestAborted), shard);
     }
 

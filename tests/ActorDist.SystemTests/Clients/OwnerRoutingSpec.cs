@@ -1,0 +1,40 @@
+using ActorDist.Client;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Clients;
+
+[FullTier]
+public sealed class OwnerRoutingSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCrash))
+{
+    [Fact]
+    public async Task Requests_go_to_their_owner_and_survive_its_death()
+    {
+        await Eventually.HoldsAsync(async () => (await Cluster.ShardHomesAsync(Cluster.Nodes[0], Cancellation)).Values
+            .CountBy(node => node, StringComparer.Ordinal).Select(node => node.Value).Order().SequenceEqual([16, 17, 17]));
+        var owner = Home.Node((await Cluster.Nodes[0].Client.OwnerAsync("order-0", RealCluster.Deadline, Cancellation))!);
+        var others = Cluster.Others(owner);
+        var ids = Enumerable.Range(0, 100_000).Select(i => $"order-{i}").Where(id => RequestShard.Of(id, 50) == RequestShard.Of("order-0", 50));
+        var unused = new Queue<string>(ids);
+        using var client = new ClusterClient(new ClientOptions([.. others.Append(owner).Select(node => node.Spec.Http)]));
+        using var http = new HttpClient { BaseAddress = owner.Spec.Http };
+        var sent = 0;
+
+        // The owner is last in the list, so only a hint leads to it.
+        await Eventually.HoldsAsync(async () =>
+        {
+            await SubmitAsync();
+            return (await http.GetStringAsync("metrics", Cancellation)).Contains("http_request_method=\"PUT\"", StringComparison.Ordinal);
+        });
+        await owner.KillAsync(Cancellation);
+        await SubmitAsync();
+
+        Assert.Equal(sent, (await others[0].Client.GroupAsync("web", Cancellation))!.State.DesiredCapacity);
+
+        Task SubmitAsync()
+        {
+            sent++;
+            return client.Groups.SubmitAsync(unused.Dequeue(), "web", 1, Cancellation);
+        }
+    }
+}
