@@ -22,7 +22,7 @@ while [[ $# -gt 0 ]]; do
 done
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 runtime=${runtime:-$(dotnet msbuild src/ActorDist.Pbm -getProperty:NETCoreSdkPortableRuntimeIdentifier)}
-version=$(dotnet msbuild src/ActorDist.Pbm -t:VersionFromGit -getProperty:Version)
+version=$(dotnet msbuild src/ActorDist.Pbm -p:Configuration=Release -t:VersionFromGit -getProperty:Version)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 root=$work/actordist
