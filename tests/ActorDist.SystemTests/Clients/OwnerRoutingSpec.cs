@@ -29,12 +29,12 @@ public sealed class OwnerRoutingSpec() : ClusterTest(RealCluster.Of(3, Downing.O
         await owner.KillAsync(Cancellation);
         await SubmitAsync();
 
-        Assert.Equal(sent, (await others[0].Client.GroupAsync("web", Cancellation))!.State.DesiredCapacity);
+        Assert.Equal(sent, (await others[0].Client.GroupAsync("acme/web", Cancellation))!.State.DesiredCapacity);
 
         Task SubmitAsync()
         {
             sent++;
-            return client.Groups.SubmitAsync(unused.Dequeue(), "web", 1, Cancellation);
+            return client.Groups.SubmitAsync(unused.Dequeue(), "acme/web", 1, Cancellation);
         }
     }
 }
