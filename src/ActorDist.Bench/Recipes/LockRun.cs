@@ -38,8 +38,8 @@ internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Ur
             await Task.WhenAll(endpoints.Select(endpoint => endpoint.OpenAsync(cancellation)));
             var name = $"bench-{Guid.NewGuid():N}";
             var cycles = MeteredClients.OneAfterAnother((number, done, _) =>
-                CycleAsync(doors[number], name, holds: done == 0 && window == TimeSpan.Zero, cancellation));
-            return await new MeteredClients([], doors.Length).RunAsync(warmUp, window, cycles, cancellation);
+                CycleAsync(endpoints[number], name, holds: done == 0 && window == TimeSpan.Zero, cancellation));
+            return await new MeteredClients([], endpoints.Length).RunAsync(warmUp, window, cycles, cancellation);
         }
         finally
         {
@@ -48,7 +48,7 @@ internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Ur
         }
     }
 
-    private async Task<DoorReply> CycleAsync(ILockDoor door, string name, bool holds, CancellationToken cancellation)
+    private async Task<EndpointReply> CycleAsync(ILockEndpoint endpoint, string name, bool holds, CancellationToken cancellation)
     {
         if (await endpoint.AcquireAsync(name, cancellation) is { } refused)
             return EndpointReply.Failed(refused);

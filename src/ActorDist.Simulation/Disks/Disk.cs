@@ -103,7 +103,7 @@ internal sealed class Disk(string name)
     {
         Syncs++;
 
-        // A test can give several machines the same file.
+        // Sync the file on every disk, because a test can give several machines the same file.
         var syncs = Network.Machines.Select(machine => machine.Disk).Union([this]).Select(disk => disk.BeginSync(path)).ToList();
         Scheduler.Block(on: null, SyncDelay + Scheduler.Random.Between(LeastSyncTime, MostSyncTime));
         if (!IgnoresSyncs)

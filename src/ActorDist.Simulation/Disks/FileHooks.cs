@@ -73,7 +73,7 @@ internal static class FileHooks
     private static void BeforeWrite(SafeFileHandle file, long offset, int length)
     {
         Disk.BeforeWrite(PathOf(file), offset, length);
-        // No other step runs between the end of this wait and the write.
+        // Syncing before the write is equivalent to syncing after it, because no other step runs between the two.
         if (!WriteThrough.TryGetValue(file, out var path))
             return;
         Disk.Sync(path);
