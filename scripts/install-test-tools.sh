@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the tools that the full test tier and lint.sh use: missing Debian packages (as root or with sudo), and inside this checkout locked
-# npm packages, PowerShell and OpenSSL for Arm64. The default test tier needs none of them.
+# npm packages, PowerShell, promtool and OpenSSL for Arm64. The default test tier needs none of them.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 if [[ $# -gt 0 ]]; then
@@ -45,6 +45,15 @@ if [[ -n ${emulates:-} && ! -d $openssl/usr ]]; then
   apt=(apt-get -qq -o APT::Architecture=arm64 -o APT::Architectures=arm64 -o Dir::State::lists="$lists" -o Dir::State::status=/dev/null -o Dir::Cache="$lists")
   (cd "$lists" && "${apt[@]}" update && "${apt[@]}" download '?name(^libssl3)!?virtual' && dpkg-deb -x libssl3*.deb "$openssl") ||
     echo "warning: OpenSSL for Arm64 could not be downloaded, so the test under qemu will be skipped." >&2
+fi
+
+# Installing Debian's package would also start a Prometheus server.
+if ! PATH=$PATH:artifacts/tools command -v promtool >/dev/null; then
+  echo "Unpacking promtool"
+  mkdir -p artifacts/tools
+  (cd artifacts/tools && apt-get -qq download prometheus &&
+    dpkg-deb --fsys-tarfile prometheus_*.deb | tar -x --strip-components 3 ./usr/bin/promtool && rm prometheus_*.deb) ||
+    echo "warning: promtool could not be downloaded, so the test of the alerts will be skipped." >&2
 fi
 
 PATH=$PATH:artifacts/tools command -v pwsh >/dev/null || dotnet tool install PowerShell --version 7.6.10 --tool-path artifacts/tools

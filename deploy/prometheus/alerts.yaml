@@ -9,6 +9,13 @@
 groups:
   - name: actordist
     rules:
+      - alert: ActorDistClusterDown
+        expr: absent(up{job="actordist"} == 1)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: No node answers
+          description: Start the nodes. If they are running, check service discovery and the scrape's token.
       - alert: ActorDistNodeDown
         expr: up{job="actordist"} == 0
         for: 2m
