@@ -6,7 +6,7 @@ namespace ActorDist;
 /// <summary>Finds the local cluster's folder from any working directory. The lab and pbm share this file.</summary>
 internal static class DefaultHome
 {
-    private const string Local = ".actordist";
+    public const string Local = ".actordist";
 
     /// <summary>The folder in which a new cluster is created.</summary>
     public static string ForNewCluster => Chosen ?? Local;

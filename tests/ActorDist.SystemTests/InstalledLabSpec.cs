@@ -63,6 +63,7 @@ public sealed class InstalledLabSpec : IDisposable
             await RunInAsync("empty", _lab, "cluster down", 1, "Several clusters");
             await RunInAsync("second", _lab, "cluster down", 0, "1 nodes ended");
             await RunInAsync("second", _lab, "cluster down", 1, Home("first").Folder);
+            await RunInAsync("empty", _lab, "cluster down --home ../first", 1, Home("first").Folder);
             Assert.Single(Home("first").Alive);
 
             await RunInAsync("empty", _lab, "cluster down", 0, Home("first").Folder);

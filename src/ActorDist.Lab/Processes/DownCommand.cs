@@ -14,6 +14,8 @@ internal static class DownCommand
         {
             var home = ClusterCommand.OpenHome(parsed);
             var isChosen = (ClusterCommand.TypedHome(parsed) ?? DefaultHome.Chosen) is not null;
+            if (!File.Exists(home.SpecFile))
+                RejectIfRunning(home, [Path.Combine(home.Folder, DefaultHome.Local), .. DefaultHome.Started()]);
             if (!isChosen && !File.Exists(home.SpecFile))
                 throw new ClusterException($"There is no cluster in {home.Folder}. To stop one in another folder, pass --home FOLDER.");
             await TrafficFiles.StopAsync(home, cancellation);
@@ -25,12 +27,8 @@ internal static class DownCommand
             if (alive.Count == 0 && home.Cloud is null or { State: NodeState.Ended })
             {
                 DefaultHome.Forget(home.Folder);
-                if (!isChosen && Array.Find(DefaultHome.Started(), folder => new ClusterHome(folder).Alive.Count > 0) is { } other)
-                {
-                    throw new ClusterException(
-                        $"No node is running in {home.Folder}, but a cluster runs in {other}. To stop it, pass that folder with --home.");
-                }
-
+                if (!isChosen)
+                    RejectIfRunning(home, DefaultHome.Started());
                 Console.WriteLine($"No node is running in {home.Folder}.");
                 return CommandAction.Done;
             }
@@ -42,4 +40,14 @@ internal static class DownCommand
                 + (killed.Count > 0 ? $"; {Names.Of(killed)} did not leave in time and had to be killed." : "."));
             return CommandAction.Done;
         });
+
+    /// <summary>Fails if the user probably meant one of the other folders.</summary>
+    private static void RejectIfRunning(ClusterHome home, string[] others)
+    {
+        if (others.Select(folder => new ClusterHome(folder)).FirstOrDefault(each => File.Exists(each.SpecFile) && each.Alive.Count > 0) is { } other)
+        {
+            throw new ClusterException(
+                $"No node is running in {home.Folder}, but a cluster runs in {other.Folder}. To stop it, pass that folder with --home.");
+        }
+    }
 }
