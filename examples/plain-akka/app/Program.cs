@@ -11,6 +11,11 @@ var node = int.Parse(args[0]);
 var builder = WebApplication.CreateBuilder(args[1..]);
 var httpPort = builder.Configuration.GetValue("http-port", 7100 + node);
 var akkaPorts = builder.Configuration.GetValue("akka-ports", "7201,7202,7203").Split(',').Select(int.Parse).ToArray();
+if (akkaPorts.Length != 3)
+{
+    Console.Error.WriteLine("--akka-ports requires three ports, one for each node.");
+    return 2;
+}
 
 builder.Logging.AddSimpleConsole(console => console.SingleLine = true).AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
 builder.Services.AddAkka(NodeSetup.SystemName, akka => akka

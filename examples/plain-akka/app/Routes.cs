@@ -8,8 +8,9 @@ public static class Routes
 {
     public static void MapRoutes(this WebApplication app)
     {
-        app.MapPut("/requests/{id}", (string id, uint servers, IRequiredActor<RequestEntity> region) =>
-            AskAsync(region, new ScaleUp(id, servers)));
+        app.MapPut("/requests/{id}", (string id, int servers, IRequiredActor<RequestEntity> region) => servers >= 0
+            ? AskAsync(region, new ScaleUp(id, (uint)servers))
+            : Task.FromResult(Results.BadRequest("This example can only add servers.")));
         app.MapGet("/servers", (IRequiredActor<ServerCounter> counter) => AskAsync(counter, new CountServers()));
         app.MapGet("/values/{key}", (string key, IRequiredActor<Replica> store) => AskAsync(store, new Get(key)));
 

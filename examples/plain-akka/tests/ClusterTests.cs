@@ -60,6 +60,18 @@ public sealed class ClusterTests() : TestKit("akka.test.single-expect-default = 
         Assert.Equal(new ServerCount(14), await RetryAsync<ServerCounter, ServerCount>(new CountServers()));
     }
 
+    [Fact]
+    public async Task The_counter_does_not_acknowledge_an_update_without_a_majority()
+    {
+        await StartClusterAsync();
+        await RetryAsync<ServerCounter, ServersAdded>(new AddServers(1));
+        await Task.WhenAll(_nodes[1].Terminate(), _nodes[2].Terminate());
+
+        ActorRegistry.For(_nodes[0]).Get<ServerCounter>().Tell(new AddServers(1), TestActor);
+
+        await ExpectMsgAsync<Unknown>();
+    }
+
     protected override void AfterAll()
     {
         _nodes.ForEach(node => Shutdown(node));

@@ -55,6 +55,21 @@ public sealed class QuorumTests() : TestKit("""
         Assert.Equal(["pizza"], (await SendAsync(Start("n2"), new Get("dinner"))).Values);
     }
 
+    [Fact]
+    public async Task A_restarted_replica_neither_overwrites_nor_repeats_its_earlier_write()
+    {
+        var (n1, _) = (Start("n1"), Start("n2"));
+        await SendAsync(n1, new Put("dinner", "pizza", VectorClock.Empty));
+        await WatchAsync(n1);
+        Sys.Stop(n1);
+        await ExpectTerminatedAsync(n1);
+
+        // The parent frees the name shortly after the actor has stopped.
+        await AwaitAssertAsync(() => n1 = Start("n1"));
+
+        Assert.Equal(["pizza", "ramen"], (await SendAsync(n1, new Put("dinner", "ramen", VectorClock.Empty))).Values);
+    }
+
     private IActorRef Start(string node) =>
         Sys.ActorOf(Replica.Props(node, [.. Nodes.Select(name => TestActor.Path.Root / "user" / name)]), node);
 
