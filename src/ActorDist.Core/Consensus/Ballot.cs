@@ -15,8 +15,8 @@ public readonly record struct Ballot(long Counter, ReplicaId Replica, long Incar
     public static Ballot None => default;
 
     /// <summary>
-    /// The same proposer's next ballot, which an acceptor promises along with accepting this one, so that the next change takes one
-    /// round trip (CASPaxos, section 2.2.1).
+    /// The next ballot of the same proposer. An acceptor that accepts a ballot also promises the next one. The proposer can then skip
+    /// the prepare phase of its next change (CASPaxos, section 2.2.1).
     /// </summary>
     public Ballot Next() => this with { Counter = Counter + 1 };
 
