@@ -9,7 +9,8 @@ public sealed partial class AkkaBindingsSpec
     private static readonly string Sources = Path.GetFullPath("../../../../src", AppContext.BaseDirectory);
 
     [GeneratedRegex(
-        @"UnsafeAccessor|BindingFlags\.NonPublic|AkkaInternals\.\w+<|Akka\.Actor\.Internal|/system/cluster|/singleton/coordinator"
+        @"UnsafeAccessor|BindingFlags\.NonPublic|AkkaInternals\.\w+<|Akka\.Actor\.Internal|/system/|/singleton/coordinator"
+        + @"|GetRuntime(?:Field|Method|Propert)|\.Declared(?:Fields|Methods|Properties|Members)"
         + @"|GetType\(\)\.(?:Full)?Name(?: is| switch| [=!]=|, ""|\.Equals|\.Contains|\.\w+sWith)",
         RegexOptions.None,
         10_000)]
@@ -38,6 +39,8 @@ public sealed partial class AkkaBindingsSpec
     {
         var text = File.ReadAllText(file);
         var internalTypes = TypeName.Matches(text).Where(name => Type.GetType(name.Value) is not { IsVisible: true });
-        return UsesAkka.IsMatch(text) ? PrivateAccess.Matches(text).Concat(internalTypes).Select(match => match.Value) : [];
+        var usesAkka = UsesAkka.IsMatch(text) || Path.GetRelativePath(Sources, file).Split(Path.DirectorySeparatorChar)[0]
+            is "ActorDist.Cluster" or "ActorDist.Management" or "ActorDist.Autoscale" or "ActorDist.Faults";
+        return usesAkka ? PrivateAccess.Matches(text).Concat(internalTypes).Select(match => match.Value) : [];
     }
 }

@@ -84,7 +84,7 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
         var self = _up.FirstOrDefault(member => member.UniqueAddress.Equals(_cluster.SelfUniqueAddress));
         if (_pending.Count == 0 || self is null || _up.Any(member => member.IsOlderThan(self)))
             return;
-        var coordinator = Context.ActorSelection(AkkaPaths.Coordinator(typeName));
+        var coordinator = Context.ActorSelection(AkkaPaths.Coordinator(Context.System, typeName));
         foreach (var shard in _pending)
             coordinator.Tell(ShardHomes.Request(shard), Self);
         Timers.StartSingleTimer(nameof(Attempt), new Attempt(attempt + 1), attempt < FastAttempts ? FastRetry : SlowRetry);

@@ -42,7 +42,8 @@ public sealed class RegionSurvey : ReceiveActor, IWithTimers
     public static Props Props(string region) => Akka.Actor.Props.Create(() => new RegionSurvey(region)).WithDeploy(Deploy.Local);
 
     /// <summary>Path of a region on a node, if <c>guardian-name</c> has its default.</summary>
-    public static string RegionPath(Address address, string region) => $"{address}/system/sharding/{Uri.EscapeDataString(region)}";
+    public static string RegionPath(Address address, string region) =>
+        $"{address}{LocalRegions.DefaultGuardianPath}/{Uri.EscapeDataString(region)}";
 
     /// <inheritdoc />
     protected override void PreStart()

@@ -34,9 +34,9 @@ public sealed class TwoNodes : IAsyncDisposable
 
     public static string AddressOf(ActorSystem system) => AkkaCluster.Get(system).SelfAddress.ToString();
 
-    public static async Task<TwoNodes> StartAsync(CancellationToken cancel)
+    public static async Task<TwoNodes> StartAsync(CancellationToken cancel, string settings = "")
     {
-        var config = ConfigurationFactory.ParseString(Settings).WithFallback(ClusterSharding.DefaultConfig());
+        var config = ConfigurationFactory.ParseString($"{Settings}\n{settings}").WithFallback(ClusterSharding.DefaultConfig());
         var nodes = new TwoNodes(ActorSystem.Create("two", config), ActorSystem.Create("two", config));
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         patience.CancelAfter(TimeSpan.FromSeconds(30));

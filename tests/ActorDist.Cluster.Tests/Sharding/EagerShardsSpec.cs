@@ -9,10 +9,12 @@ namespace ActorDist.Cluster.Tests.Sharding;
 [Slow]
 public sealed class EagerShardsSpec
 {
-    [Fact]
-    public async Task Unallocated_shards_are_listed_and_then_start_without_traffic_or_entities()
+    [Theory]
+    [InlineData("")]
+    [InlineData("akka.cluster.sharding.guardian-name = custom")]
+    public async Task Unallocated_shards_are_listed_and_then_start_without_traffic_or_entities(string settings)
     {
-        await using var nodes = await TwoNodes.StartAsync(TestContext.Current.CancellationToken);
+        await using var nodes = await TwoNodes.StartAsync(TestContext.Current.CancellationToken, settings);
         var survey = await nodes.First.SurveyRegionsAsync("item");
         string Rows(RegionSurvey.Result result) =>
             ShardingRows.RegionStats(result, "item", new HashSet<UniqueAddress>(), LocalRegions.Of(nodes.First).ShardIds.GetValueOrDefault("item")).Msg;

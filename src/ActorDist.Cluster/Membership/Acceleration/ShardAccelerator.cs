@@ -52,9 +52,9 @@ internal sealed class ShardAccelerator : UntypedActor, IWithTimers
 
     private static void TellSharding(object forRegions)
     {
-        Context.ActorSelection(AkkaPaths.AllCoordinators).Tell(AkkaTicks.CoordinatorReady);
+        Context.ActorSelection(AkkaPaths.AllCoordinators(Context.System)).Tell(AkkaTicks.CoordinatorReady);
         foreach (var type in ClusterSharding.Get(Context.System).ShardTypeNames)
-            Context.ActorSelection(AkkaPaths.Region(type)).Tell(forRegions);
+            Context.ActorSelection(AkkaPaths.Region(Context.System, type)).Tell(forRegions);
     }
 
     private void Schedule(int number) =>

@@ -10,6 +10,8 @@ internal sealed class LocalRegions(ExtendedActorSystem system) : IExtension
     /// <summary>Akka names the singleton manager of a coordinator after its entity type, with this suffix.</summary>
     public const string CoordinatorSuffix = "Coordinator";
 
+    public const string DefaultGuardianPath = "/system/sharding";
+
     private const string ProxySuffix = "Proxy";
 
     // Loading the extension also registers the serializer that queries to other members need.
