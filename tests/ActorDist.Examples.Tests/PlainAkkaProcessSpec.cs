@@ -59,7 +59,7 @@ public sealed class PlainAkkaProcessSpec : IDisposable
     {
         var arguments = $"PlainAkka.dll {node} --http-port {_ports[node + 2]} --akka-ports {string.Join(',', _ports[..3])}";
         var process = Process.Start(
-            new ProcessStartInfo("dotnet", arguments) { WorkingDirectory = AppContext.BaseDirectory, RedirectStandardOutput = true })!;
+            new ProcessStartInfo("dotnet", arguments) { WorkingDirectory = AppContext.BaseDirectory, UseShellExecute = false, RedirectStandardOutput = true })!;
         process.OutputDataReceived += (_, line) => _log.Enqueue((node, line.Data ?? ""));
         process.BeginOutputReadLine();
         return process;

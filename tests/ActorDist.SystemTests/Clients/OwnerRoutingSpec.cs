@@ -1,5 +1,4 @@
 using ActorDist.Client;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Clients;
