@@ -21,7 +21,8 @@ export const secondAt = (seconds, time) => seconds.findLast(({ at }) => at <= ti
 /** @param {import('./source.js').Source} source @param {number} time */
 export function drawRequests({ seconds, steps, now, isLab }, time) {
   const faults = steps.filter(step => step.isFault);
-  const range = rangeOf(faults.findLast(step => !isRepair(step))?.at ?? 0, time, now);
+  // The time axis moves in whole seconds, because each move redraws both charts.
+  const range = rangeOf(faults.findLast(step => !isRepair(step))?.at ?? 0, time, Math.ceil(now / 1000) * 1000);
   const left = (/** @type {number} */ at) => 100 * (at - range[0]) / (range[1] - range[0]);
   const shown = faults.filter(({ at }) => at >= range[0] && at <= range[1]);
   const marks = [
