@@ -55,6 +55,9 @@ internal sealed class Blackout : IClusterExperiment
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var working = Task.WhenAll(stores.Select(store => store.WriteAsync([.. cluster.Nodes.Select(node => node.Name)], Think, end.Token)));
         await Task.Delay(Writing, cancellation);
+
+        // On a slow machine, a store's first writes can take longer than that.
+        await Polling.UntilAsync(_ => Task.FromResult(stores.All(store => store.Acknowledged >= Least)), CatchingUp, Think, cancellation);
         var least = stores.Min(store => store.Acknowledged);
         await cluster.Faults.EndAsync(power, cancellation);
         cluster.Say("power is back", Names.Of(cluster.Nodes.Select(node => node.Name)));
