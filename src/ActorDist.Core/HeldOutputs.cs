@@ -9,6 +9,7 @@ internal sealed class HeldOutputs<T>
 
     public void Add(long commit, T output)
     {
+        Invariant.Check(commit > _released, "an output waits only for a commit that is not durable yet");
         if (!_byCommit.TryGetValue(commit, out var list))
             _byCommit.Add(commit, list = _spare.TryPop(out var spare) ? spare : []);
         list.Add(output);

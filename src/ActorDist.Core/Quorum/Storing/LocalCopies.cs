@@ -49,6 +49,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         if (ObjectLimits.Refusal(mint.Key, held, written, bucket) is { } refusal)
             return new QuorumReply(new Refused(mint.Request, refusal), 0);
         Dot? dot = isTimed ? null : new Dot(origin, written.Context.Clock[origin]);
+        Invariant.Check(dot is not { } minted || held?.Context.Clock.Contains(minted) != true, "each write gets a new dot");
         _recent.Add(from, mint.Request, dot);
         var saved = Save(hintFor, mint.Key, new QuorumRecord(epoch, written), record?.Object);
 
@@ -157,6 +158,8 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
 
     private long Save(ReplicaId? hintFor, QuorumKey key, QuorumRecord? record, VersionedObject? before)
     {
+        if (before is not null && record?.Object.Mode == before.Mode)
+            Invariant.Check(record.Object.Context.Clock.Descends(before.Context.Clock), "a replica never forgets a version");
         if (hintFor is null)
             trees.Changed(key, before?.Digest, record?.Object.Digest);
         else if (before is null && record is not null)

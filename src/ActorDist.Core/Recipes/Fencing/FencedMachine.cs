@@ -17,6 +17,7 @@ public sealed class FencedMachine() : RecipeMachine<FencedState>(KindName, Recip
     {
         if (!new Fence(state.Token).Admit(command.Token))
             return Unchanged(RecipeStatus.Stale, state.Token);
+        Invariant.Check(command.Token >= state.Token, "a fenced value's token never falls");
         (state.Token, state.Value) = (command.Token, command.Data);
         return Changed(RecipeStatus.Ok, command.Token);
     }
