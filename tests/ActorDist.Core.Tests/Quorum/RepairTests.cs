@@ -11,6 +11,26 @@ public sealed class RepairTests
 {
     private readonly QuorumCluster _cluster = new();
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(4)]
+    public void ADeletionThatReachedOneCopy_ReachesEveryCopyOfALargerN(int deletedAt)
+    {
+        var cluster = new QuorumCluster(members: 5);
+        var order = cluster.Order(QuorumCluster.Key);
+        cluster.Put(1, "old", with: request => request with { N = 5, W = QuorumSize.All });
+        var seen = cluster.Get(1).Context;
+        cluster.Drop = QuorumCluster.Isolated(order[deletedAt]);
+        Assert.Equal(OutcomeKind.Done, cluster.Delete(order[deletedAt], seen, with: one => one with { N = 5, W = QuorumSize.One }).Kind);
+        cluster.Pass(60_000);
+        cluster.Drop = _ => false;
+
+        foreach (var node in order.Concat(order).Where(node => node != order[0]))
+            cluster.Exchange(node, order[0]);
+
+        Assert.All(order, node => Assert.True(cluster[node].Replica.Inspect(QuorumCluster.Key)!.Object.IsDeleted));
+    }
+
     [Fact]
     public void AGet_RepairsTheReplicasThatAreBehind_AndOnlyThose()
     {

@@ -224,7 +224,7 @@ internal sealed class AntiEntropy(
         var page = Batch();
         store.Fill(page, hintFor: null, first, last, current.After);
         current.Through = page.Through;
-        var keys = page.Records.Where(pair => trees.IsShared(pair.Key, current.Peer))
+        var keys = page.Records.Where(pair => trees.Includes(pair.Key, current.Peer))
             .Select(pair => new KeyDigest(pair.Key, pair.Value.Object.Digest));
         Ask(number => new CompareKeys(number, current.Leaf, current.After, current.Through, [.. keys]) { LastLeaf = current.LastLeaf });
     }
@@ -251,7 +251,7 @@ internal sealed class AntiEntropy(
                 continue;
             }
 
-            if (!trees.IsShared(key, from))
+            if (!trees.IsShared(key, from) && !theirs.ContainsKey(key))
                 continue;
             isPartial = batch.IsFull;
             if (isPartial)

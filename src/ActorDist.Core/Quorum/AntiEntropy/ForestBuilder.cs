@@ -58,16 +58,9 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
         var page = store.Page(hintFor: null, _cursor, options.BuildPage, PageBytes, out _);
         foreach (var (key, record) in page.Records)
         {
-            if (port.Placement.IsPrimary(key, options.Self, options.Buckets.Of(key).N))
-            {
-                trees.Count(key, record.Object.Digest);
-            }
-            else
-            {
-                trees.Skip(key);
+            trees.Count(key, record.Object.Digest);
+            if (!port.Placement.IsPrimary(key, options.Self, options.Buckets.Of(key).N))
                 Move(hintFor: null, key, record);
-            }
-
             _cursor = key;
         }
 

@@ -4,7 +4,7 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// One hash tree per peer, over the keys for which both replicas are primaries. The trees are in memory and are rebuilt from disk at each
+/// One hash tree per peer, over the stored keys for which that peer is a primary. The trees are in memory and are rebuilt from disk at each
 /// start and ring change, so they also detect lost keys. Node-wide dotted clocks (Gonçalves et al., "DottedDB", SRDS 2017) would not,
 /// because they track only which writes a replica has seen. During a rebuild, changes to keys not yet scanned are left to the scan.
 /// </summary>
@@ -38,7 +38,13 @@ internal sealed class HashForest
     public bool TryGet(ReplicaId peer, [NotNullWhen(true)] out HashTree? tree) =>
         _trees.TryGetValue(peer, out tree);
 
-    /// <summary>Whether a key is in the tree shared with another replica.</summary>
+    /// <summary>
+    /// Whether a stored key is in this replica's tree for a peer. That includes an extra copy, which a request with a larger n left here.
+    /// The peer's tree lacks it, so every exchange compares that key.
+    /// </summary>
+    public bool Includes(QuorumKey key, ReplicaId peer) => _placement.IsPrimary(key, peer, _options.Buckets.Of(key).N);
+
+    /// <summary>Whether both this replica and a peer are primaries of a key.</summary>
     public bool IsShared(QuorumKey key, ReplicaId peer)
     {
         var n = _options.Buckets.Of(key).N;
@@ -59,17 +65,12 @@ internal sealed class HashForest
         _cursor = key;
     }
 
-    /// <summary>Advances the rebuild cursor past a key without adding it.</summary>
-    public void Skip(QuorumKey key) => _cursor = key;
-
     /// <summary>Marks the rebuild as complete.</summary>
     public void Complete() => IsBuilt = true;
 
     private void Apply(QuorumKey key, ulong? before, ulong? after)
     {
         var n = _options.Buckets.Of(key).N;
-        if (!_placement.IsPrimary(key, _options.Self, n))
-            return;
         foreach (var (peer, tree) in _trees)
         {
             if (_placement.IsPrimary(key, peer, n))
