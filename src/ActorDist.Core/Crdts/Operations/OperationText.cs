@@ -56,7 +56,7 @@ public sealed class OperationText(Origin origin) : IDelivery
     }
 
     /// <inheritdoc/>
-    public byte[] Encode() => _document.Encode();
+    public byte[] Encode() => _document.EncodeCompact();
 
     /// <inheritdoc/>
     public void Install(ReadOnlySpan<byte> state) => _document = TextDocument.Decode(state, origin);

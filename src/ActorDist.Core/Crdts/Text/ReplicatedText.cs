@@ -61,7 +61,7 @@ public sealed class ReplicatedText : ICrdt<ReplicatedText>
     /// <inheritdoc/>
     public void Write(CrdtWriter writer)
     {
-        writer.Bytes(Known.ToDocument(default).EncodeInOrder());
+        writer.Bytes(Known.ToDocument(default).EncodeCompact());
         writer.Unsigned((ulong)Waiting.Count);
         foreach (var edit in Waiting)
             writer.Bytes(edit);

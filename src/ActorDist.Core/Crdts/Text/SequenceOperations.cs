@@ -6,6 +6,14 @@ namespace ActorDist.Core.Crdts.Text;
 /// <param name="sequence">The sequence, which does not change meanwhile.</param>
 internal sealed class SequenceOperations(TextSequence sequence)
 {
+    private static readonly string Blanks = new(' ', Piece.MaxLength);
+
+    /// <summary>
+    /// Replaces deleted characters with spaces, which compress well. They never become visible, because a batch is applied atomically and
+    /// includes their deletion.
+    /// </summary>
+    public bool BlanksDeleted { get; init; }
+
     /// <summary>The operations that a peer lacks, in local arrival order.</summary>
     /// <param name="known">The peer's operation count for each local origin index.</param>
     /// <param name="limit">Only this many of the earliest arrivals are considered.</param>
@@ -127,7 +135,7 @@ internal sealed class SequenceOperations(TextSequence sequence)
                     Left = Translate(batch, names, left),
                     Right = Translate(batch, names, piece.Right),
                 };
-                batch.Add(run, log.Text(piece.Text + offset, end - from));
+                batch.Add(run, BlanksDeleted && piece.IsDeleted ? Blanks.AsSpan(0, end - from) : log.Text(piece.Text + offset, end - from));
                 from = end;
                 if (from == piece.End)
                     reader.Piece = piece.Next;

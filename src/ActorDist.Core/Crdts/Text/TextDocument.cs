@@ -142,6 +142,9 @@ public sealed class TextDocument
     /// <exception cref="FormatException">The data is invalid or has a newer format. Nothing was applied.</exception>
     public TextApplied Apply(ReadOnlySpan<byte> encoded, ICollection<TextSplice>? splices = null) => Apply(TextEncoding.Decode(encoded), splices);
 
+    /// <summary>Like <see cref="EncodeInOrder"/>, but without the content of deleted text.</summary>
+    internal byte[] EncodeCompact() => TextEncoding.Encode(new SequenceOperations(_sequence) { BlanksDeleted = true }.InOrder());
+
     /// <summary>The operations that a peer at the given version lacks.</summary>
     internal TextBatch Collect(VectorClock known)
     {

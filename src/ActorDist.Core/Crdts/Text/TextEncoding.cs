@@ -48,8 +48,12 @@ internal static class TextEncoding
             try
             {
                 var room = buffer.AsSpan(0, body.Length - SpanWriter.SizeOf((ulong)body.Length));
-                if (BrotliEncoder.TryCompress(body, room, out var length, Quality, Window) && (long)length * MostExpansion >= body.Length)
-                    return Framed(Compressed, body.Length, buffer.AsSpan(0, length));
+                if (BrotliEncoder.TryCompress(body, room, out var length, Quality, Window))
+                {
+                    var compressed = (long)length * MostExpansion >= body.Length ? room[..length] : CompressInBlocks(body);
+                    if ((long)compressed.Length * MostExpansion >= body.Length)
+                        return Framed(Compressed, body.Length, compressed);
+                }
             }
             finally
             {
@@ -90,6 +94,22 @@ internal static class TextEncoding
         header.Byte(flags);
         header.Fixed64(Checksum(flags, result.AsSpan(HeaderLength)));
         return result;
+    }
+
+    /// <summary>Compresses a very repetitive body less, so that readers accept the ratio. Each block takes at least four bytes.</summary>
+    private static byte[] CompressInBlocks(byte[] body)
+    {
+        using var output = new MemoryStream();
+        using (var brotli = new BrotliStream(output, new BrotliCompressionOptions { Quality = Quality }))
+        {
+            foreach (var block in body.Chunk(4 * MostExpansion))
+            {
+                brotli.Write(block);
+                brotli.Flush();
+            }
+        }
+
+        return output.ToArray();
     }
 
     private static ulong Checksum(byte flags, ReadOnlySpan<byte> rest) => StableHash.Combine(StableHash.Of(rest), flags);

@@ -1,7 +1,7 @@
 /** @import { Splice } from './changes.js' */
 /** @import { Draft, Edit } from './draft.js' */
 
-const wayOut = ' Deleted text counts towards the size. Undo the edit, or copy the text into a new document.';
+const wayOut = ' Undo the edit, or delete some text first.';
 
 /** Posts a draft's edits, one at a time. Call `send` after each change, and periodically to retry. */
 export class Outbox {
