@@ -38,6 +38,7 @@ public sealed class WorkloadCoverageSpec
     private static readonly Dictionary<string, string[]> Reasons = new(StringComparer.Ordinal)
     {
         ["They teach: one runs commands that workloads cover, and the other stores nothing."] = ["POST /v1/traces", "GET /v1/playground"],
+        ["lab upgrade checks it, because the simulator runs only one version."] = ["PUT /v1/upgrade/finalized"],
         ["The simulator's operator and its health check use them."] = ["GET,POST /v1/replicas", "GET /v1/doctor"],
         ["SimulatedWalkSpec compares it with real writes under faults."] = ["GET /v1/health"],
         ["The simulator's operator calls the same service inside the node."] = ["GET,PUT /v1/backups/{name}"],

@@ -18,8 +18,8 @@ public sealed class UpgradeScriptSpec : IDisposable
         var from = Environment.GetEnvironmentVariable("ACTORDIST_UPGRADE_FROM") is { Length: > 0 } commit ? commit : LastRelease;
         Assert.SkipUnless(Path.Exists(Path.Combine(Script.Root, ".git")), "Building an older version requires a git clone.");
         Assert.SkipWhen(File.Exists(Path.Combine(Script.Root, ".git/shallow")), "A shallow clone lacks the release. Run: git fetch --unshallow");
-        using var script = Script.Start("scripts/upgrade.sh", _home, from, "--json");
-        var result = await script.EndAsync(TimeSpan.FromMinutes(10));
+        using var script = Script.Start("scripts/upgrade.sh", _home, from, "--json", $"--finalize={from is LastRelease}");
+        var result = await script.EndAsync(TimeSpan.FromMinutes(15));
         Assert.True(result.ExitCode == 0, result.ToString());
         Assert.Contains("\"verdict\":\"held\"", result.LastLine, StringComparison.Ordinal);
     }

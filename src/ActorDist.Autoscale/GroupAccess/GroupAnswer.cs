@@ -19,4 +19,7 @@ public sealed record GroupAnswer(string Group, OutcomeKind Kind, GroupReply? Rep
 
     /// <summary>The reason that a new group could not be added to its tenant, if any.</summary>
     public TenantOutcome? Listed { get; init; }
+
+    /// <summary>Whether a lookup failed because <see cref="Group"/> gave up the name, and no other group has it.</summary>
+    internal bool WasRenamed { get; init; }
 }

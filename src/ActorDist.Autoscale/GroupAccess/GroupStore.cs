@@ -1,5 +1,6 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 
@@ -11,11 +12,11 @@ internal sealed class GroupStore
     private readonly TimeProvider _time;
     private readonly NamedEffects? _effects;
 
-    public GroupStore(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects, Func<bool> waivesCooldowns)
+    public GroupStore(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects, Func<bool> waivesCooldowns, ClusterVersion? version = null)
     {
         (_time, _effects, Convergence) = (time, effects, convergence);
         Reads = new GroupReads(consensus);
-        Writes = new GroupWrites(consensus, convergence, Reads, time, waivesCooldowns);
+        Writes = new GroupWrites(consensus, convergence, Reads, time, waivesCooldowns, version);
         Creator = new GroupCreator(consensus, Reads, Writes, time);
         Webhooks = new GroupWebhooks(consensus, Reads, Writes);
         Finder = new GroupFinder(Reads, time);

@@ -3,14 +3,16 @@ using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.GroupAccess;
 
 /// <summary>Sends commands to a group's register, and wakes the group's owner afterwards.</summary>
 internal sealed class GroupWrites(
-    IConsensus consensus, IConvergence convergence, GroupReads reads, TimeProvider time, Func<bool> waivesCooldowns)
+    IConsensus consensus, IConvergence convergence, GroupReads reads, TimeProvider time, Func<bool> waivesCooldowns, ClusterVersion? version)
 {
     private readonly ConcurrentDictionary<(string Scope, string Key), byte> _deciding = new();
 
@@ -59,6 +61,9 @@ internal sealed class GroupWrites(
 
     public async Task<GroupAnswer> ExecuteAsync(string group, GroupCommand command, OperationOptions options)
     {
+        // The command carries the decision, because the state machine must give the same result on every node.
+        if (command is GroupCommand.Configure configure && version?.Allows(NodeDescription.WireOfAddedFields) == true)
+            command = configure with { Added = configure.Added.With(AddedField.KeepsFormerName) };
         var outcome = (await consensus.ExecuteAsync(
             new RegisterKey(ScalingGroupStateMachine.KindName, group), GroupCommandEncoding.Encode(command), options)).Outcome;
         if (outcome.Name == NameVerdict.Reused)

@@ -1,3 +1,5 @@
+using ActorDist.Core.StateMachines.Encoding;
+
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>A command on a scaling group, serialized by <see cref="GroupCommandEncoding"/>.</summary>
@@ -26,7 +28,10 @@ public abstract record GroupCommand(CommandStamp Stamp)
     public sealed record Delete(CommandStamp Stamp, bool Force) : GroupCommand(Stamp);
 
     /// <summary>Replaces the configuration, and immediately clamps the desired size to the new limits.</summary>
-    public sealed record Configure(CommandStamp Stamp, GroupConfiguration Configuration) : GroupCommand(Stamp);
+    public sealed record Configure(CommandStamp Stamp, GroupConfiguration Configuration) : GroupCommand(Stamp)
+    {
+        internal AddedFields Added { get; init; }
+    }
 
     /// <summary>Replaces the launch configuration. Existing servers are not affected.</summary>
     public sealed record SetLaunch(CommandStamp Stamp, ReadOnlyMemory<byte> Launch) : GroupCommand(Stamp);

@@ -78,6 +78,7 @@ public static class GroupCommandEncoding
                 break;
             case GroupCommand.Configure configure:
                 writer.Configuration(configure.Configuration);
+                configure.Added.WriteTo(ref writer);
                 break;
             case GroupCommand.SetLaunch launch:
                 writer.Bytes(launch.Launch.Span);
@@ -174,7 +175,8 @@ public static class GroupCommandEncoding
                 encoded[reader.Bytes("launch", GroupLimits.MaxLaunchBytes)],
                 reader.Drafts(buffer)),
             Operation.Delete => new GroupCommand.Delete(stamp, reader.Flag("force")),
-            Operation.Configure => new GroupCommand.Configure(stamp, reader.Configuration(buffer)),
+            Operation.Configure =>
+                new GroupCommand.Configure(stamp, reader.Configuration(buffer)) { Added = AddedFields.Read(ref reader, encoded) },
             Operation.SetLaunch => new GroupCommand.SetLaunch(stamp, encoded[reader.Bytes("launch", GroupLimits.MaxLaunchBytes)]),
             Operation.AddPolicies => new GroupCommand.AddPolicies(stamp, reader.Drafts(buffer)),
             Operation.PutPolicy => new GroupCommand.PutPolicy(stamp, reader.Id(buffer, "policy"), reader.Draft(buffer)),

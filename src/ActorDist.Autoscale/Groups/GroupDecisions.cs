@@ -90,6 +90,7 @@ internal static class GroupDecisions
         (group with
         {
             Configuration = configure.Configuration,
+            Added = FormerNames.After(group, configure),
             Desired = DesiredCapacity.Within(configure.Configuration, group.Desired),
         }).Dirtied().Logged(configure.Stamp, ActivityKind.Configured, group.Desired));
 

@@ -1,3 +1,5 @@
+using ActorDist.Core.StateMachines.Encoding;
+
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>The replicated state of a scaling group. Immutable.</summary>
@@ -59,6 +61,8 @@ public sealed record GroupState(GroupConfiguration Configuration, ReadOnlyMemory
 
     /// <summary>Whether the group is dirty and not paused.</summary>
     public bool NeedsConvergence => IsDirty && !IsPaused;
+
+    internal AddedFields Added { get; init; }
 
     /// <summary>Builds the initial state from a create command.</summary>
     public static GroupState Of(GroupCommand.Create create) => new(create.Configuration, create.Launch, create.Secret)

@@ -45,6 +45,7 @@ public static class GroupStateEncoding
             Servers = ServerSet.From(encoded[reader.Bytes("servers", RegisterState.MaxContentBytes)]),
             History = ActivityHistory.ReadFrom(ref reader, encoded),
             Keys = RememberedKeys.ReadFrom(ref reader, encoded),
+            Added = AddedFields.Read(ref reader, encoded),
         };
         reader.End("group");
         return group;
@@ -70,6 +71,7 @@ public static class GroupStateEncoding
         writer.Bytes(group.Servers.Encoded.Span);
         group.History.WriteTo(ref writer);
         group.Keys.WriteTo(ref writer);
+        group.Added.WriteTo(ref writer);
     });
 
     /// <summary>The encoded size that counts against <see cref="GroupLimits.MaxDefinitionBytes"/>.</summary>

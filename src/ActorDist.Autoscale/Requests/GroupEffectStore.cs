@@ -123,6 +123,9 @@ public sealed partial class GroupEffectStore : IEffectStore
             return new EffectWrite(e is QuorumUnavailableException ? EffectWriteStatus.Failed : EffectWriteStatus.Refused, e.Message);
         }
 
-        return found.Kind == OutcomeKind.Done ? await StartAsync(effect, found.Group, mayClaim) : new EffectWrite(EffectWriteStatus.Failed, found.Error);
+        // A renamed group rejects the request itself, so that every retry gets the same answer.
+        return found.Kind == OutcomeKind.Done || (found.WasRenamed && _features.MayCheckNames())
+            ? await StartAsync(effect, found.Group, mayClaim)
+            : new EffectWrite(EffectWriteStatus.Failed, found.Error);
     }
 }

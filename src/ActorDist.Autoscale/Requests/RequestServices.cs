@@ -55,7 +55,7 @@ internal static class RequestServices
     {
         var (consensus, time, client) = (node.Get<IConsensus>(), node.Get<TimeProvider>(), node.Get<ConsensusClient>());
         var groups = new GroupStore(
-            consensus, node.Get<IConvergence>(), time, node.Get<NamedEffects>(), waivesCooldowns: () => client.AwaitsResends);
+            consensus, node.Get<IConvergence>(), time, node.Get<NamedEffects>(), waivesCooldowns: () => client.AwaitsResends, ClusterVersion.Get(node.Get<ActorSystem>()));
         return new ScalingGroups(groups, new RequestIdGuard(groups, consensus, time, SubmitAsync).CheckAsync);
 
         // The shard region starts later, so its client is resolved on use.

@@ -24,6 +24,8 @@ internal sealed class ClusterDoctor(
     private volatile Cached<Task<ExaminedNode>[]>? _reports;
     private volatile Cached<string?>? _outage;
 
+    public UpgradeFinalizer Upgrade { get; } = new(system, directory, replicas);
+
     private ReachableNodes Reachable => new(_cluster, directory);
 
     /// <summary>Runs every check. It waits up to 5 s for each node.</summary>
@@ -36,6 +38,7 @@ internal sealed class ClusterDoctor(
         List<HealthFinding> findings =
         [
             .. assessment.Findings,
+            .. Upgrade.Findings,
             .. ClusterChecks.Links(assessment.Members),
             .. (await hints).Select(report => NodeChecks.Hints(report.Hints.Values.Sum(), settings.MaxHints) with { Node = report.Node })
                 .Where(each => each.Status != HealthStatus.Ok),

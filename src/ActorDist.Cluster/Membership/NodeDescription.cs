@@ -45,12 +45,17 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     public const int WireOfGroupNames = 7;
 
     /// <summary>
+    /// From this version on, a node reads added fields, merges the deltas of map counters, and serves forwarded <c>op-</c> requests.
+    /// </summary>
+    internal const int WireOfAddedFields = 8;
+
+    /// <summary>
     /// The newest wire version that the node supports. Raise it for a change that an older node would misinterpret. New messages and fields
     /// do not need that, because older nodes ignore them.
     /// </summary>
-    public int NewestWire { get; init; } = WireOfGroupNames;
+    public int NewestWire { get; init; } = ClusterVersion.Newest;
 
-    /// <summary>The oldest wire version that the node accepts.</summary>
+    /// <summary>The oldest wire version that the node accepts. Finalizing an upgrade raises it.</summary>
     public int OldestWire { get; init; } = 1;
 
     /// <summary>The hello port for crash detection, as host:port. Empty if disabled.</summary>

@@ -84,6 +84,7 @@ public sealed class NodeDirectory : INodeNames
         public const string Name = "node-directory";
 
         private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
+        private readonly ClusterVersion _clusterVersion = ClusterVersion.Get(Context.System);
         private readonly NodeDirectory _directory;
         private readonly HashSet<string> _refused = new(StringComparer.Ordinal);
         private NodeDescription? _self;
@@ -102,6 +103,7 @@ public sealed class NodeDirectory : INodeNames
         {
             _cluster.Subscribe(
                 Self, ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents, typeof(ClusterEvent.IMemberEvent));
+            Context.System.EventStream.Subscribe(Self, typeof(ClusterVersion.Raised));
             Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Again);
         }
 
@@ -123,28 +125,41 @@ public sealed class NodeDirectory : INodeNames
                     _directory.Remove(member.Address.ToString());
                     break;
                 case NodeDescription node when string.Equals(node.Address, _cluster.SelfAddress.ToString(), StringComparison.Ordinal):
-                    _self = node;
-                    _directory.Put(node);
-                    IntroduceToAll();
+                    Describe(node);
+                    break;
+                case ClusterVersion.Raised when _self is not null:
+                    Describe(_self);
                     break;
                 case NodeDescription node when _self?.Refusal(node) is { } refusal:
                     // Removing the node from the directory stops all requests to it. Log once, because it announces itself every 2 s.
                     _directory.Remove(node.Address);
                     if (_refused.Add(refusal))
                         Context.GetLogger().Error("{Refusal}. The nodes are incompatible", refusal);
+
+                    // An outdated member would be given shards that it cannot serve.
+                    if (node.NewestWire < _clusterVersion.Current && _cluster.State.Members.Any(one => one.UniqueAddress.Uid == node.Uid))
+                        _cluster.Down(Address.Parse(node.Address));
                     break;
                 case NodeDescription node:
+                    _clusterVersion.Raise(node.OldestWire);
                     _directory.Put(node);
                     break;
                 case Tick:
                     IntroduceToAll();
                     break;
-                case ClusterEvent.IMemberEvent:
+                case ClusterEvent.IMemberEvent or ClusterVersion.Raised:
                     break;
                 default:
                     Unhandled(message);
                     break;
             }
+        }
+
+        private void Describe(NodeDescription self)
+        {
+            _self = self with { OldestWire = Math.Max(self.OldestWire, _clusterVersion.Current) };
+            _directory.Put(_self);
+            IntroduceToAll();
         }
 
         private void IntroduceToAll()

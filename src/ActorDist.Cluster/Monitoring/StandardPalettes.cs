@@ -19,12 +19,21 @@ public static class StandardPalettes
     internal static IReadOnlyList<CommandPaletteHandler> Create(ILogThreshold? log, ClusterDoctor? doctor) =>
     [
         new ActorPalette(),
-        new ClusterPalette { Diagnose = doctor is null ? null : client => Diagnose(doctor, client) },
+        new ClusterPalette
+        {
+            Diagnose = doctor is null ? null : client => Diagnose(doctor, client),
+            FinalizeUpgrade = doctor is null ? null : client => FinalizeUpgrade(doctor.Upgrade, client),
+        },
         new ShardingPalette(),
         new LogPalette(log),
         new PhiPalette(),
         new SystemPalette(),
     ];
+
+    private static void FinalizeUpgrade(UpgradeFinalizer upgrade, IActorRef client) => _ = upgrade.FinalizeAsync().PipeTo(
+        client,
+        success: () => new CommandResponse("The upgrade is finalized. Older versions can no longer run.", data: new { Finalized = true }),
+        failure: e => new ErroredCommandResponse(e.Message));
 
     private static void Diagnose(ClusterDoctor doctor, IActorRef client) => _ = doctor.DiagnoseAsync().PipeTo(
         client,

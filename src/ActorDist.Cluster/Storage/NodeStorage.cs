@@ -47,6 +47,9 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     /// <inheritdoc/>
     public StorageHealth? Health => new StorageHealth(_times.Slowest);
 
+    /// <inheritdoc cref="SyncedSequenceFile.ClusterVersion"/>
+    internal int ClusterVersion => _mark.ClusterVersion;
+
     /// <summary>Opens the storage in a directory, creates it if absent, replays its logs and verifies checksums.</summary>
     /// <param name="path">The directory; it belongs to this storage alone.</param>
     /// <param name="options">Limits.</param>
@@ -133,6 +136,21 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         {
             _db.Dispose();
             _mark.Dispose();
+        }
+    }
+
+    /// <summary>Durably raises the cluster version. Returns false if the storage has failed, which stops the node.</summary>
+    internal bool RaiseClusterVersion(int version)
+    {
+        try
+        {
+            _mark.SetVersion((uint)version);
+            return true;
+        }
+        catch (IOException fault)
+        {
+            _ = Failed(fault);
+            return false;
         }
     }
 

@@ -10,10 +10,15 @@ namespace ActorDist.Cluster.Storage;
 /// </summary>
 /// <remarks>
 /// The format is little-endian: a magic number, the version, the sequence number and a checksum. The version is 2 while a journal may hold
-/// writes, so that a release without journal support refuses to start.
+/// writes, so that a release without journal support refuses to start. Once an upgrade is finalized, it is the cluster version, so
+/// that every older release refuses.
 /// </remarks>
 internal sealed class SyncedSequenceFile : IDisposable
 {
+    /// <summary>The newest cluster version whose data this release reads.</summary>
+    public const int NewestClusterVersion = 8;
+
+    private const uint FirstClusterVersion = 8;
     private const uint Magic = 0x4B4D5341;
     private const uint Plain = 1;
     private const uint Journaled = 2;
@@ -23,9 +28,13 @@ internal sealed class SyncedSequenceFile : IDisposable
     private readonly SafeFileHandle _file;
     private readonly string _path;
     private ulong _sequence;
-    private uint _version = Journaled;
+    private volatile uint _version;
 
-    private SyncedSequenceFile(string path, SafeFileHandle file, ulong sequence) => (_path, _file, _sequence) = (path, file, sequence);
+    private SyncedSequenceFile(string path, SafeFileHandle file, (ulong Sequence, uint Version) stored) =>
+        (_path, _file, _sequence, _version) = (path, file, stored.Sequence, Math.Max(stored.Version, Journaled));
+
+    /// <summary>The cluster version, or 0 if none was finalized.</summary>
+    public int ClusterVersion => _version >= FirstClusterVersion ? (int)_version : 0;
 
     /// <summary>The sequence number of the last durable write.</summary>
     public ulong Sequence => Volatile.Read(ref _sequence);
@@ -67,11 +76,14 @@ internal sealed class SyncedSequenceFile : IDisposable
     }
 
     /// <summary>Durably records whether journal files may exist.</summary>
-    public void SetJournaled(bool isJournaled)
+    public void SetJournaled(bool isJournaled) => SetVersion(isJournaled ? Journaled : Plain);
+
+    /// <summary>Durably sets the version. A cluster version is never lowered.</summary>
+    public void SetVersion(uint version)
     {
         lock (_gate)
         {
-            _version = isJournaled ? Journaled : Plain;
+            _version = Math.Max(version, (uint)ClusterVersion);
             Write(_sequence);
             DurableFile.Sync(_file, _path);
         }
@@ -80,20 +92,20 @@ internal sealed class SyncedSequenceFile : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _file.Dispose();
 
-    private static ulong Read(string path, SafeFileHandle file)
+    private static (ulong Sequence, uint Version) Read(string path, SafeFileHandle file)
     {
         Span<byte> bytes = stackalloc byte[Size];
         if (RandomAccess.Read(file, bytes, fileOffset: 0) < Size
             || BinaryPrimitives.ReadUInt32LittleEndian(bytes) != Magic
             || BinaryPrimitives.ReadUInt32LittleEndian(bytes[16..]) != Crc32C.Of(bytes[..16]))
         {
-            return 0;
+            return default;
         }
 
         var version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[4..]);
-        return version is Plain or Journaled
-            ? BinaryPrimitives.ReadUInt64LittleEndian(bytes[8..])
-            : throw new DataDirectoryException(DiskAdvice.UnknownVersion(path, version, Journaled));
+        return version is Plain or Journaled or (>= FirstClusterVersion and <= NewestClusterVersion)
+            ? (BinaryPrimitives.ReadUInt64LittleEndian(bytes[8..]), version)
+            : throw new DataDirectoryException(DiskAdvice.UnknownVersion(path, version, NewestClusterVersion));
     }
 
     private void Write(ulong sequence)

@@ -21,6 +21,7 @@ internal static class UpgradeCommand
         {
             Description = "Skip the rollback, for an older version that cannot read the newer one's data."
         };
+        var finalize = new Option<bool>("--finalize") { Description = "End with a finalized upgrade. --from must have older formats." };
         var keep = new Option<bool>("--keep") { Description = "Keep the nodes' logs and data." };
         var json = new Option<bool>("--json") { Description = "Print only the report, as JSON." };
         return new Command(
@@ -28,7 +29,7 @@ internal static class UpgradeCommand
             "Test a rolling upgrade and rollback under load. "
             + "Example: lab upgrade --from old/actordist --to new/actordist (scripts/upgrade.sh builds both)")
         {
-            from, to, oneWay, keep, json,
+            from, to, oneWay, finalize, keep, json,
         }.WithAction(async (parsed, cancellation) =>
         {
             var home = new ClusterHome(Directory.CreateTempSubdirectory("actordist-upgrade-").FullName);
@@ -36,7 +37,7 @@ internal static class UpgradeCommand
             UpgradeReport? report = null;
             try
             {
-                report = await new UpgradeRun(home, timeline).RunAsync(
+                report = await new UpgradeRun(home, timeline) { Finalizes = parsed.GetValue(finalize) }.RunAsync(
                     parsed.GetRequiredValue(from).FullName, parsed.GetRequiredValue(to).FullName, parsed.GetValue(oneWay), cancellation);
             }
             finally

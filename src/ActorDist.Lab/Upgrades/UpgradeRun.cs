@@ -5,7 +5,7 @@ using Checked = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.Lab.Upgrades;
 
-/// <summary>Upgrades three nodes one at a time under load, then rolls them back.</summary>
+/// <summary>Upgrades three nodes one at a time under load, rolls them back, and optionally upgrades again and finalizes.</summary>
 internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
 {
     private const int Nodes = 3;
@@ -17,6 +17,9 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
     private static readonly TimeSpan Between = TimeSpan.FromSeconds(3);
 
     private readonly List<(TimeSpan From, TimeSpan To)> _restarts = [];
+
+    /// <summary>Whether the run ends with a finalized upgrade.</summary>
+    public bool Finalizes { get; init; }
 
     /// <summary>Runs the upgrade.</summary>
     /// <param name="from">The initial executable.</param>
@@ -36,28 +39,50 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var running = load.RunAsync(stop.Token);
         await Task.Delay(Between, cancellation);
-        foreach (var program in oneWay ? (string[])[to] : [to, from])
+        var finalization = Finalizes ? new FinalizationCheck(home) : null;
+        foreach (var program in oneWay ? (string[])[to] : Finalizes ? [to, from, to] : [to, from])
         {
-            foreach (var name in home.Nodes.Select(node => node.Name).ToList())
+            foreach (var (index, name) in home.Nodes.Select(node => node.Name).ToList().Index())
+            {
                 await RestartAsync(name, program, load, cancellation);
+                if (finalization is not null)
+                    await finalization.AfterRestartAsync(isMixed: index < Nodes - 1, cancellation);
+            }
+
             timeline.Event("all", program);
+        }
+
+        if (finalization is not null)
+        {
+            await finalization.FinalizeAsync(cancellation);
+            timeline.Event("finalized", to);
+            await Task.Delay(Between, cancellation);
         }
 
         await stop.CancelAsync();
         await running;
-        return await JudgeAsync(load, cancellation);
+        var report = await JudgeAsync(load, cancellation);
+        if (finalization is null)
+            return report;
+        await finalization.TryRollbackAsync(name => ReplaceProgramAsync(name, from, cancellation));
+        return finalization.Violation is { } violation ? report with { Verdict = Verdict.Violated, Reason = violation } : report;
     }
 
-    private async Task RestartAsync(string name, string program, UpgradeLoad load, CancellationToken cancellation)
+    private async Task ReplaceProgramAsync(string name, string program, CancellationToken cancellation)
     {
-        var began = timeline.Clock.Elapsed;
-        load.Use(home.Nodes.Where(node => !string.Equals(node.Name, name, StringComparison.Ordinal)));
         await home.Node(name).StopAsync(ClusterControl.LeaveTimeout, cancellation);
         home.Save(home.Spec with
         {
             Nodes = [.. home.Spec.Nodes.Select(node => string.Equals(node.Name, name, StringComparison.Ordinal) ? node with { Program = program } : node)],
         });
         await new ClusterControl(home).StartAsync(name, new Progress<string>(), cancellation);
+    }
+
+    private async Task RestartAsync(string name, string program, UpgradeLoad load, CancellationToken cancellation)
+    {
+        var began = timeline.Clock.Elapsed;
+        load.Use(home.Nodes.Where(node => !string.Equals(node.Name, name, StringComparison.Ordinal)));
+        await ReplaceProgramAsync(name, program, cancellation);
         load.Use(home.Nodes);
         _restarts.Add((began, timeline.Clock.Elapsed + Aftermath));
         timeline.Event(began, "restarted", $"{name}, ready again after {(timeline.Clock.Elapsed - began).TotalSeconds:0.0} s");

@@ -9,7 +9,7 @@ internal sealed class ClusterCommands : CommandHandlerActor
 {
     private readonly AkkaCluster _cluster = AkkaCluster.Get(Context.System);
 
-    public ClusterCommands(Action<IActorRef>? diagnose, bool isReadOnly)
+    public ClusterCommands(Action<IActorRef>? diagnose, Action<IActorRef>? finalizeUpgrade, bool isReadOnly)
         : base(ClusterPalette.Definition)
     {
         Process("show", _ => Show());
@@ -21,6 +21,8 @@ internal sealed class ClusterCommands : CommandHandlerActor
         Change("down-unreachable", (_, _) => DownUnreachable());
         Process("tail", _ => Context.ActorOf(ClusterTail.Props(Sender)));
         Process("doctor", _ => (diagnose ?? throw new CommandRefusedException("cluster doctor requires a full ActorDist node"))(Sender));
+        Process("finalize-upgrade", _ =>
+            (finalizeUpgrade ?? throw new CommandRefusedException("cluster finalize-upgrade requires a full ActorDist node"))(Sender));
 
         void Change(string name, Action<Command, CommandArguments> change) => Process(name, !isReadOnly ? change : (_, _) =>
             throw new CommandRefusedException($"pbm is read-only on this member. Set ClusterDashboardOptions.AllowChanges to use {name}"));

@@ -27,15 +27,20 @@ public sealed class ClusterPalette() : CommandPaletteHandler(Definition)
         new CommandDefinitionBuilder().WithName("doctor")
             .WithDescription("checks fault tolerance, clocks, versions, certificates, disks and limits; exits with 1 on any problem")
             .Build(),
+        new CommandDefinitionBuilder().WithName("finalize-upgrade")
+            .WithDescription("turn on this version's stored formats once every node runs it; you cannot roll back afterwards").Build(),
     ]);
 
     /// <summary>Answers a client's <c>cluster doctor</c>.</summary>
     internal Action<IActorRef>? Diagnose { get; init; }
 
+    /// <summary>Answers a client's <c>cluster finalize-upgrade</c>.</summary>
+    internal Action<IActorRef>? FinalizeUpgrade { get; init; }
+
     internal bool IsReadOnly { get; init; }
 
     /// <inheritdoc/>
-    public override Props HandlerProps => Props.Create(() => new ClusterCommands(Diagnose, IsReadOnly));
+    public override Props HandlerProps => Props.Create(() => new ClusterCommands(Diagnose, FinalizeUpgrade, IsReadOnly));
 
     private static ArgumentDefinitionBuilder AddressArgument(ArgumentDefinitionBuilder builder, string description) =>
         builder.WithName("address").WithDescription(description).WithSwitch("-a").WithSwitch("-A").WithSwitch("--address");

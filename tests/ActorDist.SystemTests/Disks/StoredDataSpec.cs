@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using ActorDist.SystemTests.Doors;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
@@ -95,6 +96,32 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
 
         Assert.Contains("\"desiredCapacity\":5", await ReadAsync(http, "../v1.0/acme/groups/mail/state"), StringComparison.Ordinal);
         Assert.Contains("2099-01-01", await ReadAsync(http, "../v1.0/acme/groups/mail/policies"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Should_write_new_formats_only_after_the_upgrade_is_finalized()
+    {
+        await StartAsync("fd468a0a");
+        var node = Home.Nodes[0];
+        using var http = new KeyedDoor([node]);
+
+        Assert.Contains("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
+        Assert.Equal(200, await ScaleByFormerNameAsync("mail"));
+
+        await Cluster.PbmAsync(node, "cluster", "finalize-upgrade");
+        await node.StopAsync(RealCluster.Deadline, Cancellation);
+        await Cluster.ResetAsync(Cancellation);
+
+        Assert.DoesNotContain("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
+        Assert.Equal(409, await ScaleByFormerNameAsync("shop"));
+
+        async Task<int> ScaleByFormerNameAsync(string name)
+        {
+            await http.OnceAsync(
+                "PUT", $"v1.0/acme/groups/{name}/config",
+                $$"""{"metadata":{},"name":"old-{{name}}","cooldown":0,"minEntities":0,"maxEntities":50}""");
+            return (await http.SendAsync("PUT", $"v1/requests/former-{name}", $$"""{"groupId":"acme/{{name}}","change":1}""")).Status;
+        }
     }
 
     private async Task StartAsync(string release)

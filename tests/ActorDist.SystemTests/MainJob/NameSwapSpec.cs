@@ -15,9 +15,11 @@ public sealed class NameSwapSpec(ThreeNodes cluster) : ClusterTest(cluster)
         Assert.Equal((202, 200), (await ScaleAsync("key-first"), await RequestAsync("request-first", "swap/live", -2)));
 
         Assert.Equal(204, await RenameAsync("live", "previous"));
+        Assert.Equal((409, 409), (await RequestAsync("between-1", "swap/live", 1), await RequestAsync("between-2", "swap/live", 1)));
         Assert.Equal(204, await RenameAsync("next", "live"));
         Assert.Equal((200, 202), (await RequestAsync("key-first", "swap/live", -2), await ScaleAsync("request-first")));
 
+        Assert.Equal((409, 409), (await RequestAsync("between-1", "swap/live", 1), await RequestAsync("between-2", "swap/live", 1)));
         var sizes = (await SendAsync(HttpMethod.Get, Groups)).Json["groups"]!.AsArray()
             .Select(group => $"{group!["state"]!["name"]} {group["state"]!["desiredCapacity"]}");
         Assert.Equal("live 8, previous 4", string.Join(", ", sizes.Order(StringComparer.Ordinal)));

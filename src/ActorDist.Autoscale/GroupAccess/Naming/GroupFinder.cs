@@ -31,20 +31,25 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
     }
 
     /// <inheritdoc cref="ScalingGroups.FindAsync"/>
-    public async Task<string?> FindAsync(string group)
+    public async Task<string?> FindAsync(string group) => (await LookUpAsync(group)).Group;
+
+    /// <summary>Like <see cref="FindAsync"/>. If no group has the name, it also finds one that had it.</summary>
+    public async Task<Found> LookUpAsync(string group)
     {
         var (tenant, called) = Split(group);
         var isId = Guid.TryParse(called, out var id);
         if (tenant is not null)
-            return isId ? $"{tenant}/{id}" : await FindAsync(tenant, called);
+            return isId ? new Found($"{tenant}/{id}") : await LookUpAsync(tenant, called);
 
         // Try the default tenant first, so that an unqualified name keeps working if another tenant creates a group with that name.
-        if (!isId)
-            return await FindAsync(GroupNames.UsualTenant, called) ?? await SearchAsync(await ListAllAsync(), called);
+        if (!isId && await LookUpAsync(GroupNames.UsualTenant, called) is var usual && (usual.Group ?? usual.Renamed) is not null)
+            return usual;
 
         // An ID can be matched against the register keys. Only if none matches, treat it as a name and read all groups.
         var (all, ending) = (await ListAllAsync(), $"/{id}");
-        return await SearchAsync(all.Where(one => one.EndsWith(ending, StringComparison.Ordinal)), called) ?? await SearchAsync(all, called);
+        return isId && await SearchAsync(all.Where(one => one.EndsWith(ending, StringComparison.Ordinal)), called) is { Group: { } byId }
+            ? new Found(byId)
+            : await SearchAsync(all, called);
     }
 
     /// <summary>The name by which a caller referred to a group, or null if it gave the group's ID.</summary>
@@ -55,7 +60,8 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
     }
 
     /// <summary>Whether a group exists under this name now.</summary>
-    public async Task<bool> HasNameAsync(string group, string name) => await ReadAsync(group) == new NamedGroup(group, name);
+    public async Task<bool> HasNameAsync(string group, string name) =>
+        string.Equals((await ReadAsync(group, name))?.Name, name, StringComparison.Ordinal);
 
     private static (string? Tenant, string Called) Split(string group)
     {
@@ -63,22 +69,25 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
         return slash > 0 ? (group[..slash], group[(slash + 1)..]) : (null, group);
     }
 
-    private async Task<string?> FindAsync(string tenant, string called)
+    private async Task<Found> LookUpAsync(string tenant, string called)
     {
         var (version, listing) = await reads.ReadTenantAsync(tenant);
         var groups = TenantState.Decode(listing).Groups;
-        return (groups.Count > ReadsAtOnce ? await ConfirmAsync(await _index.FindAsync(tenant, called, version), called) : null)
-            ?? await SearchAsync(groups.Select(group => $"{tenant}/{group.Id}"), called);
+        return groups.Count > ReadsAtOnce && await ConfirmAsync(await _index.FindAsync(tenant, called, version), called) is { } indexed
+            ? new Found(indexed)
+            : await SearchAsync(groups.Select(group => $"{tenant}/{group.Id}"), called);
     }
 
     private async Task<string?> ConfirmAsync(string[] hits, string name) =>
         hits is [var only] && await HasNameAsync(only, name) ? only : null;
 
-    private async Task<string?> SearchAsync(IEnumerable<string> groups, string called)
+    private async Task<Found> SearchAsync(IEnumerable<string> groups, string called)
     {
-        return (await AllAsync(groups, PeekAsync)).FindAll(one => Among([one]) is not null) is [var only] && await ReadAsync(only.Group) == only
-            ? only.Group
-            : Among(await AllAsync(groups, ReadAsync))?.Group;
+        var peeked = await AllAsync(groups, async group => Named(group, await reads.PeekAsync(group), called));
+        if (peeked.FindAll(one => Among([one]) is not null) is [var only] && await HasNameAsync(only.Group, only.Name))
+            return new Found(only.Group);
+        var current = await AllAsync(groups, group => ReadAsync(group, called));
+        return new Found(Among(current)?.Group, current.Find(one => one.HadName)?.Group);
 
         NamedGroup? Among(List<NamedGroup> named) => Called.Find(named, called, one => one.Id, one => one.Name, "groups");
     }
@@ -91,16 +100,17 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
         return named;
     }
 
-    private static NamedGroup? Named(string group, GroupState? state) =>
-        state is { Status: not GroupStatus.Deleting } ? new NamedGroup(group, state.Configuration.Name) : null;
+    private static NamedGroup? Named(string group, GroupState? state, string called) =>
+        state is { Status: not GroupStatus.Deleting } ? new NamedGroup(group, state.Configuration.Name, state.WasNamed(called)) : null;
 
-    private async Task<NamedGroup?> PeekAsync(string group) => Named(group, await reads.PeekAsync(group));
-
-    private async Task<NamedGroup?> ReadAsync(string group) => Named(group, await reads.ReadAsync(group));
+    private async Task<NamedGroup?> ReadAsync(string group, string called) => Named(group, await reads.ReadAsync(group), called);
 
     private Task<List<string>> ListAllAsync() => reads.ListAllAsync(ScalingGroupStateMachine.KindName);
 
-    private sealed record NamedGroup(string Group, string Name)
+    /// <summary>The group that has a name, and one that gave it up.</summary>
+    public sealed record Found(string? Group, string? Renamed = null);
+
+    private sealed record NamedGroup(string Group, string Name, bool HadName)
     {
         public Guid Id => Guid.Parse(Group.AsSpan(Group.IndexOf('/', StringComparison.Ordinal) + 1));
     }

@@ -39,11 +39,15 @@ public sealed class GroupNames
         if (Known(called) is { } known && (GroupFinder.NameIn(called, known) is not { } name || await _finder.HasNameAsync(known, name)))
             return new GroupAnswer(known, OutcomeKind.Done, null, "");
         _known.TryRemove(called, out _);
-        if (await _finder.FindAsync(called) is { } found)
+        var (found, renamed) = await _finder.LookUpAsync(called);
+        if (found is not null)
         {
             Know(called, found);
             return new GroupAnswer(found, OutcomeKind.Done, null, "");
         }
+
+        if (renamed is not null)
+            return new GroupAnswer(renamed, OutcomeKind.Failed, null, $"The group '{called}' was renamed.") { WasRenamed = true };
 
         // Concurrent callers share one creation, whether or not they spell out the default tenant.
         var slash = called.IndexOf('/', StringComparison.Ordinal);

@@ -139,6 +139,9 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
 
     private async Task DoAsync(FoundingStep step)
     {
+        // A new cluster has no earlier version to roll back to.
+        if (step.Announce && _directory.AllSpeak(ClusterVersion.Newest))
+            ClusterVersion.Get(Context.System).Raise(ClusterVersion.Newest);
         if (step.Bind is { } cluster)
             await _engine.CallAsync((engine, now) => engine.JoinCluster(cluster, now));
         if (step.Install is { } configuration)

@@ -43,6 +43,7 @@ internal sealed class ClusterCapability(Config config) : Capability
     public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services)
     {
         var (node, directory) = (services.GetRequiredService<NodeFoundation>(), services.GetRequiredService<NodeDirectory>());
+        akka.WithActors((system, _) => ClusterVersion.Get(system).StoreIn(node.Storage));
         AddMembership(akka, node.Settings, services)
             .AddStartAfterQuarantine(node.OnFatal)
             .WithActors((system, _) => services.GetRequiredService<ShardHealth>().Start(system))
@@ -68,6 +69,7 @@ internal sealed class ClusterCapability(Config config) : Capability
         routes.MapClusterRoutes();
         routes.MapMemberRoutes();
         routes.MapLogRoutes();
+        routes.MapUpgradeRoutes();
     }
 
     private static AkkaConfigurationBuilder AddMembership(AkkaConfigurationBuilder akka, NodeSettings settings, IServiceProvider services)

@@ -1,0 +1,47 @@
+using ActorDist.Cluster.Storage;
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Membership;
+
+/// <summary>
+/// The gate for new stored formats: the oldest version that a node of this cluster may run, now or later. A bootstrap or the operator
+/// raises it. It only grows, so each node adopts the highest <see cref="NodeDescription.OldestWire"/> that it hears, without consensus.
+/// </summary>
+internal sealed class ClusterVersion(ActorSystem system) : IExtension
+{
+    /// <summary>The version of this release.</summary>
+    public const int Newest = SyncedSequenceFile.NewestClusterVersion;
+
+    private volatile NodeStorage? _storage;
+
+    /// <summary>It stays 0 in an embedded cluster, which has no operator to finalize it.</summary>
+    public int Current => _storage?.ClusterVersion ?? 0;
+
+    public static ClusterVersion Get(ActorSystem system) => system.WithExtension<ClusterVersion, Provider>();
+
+    /// <summary>Whether this node may write the formats that a version introduced.</summary>
+    public bool Allows(int version) => Current >= version;
+
+    /// <summary>Called before the node joins.</summary>
+    public void StoreIn(INodeStorage storage) => _storage = storage as NodeStorage;
+
+    /// <summary>Durably raises the version, and tells the other members. Returns whether it was raised.</summary>
+    public bool Raise(int version)
+    {
+        if (version < NodeDescription.WireOfAddedFields || version > Newest || Allows(version)
+            || _storage?.RaiseClusterVersion(version) != true)
+        {
+            return false;
+        }
+
+        system.EventStream.Publish(new Raised());
+        return true;
+    }
+
+    internal sealed record Raised : INoSerializationVerificationNeeded;
+
+    private sealed class Provider : ExtensionIdProvider<ClusterVersion>
+    {
+        public override ClusterVersion CreateExtension(ExtendedActorSystem system) => new(system);
+    }
+}

@@ -1,0 +1,11 @@
+namespace ActorDist.Core.StateMachines.Encoding;
+
+/// <summary>The names of all <see cref="AddedFields"/>. The numbers are stored, so never reuse one.</summary>
+internal enum AddedField
+{
+    /// <summary>In a scaling group: the hashes of the names that it had before. Since cluster version 8.</summary>
+    FormerNames = 1,
+
+    /// <summary>In a command that configures a group: present if a rename must record the old name. Since cluster version 8.</summary>
+    KeepsFormerName = 2,
+}
