@@ -26,6 +26,9 @@ public sealed class CrdtCatalogue(ActorSystem system)
     private long _lookedAt;
     private int _seen;
 
+    /// <summary>The operation-based CRDTs that are not deleted.</summary>
+    internal IEnumerable<CrdtName> Operations => _operations.Keys;
+
     /// <summary>The number of deleted operation-based CRDTs, set by their actor.</summary>
     internal int OperationTombstones { get; set; }
 

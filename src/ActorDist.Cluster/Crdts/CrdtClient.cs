@@ -8,6 +8,7 @@ using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Telemetry;
 using ActorDist.Core.Clocks;
@@ -30,7 +31,11 @@ internal sealed class CrdtClient(
     private readonly KnownMembers _members = new(system);
     private readonly CrdtReplicator _replicas = new(system, settings.Timeout);
     private readonly OperationClient _operations = new(system, settings);
+    private readonly OperationForwarder _forwarder = new(system, settings);
+    private readonly ClusterVersion _version = ClusterVersion.Get(system);
     private HybridTimestamp _last;
+
+    private IOperationCrdts OperationCrdts => _forwarder.IsNeeded ? _forwarder : _operations;
 
     private static CrdtOutcome NotJoined => new(OutcomeKind.Failed, $"{KnownMembers.Unknown}; nothing was done");
 
@@ -38,7 +43,13 @@ internal sealed class CrdtClient(
     private CrdtOutcome? Refusal => system.NodeStorage().Shortage is { } shortage ? new CrdtOutcome(OutcomeKind.Failed, shortage) : null;
 
     /// <inheritdoc />
-    public Task<IReadOnlyList<CrdtName>> ListAsync(CancellationToken cancellation) => catalogue.LookAsync(cancellation);
+    public async Task<IReadOnlyList<CrdtName>> ListAsync(CancellationToken cancellation)
+    {
+        var local = await catalogue.LookAsync(cancellation);
+        return _forwarder.IsNeeded && await _forwarder.ListAsync("", cancellation) is { } remote
+            ? [.. local.Where(name => name.Type is not OperationType).Concat(remote).OrderBy(name => name.Name, StringComparer.Ordinal)]
+            : local;
+    }
 
     /// <inheritdoc />
     public async Task<CrdtName> FindAsync(string name, string? type, CancellationToken cancellation)
@@ -46,13 +57,17 @@ internal sealed class CrdtClient(
         CrdtName.Checked(name);
         var wanted = type is null ? null : CrdtTypes.Named(type);
         var known = await catalogue.TypesOfAsync(name, isMade: wanted is not null, cancellation);
+
+        // If no replica answers, continue with the local names. A partition may give a name two types, as on any node.
+        if (_forwarder.IsNeeded && known.All(each => each is OperationType) && await _forwarder.ListAsync(name, cancellation) is { } remote)
+            known = [.. remote.Select(each => each.Type)];
         if (wanted is null)
         {
             return known switch
             {
                 [var only] => new CrdtName(only, name),
                 [] => throw new CrdtRefusedException(
-                    CrdtRefusal.NotFound, $"CRDT '{name}' was not found on this node; pass its type to create it. Only replicas have the op- types"),
+                    CrdtRefusal.NotFound, $"CRDT '{name}' was not found on this node; pass its type to create it"),
                 _ => throw new CrdtRefusedException(
                     CrdtRefusal.Conflict, $"'{name}' was created concurrently as {string.Join(" and as ", known.Select(each => each.Name))}; pass the type"),
             };
@@ -66,7 +81,7 @@ internal sealed class CrdtClient(
     /// <inheritdoc />
     public Task<CrdtOutcome> CreateAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => Refusal is { } refusal ? Task.FromResult(refusal)
         : name.Type is ReplicatedDataType type ? UpdateAsync(name, type, part: 0, "create", state => state, level, cancellation)
-        : _operations.CreateAsync(name, cancellation);
+        : OperationCrdts.CreateAsync(name, cancellation);
 
     /// <inheritdoc />
     public Task<CrdtOutcome> ChangeAsync(CrdtName name, CrdtChange change, CrdtLevel level, CancellationToken cancellation) =>
@@ -78,9 +93,12 @@ internal sealed class CrdtClient(
         if (Refusal is { } refusal)
             return refusal;
         if (name.Type is not ReplicatedDataType type)
-            return await _operations.ChangeAsync(name, change, level, cancellation);
+            return await OperationCrdts.ChangeAsync(name, change, level, cancellation);
 
-        var context = new ChangeContext(_cluster.SelfUniqueAddress, Next, _cluster.Find, settings.MaxState);
+        var context = new ChangeContext(_cluster.SelfUniqueAddress, Next, _cluster.Find, settings.MaxState)
+        {
+            SendsCounterDeltas = _version.Allows(NodeDescription.WireOfAddedFields),
+        };
         return await (type.Name is CounterRights.TypeName ? rights.SpendAsync(type, name.Name, ChangeOnceAsync, cancellation) : ChangeOnceAsync());
 
         Task<CrdtOutcome> ChangeOnceAsync() =>
@@ -93,13 +111,14 @@ internal sealed class CrdtClient(
 
     private async Task<CrdtView> ReadAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => name.Type is ReplicatedDataType type
         ? new CrdtView(name, type.Value(await PartsAsync(name, type, level, cancellation)), [])
-        : await _operations.GetAsync(name, level, cancellation);
+        : level == CrdtLevel.Local ? new CrdtView(name, (await OperationCrdts.ShowAsync(name, cancellation)).Value, [])
+        : throw new CrdtRefusedException(CrdtRefusal.Malformed, $"type {name.Type.Name} supports only the read level 'local'");
 
     /// <inheritdoc />
     public async Task<JsonArray> GetRawAsync(CrdtName name, CancellationToken cancellation)
     {
         if (name.Type is not ReplicatedDataType type)
-            return await _operations.GetRawAsync(name, cancellation);
+            return [(await OperationCrdts.ShowAsync(name, cancellation)).Raw];
         var members = _cluster.State.Members.Select(member => member.UniqueAddress).ToArray();
         return [.. (await PartsAsync(name, type, CrdtLevel.Local, cancellation)).Select(part => (JsonNode)type.Raw(part, members, _cluster.NameOf))];
     }
@@ -110,7 +129,7 @@ internal sealed class CrdtClient(
         if (Refusal is { } refusal)
             return refusal;
         if (name.Type is not ReplicatedDataType type)
-            return await _operations.DeleteAsync(name, level, cancellation);
+            return await OperationCrdts.DeleteAsync(name, level, cancellation);
 
         if (!await MayAskAsync(level, cancellation))
             return NotJoined;
@@ -129,7 +148,7 @@ internal sealed class CrdtClient(
     /// <inheritdoc />
     public IAsyncEnumerable<CrdtView> WatchAsync(CrdtName name, CancellationToken cancellation) => name.Type is ReplicatedDataType type
         ? WatchAsync(name, type, cancellation)
-        : _operations.WatchAsync(name, cancellation);
+        : OperationCrdts.WatchAsync(name, cancellation);
 
     private async IAsyncEnumerable<CrdtView> WatchAsync(
         CrdtName name, ReplicatedDataType type, [EnumeratorCancellation] CancellationToken cancellation)
@@ -162,7 +181,7 @@ internal sealed class CrdtClient(
             return NotJoined;
         // Send the whole state if the delta depends on earlier ones: a text edit needs its predecessors, and a removal omits elements that
         // were already removed. A replica that lacks the earlier deltas would confirm an update that it cannot show.
-        var sendsState = type.Family == CrdtFamily.State && (act is not "add" || type.Name is "rw-set" or "dag");
+        var sendsState = type.Family == CrdtFamily.State && (type.Name, act) is not ((not ("rw-set" or "dag"), "add") or ("map", "inc" or "dec"));
         var answer = await AskAsync(_replicas.UpdateAsync(type.KeyOf(name.Name, part), Modify, level, cancellation, sendsState));
         switch (answer)
         {

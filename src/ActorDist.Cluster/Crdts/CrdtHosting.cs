@@ -68,7 +68,10 @@ public static class CrdtHosting
     /// Starts the causal broadcast for operation-based CRDTs. Call it after adding the registers, because it uses their replica set.
     /// </summary>
     public static AkkaConfigurationBuilder AddCrdtOperations(this AkkaConfigurationBuilder builder, INodeStorage storage, NodeIdentity identity) => builder
-        .WithCustomSerializer("crdt-operations", [typeof(OperationFrame)], system => new OperationSerializer(system))
+        .WithCustomSerializer(
+            "crdt-operations",
+            [typeof(OperationFrame), typeof(ForwardedRequests.Request), typeof(ForwardedRequests.Reply)],
+            system => new OperationSerializer(system))
         .WithActors((system, _, services) => system.ActorOf(
             OperationActor.Props(new OperationActor.Parts(
                 ReplicaId.From(identity.DiskId.Value),
@@ -79,7 +82,9 @@ public static class CrdtHosting
                 services.GetService<NodeEventLog>()!,
                 services.GetService<CrdtSettings>()!,
                 TimeProvider.System)),
-            OperationActor.Name));
+            OperationActor.Name))
+        .WithActors((system, _, services) => system.ActorOf(
+            ForwardedRequests.Props(services.GetService<CrdtCatalogue>()!, services.GetService<CrdtSettings>()!), ForwardedRequests.Name));
 
     private static AkkaConfigurationBuilder CorrectAkkaTypes(this AkkaConfigurationBuilder builder)
     {

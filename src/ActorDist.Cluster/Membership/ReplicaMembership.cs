@@ -44,7 +44,7 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
     public bool ResolvesPartitions => _hasDefaultStrategy && Akka.Cluster.Cluster.Get(system).DowningProvider is MonotonicDowningProvider;
 
     /// <summary>Null if an older member or another resolver counts members. With two rules, both sides could continue or stop.</summary>
-    public ReplicaQuorum? ForDowning => _source?.Directory.AllSpeak(WireOfReplicaDowning) == true
+    public ReplicaQuorum? ForDowning => AllSpeak(WireOfReplicaDowning)
         && (ResolvesPartitions || Akka.Cluster.Cluster.Get(system).DowningProvider is NoDowning) ? Current : null;
 
     public static bool HasDefaultStrategy(ActorSystem system) =>
@@ -52,6 +52,9 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
         && string.IsNullOrEmpty(system.Settings.Config.GetString("akka.cluster.split-brain-resolver.keep-majority.role"));
 
     public static ReplicaMembership Get(ActorSystem system) => system.WithExtension<ReplicaMembership, Provider>();
+
+    /// <inheritdoc cref="NodeDirectory.AllSpeak"/>
+    public bool AllSpeak(int wire) => _source?.Directory.AllSpeak(wire) == true;
 
     /// <summary>Called when the registers start.</summary>
     public void Follow(Source source) => _source = source;

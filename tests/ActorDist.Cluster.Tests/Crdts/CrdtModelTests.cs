@@ -64,14 +64,48 @@ public sealed class CrdtModelTests
         var received = ((IDeltaReplicatedData)replica).MergeDelta(owner.Delta);
 
         Assert.Equal(type.Value([owner]).ToJsonString(), type.Value([received]).ToJsonString());
+        Assert.Equal(type.Value([owner]).ToJsonString(), type.Value([owner.Delta.Merge(replica)]).ToJsonString());
+        Assert.InRange(((IReplicatedState)owner.Delta).EncodedLength, 1, 100);
 
         IDeltaReplicatedData Increment(IReplicatedData state, string path) =>
             (IDeltaReplicatedData)Apply(type, state, new CrdtChange("inc") { Path = path }, node: 0, time: 1);
     }
 
+    [Fact]
+    public void Counters_in_a_map_show_the_latest_totals_of_any_deltas_in_any_order()
+    {
+        var type = (ReplicatedDataType)CrdtTypes.Named("map");
+        for (var seed = 0; seed < 100; seed++)
+        {
+            // Node 0 starts with two totals, because it has inherited that of node 1.
+            var pruned = ((IRemovedNodePruning)Increment(Increment(type.Empty(Nodes[0]), 0), 1)).Prune(Nodes[1], Nodes[0]);
+            var (owner, random) = (pruned, new Random(seed));
+            List<(IReplicatedData State, int Total)> messages = [(pruned, 2)];
+            for (var total = 3; total < 10; total++)
+            {
+                var next = Increment(owner, 0);
+                messages.Add((next.Delta, total));
+                owner = next.ResetDelta();
+            }
+
+            for (var i = 0; i < 20; i++)
+            {
+                var (left, right) = (messages[random.Next(messages.Count)], messages[random.Next(messages.Count)]);
+                messages.Add((left.State.Merge(right.State), Math.Max(left.Total, right.Total)));
+                Assert.Equal(messages[^1].Total, (long)type.Value([messages[^1].State])[0]![0]!);
+            }
+        }
+
+        IDeltaReplicatedData Increment(IReplicatedData state, int node) =>
+            (IDeltaReplicatedData)Apply(type, state, new CrdtChange("inc") { Path = "a/b" }, node, time: 1);
+    }
+
     private static IReplicatedData Apply(ReplicatedDataType type, IReplicatedData state, CrdtChange change, int node, long time)
     {
-        var context = new ChangeContext(Nodes[node], () => new HybridTimestamp(time, 0), _ => Nodes[(node + 1) % 3], int.MaxValue);
+        var context = new ChangeContext(Nodes[node], () => new HybridTimestamp(time, 0), _ => Nodes[(node + 1) % 3], int.MaxValue)
+        {
+            SendsCounterDeltas = true,
+        };
         var update = new Update(new ReplicatorKey(type.KeyOf("x", 0)), WriteLocal.Instance, data => type.Change(data, change, context));
         return ((Update)CorrectingMailbox.Correct(update)).Modify(state);
     }

@@ -9,7 +9,7 @@ public sealed class RemovedReplicaCrdtSpec() : ClusterTest(RealCluster.Of(4, Dow
     private const string Counter = "v1/crdts/op-counter/views", Increment = """{"act":"inc"}""";
 
     [SimulatedFact]
-    public async Task A_removed_replica_stops_serving_the_crdts_that_it_no_longer_receives()
+    public async Task A_removed_replica_forwards_requests_for_the_crdts_that_it_no_longer_receives()
     {
         var leaving = Cluster.Nodes[^1];
         using var removed = new KeyedDoor([leaving]);
@@ -22,13 +22,19 @@ public sealed class RemovedReplicaCrdtSpec() : ClusterTest(RealCluster.Of(4, Dow
         await replica.SendAsync("POST", $"{Counter}?w=all", Increment);
 
         await Assert.ThrowsAnyAsync<IOException>(() => watch.ReadToEndAsync(Cancellation).WaitAsync(TimeSpan.FromSeconds(30), Cancellation));
-        foreach (var (method, route) in ((string, string)[])[("GET", Counter), ("GET", $"{Counter}/changes"), ("PUT", $"{Counter}-2"), ("DELETE", Counter)])
-        {
-            var answer = await removed.SendAsync(method, route);
-            Assert.Equal(503, answer.Status);
-            Assert.Contains("require a replica", answer.Body, StringComparison.Ordinal);
-        }
+        Assert.Equal(2, (int)(await removed.SendAsync("GET", Counter)).Json()["value"]!);
 
-        Assert.Equal(2, (int)(await replica.SendAsync("GET", Counter)).Json()["value"]!);
+        using var forwarded = new StreamReader(await http.GetStreamAsync($"{Counter}/changes", Cancellation));
+        await removed.OnceAsync("POST", $"{Counter}?w=all", """{"act":"inc","by":40}""");
+        await removed.AllAreAnsweredTheSameAsync();
+        Assert.Equal(42, (int)(await replica.SendAsync("GET", Counter)).Json()["value"]!);
+        await Eventually.HoldsAsync(async () => (await forwarded.ReadLineAsync(Cancellation))!.Contains(":42", StringComparison.Ordinal));
+
+        await replica.OnceAsync("POST", $"{Counter}-2?w=all", Increment);
+        Assert.Contains("views-2", (await removed.SendAsync("GET", "v1/crdts")).Body, StringComparison.Ordinal);
+        Assert.Equal(409, (await removed.SendAsync("POST", "v1/crdts/pncounter/views-2", Increment)).Status);
+        Assert.Equal(404, (await removed.SendAsync("GET", $"{Counter}-3")).Status);
+        await removed.OnceAsync("DELETE", $"{Counter}?w=all");
+        Assert.Equal(409, (await replica.SendAsync("GET", Counter)).Status);
     }
 }

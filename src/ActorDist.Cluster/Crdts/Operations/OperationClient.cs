@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json.Nodes;
 using System.Threading.Channels;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Core.Consensus;
@@ -9,7 +8,7 @@ using static ActorDist.Cluster.Crdts.Operations.OperationProtocol;
 namespace ActorDist.Cluster.Crdts.Operations;
 
 /// <summary>The client for operation-based CRDTs, which calls the local <see cref="OperationActor"/>.</summary>
-internal sealed class OperationClient(ActorSystem system, CrdtSettings settings)
+internal sealed class OperationClient(ActorSystem system, CrdtSettings settings) : IOperationCrdts
 {
     /// <summary>Added to the Ask timeout, so that the actor's own timeout fires first.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
@@ -23,15 +22,6 @@ internal sealed class OperationClient(ActorSystem system, CrdtSettings settings)
 
     /// <summary>Deletes a CRDT permanently.</summary>
     public Task<CrdtOutcome> DeleteAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => DoAsync(new Delete(name, level), cancellation);
-
-    /// <summary>Reads the local value.</summary>
-    public async Task<CrdtView> GetAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => level == CrdtLevel.Local
-        ? new CrdtView(name, (await ShowAsync(name, cancellation)).Value, [])
-        : throw new CrdtRefusedException(CrdtRefusal.Malformed, $"type {name.Type.Name} supports only the read level 'local'");
-
-    /// <summary>Returns the CRDT's internal state on this node.</summary>
-    public async Task<JsonArray> GetRawAsync(CrdtName name, CancellationToken cancellation) =>
-        [(await ShowAsync(name, cancellation)).Raw];
 
     /// <summary>Streams the current value and each new one.</summary>
     public async IAsyncEnumerable<CrdtView> WatchAsync(CrdtName name, [EnumeratorCancellation] CancellationToken cancellation)
@@ -61,7 +51,7 @@ internal sealed class OperationClient(ActorSystem system, CrdtSettings settings)
         }
     }
 
-    private async Task<Shown> ShowAsync(CrdtName name, CancellationToken cancellation)
+    public async Task<Shown> ShowAsync(CrdtName name, CancellationToken cancellation)
     {
         try
         {

@@ -8,7 +8,12 @@ public sealed class OperationSerializer : ProtobufSerializer
 {
     /// <summary>Created by Akka.</summary>
     public OperationSerializer(ExtendedActorSystem system)
-        : base(system) => Bind("f", Schema.Frame.Parser, (OperationFrame frame) => OperationCodec.Encode(frame), OperationCodec.Decode);
+        : base(system)
+    {
+        Bind("f", Schema.Frame.Parser, (OperationFrame frame) => OperationCodec.Encode(frame), OperationCodec.Decode);
+        Bind("fq", Schema.ForwardedRequest.Parser, (ForwardedRequests.Request request) => request.Body, body => new ForwardedRequests.Request(body));
+        Bind("fr", Schema.ForwardedReply.Parser, (ForwardedRequests.Reply reply) => reply.Body, body => new ForwardedRequests.Reply(body));
+    }
 
     /// <inheritdoc />
     public override int Identifier => 1720;

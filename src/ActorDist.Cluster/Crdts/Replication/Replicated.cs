@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts;
+using ActorDist.Core.Crdts.Maps;
 using Akka.Cluster;
 using Akka.DistributedData;
 
@@ -107,7 +108,9 @@ public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Repli
 
         // Gossip and deltas deliver the same updates. Keep the same instance if nothing changed, so that it is not encoded and stored
         // again.
-        var merged = State.Merge(other.State);
+        var merged = (State, other.State) is (ResetRemoveMap map, ResetRemoveMap theirs)
+            ? (T)(object)map.MergeTotals(theirs)
+            : State.Merge(other.State);
         return ReferenceEquals(merged, State) && _changedBy.IsSupersetOf(other._changedBy)
             ? ResetDelta()
             : Grown(merged, _changedBy.Union(other._changedBy), other, delta: null, madeFrom: null);

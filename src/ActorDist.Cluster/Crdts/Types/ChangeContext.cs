@@ -8,4 +8,8 @@ namespace ActorDist.Cluster.Crdts.Types;
 /// <param name="Clock">Returns strictly increasing timestamps for last-write-wins types.</param>
 /// <param name="Find">Returns the unique address of a named member, or null.</param>
 /// <param name="MaxBytes">The maximum state size in bytes.</param>
-public sealed record ChangeContext(UniqueAddress Node, Func<HybridTimestamp> Clock, Func<string, UniqueAddress?> Find, int MaxBytes);
+public sealed record ChangeContext(UniqueAddress Node, Func<HybridTimestamp> Clock, Func<string, UniqueAddress?> Find, int MaxBytes)
+{
+    /// <summary>Whether every node can merge the delta of a counter in a map.</summary>
+    internal bool SendsCounterDeltas { get; init; }
+}

@@ -202,10 +202,10 @@ internal static class OwnTypes
         "map",
         "nested sets, registers, flags, counters and maps; concurrent updates survive the removal of a field",
         ["inc", "dec", "add", "remove", "set", "enable", "disable"],
-        (state, origin, change, _) => change.Act switch
+        (state, origin, change, on) => change.Act switch
         {
-            "inc" => Count(state, origin, change.Signed, change.Names),
-            "dec" => Count(state, origin, checked(-change.Signed), change.Names),
+            "inc" => Count(state, origin, change.Signed, change.Names, on),
+            "dec" => Count(state, origin, checked(-change.Signed), change.Names, on),
             "add" => state.Add(origin, Element(change), change.Names),
             "set" => state.Set(origin, change.Need(change.Value, "value"), change.Names),
             "enable" => state.Enable(origin, change.Names),
@@ -242,10 +242,10 @@ internal static class OwnTypes
     }
 
     /// <summary>
-    /// Increments a counter in the map and returns the whole state as its delta. A minimal delta replaces only this node's previous total,
-    /// so a replica that missed that total would count an older one too until the next gossip.
+    /// Increments a counter in the map. Older nodes lack <see cref="ResetRemoveMap.MergeTotals"/>, so they need the whole state.
     /// </summary>
-    private static ResetRemoveMap Count(ResetRemoveMap state, Origin origin, long by, string[] path) => state.Merge(state.Increment(origin, by, path));
+    private static ResetRemoveMap Count(ResetRemoveMap state, Origin origin, long by, string[] path, ChangeContext on) =>
+        on.SendsCounterDeltas ? state.Increment(origin, by, path) : state.Merge(state.Increment(origin, by, path));
 
     private static string Element(CrdtChange change) => change.Need(change.Element, "element");
 

@@ -102,7 +102,28 @@ public sealed class ResetRemoveMap : CausalCrdt<ResetRemoveMap, DotMap<MapField,
         return new ResetRemoveMap(state);
     }
 
+    /// <summary>
+    /// Merges, and also removes outdated counter totals. An increment's delta names only the total before it, so a replica that missed
+    /// that one would count an older total too. The origin has already removed it, so this only anticipates the next gossip.
+    /// </summary>
+    internal ResetRemoveMap MergeTotals(ResetRemoveMap other)
+    {
+        var outdated = OutdatedTotals(Store, other.Store).Where(dot => !Context.Contains(dot) || !other.Context.Contains(dot)).ToList();
+        return outdated.Count == 0 ? Merge(other) : Merge(other).Merge(Delta(DotMap<MapField, FieldStore>.Empty, outdated));
+    }
+
     private protected override ResetRemoveMap From(CausalState<DotMap<MapField, FieldStore>> state) => new(state);
+
+    private static IEnumerable<Dot> OutdatedTotals(DotMap<MapField, FieldStore> left, DotMap<MapField, FieldStore> right)
+    {
+        return right.Keys.Where(field => field.Type is FieldType.Map or FieldType.Counter).SelectMany(field => field.Type == FieldType.Map
+            ? OutdatedTotals(left[field].Map, right[field].Map)
+            : Older(left[field].Counter, right[field].Counter).Concat(Older(right[field].Counter, left[field].Counter)));
+
+        // Pruning can leave an origin several valid totals, but those always arrive together.
+        static IEnumerable<Dot> Older(DotFun<Amount> totals, DotFun<Amount> others) => totals.Dots.Where(dot =>
+            !others.Values.ContainsKey(dot) && others.Dots.Any(other => other.Origin == dot.Origin && other.Counter > dot.Counter));
+    }
 
     private static void RequireTypes(DotMap<MapField, FieldStore> map)
     {

@@ -19,7 +19,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
 
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(120);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
-    private readonly CrdtHttpClient[] _doors = [.. place.Holders(type).Select(node => new CrdtHttpClient(node.Spec.Http))];
+    private readonly CrdtHttpClient[] _doors = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
     private long[] _sums = [];
 
     /// <inheritdoc/>

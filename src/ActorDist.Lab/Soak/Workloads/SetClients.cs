@@ -20,7 +20,7 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
     private const string Level = "majority";
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
-    private readonly CrdtHttpClient[] _doors = [.. place.Holders(type).Select(node => new CrdtHttpClient(node.Spec.Http))];
+    private readonly CrdtHttpClient[] _doors = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
     private readonly long[] _added = new long[Clients];
     private readonly List<ReplicaView> _views = [];
 

@@ -43,9 +43,6 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>A new history.</summary>
     public ClientHistory History(int clients) => new(Run, clients);
 
-    /// <summary>The nodes that must serve a CRDT type. Only replicas hold the operation-based ones.</summary>
-    public IEnumerable<NodeProcess> Holders(string crdtType) => crdtType.StartsWith("op-", StringComparison.Ordinal) ? Nodes.Take(Faults.Replicas) : Nodes;
-
     /// <summary>
     /// Creates a client's random source. Odd clients avoid slow nodes. Even clients keep calling them, to test partitioned nodes too.
     /// </summary>

@@ -78,7 +78,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
         }
 
         var reply = await SendAsync(client, "update", HttpMethod.Post, crdt, sent);
-        if (reply.Status is >= 400 and < 500 && !update.HasPrecondition && crdt.Deletion is null && Serves(crdt, sent))
+        if (reply.Status is >= 400 and < 500 && !update.HasPrecondition && crdt.Deletion is null)
             Findings.Add(crdt.Key, place.Run.Now, $"{place.Nodes[node].Name} rejected a valid update: {reply.Error}");
         if (isLast && random.Next(6) == 0)
             await SendAsync(client, "delete", HttpMethod.Delete, crdt, crdt.Deletion = new CrdtEvent(node, "majority", place.Run.Now));
@@ -111,12 +111,8 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
         }
     }
 
-    /// <summary>Only replicas hold operation-based CRDTs.</summary>
-    private bool Serves(Crdt crdt, CrdtEvent sent) =>
-        !crdt.Type.IsOperationBased || (sent.Node < place.Faults.Replicas && place.Faults.IsStable(sent.Call, place.Run.Now));
-
     private async Task<Reply?> ReadAsync(int client, Crdt crdt, CrdtEvent read) =>
-        await SendAsync(client, "read", HttpMethod.Get, crdt, read) is var reply && read.Outcome == OperationOutcome.Ok && Serves(crdt, read) ? reply : null;
+        await SendAsync(client, "read", HttpMethod.Get, crdt, read) is var reply && read.Outcome == OperationOutcome.Ok ? reply : null;
 
     private async Task<Reply> SendAsync(int client, string function, HttpMethod method, Crdt crdt, CrdtEvent sent)
     {
@@ -148,8 +144,6 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
         {
             var read = new CrdtEvent(index, CrdtEvent.Final, place.Run.Now);
             var reply = await SendAsync(0, "read", HttpMethod.Get, crdt, read);
-            if (reply.Status == 503 && !place.Holders(crdt.Type.Type).Contains(node))
-                continue;
             if (read.Outcome != OperationOutcome.Ok)
                 return $"{node.Name} does not answer a local read";
             if (Check(crdt, read, reply) is { } problem)

@@ -55,6 +55,10 @@ internal sealed class CrdtModel
             return false;
         if (!_faults.IsStable(update.Call, later.Return))
             return later.Level is CrdtEvent.Final && update.Level is not "local";
+
+        // A node outside the replica set forwards to any replica.
+        if (_type.IsOperationBased && later.Node >= _faults.Replicas)
+            return update.Level is "all" || later.Level is CrdtEvent.Final;
         return later.Node == update.Node || (update.Level is "all" && later.Node < _faults.Replicas) || (later.Update is null && later.Level switch
         {
             "majority" => update.Level is not "local",

@@ -1,0 +1,94 @@
+using System.IO.Compression;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Storage;
+using ActorDist.Core.Consensus;
+using Akka.Actor;
+using Google.Protobuf;
+using Kind = ActorDist.Cluster.Crdts.Operations.Schema.ForwardedRequest.Types.Kind;
+
+namespace ActorDist.Cluster.Crdts.Operations;
+
+/// <summary>Serves the requests of another node's <see cref="OperationForwarder"/> from this replica.</summary>
+internal sealed class ForwardedRequests : ReceiveActor
+{
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
+    public const string Name = "crdt-forwarded";
+
+    private readonly ActorSystem _system = Context.System;
+    private readonly CrdtCatalogue _catalogue;
+    private readonly OperationClient _local;
+
+    public ForwardedRequests(CrdtCatalogue catalogue, CrdtSettings settings)
+    {
+        (_catalogue, _local) = (catalogue, new OperationClient(_system, settings));
+        Receive<Request>(request => _ = ServeAsync(request.Body).PipeTo(Sender, failure: Reply.Of));
+    }
+
+    public static Props Props(CrdtCatalogue catalogue, CrdtSettings settings) =>
+        Akka.Actor.Props.Create(() => new ForwardedRequests(catalogue, settings));
+
+    private async Task<Reply> ServeAsync(Schema.ForwardedRequest request)
+    {
+        if (request.Kind == Kind.List)
+        {
+            return Reply.Of([.. _catalogue.Operations
+                .Where(each => request.Name.Length == 0 || string.Equals(each.Name, request.Name, StringComparison.Ordinal))
+                .Select(each => (JsonNode)new JsonArray(each.Type.Name, each.Name))]);
+        }
+
+        var (name, level) = (new CrdtName(CrdtTypes.Named(request.Type), request.Name), (CrdtLevel)request.Level);
+        if (request.Kind == Kind.Show)
+        {
+            var shown = await _local.ShowAsync(name, CancellationToken.None);
+            return Reply.Of([shown.Value.DeepClone(), shown.Raw]);
+        }
+
+        if (_system.NodeStorage().Shortage is { } shortage)
+            return Reply.Of(new CrdtOutcome(OutcomeKind.Failed, shortage));
+        return Reply.Of(await (request.Kind switch
+        {
+            Kind.Create => _local.CreateAsync(name, CancellationToken.None),
+            Kind.Delete => _local.DeleteAsync(name, level, CancellationToken.None),
+            _ => _local.ChangeAsync(
+                name, JsonSerializer.Deserialize<CrdtChange>(request.ChangeJson)! with { IsRestored = request.IsRestored }, level,
+                CancellationToken.None),
+        }));
+    }
+
+    internal sealed record Request(Schema.ForwardedRequest Body);
+
+    internal sealed record Reply(Schema.ForwardedReply Body)
+    {
+        /// <exception cref="CrdtRefusedException">The replica rejected the request.</exception>
+        public CrdtOutcome ToOutcome() => Body.HasRefusal
+            ? throw new CrdtRefusedException((CrdtRefusal)Body.Refusal, Body.Error)
+            : new CrdtOutcome((OutcomeKind)Body.Outcome, Body.HasError ? Body.Error : null);
+
+        /// <exception cref="CrdtUnansweredException">The read failed.</exception>
+        public JsonArray ToJson()
+        {
+            if (ToOutcome().Error is { } error)
+                throw new CrdtUnansweredException(error);
+            using var json = new BrotliStream(new MemoryStream(Body.Json.ToByteArray()), CompressionMode.Decompress);
+            return JsonNode.Parse(json)!.AsArray();
+        }
+
+        public static Reply Of(CrdtOutcome outcome) => new(outcome.Error is null
+            ? new Schema.ForwardedReply { Outcome = (int)outcome.Kind }
+            : new Schema.ForwardedReply { Outcome = (int)outcome.Kind, Error = outcome.Error });
+
+        public static Reply Of(Exception error) => error is CrdtRefusedException refused
+            ? new(new Schema.ForwardedReply { Refusal = (int)refused.Reason, Error = refused.Message })
+            : Of(new CrdtOutcome(OutcomeKind.Unknown, error.Message));
+
+        public static Reply Of(JsonArray value)
+        {
+            using var bytes = new MemoryStream();
+            using (var json = new BrotliStream(bytes, CompressionLevel.Optimal))
+                JsonSerializer.Serialize(json, value);
+            return new(new Schema.ForwardedReply { Outcome = (int)OutcomeKind.Done, Json = ByteString.CopyFrom(bytes.ToArray()) });
+        }
+    }
+}
