@@ -161,7 +161,7 @@ test('a rejected paste is reported, deletes nothing and can be undone', async ()
   await outbox.send();
   await outbox.send();
   assert.deepEqual(posted, [{ revision: '0', ...at(0, 0, 'huge') }]);
-  assert.match(outbox.error, /^too large.*new document/);
+  assert.match(outbox.error, /^too large.*delete some text/);
   draft.undo();
   assert.deepEqual([draft.text, draft.isSaved, outbox.error], ['old', true, '']);
 });
