@@ -16,6 +16,7 @@ using ActorDist.Bench.Transactions;
 using ActorDist.Lab.Benchmarks;
 using ActorDist.Lab.Checking;
 using ActorDist.Lab.Cloud;
+using ActorDist.Lab.Cloud.Servers;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.KillMatrix;
@@ -44,7 +45,8 @@ public static class LabCommand
         var experiments = ExperimentCommand.Create().ToLookup(command => command.Name is "run" or "list");
         (string Title, Command[] Commands)[] groups =
         [
-            ("Run a cluster", [DemoCommand.Create(), StageCommand.Create(), ClusterCommand.Create(), CloudCommand.Create()]),
+            ("Run a cluster",
+                [DemoCommand.Create(), StageCommand.Create(), ClusterCommand.Create(), CloudCommand.Create(), WebServerCommand.Create()]),
             ("Run experiments", [.. experiments[true], .. RunFolderCommands.Create(), NemesesCommand.Create(), HoldLockCommand.Create()]),
             ("Test your own system", [NodeCommand.Create(), CheckHistoryCommand.Create()]),
             ("Test ActorDist", [SoakCommand.Create(), SimulateCommand.Create(), KillMatrixCommand.Create(), UpgradeCommand.Create()]),

@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Requests;
@@ -14,6 +15,7 @@ using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Quorum;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.Transactions;
+using ActorDist.Mutants.Cloud;
 using ActorDist.Mutants.Crdts;
 using ActorDist.Mutants.Events;
 using ActorDist.Mutants.Faults;
@@ -45,6 +47,7 @@ internal sealed record Mutant(string Name)
         WithMachine("apply-twice", new RepeatingGroup(onRetry: false)),
         WithMachine("retry-applies-again", new RepeatingGroup(onRetry: true)),
         new("lost-operation-ids") { Replace = parts => parts.Replace<IEffectStore>((own, _) => new ForgottenIds(own)) },
+        new("connections-ignored") { Replace = parts => parts.Replace<ICloud>((own, _) => new IgnoredConnections(own)) },
         new("forgotten-names") { Replace = parts => parts.Replace<IConsensus>((own, _) => new KeyDroppingConsensus(own)) },
         new("names-soon-forgotten") { Replace = parts => parts.Replace<IConsensus>((own, _) => new ShortMemory(own)) },
         new("names-looked-up-anew")

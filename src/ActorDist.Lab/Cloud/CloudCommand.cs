@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using ActorDist.Bench.Commands;
 using ActorDist.Core;
+using ActorDist.Lab.Cloud.Servers;
 using ActorDist.Testbed.Processes;
 using Microsoft.Data.Sqlite;
 
@@ -18,16 +19,25 @@ internal static class CloudCommand
         var ledger = new Option<string>("--ledger") { Description = "The SQLite file that records every change.", Required = true };
         var build = new Option<string>("--build-time") { Description = "How long a server builds: 0, 500ms, 2s.", DefaultValueFactory = _ => "500ms" };
         var quota = new Option<int>("--quota") { Description = "The maximum number of servers per group.", DefaultValueFactory = _ => CloudOptions.UsualQuota };
+        var servers = new RealServerOptions();
+        var balancer = BoundedOption.Number(
+            "--balancer-port", "The port of the real servers' load balancers.", RealServerSpec.DefaultBalancerPort, 1, ushort.MaxValue);
+        var directory = new Option<string>("--server-directory")
+        {
+            Description = "The working directory of --server-program.",
+            DefaultValueFactory = _ => ".",
+        };
         return new Command(
             "cloud",
             "Run a simulated cloud until Ctrl+C. Its ledger records every change. Example: lab.sh cloud --ledger cloud.db")
         {
-            host, port, ledger, build, quota,
+            host, port, ledger, build, quota, servers.Enabled, servers.Program, servers.Limit, directory, balancer,
         }.WithAction((parsed, cancellation) => RunAsync(
             new CloudOptions(
                 parsed.GetValue(port), Path.GetFullPath(parsed.GetRequiredValue(ledger)), BuildTime(parsed.GetRequiredValue(build)), parsed.GetValue(quota))
             {
                 Host = Host(parsed.GetRequiredValue(host)),
+                Servers = servers.Read(parsed, parsed.GetValue(balancer), parsed.GetRequiredValue(directory)),
             },
             cancellation));
     }
@@ -43,6 +53,8 @@ internal static class CloudCommand
         {
             await using var host = await CloudHost.StartAsync(options, TimeProvider.System, cancellation);
             Console.WriteLine($"cloud at {host.Address}, ledger {options.Ledger}");
+            if (options.Servers is { } real)
+                Console.WriteLine($"load balancer at {real.Balancer}, for up to {real.Limit} real servers");
             await host.WaitAsync(cancellation);
             return host.Failure is null ? CommandAction.Done : throw new ClusterException($"The ledger {options.Ledger} failed: {host.Failure.Message}");
         }

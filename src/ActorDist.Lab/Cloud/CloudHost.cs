@@ -1,3 +1,5 @@
+using ActorDist.Lab.Cloud.Servers;
+using ActorDist.Lab.Stage;
 using ActorDist.Testbed.Cloud;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -8,16 +10,19 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Lab.Cloud;
 
-/// <summary>Hosts a simulated cloud in this process: its ledger, faults and loopback HTTP API.</summary>
+/// <summary>Hosts the local cloud in this process: its ledger, faults, loopback HTTP API and any real servers.</summary>
 internal sealed class CloudHost : IAsyncDisposable
 {
     private readonly WebApplication _app;
     private readonly LedgerWriter _writer;
+    private readonly ServerFleet? _fleet;
+    private WebApplication? _balancer;
 
-    private CloudHost(WebApplication app, LedgerWriter writer)
+    private CloudHost(WebApplication app, LedgerWriter writer, ServerFleet? fleet)
     {
         _app = app;
         _writer = writer;
+        _fleet = fleet;
     }
 
     /// <summary>The base URL of the API.</summary>
@@ -41,16 +46,27 @@ internal sealed class CloudHost : IAsyncDisposable
         builder.Services.AddSingleton(time);
         CloudHost? host = null;
         var app = builder.Build();
-        var writer = new LedgerWriter(new CloudLedger(options, time), failure =>
+        var ledger = new CloudLedger(options, time) { Fleet = options.Servers is { } real ? new ServerFleet(real, options.Ledger) : null };
+        var writer = new LedgerWriter(ledger, failure =>
         {
             host!.Failure = failure;
             app.Lifetime.StopApplication();
         });
-        host = new CloudHost(app, writer);
+        host = new CloudHost(app, writer, ledger.Fleet);
+        // A web page in the operator's browser must not be able to start processes.
+        if (ledger.Fleet is not null)
+            app.UseStageGuard();
         app.UseRouting();
         new CloudRoutes(writer, new CloudFaults(), time).Map(app);
         try
         {
+            if (ledger.Fleet is { } fleet)
+            {
+                host._balancer = LoadBalancerHost.Create(options.Servers!.BalancerPort, fleet.Backends);
+                await host._balancer.StartAsync(cancellation);
+                await ledger.RebootAsync(cancellation);
+            }
+
             await app.StartAsync(cancellation);
         }
         catch
@@ -74,5 +90,9 @@ internal sealed class CloudHost : IAsyncDisposable
     {
         await _app.DisposeAsync();
         await _writer.DisposeAsync();
+        if (_balancer is not null)
+            await _balancer.DisposeAsync();
+        if (_fleet is not null)
+            await _fleet.DisposeAsync();
     }
 }

@@ -34,6 +34,7 @@ internal sealed partial class CloudLedger
         if (changed > 0)
         {
             Record(now, condition is Enabled ? "attached" : "draining", id, group, "", epoch, $"{balancer}:{port}");
+            Reroute();
         }
 
         return new CloudReply(StatusCodes.Status200OK, NodesWhere("balancer = $a AND server = $b", balancer, id)[0]);
@@ -65,14 +66,19 @@ internal sealed partial class CloudLedger
             ON CONFLICT (balancer, server) DO UPDATE SET connections = $g
             """,
             balancer, id, NumberOf(id), port, Enabled, Now(), connections).ExecuteNonQuery();
+        Reroute();
         return new CloudReply(StatusCodes.Status200OK, NodesWhere("balancer = $a AND server = $b", balancer, id)[0]);
     }
 
     /// <summary>Simulates an operator removing a load balancer node in the cloud's console.</summary>
-    public CloudReply RemoveNodeByOperator(string id, string balancer) =>
-        Statement("DELETE FROM nodes WHERE balancer = $a AND server = $b", balancer, id).ExecuteNonQuery() == 0
+    public CloudReply RemoveNodeByOperator(string id, string balancer)
+    {
+        var removed = Statement("DELETE FROM nodes WHERE balancer = $a AND server = $b", balancer, id).ExecuteNonQuery();
+        Reroute();
+        return removed == 0
             ? CloudReply.Error(StatusCodes.Status404NotFound, "NodeNotFoundError", $"Load balancer {balancer} has no node of server {id}.")
             : new CloudReply(StatusCodes.Status204NoContent, null);
+    }
 
     /// <summary>Lists a load balancer's nodes, including those that an operator added.</summary>
     public CloudReply Nodes(string balancer) => new(StatusCodes.Status200OK, new { nodes = NodesWhere("balancer = $a", balancer) });
@@ -97,6 +103,8 @@ internal sealed partial class CloudLedger
                 reader.GetString(0), reader.GetString(1), reader.GetInt32(2), reader.GetString(3), Time(reader.GetInt64(4)), reader.GetInt32(5)));
         }
 
-        return nodes;
+        return Fleet is { Backends: var backends }
+            ? nodes.ConvertAll(node => node with { Connections = Math.Max(node.Connections, backends.Connections(node)) })
+            : nodes;
     }
 }

@@ -110,6 +110,11 @@ internal sealed partial class CloudLedger : IDisposable
             return CloudReply.Error(StatusCodes.Status403Forbidden, "OverQuotaError", $"Group {group} has {quota} servers, which is its quota.");
         }
 
+        if (OverLimit() is { } full)
+        {
+            return full;
+        }
+
         var number = Insert(group, name, token, epoch, label, launch, trouble);
         if (trouble.Twice)
         {
@@ -338,8 +343,10 @@ internal sealed partial class CloudLedger : IDisposable
     private CloudReply Remove(string group, string id, long epoch, string detail)
     {
         var now = Now();
+        // Only the operator, who has no epoch, can delete a disowned server.
+        var deletable = epoch == 0 ? "deleted IS NULL" : Living;
         var removed = Statement(
-            $"UPDATE servers SET deleted = $c WHERE number = $a AND grp = $b AND {Living}", NumberOf(id), group, now).ExecuteNonQuery();
+            $"UPDATE servers SET deleted = $c WHERE number = $a AND grp = $b AND {deletable}", NumberOf(id), group, now).ExecuteNonQuery();
         if (removed == 0)
         {
             return NoServer(id);
@@ -363,6 +370,8 @@ internal sealed partial class CloudLedger : IDisposable
         while (reader.Read())
         {
             var status = !reader.IsDBNull(9) ? "DELETED" : reader.IsDBNull(7) || reader.GetInt64(7) > now ? "BUILD" : reader.GetString(8);
+            if (status is "ACTIVE" && Fleet is not null)
+                status = Fleet.StatusOf(IdOf(reader.GetInt64(0)));
             servers.Add(new CloudServer(
                 IdOf(reader.GetInt64(0)), reader.GetString(1), reader.GetString(2), status, TokenOf(reader.GetString(3)), reader.GetInt64(5),
                 Time(reader.GetInt64(6)), reader.GetString(4)));

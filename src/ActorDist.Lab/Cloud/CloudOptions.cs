@@ -1,4 +1,5 @@
 using System.Net;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Cloud;
 
@@ -14,6 +15,9 @@ internal sealed record CloudOptions(int Port, string Ledger, TimeSpan BuildTime,
 
     /// <summary>The loopback address that it listens on.</summary>
     public IPAddress Host { get; init; } = IPAddress.Loopback;
+
+    /// <summary>The choices for real servers, or null if servers are simulated.</summary>
+    public RealServerSpec? Servers { get; init; }
 
     /// <summary>The longest build time.</summary>
     public static readonly TimeSpan MaxBuildTime = TimeSpan.FromHours(1);

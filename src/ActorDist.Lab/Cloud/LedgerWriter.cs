@@ -55,6 +55,7 @@ internal sealed class LedgerWriter : IAsyncDisposable
                 }
 
                 _ledger.Commit();
+                await _ledger.MatchProcessesAsync();
                 foreach (var (call, reply) in batch)
                 {
                     call.Done.SetResult(reply);

@@ -53,6 +53,7 @@ internal static class ExperimentCommand
         new MachinesReplaced(),
         new DoubleExecution(),
         new RemoveTwo(),
+        new RealServers(),
         new PartitionOfASet(),
         new Bridge(),
         new PartitionExperiment(first: 3),

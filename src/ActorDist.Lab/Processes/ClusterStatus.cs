@@ -54,7 +54,10 @@ internal static class ClusterStatus
             totals?.Servers,
             totals?.Created,
             totals?.Refused,
-            state == NodeState.Ended ? null : cloud.Identity?.ResidentMebibytes);
+            state == NodeState.Ended ? null : cloud.Identity?.ResidentMebibytes)
+        {
+            LoadBalancer = cloud.Spec.Servers?.Balancer,
+        };
     }
 
     private static NodeStatus Of(NodeProcess node, MembersView[] views)
@@ -116,8 +119,11 @@ internal sealed record NodeStatus(
 internal sealed record CloudStatus(
     int? Pid, NodeState Process, string Http, long? Servers, long? Created, long? Refused, double? ResidentMebibytes)
 {
+    /// <summary>The address of the real servers' load balancers, or null if servers are simulated.</summary>
+    public Uri? LoadBalancer { get; init; }
+
     public override string ToString() =>
         $"cloud {Pid?.ToString() ?? "-"} {Process.ToString().ToLowerInvariant()} {Http}: {Servers?.ToString() ?? "-"} servers, "
         + $"{Created?.ToString() ?? "-"} ever created, {(Refused > 0 ? $"{Refused} calls of replaced owners refused, " : "")}"
-        + $"{ResidentMebibytes?.ToString("0") ?? "-"} MiB";
+        + $"{ResidentMebibytes?.ToString("0") ?? "-"} MiB{(LoadBalancer is null ? "" : $", load balancer {LoadBalancer}")}";
 }

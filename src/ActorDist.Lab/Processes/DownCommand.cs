@@ -26,6 +26,8 @@ internal static class DownCommand
             var alive = home.Alive;
             if (alive.Count == 0 && home.Cloud is null or { State: NodeState.Ended })
             {
+                // A killed cloud may have left real servers behind.
+                await new ClusterControl(home).KillAllAsync();
                 DefaultHome.Forget(home.Folder);
                 if (!isChosen)
                     RejectIfRunning(home, DefaultHome.Started());

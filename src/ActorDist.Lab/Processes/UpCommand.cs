@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using ActorDist.Bench.Commands;
+using ActorDist.Lab.Cloud.Servers;
 using ActorDist.Lab.Timelines;
 using ActorDist.Testbed.Processes;
 
@@ -50,10 +51,11 @@ internal static class UpCommand
             DefaultValueFactory = _ => CloudSpec.UsualBuildTime,
         };
 
+        var servers = new RealServerOptions();
         return new Command("up", "Start a cluster, a simulated cloud and a dashboard, and wait until every node is ready. "
             + "If the cluster is running, start its ended nodes and resume its paused ones. Example: cluster.sh up 5")
         {
-            nodes, replicas, profile, freePorts, settings, clockSkews, buildTime,
+            nodes, replicas, profile, freePorts, settings, clockSkews, buildTime, servers.Enabled, servers.Program, servers.Limit,
         }.WithAction(async (parsed, cancellation) =>
         {
             var home = ClusterCommand.OpenHome(parsed, mayCreate: parsed.GetValue(nodes) is not null);
@@ -77,12 +79,15 @@ internal static class UpCommand
                     (settings, !parsed.GetRequiredValue(settings).Except(kept.Settings, StringComparer.Ordinal).Any()),
                     (clockSkews, !parsed.GetRequiredValue(clockSkews).Except(kept.Nodes.Select(node => $"{node.Name}={node.ClockSkew}"), StringComparer.Ordinal).Any()),
                     (buildTime, string.Equals(parsed.GetValue(buildTime), kept.Cloud?.BuildTime, StringComparison.Ordinal)),
+                    .. servers.Compare(parsed, kept.Cloud?.Servers),
                 ];
                 var ignored = options.Where(each => !each.IsInEffect && parsed.GetResult(each.Option) is { Implicit: false }).Select(each => each.Option.Name);
                 return await CompleteAsync(home, count, [.. ignored], cancellation);
             }
 
-            await new ClusterControl(home).EndDashboardAsync(cancellation);
+            var real = servers.Read(parsed, parsed.GetValue(freePorts) ? FreePorts.Next() : RealServerSpec.DefaultBalancerPort);
+            // A cloud or dashboard that outlived the nodes would keep its old options.
+            await new ClusterControl(home).KillAllAsync();
             string[] faults = parsed.GetValue(profile) is "demo" ? ["actordist.faults.enabled=on"] : [];
             var spec = ClusterSpec.Of(
                 count.Value,
@@ -92,7 +97,7 @@ internal static class UpCommand
             {
                 Replicas = storing ?? KeptReplicas(earlier, count.Value),
                 UsesPermit = true,
-                Cloud = CloudSpec.Of(parsed.GetValue(freePorts), parsed.GetRequiredValue(buildTime)),
+                Cloud = CloudSpec.Of(parsed.GetValue(freePorts), parsed.GetRequiredValue(buildTime)) with { Servers = real },
                 DashboardPort = parsed.GetValue(freePorts) ? FreePorts.Next() : DashboardProcess.DefaultPort,
             };
             spec = parsed.GetRequiredValue(clockSkews).Aggregate(spec, WithClockSkew);
@@ -109,6 +114,8 @@ internal static class UpCommand
             }
 
             Console.WriteLine($"  cloud  {home.Cloud!.Spec.Http}");
+            if (real is not null)
+                Console.WriteLine($"  load balancer  {real.Balancer}  for up to {real.Limit} real servers");
             Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
             await StartDashboardAsync(home, cancellation);
             Console.WriteLine(Installation.Current.Hint("Inspect: cluster.sh status   Kill a node: cluster.sh kill n2   Stop: cluster.sh down"));

@@ -15,20 +15,25 @@ internal sealed class GroupClient(Uri node, string tenant)
     /// <param name="most">Its maximum number of servers.</param>
     /// <param name="changes">The capacity change of each policy to create.</param>
     /// <param name="key">The idempotency key.</param>
+    /// <param name="launch">The <c>args</c> of its launch configuration, or null for a plain server.</param>
     /// <param name="cancellation">Cancels the request.</param>
     /// <exception cref="HttpRequestException">The request timed out or was rejected.</exception>
     public async Task<GroupHandle> CreateAsync(
-        string name, int most, IReadOnlyList<int> changes, string key, CancellationToken cancellation)
+        string name, int most, IReadOnlyList<int> changes, string key, object? launch, CancellationToken cancellation)
     {
-        var created = (await PostAsync(_groups, NodeHttp.Json(Definition(name, most, changes)), key, ChangeTimeout, cancellation)).Read<CreatedBody>(_groups).Group;
+        var created = (await PostAsync(_groups, NodeHttp.Json(Definition(name, most, changes, launch)), key, ChangeTimeout, cancellation)).Read<CreatedBody>(_groups).Group;
         return new GroupHandle(tenant, created.Id, name, created.ScalingPolicies.ToDictionary(policy => policy.Change, policy => policy.Id));
     }
 
-    /// <summary>The request body of <see cref="CreateAsync"/>.</summary>
-    public static object Definition(string name, int most, IReadOnlyList<int> changes) => new
+    /// <summary>Creates an empty scaling group of plain servers.</summary>
+    public Task<GroupHandle> CreateAsync(string name, int most, IReadOnlyList<int> changes, string key, CancellationToken cancellation) =>
+        CreateAsync(name, most, changes, key, launch: null, cancellation);
+
+    /// <summary>The request body that creates a group.</summary>
+    public static object Definition(string name, int most, IReadOnlyList<int> changes, object? launch = null) => new
     {
         GroupConfiguration = new { Name = name, Cooldown = 0, MinEntities = 0, MaxEntities = most, Metadata = new { } },
-        LaunchConfiguration = new { Type = "launch_server", Args = new { Server = new { FlavorRef = "small", ImageRef = "base" } } },
+        LaunchConfiguration = new { Type = "launch_server", Args = launch ?? new { Server = new { FlavorRef = "small", ImageRef = "base" } } },
         ScalingPolicies = changes.Select(change => new { Name = $"by {change:+0;-0}", Type = "webhook", Cooldown = 0, Change = change }),
     };
 

@@ -22,7 +22,7 @@ internal sealed record CloudServer(
 /// <param name="Port">The server's port.</param>
 /// <param name="Condition">ENABLED, or DRAINING if it gets no new connections.</param>
 /// <param name="Changed">When the condition last changed, in UTC.</param>
-/// <param name="Connections">The connection count, as set by the operator.</param>
+/// <param name="Connections">The open requests of a real server, or the count that the operator set if that is higher.</param>
 internal sealed record CloudNode(string Balancer, string Server, int Port, string Condition, DateTimeOffset Changed, int Connections);
 
 /// <summary>The cloud's record of one performed or rejected call.</summary>

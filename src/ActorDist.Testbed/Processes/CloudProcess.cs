@@ -16,6 +16,16 @@ internal sealed class CloudProcess(string folder, CloudSpec spec) : OwnedProcess
     /// <summary>Its HTTP routes.</summary>
     public CloudClient Client { get; } = new(spec.Http);
 
+    private string Ledger => Path.Combine(DataFolder, "cloud.db");
+
+    /// <summary>Ends the cloud if it is running, and any real servers that it left behind.</summary>
+    public async Task EndWithServersAsync(TimeSpan timeout, CancellationToken cancellation)
+    {
+        await EndAsync(timeout, cancellation);
+        if (spec.Servers is not null)
+            await new ServerPidFiles(Ledger).KillAllAsync(cancellation);
+    }
+
     /// <summary>Starts the cloud with its existing ledger and waits until it answers.</summary>
     /// <exception cref="ClusterException">It runs already, ended, or did not answer in time.</exception>
     public async Task StartAsync(CancellationToken cancellation)
@@ -23,8 +33,11 @@ internal sealed class CloudProcess(string folder, CloudSpec spec) : OwnedProcess
         Directory.CreateDirectory(DataFolder);
         Launch(
             Executable,
-            ["cloud", "--host", spec.Host, "--port", spec.Port.ToString(), "--ledger", Path.Combine(DataFolder, "cloud.db"), "--build-time", spec.BuildTime],
-            [spec.Port]);
+            [
+                "cloud", "--host", spec.Host, "--port", spec.Port.ToString(), "--ledger", Ledger, "--build-time", spec.BuildTime,
+                .. spec.Servers?.Arguments() ?? [],
+            ],
+            spec.Servers is { } servers ? [spec.Port, servers.BalancerPort] : [spec.Port]);
         var answers = await Polling.UntilAsync(
             async token => State == NodeState.Ended || await Client.AnswersAsync(token), StartTimeout, TimeSpan.FromMilliseconds(50), cancellation);
         if (!answers || State == NodeState.Ended)

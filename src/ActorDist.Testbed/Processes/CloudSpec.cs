@@ -19,6 +19,9 @@ internal sealed record CloudSpec(int Port, string BuildTime)
     /// <summary>The loopback address that it listens on.</summary>
     public string Host { get; init; } = NodeSpec.Loopback;
 
+    /// <summary>The choices for real servers, or null if servers are simulated.</summary>
+    public RealServerSpec? Servers { get; init; }
+
     /// <summary>The base of its HTTP routes.</summary>
     [JsonIgnore]
     public Uri Http => new($"http://{Host}:{Port}/");

@@ -143,8 +143,8 @@ internal sealed class ClusterControl(ClusterHome home)
         return null;
     }
 
-    private Task<bool> EndCloudAsync(TimeSpan timeout, CancellationToken cancellation) =>
-        home.Cloud?.EndAsync(timeout, cancellation) ?? Task.FromResult(true);
+    private Task EndCloudAsync(TimeSpan timeout, CancellationToken cancellation) =>
+        home.Cloud?.EndWithServersAsync(timeout, cancellation) ?? Task.CompletedTask;
 
     /// <summary>
     /// Fails early if the started nodes are not a majority of the folder's existing replicas, because none would ever become ready.

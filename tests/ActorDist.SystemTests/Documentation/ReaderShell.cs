@@ -69,7 +69,8 @@ public sealed partial class ReaderShell : IAsyncDisposable
 
     private IEnumerable<(int Documented, int Actual)> Ports() => new ClusterHome(_home).Nodes
         .SelectMany(node => PortsOf(NodeSpec.WithDefaultPorts(node.Spec.Number)).Zip(PortsOf(node.Spec)))
-        .Concat(new ClusterHome(_home).Dashboard is { } page ? [(DashboardProcess.DefaultPort, page.Http.Port)] : []);
+        .Concat(new ClusterHome(_home).Dashboard is { } page ? [(DashboardProcess.DefaultPort, page.Http.Port)] : [])
+        .Concat(new ClusterHome(_home).Cloud?.Spec.Servers is { } real ? [(RealServerSpec.DefaultBalancerPort, real.BalancerPort)] : []);
 
     private static int[] PortsOf(NodeSpec node) => [node.Port, node.HttpPort, node.Http2Port, node.PbmPort];
 

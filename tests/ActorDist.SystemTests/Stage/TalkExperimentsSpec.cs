@@ -14,6 +14,7 @@ public sealed class TalkExperimentsSpec
     [InlineData("reorder cart fallacies vector-clocks")]
     [InlineData("cap session-guarantees serializable-read bridge")]
     [InlineData("remove-two partition-of-a-set")]
+    [InlineData("real-servers")]
     public async Task Should_confirm_their_claims(string names)
     {
         var cancellation = TestContext.Current.CancellationToken;

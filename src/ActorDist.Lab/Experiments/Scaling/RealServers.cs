@@ -1,0 +1,34 @@
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Experiments.Scaling;
+
+/// <summary>Scales web server processes under traffic. The evidence comes from the operating system and the web clients.</summary>
+internal sealed class RealServers : IClusterExperiment
+{
+    /// <inheritdoc/>
+    public string Name => "real-servers";
+
+    /// <inheritdoc/>
+    public string Claim =>
+        "While a group of web servers grows, loses its owner and shrinks, the operating system shows exactly the requested processes, "
+        + "and no web request fails.";
+
+    /// <inheritdoc/>
+    public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []) with
+    {
+        Cloud = CloudSpec.Of(freePort: true, "0") with
+        {
+            Servers = new RealServerSpec(Program: null, Environment.CurrentDirectory, RealServerSpec.DefaultLimit, FreePorts.Next()),
+        },
+    };
+
+    /// <inheritdoc/>
+    public bool NeedsSharedNetwork => true;
+
+    /// <inheritdoc/>
+    public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
+    {
+        await using var traffic = new WebTraffic(cluster.Cloud.Spec.Servers!.Balancer);
+        return await new RealServersRun(cluster, traffic, cancellation).RunAsync();
+    }
+}
