@@ -1,16 +1,34 @@
 #!/usr/bin/env bash
 # Installs the tools that the full test tier and lint.sh use: missing Debian packages (as root or with sudo), and inside this checkout locked
-# npm packages, PowerShell, promtool and OpenSSL for Arm64. The default test tier needs none of them.
+# npm packages, PowerShell, promtool, nginx and OpenSSL for Arm64. The default test tier needs none of them.
+#   --openstack   instead unpacks Debian 12's Keystone and Nova into artifacts/openstack (about 350 MB), for OpenStackGuideSpec
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-if [[ $# -gt 0 ]]; then
+
+# unpack FOLDER PACKAGE...: extracts the packages and their missing dependencies. Installing them would start services.
+unpack() {
+  local folder=$1 packages
+  shift
+  mapfile -t packages < <(apt-get --simulate --no-install-recommends install "$@" | awk '$1 == "Inst" { print $2 }')
+  rm -rf "$folder.partial" && mkdir -p "$folder.partial" &&
+    (cd "$folder.partial" && apt-get -qq download "$@" "${packages[@]}" &&
+      printf '%s\n' ./*.deb | xargs -I {} dpkg-deb -x {} . && rm ./*.deb) &&
+    mv "$folder.partial" "$folder"
+}
+
+if [[ $* == --openstack ]]; then
+  echo "Unpacking Keystone and Nova"
+  [[ -d artifacts/openstack ]] ||
+    unpack artifacts/openstack python3-{keystone,nova,placement,oslotest,wsgi-intercept,testresources,testscenarios,ddt}
+  exit
+elif [[ $# -gt 0 ]]; then
   sed -n '2,/^set /{s/^# \{0,1\}//p;}' scripts/install-test-tools.sh
   [[ $1 == --help ]] && exit 0 || exit 2
 fi
 
 missing=()
 # A program, followed by its package if that has another name.
-for tool in chromium curl faketime haproxy ip:iproute2 iptables npm shellcheck strace; do
+for tool in chromium curl faketime haproxy ip:iproute2 iptables npm pyflakes3 shellcheck strace; do
   PATH=$PATH:/usr/sbin command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
 done
 # The browser tests measure text, so they need the font that Chromium recommends.
@@ -54,6 +72,11 @@ if ! PATH=$PATH:artifacts/tools command -v promtool >/dev/null; then
   (cd artifacts/tools && apt-get -qq download prometheus &&
     dpkg-deb --fsys-tarfile prometheus_*.deb | tar -x --strip-components 3 ./usr/bin/promtool && rm prometheus_*.deb) ||
     echo "warning: promtool could not be downloaded, so the test of the alerts will be skipped." >&2
+fi
+
+if [[ ! -d artifacts/nginx ]]; then
+  echo "Unpacking nginx"
+  unpack artifacts/nginx nginx || echo "warning: nginx could not be downloaded, so the test behind a proxy will be skipped." >&2
 fi
 
 PATH=$PATH:artifacts/tools command -v pwsh >/dev/null || dotnet tool install PowerShell --version 7.6.10 --tool-path artifacts/tools

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Runs the C# analyzers, shellcheck on shell scripts, ESLint on JavaScript, and tsc --checkJs on JavaScript outside tests/.
+# Runs the C# analyzers, shellcheck, Pyflakes, ESLint on JavaScript, and tsc --checkJs on JavaScript outside tests/.
 #   lint.sh           the solution, and every script of ours that tests/lint/exempt.txt does not list
 #   lint.sh FILE...   these scripts or .csproj files, by their paths from the repository root
-# install-test-tools.sh installs the three tools. Exit code 0: clean. 1: findings. 2: a tool or file is missing.
+# install-test-tools.sh installs the tools. Exit code 0: clean. 1: findings. 2: a tool or file is missing.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 if [[ ${1:-} == -* ]]; then
@@ -29,12 +29,13 @@ if [[ $# -eq 0 ]]; then
   mapfile -t files <<<"$listed"
 fi
 
-shell=() javascript=() typed=() projects=()
+shell=() javascript=() typed=() python=() projects=()
 for file in "${files[@]}"; do
   [[ -f $file ]] || continue
   case $file in
     ActorDist.sln | *.csproj) projects+=("$file") ;;
     *.sh | *.bash) shell+=("$file") ;;
+    *.py) python+=("$file") ;;
     *.js | *.mjs | *.cjs)
       javascript+=("$file")
       [[ $file == tests/* ]] || typed+=("$file")
@@ -44,6 +45,10 @@ for file in "${files[@]}"; do
 done
 
 status=0
+if [[ ${#python[@]} -gt 0 ]]; then
+  pyflakes=$(command -v pyflakes3 || command -v pyflakes) || missing "pyflakes was not found. Run ./scripts/install-test-tools.sh."
+  "$pyflakes" "${python[@]}" || status=1
+fi
 [[ ${#shell[@]} -eq 0 ]] || shellcheck --external-sources "${shell[@]}" || status=1
 [[ ${#javascript[@]} -eq 0 ]] || eslint --config tests/lint/eslint.config.mjs --max-warnings 0 "${javascript[@]}" || status=1
 # A node serves both asset folders under one path. tsc accepts rootDirs only from a file.
@@ -60,7 +65,7 @@ if [[ ${#typed[@]} -gt 0 ]] && ! errors=$(tsc --allowJs --checkJs --noEmit --str
   awk -F '(' 'NR == FNR { exempt[$0]; next } !/^ / { shown = !($1 in exempt) } shown { print; found = 1 } END { exit found }' \
     tests/lint/exempt.txt - <<<"$errors" || status=1
 fi
-echo "Linted ${#shell[@]} shell and ${#javascript[@]} JavaScript files; type-checked ${#typed[@]}."
+echo "Linted ${#shell[@]} shell, ${#python[@]} Python and ${#javascript[@]} JavaScript files; type-checked ${#typed[@]}."
 # A Debug build leaves the programs of the other scripts as they are.
 for file in "${projects[@]}"; do
   echo "Analyzing $file ..."

@@ -23,6 +23,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           description: Restart the node. If its disk is lost, use pbm replicas replace.
+      - alert: ActorDistNodeRestarts
+        expr: resets(dotnet_process_cpu_time_seconds_total{job="actordist", cpu_mode="user"}[30m]) >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps restarting"
+          description: Read its log. Exit code 255 means that the other members removed it, usually because of the network.
       - alert: ActorDistMemberUnreachable
         expr: max(actordist_cluster_unreachable{job="actordist"}) > 0
         for: 2m
@@ -39,6 +45,36 @@ groups:
         annotations:
           summary: "Some {{ $labels.actordist_region }} shards do not run"
           description: Requests for these shards time out. pbm cluster doctor gives the reason.
+      - alert: ActorDistCloudMissing
+        expr: actordist_cloud_configured{job="actordist"} == 0 and on () max(actordist_servers_desired{job="actordist"}) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Groups require servers, but {{ $labels.instance }} has no cloud"
+          description: Set actordist.autoscale.cloud.url or actordist.autoscale.cloud.openstack.cloud on every node.
+      - alert: ActorDistCloudCallsFail
+        expr: >-
+          sum by (instance, actordist_operation) (rate(actordist_cloud_calls_total{job="actordist", actordist_outcome="failed"}[5m]))
+          / sum by (instance, actordist_operation) (rate(actordist_cloud_calls_total{job="actordist"}[5m])) > 0.5
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "Most {{ $labels.actordist_operation }} calls from {{ $labels.instance }} to the cloud fail"
+          description: pbm cluster doctor shows the error. Check the cloud and the node's credentials.
+      - alert: ActorDistGroupsFail
+        expr: max(actordist_groups_failing{job="actordist"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} scaling groups cannot reach their desired size"
+          description: pbm cluster doctor names the first groups and their errors, such as an exceeded quota.
+      - alert: ActorDistOverloaded
+        expr: sum by (instance) (rate(actordist_admission_rejected_total{job="actordist"}[5m])) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} rejects operations because of overload"
+          description: Reduce the load. If the CPUs are idle, raise actordist.admission.max-running.
       - alert: ActorDistReplicaMissing
         expr: min by (actordist_store) (actordist_replicas_answering{job="actordist"} - actordist_replicas_expected{job="actordist"}) < 0
         for: 5m

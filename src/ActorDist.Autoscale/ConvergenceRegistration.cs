@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Cloud.OpenStack;
 using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.Monitoring;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
 using ActorDist.Cluster.Registers;
@@ -23,6 +24,7 @@ public static class ConvergenceRegistration
     {
         services.AddSingleton(settings);
         services.AddSingleton<CloudTraffic>();
+        services.AddSingleton<CloudCalls>();
         services.AddSingleton(cloud);
         services.AddSingleton<CloudConsole>();
         services.AddSingleton<ScalingGroups>();
@@ -66,8 +68,9 @@ public static class ConvergenceRegistration
             .WithCustomSerializer("convergence", [typeof(IConvergenceMessage)], system => new ConvergenceSerializer(system))
             .WithActors((system, registry, services) =>
             {
-                var parts = new ConvergenceParts(
-                    services.GetService<IGroupRecords>()!, services.GetService<ICloud>()!, settings, services.GetService<TimeProvider>()!)
+                var time = services.GetService<TimeProvider>()!;
+                var monitored = new MonitoredCloud(services.GetService<ICloud>()!, services.GetService<CloudCalls>() ?? new(time));
+                var parts = new ConvergenceParts(services.GetService<IGroupRecords>()!, monitored, settings, time)
                 {
                     FollowUps = services.GetService<FollowUps>() ?? new FollowUps(),
                 };

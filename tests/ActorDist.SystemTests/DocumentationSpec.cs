@@ -16,7 +16,8 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
     [
         .. Directory.GetFiles(Script.Root, "*.md").Concat(Directory.GetFiles(Path.Combine(Script.Root, "docs"), "*.md"))
             .Select(path => Path.GetRelativePath(Script.Root, path))
-            .Where(page => page is not ("docs/production.md" or PackageGuide.Page) && Examples(page).Length > 0)
+            .Where(page => page is not ("docs/production.md" or PackageGuide.Page or OpenStack.OpenStackGuideSpec.Guide))
+            .Where(page => Examples(page).Length > 0)
             .Order(StringComparer.Ordinal),
     ];
 

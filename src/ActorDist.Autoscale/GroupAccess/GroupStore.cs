@@ -41,13 +41,18 @@ internal sealed class GroupStore
     public GroupNames Names { get; }
 
     /// <inheritdoc cref="ScalingGroups.ComesBeforeAsync"/>
-    public async Task<bool> ComesBeforeAsync(string tenant, DateTimeOffset moment, string? key)
+    public Task<bool> ComesBeforeAsync(string tenant, DateTimeOffset moment, string? key)
     {
         var isBefore = _time.GetUtcNow() < moment;
+        return PassesAsync($"arrival at {tenant} before {moment:O}", key, () => Task.FromResult(isBefore));
+    }
+
+    /// <summary>Runs a check whose result can change. Once it has passed under a key, every retry passes too.</summary>
+    public async Task<bool> PassesAsync(string scope, string? key, Func<Task<bool>> check)
+    {
         if (key is null || _effects is null)
-            return isBefore;
-        var choice = await _effects.ChooseAsync(
-            $"arrival at {tenant} before {moment:O}", key, request: default, () => Task.FromResult<byte[]>(isBefore ? [1] : []));
+            return await check();
+        var choice = await _effects.ChooseAsync(scope, key, request: default, async () => await check() ? [1] : []);
         return choice.Standing == ClaimStanding.Answered ? !choice.Answer.IsEmpty : throw new QuorumUnavailableException(choice.Reason);
     }
 }

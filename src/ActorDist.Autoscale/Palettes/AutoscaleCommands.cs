@@ -19,6 +19,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
     private const int MaxKey = 256;
     private const int ConcurrentReads = 32;
     private readonly ScalingGroups _groups;
+    private readonly ILaunchReader? _launches;
 
     public AutoscaleCommands(
         ScalingGroups groups,
@@ -26,10 +27,12 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         ScalingRequestSettings requests,
         RequestTelemetry telemetry,
         GroupEffectStore? effects,
-        RequestLoad.Admit? admit)
+        RequestLoad.Admit? admit,
+        ILaunchReader? launches)
         : base(AutoscalePalette.Definition)
     {
-        _groups = groups;
+        (_groups, _launches) = (groups, launches);
+        ProcessLaunches();
         ProcessRequests(requests, telemetry, effects, admit);
         Process("create", (_, arguments) =>
         {
@@ -41,7 +44,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
 
             var configuration = new GroupConfiguration(
                 Text(arguments, "name")!, arguments.Integer("cooldown", 0, GroupLimits.MaxCooldownSeconds), min, max, DeletionOrder.OldestFirst, []);
-            Answer(() => CreateAsync(Text(arguments, "tenant")!, Text(arguments, "key"), configuration));
+            Answer(() => CreateAsync(Text(arguments, "tenant")!, Text(arguments, "key"), configuration, arguments.ArgumentValue("launch")));
         });
         Process("groups", (command, arguments) =>
             Answer(() => ListAsync(Text(arguments, "tenant"), arguments.Has("long"), command.IsForTerminal)));
@@ -158,9 +161,6 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
                     : CommandFault.Refused,
             };
     }
-
-    private async Task<CommandResponse> CreateAsync(string tenant, string? key, GroupConfiguration configuration) =>
-        Named($"{tenant}/{configuration.Name}", await _groups.CreateAsync(tenant, key, configuration, "{}"u8.ToArray(), []), "created");
 
     private static CommandResponse Named(string name, GroupAnswer answer, string what) =>
         Row(answer, what).OnTerminal(() => AutoscaleTables.Decision(name, answer, what is Decided ? "done" : what));

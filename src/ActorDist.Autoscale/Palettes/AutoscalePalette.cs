@@ -39,7 +39,12 @@ public sealed class AutoscalePalette(
             .WithArgument(b => b.WithName("max")
                 .WithDescription("the maximum number of servers").WithSwitch("--max").WithDefaultValues("1000"))
             .WithArgument(b => b.WithName("cooldown").WithDescription("seconds between executed policies").WithSwitch("--cooldown").WithDefaultValues("0"))
-            .WithArgument(Key).Build(),
+            .WithArgument(b => Launch(b)).WithArgument(Key).Build(),
+        new CommandDefinitionBuilder().WithName("launch")
+            .WithDescription("shows a group's launch configuration").WithArgument(Group).Build(),
+        new CommandDefinitionBuilder().WithName("set-launch")
+            .WithDescription("checks and sets the launch configuration of a group's future servers")
+            .WithArgument(Group).WithArgument(b => Launch(b).IsMandatory(true)).WithArgument(Key).Build(),
         new CommandDefinitionBuilder().WithName("groups").WithDescription("lists the groups: autoscale groups -t default --long")
             .WithArgument(b => b.WithName("tenant").WithDescription("only this tenant's groups")
                 .WithSwitch("-t").WithSwitch("-T").WithSwitch("--tenant"))
@@ -97,12 +102,19 @@ public sealed class AutoscalePalette(
 
     /// <inheritdoc />
     public override Props HandlerProps => TracedCommands.Around(
-        Props.Create(() => new AutoscaleCommands(groups, explainer, requests, telemetry, effects, Admit)),
+        Props.Create(() => new AutoscaleCommands(groups, explainer, requests, telemetry, effects, Admit, Launches)),
         arguments => RequestTrace.SubjectsAsync(groups, arguments.Required("id"), arguments.Required("group")),
         RequestPhases.Of);
 
     /// <summary>Null in a host without admission control.</summary>
     internal RequestLoad.Admit? Admit { get; init; }
+
+    /// <summary>Null in a host without the HTTP API.</summary>
+    internal ILaunchReader? Launches { get; init; }
+
+    private static ArgumentDefinitionBuilder Launch(ArgumentDefinitionBuilder argument) => argument.WithName("launch")
+        .WithDescription("""the launch configuration: {"type":"launch_server","args":{"server":{"flavorRef":"ID","imageRef":"ID"}}}""")
+        .WithSwitch("--launch");
 
     private static void Id(ArgumentDefinitionBuilder argument) =>
         argument.WithName("id").WithDescription("the request ID").WithSwitch("-i").WithSwitch("-I").WithSwitch("--id").IsMandatory(true).WithDefaultValue("order-1");

@@ -135,7 +135,7 @@ internal sealed record Assessment(
     /// </summary>
     private IEnumerable<HealthFinding> OtherProblems() => Probe is null ? [] : Findings.Where(finding => finding.Status != HealthStatus.Ok
         && (finding.Check is NodeChecks.Disk or "certificates" or "budgets" or "restore" or "access" or NodeChecks.ReplicaChange
-                or PartitionHealth.Name
+                or PartitionHealth.Name or "cloud-calls"
             || (finding.Check is "clocks" && Nodes.Any(node => node.Report is not null))));
 
     private IEnumerable<string> Commands(SeenNode[] seen)

@@ -14,6 +14,9 @@ internal sealed record RegionHealth(string Type, int Shards, bool HasCoordinator
     /// </summary>
     private const long StallMs = 5000;
 
+    /// <summary>The shards that this node runs, if known.</summary>
+    public int? Hosted { get; init; }
+
     public bool IsComplete => Unallocated == 0;
 
     public bool IsStalled => (!HasCoordinator || Unallocated > 0) && At - Since >= StallMs;

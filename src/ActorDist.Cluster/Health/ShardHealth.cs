@@ -20,7 +20,7 @@ internal sealed class ShardHealth
 
     public void Start(ActorSystem system) => system.ActorOf(Props.Create(() => new Prober(this)).WithDeploy(Deploy.Local), "shard-health");
 
-    private static async Task<RegionHealth> ProbeAsync(IActorRef region, string type, string[] shards)
+    private static async Task<RegionHealth> ProbeAsync(IActorRef region, string type, string[] shards, Address self)
     {
         // Two queries are needed to tell the failures apart. Both replies are empty if the region has no coordinator, and the statistics
         // are also empty if any region does not answer.
@@ -31,7 +31,10 @@ internal sealed class ShardHealth
         int? unallocated = stats.IsCompletedSuccessfully && (await stats).Regions is { Count: > 0 } regions
             ? shards.Except(regions.Values.SelectMany(each => each.Stats.Keys.Concat(each.Failed)), StringComparer.Ordinal).Count()
             : null;
-        return new RegionHealth(type, shards.Length, hasCoordinator, unallocated, Environment.TickCount64);
+        return new RegionHealth(type, shards.Length, hasCoordinator, unallocated, Environment.TickCount64)
+        {
+            Hosted = unallocated is null ? null : (await stats).Regions.GetValueOrDefault(self)?.Stats.Count,
+        };
     }
 
     private sealed class Prober : ReceiveActor, IWithTimers
@@ -46,7 +49,10 @@ internal sealed class ShardHealth
             Receive<Probe>(probe =>
             {
                 foreach (var (type, shards) in types.Where(each => sharding.ShardTypeNames.Contains(each.Key)))
-                    _ = ProbeAsync(sharding.ShardRegion(type), type, shards).PipeTo(Self, success: result => new Probed(result));
+                {
+                    _ = ProbeAsync(sharding.ShardRegion(type), type, shards, _cluster.SelfAddress)
+                        .PipeTo(Self, success: result => new Probed(result));
+                }
             });
             Receive<Probed>(probed =>
             {

@@ -30,6 +30,7 @@ internal static class UpCommand
         {
             Description = "How many nodes of a new cluster store data. The others only serve clients and host shards. Default: all.",
         };
+        var cloud = CloudChoice.CreateOption();
         var freePorts = new Option<bool>("--free-ports")
         {
             Description = "Use free ports instead of the defaults (n1: 4053, HTTP 8081, HTTP/2 9081, pbm 9110).",
@@ -55,7 +56,7 @@ internal static class UpCommand
         return new Command("up", "Start a cluster, a simulated cloud and a dashboard, and wait until every node is ready. "
             + "If the cluster is running, start its ended nodes and resume its paused ones. Example: cluster.sh up 5")
         {
-            nodes, replicas, profile, freePorts, settings, clockSkews, buildTime, servers.Enabled, servers.Program, servers.Limit,
+            nodes, replicas, profile, cloud, freePorts, settings, clockSkews, buildTime, servers.Enabled, servers.Program, servers.Limit,
         }.WithAction(async (parsed, cancellation) =>
         {
             var home = ClusterCommand.OpenHome(parsed, mayCreate: parsed.GetValue(nodes) is not null);
@@ -75,6 +76,7 @@ internal static class UpCommand
                 (Option Option, bool IsInEffect)[] options =
                 [
                     (profile, string.Equals(parsed.GetValue(profile), kept.Profile, StringComparison.Ordinal)),
+                    (cloud, CloudChoice.IsInEffect(parsed.GetValue(cloud), kept)),
                     (freePorts, parsed.GetValue(freePorts) == kept.FreePorts),
                     (settings, !parsed.GetRequiredValue(settings).Except(kept.Settings, StringComparer.Ordinal).Any()),
                     (clockSkews, !parsed.GetRequiredValue(clockSkews).Except(kept.Nodes.Select(node => $"{node.Name}={node.ClockSkew}"), StringComparer.Ordinal).Any()),
@@ -101,6 +103,9 @@ internal static class UpCommand
                 DashboardPort = parsed.GetValue(freePorts) ? FreePorts.Next() : DashboardProcess.DefaultPort,
             };
             spec = parsed.GetRequiredValue(clockSkews).Aggregate(spec, WithClockSkew);
+            spec = CloudChoice.Apply(parsed.GetValue(cloud), spec, earlier);
+            if (real is not null && spec.Cloud is null)
+                throw new ClusterException($"{servers.Enabled.Name} requires the local cloud. Pass --cloud simulated.");
             var clock = Stopwatch.StartNew();
             await StartProgress.ShowAsync(
                 $"starting {spec.Nodes.Count} nodes",
@@ -113,7 +118,7 @@ internal static class UpCommand
                 Console.WriteLine($"  {node.Name}  {node.Spec.Http}  pbm {node.Spec.Host}:{node.Spec.PbmPort}");
             }
 
-            Console.WriteLine($"  cloud  {home.Cloud!.Spec.Http}");
+            Console.WriteLine($"  cloud  {CloudChoice.Describe(spec)}");
             if (real is not null)
                 Console.WriteLine($"  load balancer  {real.Balancer}  for up to {real.Limit} real servers");
             Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));

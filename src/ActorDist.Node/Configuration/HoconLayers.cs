@@ -29,6 +29,9 @@ public static class HoconLayers
         "actordist.autoscale.cloud.openstack.cacert", "actordist.node.bootstrap-permit",
     ];
 
+    private static readonly string[] OpenStackSelectors =
+        ["actordist.autoscale.cloud.openstack.cloud", "actordist.autoscale.cloud.openstack.auth-url"];
+
     private const string EnvironmentPrefix = "ACTORDIST__";
 
     /// <summary>The settings of a node.</summary>
@@ -43,11 +46,20 @@ public static class HoconLayers
             throw new SettingException($"--profile must be one of {string.Join(", ", Profiles)}; it is '{options.Profile}'.");
         }
 
+        // The stage profile extends the lab profile with different downing rules.
+        string[] files = options.Profile is Stage ? ["lab.conf", "stage.conf"] : [options.Profile + ".conf"];
+        var settings = Layer(folder, files, options, environment);
+        return OpenStackSelectors.Any(path => settings.GetString(path) is { Length: > 0 })
+            ? Layer(folder, [.. files, "openstack.conf"], options, environment)
+            : settings;
+    }
+
+    private static Config Layer(string folder, string[] files, NodeOptions options, IDictionary environment)
+    {
         var defaults = ReadFile(Path.Combine(folder, "actordist.conf"));
         var known = new KnownSettings(defaults);
         var settings = defaults;
-        // The stage profile extends the lab profile with different downing rules.
-        foreach (var file in options.Profile is Stage ? ["lab.conf", "stage.conf"] : (string[])[options.Profile + ".conf"])
+        foreach (var file in files)
         {
             var profile = ReadFile(Path.Combine(folder, file));
             known.Check(profile, file);

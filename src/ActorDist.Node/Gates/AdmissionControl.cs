@@ -20,8 +20,13 @@ internal sealed class AdmissionControl : IDisposable
 
     public AdmissionControl(AdmissionSettings settings, TimeProvider time, Func<bool> hasUnreachableMember)
     {
-        _newStore = _ => new Store(new AdmissionQueue(settings.MaxRunning, settings.MaxWait), time, hasUnreachableMember);
         _rejected = _meter.CreateCounter<long>("actordist.admission.rejected", "{operation}", "Client operations rejected because of overload");
+        _newStore = name =>
+        {
+            // Prometheus sees no increase in the first sample of a series.
+            _rejected.Add(0, new KeyValuePair<string, object?>("store", name));
+            return new Store(new AdmissionQueue(settings.MaxRunning, settings.MaxWait), time, hasUnreachableMember);
+        };
         IsEnabled = settings.IsEnabled;
     }
 

@@ -22,7 +22,7 @@ internal static class JsonBody
         return body.Span.Trim(" \t\r\n"u8).IsEmpty ? null : Parse(body.Span);
     }
 
-    private static JsonElement Parse(ReadOnlySpan<byte> body)
+    public static JsonElement Parse(ReadOnlySpan<byte> body)
     {
         if (!System.Text.Unicode.Utf8.IsValid(body))
             throw new JsonException("the JSON is not valid UTF-8. Convert it, or name its charset in Content-Type.");

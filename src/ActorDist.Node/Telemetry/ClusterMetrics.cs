@@ -53,6 +53,7 @@ public sealed class ClusterMetrics : IDisposable
             },
             "1",
             "This node's suspicion of each other member (phi accrual failure detector)");
+        ShardGauge("hosted", region => region.Hosted, "Shards that run on this node");
         ShardGauge("unallocated", region => region.Unallocated, "Shards that no region runs. Absent while a region does not answer");
         ShardGauge("coordinator", region => region.HasCoordinator ? 1 : 0, "1 if the shard coordinator answers this node");
         _meter.CreateObservableGauge(

@@ -19,6 +19,16 @@ public sealed class HoconLayersTests
         Assert.Equal("5ms", Load(demo with { Overrides = [GossipInterval + "=5ms"] }, environment).GetString(GossipInterval));
     }
 
+    [Theory]
+    [InlineData("5s")]
+    [InlineData("30s", "openstack.cloud=shop")]
+    [InlineData("5s", "openstack.cloud=shop", "timeout=5s")]
+    public void Should_give_OpenStack_its_own_defaults(string timeout, params string[] settings)
+    {
+        var options = new NodeOptions { Overrides = [.. settings.Select(setting => $"actordist.autoscale.cloud.{setting}")] };
+        Assert.Equal(timeout, Load(options).GetString("actordist.autoscale.cloud.timeout"));
+    }
+
     [Fact]
     public void Should_put_options_where_their_settings_are()
     {

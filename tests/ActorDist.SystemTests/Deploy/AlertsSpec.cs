@@ -17,6 +17,14 @@ public sealed class AlertsSpec
         ("actordist_cluster_unreachable", "", "0", "1", "MemberUnreachable"),
         ("actordist_shards_unallocated", "", "0", "16", "ShardsStalled"),
         ("actordist_shards_coordinator", "", "1", "0", "ShardsStalled"),
+        ("dotnet_process_cpu_time_seconds_total", "cpu_mode='user'", "9 9 1+1", "9 9 1 9 1 9 1+1", "NodeRestarts"),
+        ("actordist_servers_desired", "instance='n1'", "4", null, null),
+        ("actordist_cloud_configured", "instance='n2'", "1", "0", "CloudMissing"),
+        ("actordist_cloud_calls_total", "actordist_operation='list',actordist_outcome='done'", "0+1000", null, null),
+        ("actordist_cloud_calls_total", "actordist_operation='create',actordist_outcome='done'", "0+5", null, null),
+        ("actordist_cloud_calls_total", "actordist_operation='create',actordist_outcome='failed'", "0+1", "0+10", "CloudCallsFail"),
+        ("actordist_groups_failing", "", "0", "1", "GroupsFail"),
+        ("actordist_admission_rejected_total", "", "0+1", "0+600", "Overloaded"),
         ("actordist_replicas_expected", "", "3", null, null),
         ("actordist_replicas_answering", "", "3", "2", "ReplicaMissing"),
         ("actordist_register_repair_lag_seconds", "", "60", "700", "ReplicaBehind"),
@@ -42,6 +50,7 @@ public sealed class AlertsSpec
         object[] tests =
         [
             Case(i => Series[i].Healthy),
+            Case(i => Series[i].Metric is "actordist_cloud_configured" or "actordist_servers_desired" ? "0" : Series[i].Healthy),
             Case(_ => "_", "ClusterDown"),
             Case(i => Series[i].Metric is "up" ? "0" : "_", "ClusterDown", "NodeDown"),
             .. Series.Index().Where(bad => bad.Item.Alert is not null)

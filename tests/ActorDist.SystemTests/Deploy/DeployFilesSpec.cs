@@ -69,7 +69,8 @@ public sealed class DeployFilesSpec : IAsyncLifetime
         await using var cluster = new RealCluster(
             RealCluster.Of(2, Downing.Off, [Setting("certificate", "node.pem"), Setting("certificate-key", "node.key"), Setting("authority", "authority.pem")]));
         await cluster.ResetAsync(Cancel);
-        using var node = new HttpClient { BaseAddress = cluster.Nodes[0].Spec.Http };
+        // The lowest address leads, and only the leader counts the groups.
+        using var node = new HttpClient { BaseAddress = cluster.Nodes.MinBy(each => each.Spec.Port)!.Spec.Http };
         (HttpMethod Method, string Route, string Body)[] uses =
         [
             (HttpMethod.Put, "v1/registers/color", "green"),
@@ -89,7 +90,7 @@ public sealed class DeployFilesSpec : IAsyncLifetime
         await Eventually.HoldsAsync(
             async () => (metrics = PrometheusText.Parse(await node.GetStringAsync("metrics", Cancel))).Types.ContainsKey("actordist_crdt_objects")
                 && metrics.Types.ContainsKey("actordist_quorum_hints") && metrics.Types.ContainsKey("actordist_cluster_phi")
-                && metrics.Types.ContainsKey("actordist_shards_unallocated"));
+                && metrics.Types.ContainsKey("actordist_shards_hosted") && metrics.Types.ContainsKey("actordist_groups"));
         return metrics!;
     }
 

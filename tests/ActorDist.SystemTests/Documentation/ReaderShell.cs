@@ -19,6 +19,11 @@ public sealed partial class ReaderShell : IAsyncDisposable
 
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-docs-").FullName;
 
+    /// <summary>Additional environment variables of every example.</summary>
+    internal Dictionary<string, string?> Variables { get; } = [];
+
+    internal ClusterHome Home => new(_home);
+
     public async ValueTask DisposeAsync()
     {
         await new ClusterControl(new ClusterHome(_home)).KillAllAsync();
@@ -62,7 +67,7 @@ public sealed partial class ReaderShell : IAsyncDisposable
         // A reader sees tables, unless the example pipes or captures the output.
         if (!RedirectedPbm().IsMatch(command))
             command = $"export PBM_FORMAT=table; {command}";
-        var result = await Script.RunAsync("/bin/bash", _home, "-ec", $"exec 2>&1; cd \"$0\"; {command}", Script.Root);
+        var result = await Script.RunAsync("/bin/bash", _home, Variables, "-ec", $"exec 2>&1; cd \"$0\"; {command}", Script.Root);
         var documented = Ports().ToDictionary(pair => pair.Actual, pair => pair.Documented);
         return (result.ExitCode, Translate(result.Output + result.Error, port => documented.GetValueOrDefault(port, port)));
     }

@@ -187,6 +187,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
                 ("autoscale" or "cloud", "group") when of is "autoscale delete" => $"{tenant}/{key}",
                 ("autoscale" or "cloud", "group") => $"{tenant}/web",
                 ("autoscale", "change") or ("recipe", "count" or "number" or "token" or "limit") or ("register", "expected") => "1",
+                ("autoscale", "launch") => """{"type":"launch_server","args":{"server":{"flavorRef":"1"}}}""",
                 ("autoscale", "policy") => "up",
                 ("autoscale", "tenant") => tenant,
                 ("recipe", "session") => of is "recipe session close" ? "n1-1-1.999999" : session,

@@ -8,6 +8,7 @@ public sealed class LintScriptSpec
 {
     [Theory]
     [InlineData("sh", "#!/bin/sh\necho $1\n", 1, "SC2086")]
+    [InlineData("py", "print(missing)\n", 1, "undefined name")]
     [InlineData("js", "const unused = 1;\n", 1, "no-unused-vars")]
     [InlineData("js", "/** @type {number} */\nexport const count = 'one';\n", 1, "TS2322")]
     [InlineData("js", "export { byId } from '../src/ActorDist.Dashboard/Page/Assets/dom.js';\n", 0, "type-checked 1")]

@@ -45,9 +45,14 @@ internal sealed class ComputeService : IDisposable
     /// <summary>Creates a JSON body with a Content-Length, because some proxies in front of OpenStack reject chunked requests.</summary>
     public static StringContent Body(JsonObject body) => new(body.ToJsonString(), Encoding.UTF8, "application/json");
 
+    /// <summary>Sends a request with the configured microversion.</summary>
+    public Task<HttpResponseMessage> SendAsync(HttpMethod method, string route, JsonObject? body, CancellationToken cancellation) =>
+        SendAsync(method, route, body, _settings.Microversion, cancellation);
+
     /// <summary>Sends a request to a route relative to the compute endpoint. After a 401, retries once with a new token.</summary>
     /// <exception cref="KeystoneException">No token could be obtained. The request had no effect.</exception>
-    public async Task<HttpResponseMessage> SendAsync(HttpMethod method, string route, JsonObject? body, CancellationToken cancellation)
+    public async Task<HttpResponseMessage> SendAsync(
+        HttpMethod method, string route, JsonObject? body, string microversion, CancellationToken cancellation)
     {
         ComputeAccess? refused = null;
         while (true)
@@ -55,7 +60,7 @@ internal sealed class ComputeService : IDisposable
             var access = await _session.EnterAsync(refused, cancellation);
             using var message = new HttpRequestMessage(method, new Uri(access.Endpoint, route)) { Content = body is null ? null : Body(body) };
             message.Headers.Add("X-Auth-Token", access.Token);
-            message.Headers.Add("OpenStack-API-Version", $"compute {_settings.Microversion}");
+            message.Headers.Add("OpenStack-API-Version", $"compute {microversion}");
             message.Headers.Add("Accept", "application/json");
             _traffic.Count();
             var reply = await _http.SendAsync(message, cancellation);

@@ -33,7 +33,10 @@ public sealed class OpenStackCloud : ICloud, IDisposable
         _compute = new ComputeService(cloud, settings, traffic, time);
         _list = new ServerList(_compute, _timeout, time);
         _doubtful = new UnconfirmedCreations(2 * _timeout > LeastPatience ? 2 * _timeout : LeastPatience, time);
+        Launches = new NovaLaunchCheck(_compute, settings.Microversion);
     }
+
+    internal NovaLaunchCheck Launches { get; }
 
     /// <inheritdoc/>
     public void Dispose() => _compute.Dispose();
@@ -66,7 +69,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
         }
 
         if (ServerMetadata.Request(group, order) is not { } request)
-            return new CloudAnswer(CloudOutcome.Refused, "The launch configuration has no args.server. Add it with flavorRef and imageRef.");
+            return new CloudAnswer(CloudOutcome.Refused, NovaLaunchCheck.NoServer);
         var answer = await CallAsync(group, epoch, HttpMethod.Post, "servers", request, cancellation);
         if (answer.Outcome is CloudOutcome.Unknown)
             _doubtful.Add(group, order.Token);
@@ -90,8 +93,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     /// <inheritdoc/>
     public Task<CloudAnswer> DetachAsync(string group, long epoch, string server, string balancer, CancellationToken cancellation) => NoBalancer();
 
-    private static Task<CloudAnswer> NoBalancer() => Task.FromResult(new CloudAnswer(
-        CloudOutcome.Refused, "Nova has no load balancers: leave args.loadBalancers out of the launch configuration."));
+    private static Task<CloudAnswer> NoBalancer() => Task.FromResult(new CloudAnswer(CloudOutcome.Refused, NovaLaunchCheck.NoBalancers));
 
     private static CloudAnswer Stale(string group, long epoch) => new(CloudOutcome.Stale, $"Epoch {epoch} of group {group} is stale.");
 

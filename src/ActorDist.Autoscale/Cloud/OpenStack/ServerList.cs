@@ -8,17 +8,23 @@ namespace ActorDist.Autoscale.Cloud.OpenStack;
 /// Lists the whole project, because Nova never mentions a cell that is down in a filtered listing. The groups of a node share the result.
 /// A group gets each listing once, and only if the listing began after the group's last change.
 /// </summary>
+/// <remarks>
+/// A page size also hides such a cell. The first page therefore has none, unless Nova has recently been too slow to answer.
+/// </remarks>
 internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, TimeProvider time)
 {
     private const string Route = "servers/detail";
-    private const int MaxPages = 50;
+    private const int PageSize = 200;
+    private const int MaxPages = 250;
     private const int MaxRestarts = 3;
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SmallPagesFor = TimeSpan.FromHours(1);
 
     private readonly Lock _gate = new();
     private readonly HashSet<string> _needNewer = new(StringComparer.Ordinal);
     private Task<Project>? _current;
     private long _completedAt;
+    private long? _timedOutAt;
 
     /// <summary>Returns the group's servers, or the error that prevented the listing.</summary>
     public async Task<CloudListing> ReadAsync(string group, CancellationToken cancellation)
@@ -72,6 +78,8 @@ internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, T
         }
         catch (Exception e) when (CloudErrors.Is(e, CancellationToken.None))
         {
+            if (e is OperationCanceledException)
+                _timedOutAt = time.GetTimestamp();
             return Failed($"Cannot list the project's servers: {CloudErrors.Reason(e)}", (e as KeystoneException)?.RetryAfter);
         }
         finally
@@ -91,8 +99,9 @@ internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, T
         for (var page = 0; page <= MaxPages; page++)
         {
             using var bound = CloudErrors.Bound(pageTimeout, CancellationToken.None);
-            using var reply = await compute.SendAsync(
-                HttpMethod.Get, marker is null ? Route : $"{Route}?marker={Uri.EscapeDataString(marker)}", null, bound.Token);
+            using var reply = await compute.SendAsync(HttpMethod.Get, PageAfter(marker), null, bound.Token);
+            if (reply.StatusCode is HttpStatusCode.GatewayTimeout)
+                _timedOutAt = time.GetTimestamp();
             if (reply.StatusCode == HttpStatusCode.BadRequest && marker is not null)
                 return null;
             if (!reply.IsSuccessStatusCode)
@@ -118,6 +127,11 @@ internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, T
 
         return Failed($"The project has more than {MaxPages} pages of servers, which is the limit.");
     }
+
+    private string PageAfter(string? marker) =>
+        marker is not null ? $"{Route}?limit={PageSize}&marker={Uri.EscapeDataString(marker)}"
+        : _timedOutAt is { } at && time.GetElapsedTime(at) < SmallPagesFor ? $"{Route}?limit={PageSize}"
+        : Route;
 
     private sealed record Project(CloudListing Listing, ILookup<string, CloudServer>? Groups = null);
 }

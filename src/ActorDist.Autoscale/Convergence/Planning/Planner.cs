@@ -70,7 +70,7 @@ public static class Planner
         var (draining, going) = (0, 0);
         foreach (var server in servers.Where(server => !server.IsUnreachable))
         {
-            var destiny = ServerDestinies.Of(server.Status);
+            var destiny = ServerDestinies.Of(server, goal);
             if (destiny is ServerDestiny.Gone)
             {
                 // The server no longer exists, but load balancers may still route to it.

@@ -35,9 +35,13 @@ public enum ServerDestiny
 /// <summary>Maps server statuses to planning rules.</summary>
 public static class ServerDestinies
 {
-    /// <summary>Whether a server counts as active: it is built, and all of its load balancers send it connections.</summary>
+    /// <summary>Whether a server counts as active: it runs, and all of its load balancers send it connections.</summary>
     internal static bool IsInService(CloudServer server) =>
-        Of(server.Status) is ServerDestiny.Available or ServerDestiny.Avoid && !server.Unserved.Any();
+        server.Status is ServerStatus.Active or ServerStatus.VerifyResize && !server.Unserved.Any();
+
+    /// <summary>A protected server that an operator has stopped is kept, because deleting it would destroy its disk.</summary>
+    internal static ServerDestiny Of(CloudServer server, ConvergenceGoal goal) =>
+        server.Status is ServerStatus.Shutoff && goal.Protected.Contains(server.Id) ? ServerDestiny.Avoid : Of(server.Status);
 
     /// <summary>Returns how the planner treats a server in this status.</summary>
     public static ServerDestiny Of(ServerStatus status) => status switch

@@ -162,6 +162,8 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
     internal static ServerPhase PhaseOf(CloudServer server) => ServerDestinies.Of(server.Status) switch
     {
         _ when ServerDestinies.IsInService(server) => ServerPhase.Active,
+        // The register must count a stopped server, because the planner does if it is protected.
+        _ when server.Status is ServerStatus.Shutoff => ServerPhase.Pending,
         ServerDestiny.Available or ServerDestiny.Avoid or ServerDestiny.Wait or ServerDestiny.WaitWithTimeout => ServerPhase.Pending,
         _ => ServerPhase.Failed,
     };

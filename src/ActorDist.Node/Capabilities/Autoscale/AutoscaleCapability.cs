@@ -37,6 +37,8 @@ internal sealed class AutoscaleCapability(Config config) : Capability
     public override void AddServices(IServiceCollection services, NodeFoundation node) => services
         .AddConvergence(_cloud, _convergence)
         .AddScalingRequests(_requests)
+        .AddSingleton<LaunchReader>()
+        .AddSingleton<AutoscaleHealth>()
         .AddSingleton(provider => SourcesOf(provider.GetRequiredService<RequestTelemetry>()));
 
     /// <inheritdoc/>
@@ -45,7 +47,8 @@ internal sealed class AutoscaleCapability(Config config) : Capability
         var events = services.GetRequiredService<NodeEventLog>();
         akka.AddConvergence(_cloud, _convergence, events)
             .AddRequestExpiry(_requests)
-            .AddScalingRequests(services.GetRequiredService<NodeFoundation>().Settings.Name, _requests, events);
+            .AddScalingRequests(services.GetRequiredService<NodeFoundation>().Settings.Name, _requests, events)
+            .WithActors((system, _) => services.GetRequiredService<AutoscaleHealth>().Start(system));
     }
 
     /// <inheritdoc/>
@@ -59,6 +62,7 @@ internal sealed class AutoscaleCapability(Config config) : Capability
                 services.GetRequiredService<GroupEffectStore>())
             {
                 Admit = async cancellation => await services.GetRequiredService<AdmissionControl>().EnterAsync("autoscale", cancellation),
+                Launches = services.GetRequiredService<LaunchReader>(),
             },
             new CloudPalette(services.GetRequiredService<CloudConsole>(), groups.FindAsync) { NameOf = groups.NameOfAsync },
         ];

@@ -266,6 +266,6 @@ internal static class DefinitionReader
         return (at - offset).ToUnixTimeMilliseconds();
     }
 
-    private static OtterRefusalException InvalidLaunch(string message) =>
+    public static OtterRefusalException InvalidLaunch(string message) =>
         new(StatusCodes.Status400BadRequest, "InvalidLaunchConfiguration", message);
 }

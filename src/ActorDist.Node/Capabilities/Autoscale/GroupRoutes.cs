@@ -31,6 +31,7 @@ internal static class GroupRoutes
         routes.Map("PUT", Group + "/launch", async (http, groups) =>
         {
             var launch = DefinitionReader.Launch(await DefinitionReader.BodyAsync(http.Request));
+            await CheckLaunchAsync(http, launch);
             await DecideAsync(http, groups, stamp => new GroupCommand.SetLaunch(stamp, launch));
             NoContent(http);
         });
@@ -58,6 +59,10 @@ internal static class GroupRoutes
         routes.Map("GET", Group + "/explain", ExplainAsync);
         routes.Map("GET", "/v1.0/{tenant}/limits", LimitsAsync);
     }
+
+    private static Task CheckLaunchAsync(HttpContext http, byte[] launch) =>
+        http.RequestServices.GetService<LaunchReader>()?.CheckAsync(launch, RegisterHeaders.IdempotencyKey(http.Request))
+        ?? Task.CompletedTask;
 
     private static async Task ChangeAsync(HttpContext http, ScalingGroups groups, Func<CommandStamp, GroupCommand> command)
     {
@@ -90,6 +95,7 @@ internal static class GroupRoutes
     {
         var (configuration, launch, policies) = DefinitionReader.Group(await DefinitionReader.BodyAsync(http.Request));
         await PolicyRoutes.DemandFutureAsync(http, groups, policies);
+        await CheckLaunchAsync(http, launch);
         var answer = await groups.CreateAsync(Tenant(http), RegisterHeaders.IdempotencyKey(http.Request), configuration, launch, policies);
 
         // A retry must get the original response, so rebuild the group's initial state. Groups created by older versions have no

@@ -42,14 +42,18 @@ public static class HealthRoutes
 
     /// <summary>The checks of /ready as this node's report to the doctor.</summary>
     internal static async Task<IReadOnlyList<HealthFinding>> FindingsAsync(IServiceProvider services) =>
+        await FindingsAsync(services, await ReasonsAsync(services) is [var reason, ..] ? reason : null);
+
+    private static async Task<IReadOnlyList<HealthFinding>> FindingsAsync(IServiceProvider services, string? notReady) =>
     [
-        await ReasonsAsync(services) is [var reason, ..]
-            ? new HealthFinding("ready", HealthStatus.Critical, reason, Remedy(services))
+        notReady is not null
+            ? new HealthFinding("ready", HealthStatus.Critical, notReady, Remedy(services))
             : new HealthFinding("ready", HealthStatus.Ok, "Requests are served."),
         .. services.GetRequiredService<NodeHealth>().Check(),
         .. await services.GetRequiredService<Capabilities.RestoredGroups>().FindingsAsync(),
         .. services.GetRequiredService<RepairHealth>().Check(),
         .. PartitionHealth.Check(services.GetRequiredService<ActorSystem>()),
+        .. await services.GetRequiredService<Capabilities.AutoscaleHealth>().FindingsAsync(isReady: notReady is null),
     ];
 
     internal static async Task<HealthProbe> ProbeAsync(IServiceProvider services)

@@ -248,7 +248,7 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
                 return (404, Fault("itemNotFound", 404, "The resource could not be found."));
             return (method, path[Root.Length..].Split('/')) switch
             {
-                ("GET", ["", "detail"]) => List(context.Request.Query["marker"].ToString()),
+                ("GET", ["", "detail"]) => List(context.Request.Query["marker"].ToString(), context.Request.Query["limit"]),
                 ("POST", [""]) => Create(body!),
                 (_, ["", var id, .. var rest]) when Servers.Find(server => HasId(server, id)) is { } server => (method, rest) switch
                 {
@@ -272,18 +272,19 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
         ? new JsonObject { ["id"] = (string?)server["id"], ["status"] = "UNKNOWN", ["created"] = (string?)server["created"] }
         : server.DeepClone();
 
-    private (int Status, JsonObject Body) List(string marker)
+    private (int Status, JsonObject Body) List(string marker, string? limit)
     {
+        var size = limit is null ? MaxLimit : int.Parse(limit, CultureInfo.InvariantCulture);
         var from = 0;
         if (marker.Length > 0 && (from = Servers.FindIndex(server => HasId(server, marker)) + 1) == 0)
             return (400, Fault("badRequest", 400, $"marker [{marker}] not found"));
         // As get_all: build requests count toward the limit before duplicates are removed. Servers of a cell that is down appear only on
-        // the first page, and only if it has room left.
+        // the first page, and only if it has room left and no limit was given.
         var requests = Servers.Take(IsScheduling && marker.Length == 0 ? 1 : 0);
-        var rows = requests.Concat(Servers.Skip(from).Except(DownCell)).Take(MaxLimit).ToArray();
-        var page = Servers.Intersect(DownCell).Take(marker.Length == 0 ? MaxLimit - rows.Length : 0).Union(rows).ToArray();
+        var rows = requests.Concat(Servers.Skip(from).Except(DownCell)).Take(size).ToArray();
+        var page = Servers.Intersect(DownCell).Take(marker.Length == 0 && limit is null ? size - rows.Length : 0).Union(rows).ToArray();
         var body = new JsonObject { ["servers"] = new JsonArray([.. page.Select(View)]) };
-        if (page.Length == MaxLimit)
+        if (page.Length == size)
             body["servers_links"] = new JsonArray(new JsonObject { ["rel"] = "next", ["href"] = $"{Address}servers/detail?marker={page[^1]["id"]}" });
         foreach (var built in page.Where(server => (string?)server["status"] is "BUILD"))
         {

@@ -66,6 +66,23 @@ public sealed partial class OpenStackCloudSpec
     }
 
     [Fact]
+    public async Task A_project_that_is_too_large_for_one_reply_is_listed_in_small_pages_for_an_hour()
+    {
+        await ScaleAsync(2);
+        AddForeignServers();
+        _openStack.Next("GET", new Trouble(504));
+        Assert.NotNull((await _cloud.ListAsync(Group, Cancel)).Error);
+        _openStack.Calls.Clear();
+
+        Assert.Equal(2, (await _cloud.ListAsync(Group, Cancel)).Servers.Count);
+        Assert.All(_openStack.Calls, call => Assert.Contains("limit=200", call, StringComparison.Ordinal));
+
+        _time.Advance(TimeSpan.FromHours(1));
+        _openStack.DownCell.UnionWith(_openStack.Servers);
+        Assert.Contains("cell is down", (await _cloud.ListAsync(Group, Cancel)).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_reply_without_a_list_is_not_an_empty_project()
     {
         _openStack.Next("GET", new Trouble(200));

@@ -93,7 +93,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
 
         var listing = await _cloud.ListAsync(Group, Cancel);
 
-        Assert.Contains("more than 50 pages", listing.Error, StringComparison.Ordinal);
+        Assert.Contains("more than 250 pages", listing.Error, StringComparison.Ordinal);
         Assert.Empty(listing.Servers);
     }
 
@@ -114,8 +114,8 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
 
         Assert.Null(listing.Error);
         Assert.Equal(["1-1-0", "1-1-1000", "1-1-2000"], listing.Servers.Select(server => server.Token).Order(StringComparer.Ordinal), StringComparer.Ordinal);
-        // One page, one with a marker that is gone, and all again: the second is full, so a third is asked for.
-        Assert.Equal(2 + 3, _openStack.Calls.Count(call => call.StartsWith("GET", StringComparison.Ordinal)));
+        // One page, one with a marker that is gone, and all again: a thousand, five pages of 200 and an empty one.
+        Assert.Equal(2 + 7, _openStack.Calls.Count(call => call.StartsWith("GET", StringComparison.Ordinal)));
     }
 
     [Theory]

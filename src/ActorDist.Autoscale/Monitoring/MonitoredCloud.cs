@@ -1,0 +1,54 @@
+using ActorDist.Autoscale.Cloud;
+
+namespace ActorDist.Autoscale.Monitoring;
+
+/// <summary>Records the outcome of every call to any driver.</summary>
+internal sealed class MonitoredCloud(ICloud cloud, CloudCalls calls) : ICloud
+{
+    public Task<CloudAnswer> FenceAsync(string group, long epoch, CancellationToken cancellation) =>
+        RecordAsync("fence", cloud.FenceAsync(group, epoch, cancellation));
+
+    public Task<CloudListing> ListAsync(string group, CancellationToken cancellation) =>
+        RecordAsync("list", cloud.ListAsync(group, cancellation));
+
+    public Task<CloudListing> FindAsync(string group, IReadOnlyList<string> servers, CancellationToken cancellation) =>
+        RecordAsync("find", cloud.FindAsync(group, servers, cancellation));
+
+    public Task<CloudAnswer> CreateAsync(string group, long epoch, ServerOrder order, CancellationToken cancellation) =>
+        RecordAsync("create", cloud.CreateAsync(group, epoch, order, cancellation));
+
+    public Task<CloudAnswer> DeleteAsync(string group, long epoch, string server, CancellationToken cancellation) =>
+        RecordAsync("delete", cloud.DeleteAsync(group, epoch, server, cancellation));
+
+    public Task<CloudAnswer> DisownAsync(string group, long epoch, string server, CancellationToken cancellation) =>
+        RecordAsync("disown", cloud.DisownAsync(group, epoch, server, cancellation));
+
+    public Task<CloudAnswer> AttachAsync(string group, long epoch, string server, LoadBalancer balancer, CancellationToken cancellation) =>
+        RecordAsync("attach", cloud.AttachAsync(group, epoch, server, balancer, cancellation));
+
+    public Task<CloudAnswer> DrainAsync(string group, long epoch, string server, LoadBalancer balancer, CancellationToken cancellation) =>
+        RecordAsync("drain", cloud.DrainAsync(group, epoch, server, balancer, cancellation));
+
+    public Task<CloudAnswer> DetachAsync(string group, long epoch, string server, string balancer, CancellationToken cancellation) =>
+        RecordAsync("detach", cloud.DetachAsync(group, epoch, server, balancer, cancellation));
+
+    private Task<CloudAnswer> RecordAsync(string operation, Task<CloudAnswer> call) => RecordAsync(operation, call, answer => answer);
+
+    private Task<CloudListing> RecordAsync(string operation, Task<CloudListing> call) => RecordAsync(operation, call, listing =>
+        listing.Error is { } error ? new CloudAnswer(CloudOutcome.Busy, error) { RetryAfter = listing.RetryAfter } : CloudAnswer.Done);
+
+    private async Task<T> RecordAsync<T>(string operation, Task<T> call, Func<T, CloudAnswer> answerOf)
+    {
+        try
+        {
+            var result = await call.ConfigureAwait(false);
+            calls.Record(operation, answerOf(result));
+            return result;
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            calls.Record(operation, new CloudAnswer(CloudOutcome.Unknown, e.Message));
+            throw;
+        }
+    }
+}
