@@ -22,15 +22,17 @@ internal static class CommandRunner
             ?.Find(invocation.Words.Skip(1));
         var streaming = definition is { Streaming: true };
         var load = LoadRun.Of(invocation.Words, definition);
-        var limit = invocation.Timeout ?? (streaming ? Timeout.InfiniteTimeSpan : DefaultTimeout);
+        var transfer = BackupTransfer.Of(connection, invocation.Words, definition);
+        var limit = invocation.Timeout ?? (streaming || transfer is not null ? Timeout.InfiniteTimeSpan : DefaultTimeout);
         var unread = streaming ? OutputReader.Gone : CancellationToken.None;
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancel, unread);
         ending.CancelAfter(limit);
         try
         {
             var code = ExitCode.Ok;
-            var responses = failover is not null && StreamPosition.CanResume(invocation.Words)
-                ? failover.FollowAsync(connection, invocation, ending.Token)
+            var responses = transfer is not null ? transfer.RunAsync(ending.Token)
+                : failover is not null && StreamPosition.CanResume(invocation.Words)
+                    ? failover.FollowAsync(connection, invocation, ending.Token)
                 : connection.RunAsync(load?.Command ?? invocation.Words, ending.Token, invocation.Tables == true);
             await foreach (var response in responses)
             {
@@ -41,6 +43,11 @@ internal static class CommandRunner
             }
 
             return code;
+        }
+        catch (Exception e) when (transfer is not null && e is IOException or UnauthorizedAccessException)
+        {
+            writer.Error(e.Message);
+            return ExitCode.CommandError;
         }
         catch (CannotConnectException lost) when (load is not null)
         {

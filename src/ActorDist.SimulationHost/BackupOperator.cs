@@ -1,28 +1,32 @@
 using ActorDist.Cluster.Backups;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Soak.Workloads;
 using ActorDist.SimulationHost.Checks;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost;
 
 /// <summary>Takes backups, keeps the latest one away from the cluster, and restores it.</summary>
-internal sealed class BackupOperator(RunRecorder run, DiskAudit disks)
+internal sealed class BackupOperator(WorkloadPlace place, IReadOnlyList<SimulatedNode> nodes, DiskAudit disks)
 {
     private const int DivergedObjects = 4;
+
+    /// <summary>How long after a fault a node may still be unreachable, downed or restarting.</summary>
+    private const double AftermathSeconds = 60;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
 
     private byte[]? _file;
 
-    /// <summary>When the latest backup began, on the run's clock.</summary>
-    public long? Began { get; private set; }
+    /// <summary>The time of the latest backup.</summary>
+    public RestorePoint? Point { get; private set; }
 
-    /// <summary>Whether every replica took part in the latest backup.</summary>
-    public bool IsComplete { get; private set; }
+    /// <summary>The writes that it must contain: those that a disk held, unless a fault kept that disk out of the backup.</summary>
+    public IReadOnlyList<DiskAudit.Write> Required { get; private set; } = [];
 
-    /// <summary>Writes that were on only one replica just before the latest backup.</summary>
-    public IReadOnlyList<DiskAudit.Write> SingleCopies { get; private set; } = [];
+    /// <summary>Set if a backup left out a node that no fault had disturbed.</summary>
+    public string? Violation { get; private set; }
 
     /// <summary>Takes a backup, with retries. Returns a description of it, or null if no attempt succeeded.</summary>
     public async Task<string?> SaveAsync(SimulatedNode node)
@@ -30,9 +34,19 @@ internal sealed class BackupOperator(RunRecorder run, DiskAudit disks)
         var singleCopies = await Task.WhenAll(Enumerable.Range(0, DivergedObjects).Select(_ => disks.DivergeAsync(node)));
         return await RetryAsync(async () =>
         {
-            var (began, file) = (run.Now, new MemoryStream());
+            var (began, file) = (place.Run.Now, new MemoryStream());
+            var copies = disks.Writes.Concat(singleCopies.OfType<DiskAudit.Write>()).ToDictionary(write => write, HoldersOf);
             var report = await node.CallAsync((IBackups backups) => backups.SaveAsync(file, progress: null, CancellationToken.None));
-            (Began, _file, IsComplete, SingleCopies) = (began, file.ToArray(), report.Missing.Count == 0, [.. singleCopies.OfType<DiskAudit.Write>()]);
+            var isStable = place.Faults.IsStable(began, place.Run.Now);
+            if (report.Missing.Count > 0 && isStable && !place.Run.Faults.Any(fault => Disturbs(fault, began)))
+                Violation ??=
+                    $"the backup at {began / 1e9:0.000} s left out {string.Join(", ", report.Missing)}, although there was no fault";
+            Required = [.. copies.Keys.Where(write => write.Store == DiskAudit.Store.Registers || report.Missing.Count == 0
+                || copies[write].Except(report.Missing, StringComparer.Ordinal).Any())];
+
+            // The workloads write at least two copies.
+            var until = report.Missing.Count <= (isStable ? 1 : 0) ? began : 0;
+            (_file, Point) = (file.ToArray(), new RestorePoint(began, place.Run.Now) { CrdtsUntil = until, ObjectsUntil = until });
             return $"saved {report.Registers} registers, {report.Objects} objects and {report.Replicated} CRDTs";
         });
     }
@@ -43,6 +57,12 @@ internal sealed class BackupOperator(RunRecorder run, DiskAudit disks)
         var report = await node.CallAsync((IBackups backups) => backups.RestoreAsync(new MemoryStream(_file!), options, progress: null, CancellationToken.None));
         return $"restored {report.Restored} entries and kept {report.Kept}";
     });
+
+    private static bool Disturbs(RunFault fault, long began) =>
+        fault.To > (began / 1e9) - AftermathSeconds && fault.What.Split(' ')[0] is not ("backup" or "restore");
+
+    private string[] HoldersOf(DiskAudit.Write write) =>
+        [.. nodes.Where(node => !node.IsSpare && DiskAudit.Holds(node, write) is true).Select(node => node.Name)];
 
     private static async Task<string?> RetryAsync(Func<Task<string>> attempt)
     {

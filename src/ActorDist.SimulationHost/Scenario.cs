@@ -68,7 +68,7 @@ internal sealed class Scenario
             RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
         };
         _disks = new DiskAudit(_place, _nodes);
-        _backups = new BackupOperator(_run, _disks);
+        _backups = new BackupOperator(_place, _nodes, _disks);
         _faults = new FaultInjector(plan, _nodes, _operator, _backups, _place);
         _workloads = [.. SoakWorkloads.Create(plan.Workloads, _place), (DiskAudit.Name, _disks)];
         _runner = new WorkloadRun(_faults, _workloads, _run, Console.WriteLine);
@@ -213,14 +213,14 @@ internal sealed class Scenario
     private async Task<string?> CheckClusterAsync()
     {
         var replicas = _nodes.FindAll(node => !node.IsSpare);
-        var disaster = new DisasterCheck(_nodes, _operator, _disks, _place, _workloads.ConvertAll(each => each.Clients));
+        var disaster = new DisasterCheck(_nodes, _operator, _disks, _place, _workloads);
         (string Phase, bool Applies, Func<Task<string?>> Run)[] checks =
         [
             ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run).RunAsync(_faults)),
             ("replicas", true, () => ReplicaCheck.RunAsync(replicas)),
             ("retention", _plan.ShortRetention, async () => await new LeakCheck(replicas, _faults).RunAsync() is { } leak ? $"leak: {leak}" : null),
             ("recover", _plan.RecoverFrom is not null, () => disaster.RecoverAsync(_nodes[NodeSpec.NumberOf(_plan.RecoverFrom!) - 1])),
-            ("restore", _backups.Began is not null && _plan.Faults.Any(fault => fault.Nemesis.Name is "backup"), () => disaster.RestoreAsync(_backups)),
+            ("restore", _backups.Point is not null && _plan.Faults.Any(fault => fault.Nemesis.Name is "backup"), () => disaster.RestoreAsync(_backups)),
         ];
         foreach (var check in checks.Where(each => each.Applies))
         {

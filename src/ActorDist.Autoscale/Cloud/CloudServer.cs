@@ -8,6 +8,12 @@ namespace ActorDist.Autoscale.Cloud;
 /// <param name="LaunchVersion">The version of the server's launch configuration, or 0 if its label has none.</param>
 public sealed record CloudServer(string Id, ServerStatus Status, string Token, long CreatedMs, long LaunchVersion)
 {
+    /// <summary>The group that the server is tagged with, as <c>TENANT/ID</c>.</summary>
+    internal string Group { get; init; } = "";
+
+    /// <summary>The server's display name.</summary>
+    internal string Name { get; init; } = "";
+
     /// <summary>The cloud's fault message for the server, or an empty string.</summary>
     public string Fault { get; init; } = "";
 

@@ -14,6 +14,7 @@ public sealed class HttpCloud : ICloud, IDisposable
     private const string Draining = "DRAINING";
     private const int Page = 1000;
     private const int MostPages = 8;
+    private const int MostInventoryPages = 1000;
     private const int MostReplyBytes = 4 * 1024 * 1024;
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
@@ -42,7 +43,9 @@ public sealed class HttpCloud : ICloud, IDisposable
 
     private sealed record NodeBody(string Balancer, int Port, string Condition, DateTimeOffset Changed, int Connections);
 
-    private sealed record ServerBody(string Id, string Status, string Token, DateTimeOffset Created, string Label, IReadOnlyList<NodeBody>? Nodes);
+    private sealed record ServerBody(
+        string Id, string Group, string Name, string Status, string Token, DateTimeOffset Created, string Label,
+        IReadOnlyList<NodeBody>? Nodes);
 
     private sealed record ListBody(IReadOnlyList<ServerBody> Servers, string? Next);
 
@@ -91,18 +94,30 @@ public sealed class HttpCloud : ICloud, IDisposable
         () => new HttpRequestMessage(HttpMethod.Delete, $"{NodeRoute(balancer, server)}?{Fenced(group, epoch)}"), cancellation);
 
     /// <inheritdoc/>
-    public async Task<CloudListing> ListAsync(string group, CancellationToken cancellation)
+    Task<CloudAnswer> ICloud.AdoptAsync(string group, long epoch, string server, CancellationToken cancellation) => CallAsync(
+        () => new HttpRequestMessage(HttpMethod.Post, $"v1/servers/{Uri.EscapeDataString(server)}/adopt?{Fenced(group, epoch)}"),
+        cancellation);
+
+    /// <inheritdoc/>
+    public Task<CloudListing> ListAsync(string group, CancellationToken cancellation) =>
+        ListAsync($"v1/servers?limit={Page}&group={Uri.EscapeDataString(group)}", $"group {group}", MostPages, cancellation);
+
+    /// <inheritdoc/>
+    Task<CloudListing> ICloud.ListAllAsync(CancellationToken cancellation) =>
+        ListAsync($"v1/inventory?limit={Page}", "all groups", MostInventoryPages, cancellation);
+
+    private async Task<CloudListing> ListAsync(string route, string owner, int mostPages, CancellationToken cancellation)
     {
         var servers = new List<CloudServer>();
         string? marker = null;
         try
         {
-            for (var page = 0; page < MostPages; page++)
+            for (var page = 0; page < mostPages; page++)
             {
                 _traffic.Count();
                 using var bound = CloudErrors.Bound(_timeout, cancellation);
                 using var reply = await _http.GetAsync(
-                    $"v1/servers?limit={Page}&group={Uri.EscapeDataString(group)}{(marker is null ? "" : $"&marker={Uri.EscapeDataString(marker)}")}",
+                    $"{route}{(marker is null ? "" : $"&marker={Uri.EscapeDataString(marker)}")}",
                     bound.Token);
                 if (!reply.IsSuccessStatusCode)
                 {
@@ -118,11 +133,11 @@ public sealed class HttpCloud : ICloud, IDisposable
                 }
             }
 
-            return new CloudListing([], $"The cloud lists more than {MostPages * Page} servers of group {group}, which is the limit.");
+            return new CloudListing([], $"The cloud lists more than {mostPages * Page} servers of {owner}, which is the limit.");
         }
         catch (Exception e) when (CloudErrors.Is(e, cancellation))
         {
-            return new CloudListing([], $"Cannot list the servers of group {group}: {CloudErrors.Reason(e)}");
+            return new CloudListing([], $"Cannot list the servers of {owner}: {CloudErrors.Reason(e)}");
         }
     }
 
@@ -144,6 +159,8 @@ public sealed class HttpCloud : ICloud, IDisposable
         var label = ServerLabel.Parse(body.Label);
         return new CloudServer(body.Id, ServerStatuses.Parse(body.Status), body.Token, body.Created.ToUnixTimeMilliseconds(), label.LaunchVersion)
         {
+            Group = body.Group,
+            Name = body.Name,
             Balancing = label.Balancing,
             Nodes = [.. (body.Nodes ?? []).Select(node => new BalancerNode(
                 node.Balancer,

@@ -25,6 +25,14 @@ public interface ICloud
         return listing with { Servers = [.. listing.Servers.IntersectBy(servers, server => server.Id, StringComparer.Ordinal)] };
     }
 
+    /// <summary>Lists the servers of all groups, including groups that this cluster does not know.</summary>
+    internal Task<CloudListing> ListAllAsync(CancellationToken cancellation) =>
+        Task.FromResult(new CloudListing([], $"{GetType().Name} cannot list the servers of all groups."));
+
+    /// <summary>Makes another group's server a member of this group. The server keeps running.</summary>
+    internal Task<CloudAnswer> AdoptAsync(string group, long epoch, string server, CancellationToken cancellation) =>
+        Task.FromResult(new CloudAnswer(CloudOutcome.Refused, $"{GetType().Name} cannot move a server to another group."));
+
     /// <summary>Creates a server. Repeating a client token does not create another.</summary>
     Task<CloudAnswer> CreateAsync(string group, long epoch, ServerOrder order, CancellationToken cancellation);
 

@@ -12,11 +12,11 @@ internal sealed class GroupStore
     private readonly TimeProvider _time;
     private readonly NamedEffects? _effects;
 
-    public GroupStore(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects, Func<bool> waivesCooldowns, ClusterVersion? version = null)
+    public GroupStore(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects, ClusterVersion? version = null)
     {
         (_time, _effects, Convergence) = (time, effects, convergence);
         Reads = new GroupReads(consensus);
-        Writes = new GroupWrites(consensus, convergence, Reads, time, waivesCooldowns, version);
+        Writes = new GroupWrites(consensus, convergence, Reads, time, version);
         Creator = new GroupCreator(consensus, Reads, Writes, time);
         Webhooks = new GroupWebhooks(consensus, Reads, Writes);
         Finder = new GroupFinder(Reads, time);

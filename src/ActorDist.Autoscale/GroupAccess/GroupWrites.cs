@@ -12,7 +12,7 @@ namespace ActorDist.Autoscale.GroupAccess;
 
 /// <summary>Sends commands to a group's register, and wakes the group's owner afterwards.</summary>
 internal sealed class GroupWrites(
-    IConsensus consensus, IConvergence convergence, GroupReads reads, TimeProvider time, Func<bool> waivesCooldowns, ClusterVersion? version)
+    IConsensus consensus, IConvergence convergence, GroupReads reads, TimeProvider time, ClusterVersion? version)
 {
     private readonly ConcurrentDictionary<(string Scope, string Key), byte> _deciding = new();
 
@@ -48,8 +48,7 @@ internal sealed class GroupWrites(
     public CommandStamp Stamp(string? key, ReadOnlySpan<byte> body)
     {
         var (now, request) = (time.GetUtcNow().ToUnixTimeMilliseconds(), Guid.CreateVersion7());
-        var stamp = key is null ? CommandStamp.Of(now, request) : CommandStamp.Of(now, request, key, body);
-        return waivesCooldowns() ? stamp.WithoutCooldowns() : stamp;
+        return key is null ? CommandStamp.Of(now, request) : CommandStamp.Of(now, request, key, body);
     }
 
     /// <summary>The group's name is left out, because a retry may address the group by its ID.</summary>

@@ -20,7 +20,7 @@ public sealed class ScalingGroups
     /// <param name="time">Stamps commands.</param>
     /// <param name="effects">Remembers what a name resolved to under an idempotency key. If null, a retry resolves it again.</param>
     public ScalingGroups(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects)
-        : this(new GroupStore(consensus, convergence, time, effects, waivesCooldowns: () => false), guard: null)
+        : this(new GroupStore(consensus, convergence, time, effects), guard: null)
     {
     }
 

@@ -16,16 +16,6 @@ public readonly record struct CommandStamp(long NowMs, Guid RequestId, Guid Key,
 {
     private const int GuidBytes = 16;
 
-    /// <summary>A sentinel for <c>KeyMadeMs</c>, outside the 48-bit range of UUID timestamps. Older nodes ignore it.</summary>
-    private const long Waiver = 1L << 48;
-
-    /// <summary>
-    /// Whether to ignore cooldowns. After a restore, clients resend their requests faster than they originally sent them.
-    /// </summary>
-    internal bool WaivesCooldowns => KeyMadeMs == Waiver;
-
-    internal CommandStamp WithoutCooldowns() => this with { KeyMadeMs = Waiver };
-
     /// <summary>Creates a stamp for a request without an idempotency key. The request ID serves as the key.</summary>
     public static CommandStamp Of(long nowMs, Guid requestId) => new(nowMs, requestId, requestId, 0, 0);
 

@@ -23,7 +23,7 @@ internal static class ExecutionDecisions
     {
         if (scale.ExpectedName is { } name && !string.Equals(name, group.Configuration.Name, StringComparison.Ordinal))
             return GroupDecision.Refused(GroupOutcome.NoSuchGroup, group);
-        var cooldownLeftMs = scale.Stamp.WaivesCooldowns ? 0 : DesiredCapacity.CooldownLeftMs(group, scale.Stamp.NowMs);
+        var cooldownLeftMs = DesiredCapacity.CooldownLeftMs(group, scale.Stamp.NowMs);
         var (outcome, desired) = Weigh(group, new Adjustment.Change(scale.Change), cooldownLeftMs, double.NaN);
         var from = group.Desired;
         if (outcome == GroupOutcome.Done)
@@ -87,9 +87,7 @@ internal static class ExecutionDecisions
         GroupState group, ScalingPolicy policy, in CommandStamp stamp, double metric, ActivityKind kind, Guid subject, long? dueMs = null)
     {
         var atMs = dueMs ?? stamp.NowMs;
-        var (outcome, desired) = stamp.WaivesCooldowns
-            ? Weigh(group, policy.Draft.Adjustment, cooldownLeftMs: 0, metric)
-            : Weigh(group, policy, atMs, metric);
+        var (outcome, desired) = Weigh(group, policy, atMs, metric);
         var from = group.Desired;
         if (outcome == GroupOutcome.Done)
         {

@@ -33,6 +33,9 @@ public abstract record GroupCommand(CommandStamp Stamp)
         internal AddedFields Added { get; init; }
     }
 
+    /// <summary>Sets the desired size to the running servers, and widens the limits to include it. Older nodes reject it.</summary>
+    internal sealed record Adopt(CommandStamp Stamp, int Servers) : GroupCommand(Stamp);
+
     /// <summary>Replaces the launch configuration. Existing servers are not affected.</summary>
     public sealed record SetLaunch(CommandStamp Stamp, ReadOnlyMemory<byte> Launch) : GroupCommand(Stamp);
 

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Reflection;
 using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Groups;
@@ -9,7 +10,8 @@ public static class GroupCommandEncoding
     private const byte Format = 1;
 
     /// <summary>The operations are named after their commands.</summary>
-    private static readonly FrozenDictionary<Type, Operation> Operations = typeof(GroupCommand).GetNestedTypes()
+    private static readonly FrozenDictionary<Type, Operation> Operations = typeof(GroupCommand)
+        .GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic).Where(type => type.IsSubclassOf(typeof(GroupCommand)))
         .ToFrozenDictionary(type => type, type => Enum.Parse<Operation>(type.Name));
 
     private enum Operation : byte
@@ -38,6 +40,7 @@ public static class GroupCommandEncoding
         ClearDirty,
         Claim,
         Scale,
+        Adopt,
     }
 
     /// <summary>Writes a command.</summary>
@@ -52,7 +55,7 @@ public static class GroupCommandEncoding
         var format = reader.Byte("command format");
         if (format != Format)
             throw new FormatException($"command format {format} is not known; this node reads format {Format}");
-        var operation = reader.OneOf("operation", Operation.Scale);
+        var operation = reader.OneOf("operation", Operation.Adopt);
         var command = operation == Operation.Get ? new GroupCommand.Get() : Read(operation, ref reader, encoded);
         reader.End("command");
         return command;
@@ -79,6 +82,9 @@ public static class GroupCommandEncoding
             case GroupCommand.Configure configure:
                 writer.Configuration(configure.Configuration);
                 configure.Added.WriteTo(ref writer);
+                break;
+            case GroupCommand.Adopt adopt:
+                writer.Unsigned((ulong)adopt.Servers);
                 break;
             case GroupCommand.SetLaunch launch:
                 writer.Bytes(launch.Launch.Span);
@@ -177,6 +183,7 @@ public static class GroupCommandEncoding
             Operation.Delete => new GroupCommand.Delete(stamp, reader.Flag("force")),
             Operation.Configure =>
                 new GroupCommand.Configure(stamp, reader.Configuration(buffer)) { Added = AddedFields.Read(ref reader, encoded) },
+            Operation.Adopt => new GroupCommand.Adopt(stamp, reader.Count("servers", GroupLimits.MaxEntities)),
             Operation.SetLaunch => new GroupCommand.SetLaunch(stamp, encoded[reader.Bytes("launch", GroupLimits.MaxLaunchBytes)]),
             Operation.AddPolicies => new GroupCommand.AddPolicies(stamp, reader.Drafts(buffer)),
             Operation.PutPolicy => new GroupCommand.PutPolicy(stamp, reader.Id(buffer, "policy"), reader.Draft(buffer)),

@@ -29,6 +29,7 @@ internal static class GroupDecisions
         return command switch
         {
             GroupCommand.Configure configure => Bounded(group, Configure(group, configure)),
+            GroupCommand.Adopt adopt => Adopt(group, adopt),
             GroupCommand.SetLaunch launch => Bounded(group, SetLaunch(group, launch)),
             GroupCommand.AddPolicies add => Bounded(group, PolicyDecisions.Add(group, add)),
             GroupCommand.PutPolicy put => Bounded(group, PolicyDecisions.Put(group, put)),
@@ -93,6 +94,17 @@ internal static class GroupDecisions
             Added = FormerNames.After(group, configure),
             Desired = DesiredCapacity.Within(configure.Configuration, group.Desired),
         }).Dirtied().Logged(configure.Stamp, ActivityKind.Configured, group.Desired));
+
+    private static GroupDecision Adopt(GroupState group, GroupCommand.Adopt adopt) => GroupDecision.Done(
+        (group with
+        {
+            Configuration = group.Configuration with
+            {
+                MinEntities = Math.Min(group.Configuration.MinEntities, adopt.Servers),
+                MaxEntities = Math.Max(group.Configuration.MaxEntities, adopt.Servers),
+            },
+            Desired = adopt.Servers,
+        }).Dirtied().Logged(adopt.Stamp, ActivityKind.Configured, group.Desired, detail: "adopted the running servers after a restore"));
 
     private static GroupDecision SetLaunch(GroupState group, GroupCommand.SetLaunch launch) =>
         launch.Launch.Span.SequenceEqual(group.Launch.Span)

@@ -53,9 +53,9 @@ internal static class RequestServices
 
     private static ScalingGroups CreateGroups(IServiceProvider node)
     {
-        var (consensus, time, client) = (node.Get<IConsensus>(), node.Get<TimeProvider>(), node.Get<ConsensusClient>());
+        var (consensus, time) = (node.Get<IConsensus>(), node.Get<TimeProvider>());
         var groups = new GroupStore(
-            consensus, node.Get<IConvergence>(), time, node.Get<NamedEffects>(), waivesCooldowns: () => client.AwaitsResends, ClusterVersion.Get(node.Get<ActorSystem>()));
+            consensus, node.Get<IConvergence>(), time, node.Get<NamedEffects>(), ClusterVersion.Get(node.Get<ActorSystem>()));
         return new ScalingGroups(groups, new RequestIdGuard(groups, consensus, time, SubmitAsync).CheckAsync);
 
         // The shard region starts later, so its client is resolved on use.

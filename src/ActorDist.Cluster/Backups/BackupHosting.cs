@@ -36,7 +36,7 @@ public static class BackupHosting
                 StoresOf(provider, time),
                 new VersionFloor(engine, provider.GetRequiredService<RegisterSettings>().OperationTimeout),
                 provider.GetRequiredService<RestoreNotes>(),
-                provider.GetService<ISurplusServers>(),
+                provider.GetService<IRestoredGroups>(),
                 time);
         });
     }

@@ -41,7 +41,7 @@ public sealed record RestoreReport(BackupReport Backup, long Restored, long Kept
     /// <summary>How many more keys differ.</summary>
     public long Unlisted { get; init; }
 
-    /// <summary>Whether all restored scaling groups wait for <see cref="IBackups.FinishRestoreAsync"/>.</summary>
+    /// <summary>Whether scaling groups wait for <see cref="IBackups.FinishRestoreAsync"/>.</summary>
     internal bool HoldsGroups { get; init; }
 }
 

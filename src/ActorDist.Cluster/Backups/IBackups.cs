@@ -24,9 +24,9 @@ public interface IBackups
         throw new NotSupportedException($"{GetType().Name} does not support restore options.");
 
     /// <summary>Lets restored scaling groups create and delete servers again. Call it after the clients have resent their requests.</summary>
-    /// <param name="force">Finishes even if a group would delete servers.</param>
+    /// <param name="force">Finishes even if the groups differ from the cloud.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="BackupException">The cluster still awaits its restore, servers would be deleted, or no majority answers.</exception>
+    /// <exception cref="BackupException">The cluster still awaits its restore, the cloud differs, or no majority answers.</exception>
     Task FinishRestoreAsync(bool force, CancellationToken cancellation) =>
         throw new NotSupportedException($"{GetType().Name} does not hold scaling groups.");
 }

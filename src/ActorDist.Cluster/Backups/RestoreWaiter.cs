@@ -5,10 +5,7 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>
-/// On a node with await-restore, polls until any node completes a restore and then enables clients. Stops once the operator finishes the
-/// restore.
-/// </summary>
+/// <summary>On a node with await-restore, polls until any node completes a restore and then enables clients.</summary>
 internal sealed class RestoreWaiter : ReceiveActor, IWithTimers
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
@@ -21,8 +18,6 @@ internal sealed class RestoreWaiter : ReceiveActor, IWithTimers
         {
             if (await notes.HasAsync(notes.Opened))
             {
-                if (!await notes.HasAsync(notes.HoldsAllGroups))
-                    clients.AwaitsResends = false;
                 if (clients.AwaitsRestore)
                     _log.Info("The cluster has been restored. This node now serves data");
                 clients.AwaitsRestore = false;
@@ -33,7 +28,7 @@ internal sealed class RestoreWaiter : ReceiveActor, IWithTimers
             _log.Debug("Still waiting for a restore: {Reason}", e.Message);
         }
 
-        if (clients.AwaitsResends)
+        if (clients.AwaitsRestore)
             Timers.StartSingleTimer(nameof(Tick), tick, Interval);
         else
             Context.Stop(Self);

@@ -39,7 +39,7 @@ internal sealed class Restorer(
             await floor.RaiseAsync(version, cancellation);
             if (!options.IsSelective)
                 await BeginAsync(backup, latest, version, cancellation);
-            await notes.AddAsync(options.HoldsGroups || clients.AwaitsRestore ? notes.HoldsAllGroups : notes.HoldsGrownGroups);
+            await notes.AddAsync(options.HoldsGroups || clients.AwaitsRestore ? notes.HoldsAllGroups : notes.HoldsDifferingGroups);
         }
 
         // Records come last, so that an interrupted restore leaves none without its effect.

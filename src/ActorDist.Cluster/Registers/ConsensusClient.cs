@@ -17,13 +17,9 @@ internal sealed class ConsensusClient(
 
     private readonly JoinBoard _board = JoinBoard.Get(system);
     private volatile bool _awaitsRestore = settings.AwaitsRestore;
-    private volatile bool _awaitsResends = settings.AwaitsRestore;
 
     /// <summary>While true, all operations fail except those on idempotency records, in which a restore keeps its progress.</summary>
     public bool AwaitsRestore { get => _awaitsRestore; set => _awaitsRestore = value; }
-
-    /// <summary>Whether the node started with await-restore, and <c>backup finish</c> has not run yet.</summary>
-    public bool AwaitsResends { get => _awaitsResends; set => _awaitsResends = value; }
 
     /// <summary>Whether the node has found the cluster that it should have joined. Reads continue, so that its data can be saved.</summary>
     public bool IsInSecondCluster => _board.Conflict is not null;

@@ -168,6 +168,25 @@ internal sealed partial class CloudLedger : IDisposable
         return new CloudReply(StatusCodes.Status204NoContent, null);
     }
 
+    /// <summary>Moves a server to a group. It gets a new token, because the group may use the old one for another server.</summary>
+    public CloudReply Adopt(string group, string id, long epoch)
+    {
+        if (Refusal("adopt", group, epoch, id, token: "") is { } refused)
+            return refused;
+        if (One($"WHERE number = $a AND {Living}", NumberOf(id)) is not { } server)
+            return NoServer(id);
+        Statement("UPDATE servers SET grp = $b, token = $c WHERE number = $a", NumberOf(id), group, id).ExecuteNonQuery();
+        Record(Now(), "adopted", id, group, "", epoch, $"from {server.Group}");
+        return new CloudReply(StatusCodes.Status204NoContent, null);
+    }
+
+    /// <summary>Lists the servers of all groups in creation order, after the server that the marker names.</summary>
+    public CloudReply Inventory(string marker, int limit)
+    {
+        var servers = Many($"WHERE {Living} AND number > $a ORDER BY number LIMIT $b", NumberOf(marker), limit);
+        return new CloudReply(StatusCodes.Status200OK, new { servers, next = servers.Count == limit ? servers[^1].Id : null });
+    }
+
     /// <summary>Simulates an operator deleting a server in the cloud's console, which bypasses fencing.</summary>
     public CloudReply DeleteByOperator(string id) =>
         One("WHERE number = $a", NumberOf(id)) is { } server ? Remove(server.Group, id, epoch: 0, "by the operator") : NoServer(id);

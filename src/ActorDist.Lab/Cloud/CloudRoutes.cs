@@ -32,6 +32,9 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
             FencedAsync(context, "delete", (ledger, group, epoch, trouble) => ledger.Delete(group, Id(context), epoch, trouble)));
         app.MapPost("/v1/servers/{id}/disown", context =>
             FencedAsync(context, "disown", (ledger, group, epoch, _) => ledger.Disown(group, Id(context), epoch)));
+        app.MapPost("/v1/servers/{id}/adopt", context =>
+            FencedAsync(context, "adopt", (ledger, group, epoch, _) => ledger.Adopt(group, Id(context), epoch)));
+        app.MapGet("/v1/inventory", InventoryAsync);
         app.MapGet("/v1/load-balancers/{balancer}", context => ExecuteAsync(context, ledger => ledger.Nodes(Balancer(context))));
         app.MapPut("/v1/load-balancers/{balancer}/nodes/{id}", PutNodeAsync);
         app.MapDelete("/v1/load-balancers/{balancer}/nodes/{id}", context =>
@@ -80,6 +83,16 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
         {
             await DoAsync(context, "list", group, (ledger, trouble) =>
                 ledger.List(group, context.Request.Query["marker"], Math.Min((int)limit!, trouble.Page ?? CloudLimits.Page)));
+        }
+    }
+
+    private async Task InventoryAsync(HttpContext context)
+    {
+        var limit = Number(context, "limit", CloudLimits.Page);
+        if (await InOrderAsync(context, Range("limit", limit, 1, CloudLimits.Page)))
+        {
+            await DoAsync(context, "list", group: "", (ledger, trouble) =>
+                ledger.Inventory(Query(context, "marker"), Math.Min((int)limit!, trouble.Page ?? CloudLimits.Page)));
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Registers.Bootstrap;
 using ActorDist.Cluster.Tls;
 using ActorDist.Core;
@@ -21,11 +20,22 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
     private static readonly TimeSpan AuthorityValidity = TimeSpan.FromDays(3650);
     private static readonly TimeSpan NodeValidity = TimeSpan.FromDays(825);
 
-    /// <summary>The nodes that were generated before.</summary>
-    public IReadOnlyList<PlannedNode> Known => [.. Folders().Select(folder => new PlannedNode(Path.GetFileName(folder), HostOf(folder)))];
+    /// <summary>The nodes that were generated before. The seeds come first, in their order.</summary>
+    public IReadOnlyList<PlannedNode> Known
+    {
+        get
+        {
+            var seeds = Folders().Take(1).SelectMany(folder => SettingsIn(folder).GetStringList(SettingsText.Seeds)).ToList();
+            return [.. Folders().Select(NodeIn)
+                .OrderBy(node => seeds.IndexOf($"{node.Host}:{node.Port}") is >= 0 and var at ? at : seeds.Count)];
+        }
+    }
 
-    /// <summary>The settings of an existing node, from which added nodes take their defaults. Null for a new cluster.</summary>
-    public Config? Existing => Folders() is [var first, ..] ? HoconLayers.ReadFile(Path.Combine(first, Settings)) : null;
+    /// <summary>The settings of the first seed, which added nodes inherit. Null for a new cluster.</summary>
+    public Config? Existing => Known is [var first, ..] ? SettingsIn(FolderOf(first)) : null;
+
+    /// <summary>After a node was retired, one line with the new seeds, to append to the settings of installed nodes.</summary>
+    public string SeedsFile => Path.Combine(path, "seeds.conf");
 
     /// <summary>The folder with the CA and the tokens.</summary>
     public string AuthorityFolder => Path.Combine(path, AuthorityName);
@@ -33,15 +43,15 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
     /// <summary>A node's folder.</summary>
     public string FolderOf(PlannedNode node) => Path.Combine(path, node.Name);
 
-    /// <summary>Creates the folders of a plan's nodes. Existing nodes keep their settings and certificates.</summary>
+    /// <summary>Creates the folders of a plan's nodes. Existing nodes change only if a node is retired.</summary>
     public void Write(ClusterPlan plan, IReadOnlyList<string> names)
     {
-        var existing = Existing;
-        // A node that comes later does not change the size of the initial replica set.
-        var replicas = existing?.Whole("actordist.node.replicas") ?? plan.Nodes.Count;
+        var existing = Known is [var first, ..] ? TextIn(FolderOf(first)) : null;
         using var authority = Authority();
         var (tokens, shared) = (Tokens(), SharedNames(names));
         var trusted = File.ReadAllText(Path.Combine(AuthorityFolder, "authority.pem"));
+        if (plan.Retired.Count > 0)
+            Retire(plan, tokens);
 
         // List every node in each bootstrap permit, so that a folder that is reused on a replacement machine cannot form a second cluster.
         var permit = BootstrapPermit.TextFor(Known.Concat(plan.Nodes).Select(node => node.Name));
@@ -55,7 +65,7 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
             Put(folder, "authority.pem", trusted);
             Put(folder, BootstrapPermit.FileName, permit, replaces: true);
             // Last, because this file marks the folder as complete.
-            Put(folder, Settings, SettingsText.Of(node, plan, replicas, isAdded: existing is not null));
+            Put(folder, Settings, existing is null ? SettingsText.Of(node, plan) : SettingsText.Inherited(existing, node, plan));
         }
     }
 
@@ -78,11 +88,33 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
         return nodes;
     }
 
-    private static string HostOf(string folder)
+    private static Config SettingsIn(string folder) => HoconLayers.ReadFile(Path.Combine(folder, Settings));
+
+    private static string TextIn(string folder) =>
+        PlainText.Decode(File.ReadAllBytes(Path.Combine(folder, Settings))).ReplaceLineEndings("\n");
+
+    private static PlannedNode NodeIn(string folder)
     {
         const string Host = "akka.remote.dot-netty.tcp.public-hostname";
-        var file = Path.Combine(folder, Settings);
-        return HoconLayers.ReadFile(file).GetString(Host) ?? throw new SettingException($"{file} must set {Host}.");
+        var settings = SettingsIn(folder);
+        return new PlannedNode(
+            Path.GetFileName(folder),
+            settings.GetString(Host) ?? throw new SettingException($"{Path.Combine(folder, Settings)} must set {Host}."),
+            settings.GetInt("akka.remote.dot-netty.tcp.port", ClusterPlan.Port));
+    }
+
+    /// <summary>Replaces the seeds. The retired folders are moved and not deleted, because they may contain a data directory.</summary>
+    private void Retire(ClusterPlan plan, string tokens)
+    {
+        // A retired folder may have the only copy of the current tokens.
+        Put(AuthorityFolder, "tokens", tokens, isSecret: true, replaces: true);
+        var seeds = SettingsText.SeedList(plan);
+        foreach (var folder in Known.Except(plan.Retired).Select(FolderOf))
+            Put(folder, Settings, TextIn(folder).With(SettingsText.Seeds, seeds), replaces: true);
+        File.WriteAllText(SeedsFile, $"\n{SettingsText.Seeds} = {seeds}\n");
+        var retired = Directory.CreateDirectory(Path.Combine(AuthorityFolder, "retired")).FullName;
+        foreach (var node in plan.Retired)
+            Directory.Move(FolderOf(node), Path.Combine(retired, $"{node.Name}-{time.GetUtcNow().ToUnixTimeMilliseconds()}"));
     }
 
     private List<string> Folders() => Directory.Exists(path)

@@ -16,29 +16,38 @@ internal sealed record ClusterPlan(IReadOnlyList<PlannedNode> Nodes, IReadOnlyLi
     /// <summary>The listen address. If null, it is the wildcard of each host's IP family.</summary>
     public string? Bind { get; init; }
 
+    /// <summary>The existing nodes that leave the cluster.</summary>
+    public IReadOnlyList<PlannedNode> Retired { get; init; } = [];
+
     /// <summary>Parses the node list.</summary>
     /// <param name="nodes">Entries as NAME=HOST. Bare hosts are named n1, n2 and so on.</param>
     /// <param name="known">The existing nodes, which come first among the seeds.</param>
     /// <param name="data">The data directory.</param>
+    /// <param name="port">The port of the new nodes.</param>
     /// <exception cref="SettingException">An entry is invalid or duplicated.</exception>
-    public static ClusterPlan Parse(IReadOnlyList<string> nodes, IReadOnlyList<PlannedNode> known, string data)
+    public static ClusterPlan Parse(IReadOnlyList<string> nodes, IReadOnlyList<PlannedNode> known, string data, int port)
     {
-        var planned = nodes.Select((text, index) => ParseNode(text, known.Count + index + 1)).ToList();
+        var last = known
+            .Select(node => node.Name is ['n', .. var digits] && int.TryParse(digits, CultureInfo.InvariantCulture, out var n) ? n : 0)
+            .Append(known.Count).Max();
+        var planned = nodes.Select((text, index) => ParseNode(text, last + index + 1) with { Port = port }).ToList();
         PlannedNode[] all = [.. known, .. planned];
         if (all.GroupBy(node => node.Name, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } twice)
         {
-            throw new SettingException($"--node: there are two nodes called {twice.Key}.");
+            throw new SettingException($"--node: there are two nodes called {twice.Key}. To replace a node, add --retire NAME.");
         }
 
         if (all.GroupBy(node => node.Host, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } shared)
         {
             throw new SettingException(
                 $"--node: {string.Join(" and ", shared.Select(node => node.Name))} are both at {shared.Key}. Each needs its own machine. "
+                + "To reuse the host of a lost node, add --retire NAME. "
                 + "To try several on one machine, run 'lab cluster up 3' (scripts/cluster.sh up 3 in a checkout).");
         }
 
         // Three seeds are enough to join while any one of them is down.
-        return new ClusterPlan(planned, [.. all.Take(3).Select(node => $"{node.Host}:{Port.ToString(CultureInfo.InvariantCulture)}")], data);
+        return new ClusterPlan(
+            planned, [.. all.Take(3).Select(node => $"{node.Host}:{node.Port.ToString(CultureInfo.InvariantCulture)}")], data);
     }
 
     private static PlannedNode ParseNode(string text, int number)
@@ -62,4 +71,4 @@ internal sealed record ClusterPlan(IReadOnlyList<PlannedNode> Nodes, IReadOnlyLi
 }
 
 /// <summary>A node's name and the host that its peers connect to.</summary>
-internal sealed record PlannedNode(string Name, string Host);
+internal sealed record PlannedNode(string Name, string Host, int Port = ClusterPlan.Port);

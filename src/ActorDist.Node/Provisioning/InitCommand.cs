@@ -15,6 +15,12 @@ internal static class InitCommand
         DefaultValueFactory = _ => [],
     };
 
+    private static readonly Option<string[]> Retire = new("--retire")
+    {
+        Description = "A node that is gone for good. It leaves every seed list, and its name and host can be reused. May be repeated.",
+        DefaultValueFactory = _ => [],
+    };
+
     private static readonly Option<string> Folder = new("--folder")
     {
         Description = "The output folder. It gets one folder per node and one for the CA.",
@@ -46,15 +52,16 @@ internal static class InitCommand
             "init",
             """
             Generate a settings file, a certificate and a token for each machine, and a certificate authority (CA) for the cluster.
-            Without --node, it prompts for the machines. Run it again to add nodes. Existing nodes are not changed.
+            Without --node, it prompts for the machines. Run it again to add nodes, which inherit the first seed's settings.
 
             Examples:
               actordist init --node n1=node1.example --node n2=node2.example --node n3=node3.example
               actordist init --node n4=node4.example
+              actordist init --retire n1
               actordist init --renew
             """)
         {
-            Nodes, Folder, Data, Renew, Names, DualStack,
+            Nodes, Retire, Folder, Data, Renew, Names, DualStack,
         };
         command.SetAction((parsed, _) => RunAsync(parsed));
         return command;
@@ -68,6 +75,8 @@ internal static class InitCommand
             var folder = new ClusterFolder(Path.GetFullPath(parsed.GetValue(Folder)!), TimeProvider.System);
             var names = Array.ConvertAll(parsed.GetValue(Names)!, name => HostAddress.ParseHost(name)?.Host
                 ?? throw new SettingException($"--san takes a DNS name or an IP address without a port; got '{name}'."));
+            if (parsed.GetValue(Renew) && parsed.GetValue(Retire) is [_, ..])
+                throw new SettingException("run --retire and --renew separately.");
             await (parsed.GetValue(Renew) ? RenewAsync(folder, names, console.Output) : AddAsync(folder, names, parsed, console.Output));
             return 0;
         }
@@ -88,14 +97,38 @@ internal static class InitCommand
 
     private static async Task AddAsync(ClusterFolder folder, string[] names, ParseResult parsed, TextWriter output)
     {
-        var existing = folder.Existing;
-        var nodes = parsed.GetValue(Nodes) is { Length: > 0 } given ? given : await AskAsync(Console.In, output);
+        var (existing, known) = (folder.Existing, folder.Known);
+        var retired = parsed.GetValue(Retire)!.Distinct(StringComparer.Ordinal).Select(name =>
+            known.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal))
+            ?? throw new SettingException($"--retire {name}: {parsed.GetValue(Folder)} has no such node.")).ToList();
+        var given = parsed.GetValue(Nodes)!;
+        var nodes = given.Length + retired.Count > 0 ? given : await AskAsync(Console.In, output);
+        if (nodes.Count + known.Count == retired.Count)
+            throw new SettingException("--retire would leave no node. Add the replacements with --node.");
         var inherited = parsed.GetResult(Data) is { Implicit: false } ? null : existing?.GetString("actordist.node.data");
-        var plan = ClusterPlan.Parse(nodes, folder.Known, inherited ?? parsed.GetValue(Data)!) with
+        var port = known.Count > 0 ? known[0].Port : ClusterPlan.Port;
+        var plan = ClusterPlan.Parse(nodes, [.. known.Except(retired)], inherited ?? parsed.GetValue(Data)!, port) with
         {
+            Retired = retired,
             Bind = parsed.GetValue(DualStack) || existing?.GetString("akka.remote.dot-netty.tcp.hostname") is "::" ? "::" : null,
         };
         folder.Write(plan, names);
+        if (retired.Count > 0)
+        {
+            await output.WriteLineAsync(
+                $"""
+                Retired {string.Join(", ", retired.Select(node => node.Name))}. The seeds are now {string.Join(", ", plan.Seeds)}.
+                Append {folder.SeedsFile} to node.conf on every installed node. It applies at the next start.
+                If a retired node is still a replica, run 'pbm replicas replace' or 'pbm replicas remove'.
+                """);
+        }
+
+        if (plan.Nodes.Count > 0)
+            await DescribeAsync(folder, plan, output);
+    }
+
+    private static async Task DescribeAsync(ClusterFolder folder, ClusterPlan plan, TextWriter output)
+    {
         foreach (var node in plan.Nodes)
             await output.WriteLineAsync($"{node.Name}: {folder.FolderOf(node)}");
         var first = plan.Nodes[0];

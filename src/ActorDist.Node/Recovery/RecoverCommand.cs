@@ -23,7 +23,7 @@ internal static class RecoverCommand
     private static readonly Option<bool> Json = new("--json") { Description = "Print the result as JSON." };
     private static readonly Option<bool> HoldGroups = new("--hold-groups")
     {
-        Description = "Change no cloud server until 'pbm backup finish'. By default, only groups that outgrew their recovered size wait.",
+        Description = "Change no cloud server until 'pbm backup finish'. By default, only groups that differ from the cloud wait.",
     };
 
     /// <summary>The command takes a node's options, because the data can only be loaded with that node's settings.</summary>

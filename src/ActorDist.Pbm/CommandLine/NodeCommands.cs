@@ -3,11 +3,11 @@ namespace ActorDist.Pbm.CommandLine;
 /// <summary>The built-in commands whose meaning depends on the node that receives them.</summary>
 internal static class NodeCommands
 {
-    /// <summary>Whether the command changes that node, or restores a file from its disk.</summary>
+    /// <summary>Whether the command changes that node, or uses a file on its disk.</summary>
     public static bool ActsOnNode(IReadOnlyList<string> words) => words switch
     {
         ["cluster", "leave" or "down", ..] => !words.Any(IsAddressSwitch),
-        ["cluster", "join", ..] or ["log", "level", _, ..] or ["backup", "restore", ..] => true,
+        ["cluster", "join", ..] or ["log", "level", _, ..] or ["backup", "restore" or "upload" or "download", ..] => true,
         _ => false,
     };
 

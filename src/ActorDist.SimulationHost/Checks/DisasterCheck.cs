@@ -1,13 +1,17 @@
 using ActorDist.Cluster.Backups;
+using ActorDist.Lab.Soak;
 using ActorDist.Lab.Soak.Workloads;
-using ActorDist.Lab.Soak.Workloads.Crdts;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost.Checks;
 
 /// <summary>Destroys the cluster and follows a runbook to get it back, while clients keep writing and asking for a lock.</summary>
 internal sealed class DisasterCheck(
-    IReadOnlyList<SimulatedNode> nodes, Operator @operator, DiskAudit disks, WorkloadPlace place, IReadOnlyList<ISoakWorkload> workloads)
+    IReadOnlyList<SimulatedNode> nodes,
+    Operator @operator,
+    DiskAudit disks,
+    WorkloadPlace place,
+    IReadOnlyList<(string Name, ISoakWorkload Clients)> workloads)
 {
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
@@ -15,17 +19,16 @@ internal sealed class DisasterCheck(
     /// <summary>Restores the latest backup to empty disks. Returns the violation, or null.</summary>
     public async Task<string?> RestoreAsync(BackupOperator backups)
     {
-        var began = backups.Began!.Value;
-        disks.Writes.RemoveAll(write => write.Time >= began || (write.Store != DiskAudit.Store.Registers && !backups.IsComplete));
-        disks.Writes.AddRange(backups.IsComplete ? backups.SingleCopies : []);
-        var problem = await RunAsync(survivor: null, async () =>
+        disks.Writes.Clear();
+        disks.Writes.AddRange(backups.Required);
+        var problem = backups.Violation ?? await RunAsync(survivor: null, async () =>
         {
             foreach (var node in nodes.Where(node => !node.IsSpare))
                 (node.AwaitsRestore, node.IsInService) = (true, true);
             return await backups.RestoreAsync(nodes[0], new RestoreOptions { DryRun = true }) is not null
                 && await backups.RestoreAsync(nodes[1], new RestoreOptions()) is not null;
         });
-        problem ??= (await Task.WhenAll(workloads.Select(each => each.CheckRestoredAsync(began)))).FirstOrDefault(violation => violation is not null);
+        problem ??= await CheckModelsAsync(backups.Point!, round: 2);
         return problem is null ? null : $"restore: {problem}";
     }
 
@@ -34,15 +37,37 @@ internal sealed class DisasterCheck(
     {
         // Do not expect quorum objects to survive if there were more replicas than copies, because one disk has only some of them.
         disks.Writes.RemoveAll(write => write.Store == DiskAudit.Store.Quorum && place.Faults.Replicas > 3);
+
+        // The replicas have converged, so the one disk has everything else.
+        var lost = place.Run.Now;
         var problem = await RunAsync(survivor, async () =>
         {
             survivor.IsInService = await survivor.RecoverAsync();
             return survivor.IsInService && await @operator.RepairAsync(Operator.RecoveryTimeout, addReplicas: false) is null;
         });
-        // The replicas had converged, so the one disk had every CRDT.
-        foreach (var crdts in workloads.OfType<CrdtClients>())
-            problem ??= await crdts.CheckRecoveredAsync();
+        var point = new RestorePoint(lost, place.Run.Now) { ObjectsUntil = place.Faults.Replicas > 3 ? 0 : lost };
+        problem ??= await CheckModelsAsync(point, round: 1);
         return problem is null ? null : $"recover: {problem}";
+    }
+
+    /// <summary>Checks the restored data with the workloads' models, then runs all workloads again and compares the replicas.</summary>
+    private async Task<string?> CheckModelsAsync(RestorePoint point, int round)
+    {
+        foreach (var (name, clients) in workloads)
+        {
+            if (await clients.CheckRestoredAsync(point) is { } violation)
+                return $"{name}: {violation}";
+        }
+
+        // Another seed gives the workloads new keys.
+        var again = SoakWorkloads.Create(
+            workloads.Select(each => each.Name).Where(name => name is not DiskAudit.Name),
+            place with { Seed = place.Seed ^ (round << 20) });
+        var run = new WorkloadRun(new NoFaults(@operator), again, place.Run, Console.WriteLine);
+        await run.RunAsync(CancellationToken.None);
+        return again.Select(each => each.Clients.Violation() is { } wrong ? $"{each.Name}: {wrong}" : null)
+            .OfType<string>().FirstOrDefault()
+            ?? run.Stuck ?? run.Trouble ?? await ReplicaCheck.RunAsync([.. nodes.Where(node => !node.IsSpare)]);
     }
 
     private async Task<string?> RunAsync(SimulatedNode? survivor, Func<Task<bool>> runbook)
@@ -71,7 +96,7 @@ internal sealed class DisasterCheck(
         await writing;
         return await locking is var newToken && newToken <= oldToken ? $"the lost cluster issued the fencing token {oldToken}, and the new one {newToken}"
             : await disks.AwaitCopiesAsync() is { } missing ? disks.Describe(missing)
-            : await groups.RunAsync([.. workloads.OfType<RequestClients>().SelectMany(each => each.Sent)]);
+            : await groups.RunAsync([.. workloads.Select(each => each.Clients).OfType<RequestClients>().SelectMany(each => each.Sent)]);
     }
 
     private async Task<long> LockAsync()
@@ -82,5 +107,14 @@ internal sealed class DisasterCheck(
 
         static async Task<long?> TryAsync(RecipeEndpoint node) => await node.OpenAsync(Lease) is { } session
             && await node.DoAsync("lock/disaster", "acquire", new { session, WaitMs = 2000 }) is (_, { IsOk: true } grant) ? grant.Token : null;
+    }
+
+    private sealed class NoFaults(Operator @operator) : IFaultBackEnd
+    {
+        public TimeSpan ProgressTimeout => Operator.RecoveryTimeout;
+
+        public Task InjectAsync(Func<Func<bool>> watch, CancellationToken stop) => Task.CompletedTask;
+
+        public Task HealAsync(CancellationToken cancellation) => @operator.RequireHealthyAsync();
     }
 }

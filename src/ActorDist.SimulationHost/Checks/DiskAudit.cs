@@ -122,7 +122,7 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
         && await PutAsync(node, "v1/registers/free-space", "x") is { IsDone: false } reply
         && reply.Error.Contains($"{node.DataFolder}/storage is full", StringComparison.Ordinal);
 
-    private static bool? Holds(SimulatedNode node, Write write)
+    public static bool? Holds(SimulatedNode node, Write write)
     {
         if (node.Storage is not { } storage)
             return null;

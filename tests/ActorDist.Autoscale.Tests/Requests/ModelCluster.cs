@@ -153,7 +153,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         public Node(ModelCluster cluster)
         {
             _cluster = cluster;
-            _groups = new GroupStore(this, this, this, effects: null, waivesCooldowns: () => false);
+            _groups = new GroupStore(this, this, this, effects: null);
             var guard = new RequestIdGuard(_groups, this, this, async effect => (await Store.WriteAsync(effect)).Error);
             Groups = new ScalingGroups(_groups, guard.CheckAsync);
         }

@@ -57,6 +57,42 @@ public sealed class InitSpec : IDisposable
         string Permit(string node) => Read(node).Config.GetString("actordist.node.bootstrap-permit");
     }
 
+    [Fact]
+    public async Task Should_replace_retired_seeds_and_reuse_their_hosts()
+    {
+        await InitAsync("--node", "n1=node1.example", "--node", "n2=node2.example", "--node", "n3=node3.example");
+        var installed = await System.IO.File.ReadAllTextAsync(File("n3", "node.conf"), Cancel);
+        await InitAsync("--retire", "n1", "--node", "n1=node1.example");
+        await InitAsync("--node", "node4.example");
+        await InitAsync("--retire", "n2");
+        await InitAsync("--node", "node5.example");
+
+        string[] seeds = ["node3.example:4053", "node1.example:4053", "node4.example:4053"];
+        Assert.All(["n1", "n3", "n4", "n5"], node => Assert.Equal(seeds, Read(node).Seeds));
+        Assert.DoesNotContain("n2", await System.IO.File.ReadAllTextAsync(File("n3", "bootstrap-permit"), Cancel),
+            StringComparison.Ordinal);
+        installed += await System.IO.File.ReadAllTextAsync(File("", "seeds.conf"), Cancel);
+        await System.IO.File.WriteAllTextAsync(File("n3", "node.conf"), installed, Cancel);
+        Assert.Equal(seeds, Read("n3").Seeds);
+        Assert.Equal(2, (await RunAsync("init", "--folder", _folder, "--retire", "n2")).Code);
+    }
+
+    [Fact]
+    public async Task Should_give_an_added_node_the_edited_settings_with_its_own_identity()
+    {
+        await InitAsync("--node", "n1=10.77.0.1");
+        string[] edits =
+            ["actordist { log.level = debug, node.name: n1 }", "actordist.http.host = \"10.77.0.1\"", "petabridge.cmd.host = \"127.0.0.1\""];
+        await System.IO.File.AppendAllLinesAsync(File("n1", "node.conf"), edits, Cancel);
+        await InitAsync("--node", "n2=10.77.0.2");
+
+        var added = Read("n2");
+        Assert.Equal(("n2", "10.77.0.2", "debug"), (added.Name, added.Peers.Self.Host, added.Config.GetString("actordist.log.level")));
+        Assert.Equal((IPAddress.Any, IPAddress.Loopback), (added.Http.Address, added.Pbm.EndPoint.Address));
+        Assert.All(["requests.single-record", "node.verify-tokens"],
+            setting => Assert.True(added.Config.GetBoolean($"actordist.{setting}")));
+    }
+
     [Theory]
     [InlineData("0.0.0.0", "NAME=HOST")]
     [InlineData("authority=node1.example", "reserved")]

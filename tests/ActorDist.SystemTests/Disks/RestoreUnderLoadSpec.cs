@@ -141,29 +141,6 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
     public Task A_plain_restore_keeps_the_servers_added_since_the_backup() => KeepsServersAsync([1, 1]);
 
     [SimulatedFact]
-    public async Task Cooldowns_reject_no_resend_and_apply_again_after_the_hold()
-    {
-        await NewClusterAsync(1);
-        await PbmAsync("autoscale", "create", "-t", "acme", "-n", "web", "--min", "0", "--max", "10", "--cooldown", "600");
-        await BackupAsync("create", "all");
-        await NewClusterAsync(1, AwaitRestore);
-        await BackupAsync("restore", "all");
-        await DoneAsync("PUT", "requests/first", """{"groupId":"acme/web","change":2}""");
-        await DoneAsync("PUT", "requests/second", """{"groupId":"acme/web","change":5}""");
-        await DoneAsync("POST", "../v1.0/acme/groups/web/scale", """{"change":1}""", "third");
-        Assert.StartsWith("finished", await PbmAsync("backup", "finish"), StringComparison.Ordinal);
-
-        await IsRejectedAsync("after-finish");
-        await Cluster.Nodes[0].KillAsync(Cancellation);
-        await Cluster.ResetAsync(Cancellation);
-        await IsRejectedAsync("after-restart");
-        Assert.Equal(8, (int)(await JsonAsync("GET", "../v1.0/acme/groups/web/state"))["group"]!["desiredCapacity"]!);
-
-        async Task IsRejectedAsync(string id) =>
-            Assert.Equal(409, (await Http.SendAsync("PUT", $"v1/requests/{id}", """{"groupId":"acme/web","change":1}""")).Status);
-    }
-
-    [SimulatedFact]
     public async Task The_rights_of_a_bounded_counter_can_be_spent_once_at_new_addresses()
     {
         const string Stock = "crdts/bounded-counter/stock";

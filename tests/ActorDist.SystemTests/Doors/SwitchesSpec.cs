@@ -21,8 +21,10 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         "replicas remove --force", "cluster down --force",
         // These need a backup that differs from the cluster. RestoreRunbookSpec checks the effect of each.
         "backup restore --key", "backup restore --prefix", "backup restore --overwrite", "backup restore --dry-run",
-        // This needs a restored cluster. RestoreUnderLoadSpec checks its effect.
-        "backup finish --force",
+        // These need a restored cluster. RestoreFinishSpec checks their effect.
+        "backup finish --force", "backup finish --adopt",
+        // pbm sets these for each part of a file. BackupTransferSpec checks their effect.
+        "backup download --offset", "backup upload --size", "backup upload --data",
     ];
 
     /// <summary>What a command needs before a switch of it can show anything; {K} is a fresh name.</summary>

@@ -27,7 +27,8 @@ internal sealed class MachineNetwork : IAsyncDisposable
     /// <summary>One more that is there when another burns.</summary>
     public static string Spare => "n4";
 
-    private static IReadOnlyList<string> All { get; } = [.. Names, Spare];
+    /// <summary>All machines, including a second spare.</summary>
+    public static IReadOnlyList<string> All { get; } = [.. Names, Spare, "n5"];
 
     /// <summary>Makes it.</summary>
     /// <exception cref="ClusterException">There is no right to, or a command is missing.</exception>

@@ -15,17 +15,7 @@ public sealed class ProductionGuideSpec : MachinesTest
     [Fact]
     public async Task Should_install_upgrade_rotate_renew_and_grow()
     {
-        var archive = Environment.GetEnvironmentVariable("ACTORDIST_ARCHIVE")
-            ?? await Tool.RunAsync(Cancel, Path.Combine(Script.Root, "scripts/build-archive.sh"), "--quick", Path.Combine(Home, "built"));
-        File.Copy(archive.Trim(), Path.Combine(Home, Archive));
-        foreach (var name in (string[])[Desk, .. MachineNetwork.Names, Spare])
-            await Server(name).CreateAsync(Cancel);
-
-        await RunAsync(Desk, Manual("Install")[0]);
-        foreach (var node in Prepare(MachineNetwork.Names))
-            await FollowAsync("Run it as a service", node);
-        await ReadyAsync(Machines);
-        Assert.Contains("Count: 3 nodes", await RunAsync(Desk, Manual("Verify the cluster")[0]), StringComparison.Ordinal);
+        await InstallAsync();
         var status = await File.ReadAllTextAsync($"/proc/{Machines[0].Identity!.Value.Pid}/status", Cancel);
         Assert.Contains($"Uid:\t{BareServer.ServiceUser}", status, StringComparison.Ordinal);
         var check = await RunAsync("n1", "actordist check --config /etc/actordist/node.conf");
@@ -40,6 +30,78 @@ public sealed class ProductionGuideSpec : MachinesTest
         foreach (var node in Machines)
             await LoggedAsync(node, "The certificate of peers was renewed");
         await AddNodeAsync(retired);
+    }
+
+    [Fact]
+    public async Task Should_replace_the_first_seed_grow_back_up_and_restore()
+    {
+        await InstallAsync();
+        await Machines[0].KillAsync(Cancel);
+        await RunAsync(Desk, Manual("Add a node")[0]);
+        await FollowAsync("Run it as a service", Prepare(Spare)[0]);
+        await ReadyAsync(Machines.Skip(1));
+
+        // The guide's example loses n3. Losing n1 is harder, because only the first seed bootstraps.
+        var replace = Manual("Replace a machine");
+        await AdminAsync(replace[0].Concat(replace[1]).Select(line => line.Replace("n3", "n1", StringComparison.Ordinal)));
+        foreach (var node in Machines.Skip(1))
+        {
+            await RunAsync(Desk, For(node.Name, replace[2]));
+            await RunAsync(node.Name, replace[3]);
+        }
+
+        await RunAsync(Desk, Manual("Add a node")[0].Select(line => line.Replace('4', '5')));
+        await FollowAsync("Run it as a service", Prepare("n5")[0]);
+        var nodes = Machines.Skip(1).ToList();
+        await ReadyAsync(nodes);
+        Assert.Contains("single-record = on", await RunAsync("n5", "cat /etc/actordist/node.conf"), StringComparison.Ordinal);
+
+        var steps = Manual("Back up and restore");
+        Assert.DoesNotContain("without", await AdminAsync(steps[0]), StringComparison.Ordinal);
+        await Task.WhenAll(nodes.Select(node => node.KillAsync(Cancel)));
+        foreach (var node in nodes)
+        {
+            Array.ForEach(new DirectoryInfo(Path.Combine(Server(node.Name).Root, "var/lib/actordist")).GetFileSystemInfos(), Delete);
+            await RunAsync(node.Name, steps[1][..^1]);
+            node.StartWith(Server(node.Name).Service());
+        }
+
+        foreach (var node in nodes)
+            await Eventually.HoldsAsync(async () =>
+                (await TryCurlAsync(node.Name, "/ready", "--no-fail-with-body")).Contains("waiting for a restore", StringComparison.Ordinal));
+        Assert.Contains("finished", await AdminAsync(steps[2]), StringComparison.Ordinal);
+        await ReadyAsync(nodes);
+        foreach (var node in nodes)
+            Assert.Equal("green", await CurlAsync(node.Name, Color, "-m", "30"));
+
+        static void Delete(FileSystemInfo entry)
+        {
+            if (entry is DirectoryInfo folder)
+                folder.Delete(recursive: true);
+            else
+                entry.Delete();
+        }
+    }
+
+    /// <summary>Runs the admin's commands with the token, against n2 instead of the lost n1.</summary>
+    private Task<string> AdminAsync(IEnumerable<string> lines) => RunAsync(
+        Desk,
+        [.. Manual("Verify the cluster")[0][..2],
+            .. lines.Select(line => line.Replace(HostOf("n1"), $"{HostOf("n2")} --timeout 120s", StringComparison.Ordinal))]);
+
+    private async Task InstallAsync()
+    {
+        var archive = Environment.GetEnvironmentVariable("ACTORDIST_ARCHIVE")
+            ?? await Tool.RunAsync(Cancel, Path.Combine(Script.Root, "scripts/build-archive.sh"), "--quick", Path.Combine(Home, "built"));
+        File.Copy(archive.Trim(), Path.Combine(Home, Archive));
+        foreach (var name in (string[])[Desk, .. All])
+            await Server(name).CreateAsync(Cancel);
+
+        await RunAsync(Desk, Manual("Install")[0]);
+        foreach (var node in Prepare(MachineNetwork.Names))
+            await FollowAsync("Run it as a service", node);
+        await ReadyAsync(Machines);
+        Assert.Contains("Count: 3 nodes", await RunAsync(Desk, Manual("Verify the cluster")[0]), StringComparison.Ordinal);
     }
 
     private async Task ReadsRequireTokenAsync()

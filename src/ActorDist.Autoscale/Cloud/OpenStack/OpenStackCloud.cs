@@ -52,6 +52,18 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     public Task<CloudListing> ListAsync(string group, CancellationToken cancellation) => _list.ReadAsync(group, cancellation);
 
     /// <inheritdoc/>
+    Task<CloudListing> ICloud.ListAllAsync(CancellationToken cancellation) => _list.ReadAllAsync(cancellation);
+
+    /// <inheritdoc/>
+    Task<CloudAnswer> ICloud.AdoptAsync(string group, long epoch, string server, CancellationToken cancellation) => CallAsync(
+        group,
+        epoch,
+        HttpMethod.Put,
+        $"servers/{Uri.EscapeDataString(server)}/metadata/{ServerMetadata.GroupKey}",
+        new JsonObject { ["meta"] = new JsonObject { [ServerMetadata.GroupKey] = group } },
+        cancellation);
+
+    /// <inheritdoc/>
     public Task<CloudListing> FindAsync(string group, IReadOnlyList<string> servers, CancellationToken cancellation) =>
         ServerInventory.FindEachAsync(servers, server => FindOneAsync(group, server, cancellation));
 

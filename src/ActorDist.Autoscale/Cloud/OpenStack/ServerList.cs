@@ -38,6 +38,20 @@ internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, T
         }
     }
 
+    /// <summary>Returns the servers of all groups, from a listing that begins now.</summary>
+    public async Task<CloudListing> ReadAllAsync(CancellationToken cancellation)
+    {
+        const string NoGroup = "";
+        Invalidate(NoGroup);
+        while (true)
+        {
+            var (reading, isUsable) = Join(NoGroup);
+            var project = await reading.WaitAsync(cancellation);
+            if (isUsable)
+                return project.Listing with { Servers = [.. project.Groups?.SelectMany(servers => servers) ?? []] };
+        }
+    }
+
     /// <summary>The group has changed or has a new owner, so it must not use a listing that has already begun.</summary>
     public void Invalidate(string group)
     {

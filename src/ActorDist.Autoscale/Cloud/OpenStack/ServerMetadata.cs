@@ -57,6 +57,8 @@ internal static class ServerMetadata
             ((DateTimeOffset)server["created"]!).ToUnixTimeMilliseconds(),
             label.LaunchVersion)
         {
+            Group = GroupOf(server) ?? "",
+            Name = (string?)server["name"] ?? "",
             Balancing = label.Balancing,
             Fault = (string?)server["fault"]?["message"] ?? "",
         };

@@ -47,7 +47,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         var answer = await consensus.ExecuteAsync(KeyOf(group), Get, new OperationOptions(ReadMode.Linearizable));
         return ReplyOf(answer.Outcome) ?? (answer.Outcome.Reply.IsEmpty
             ? new RecordReply(RecordOutcome.Gone)
-            : Goal(GroupStateEncoding.Decode(answer.Outcome.Reply)));
+            : Goal(GroupStateEncoding.Decode(answer.Outcome.Reply)) with { RegisterVersion = answer.Outcome.Version ?? 0 });
     }
 
     /// <inheritdoc/>

@@ -20,11 +20,10 @@ internal sealed class BackupCommands : CommandHandlerActor
             var path = folder.PathOf(arguments.Required("file"));
             return Checked(path, await BackupFolder.ReadAsync(path, file => backups.CheckAsync(file, progress, cancellation)));
         }));
-        Process("finish", (_, arguments) => Run(async (_, cancellation) =>
-        {
-            await backups.FinishRestoreAsync(arguments.Has("force"), cancellation);
-            return new CommandResponse("finished | scaling groups create and delete servers again", data: new { Outcome = "finished" });
-        }));
+        Process("finish", (_, arguments) => Finish(backups, arguments.Has("adopt"), arguments.Has("force")));
+        var transfer = Context.ActorOf(BackupTransferActor.Props(folder));
+        Process("download", command => transfer.Forward(command));
+        Process("upload", command => transfer.Forward(command));
         Process("restore", (_, arguments) =>
         {
             var (client, options) = (Sender, new RestoreOptions
@@ -59,6 +58,13 @@ internal sealed class BackupCommands : CommandHandlerActor
         return new CommandResponse(
             string.Join(" | ", [action, change.Key, .. change.Effects]), final: false, data: new { action, change.Key, change.Effects });
     }
+
+    private static CommandResponse Differs(CloudDifference difference) => new(
+        $"{difference.Kind} | {difference}" + (difference.Desired is not null ? "" : $" | {string.Join(' ', difference.Servers)} | "
+            + (difference.Successor is { } group ? $"--adopt moves them to {group}"
+                : "no single new group has their name, so they are left running")),
+        final: false,
+        data: difference);
 
     private static CommandResponse Restored(string outcome, string path, RestoreReport report) => new(
         $"{outcome} | {path} | {Holds(report.Backup)} | {Number(report.Restored)} as in the backup, {Number(report.Kept)} kept as they are"
@@ -95,6 +101,20 @@ internal sealed class BackupCommands : CommandHandlerActor
     private static string Number(long number) => number.ToString("#,0", CultureInfo.InvariantCulture);
 
     private static string Moment(DateTimeOffset moment) => moment.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+
+    private void Finish(IBackups backups, bool adopts, bool force)
+    {
+        if (adopts && force)
+            throw new CommandRefusedException("Pass either --adopt, which keeps the servers, or --force, which keeps the desired sizes.");
+        var client = Sender;
+        Run(async (_, cancellation) =>
+        {
+            await (backups is BackupClient own && !force
+                ? own.FinishRestoreAsync(adopts, difference => client.Tell(Differs(difference), ActorRefs.NoSender), cancellation)
+                : backups.FinishRestoreAsync(force, cancellation));
+            return new CommandResponse("finished | scaling groups create and delete servers again", data: new { Outcome = "finished" });
+        });
+    }
 
     private void Run(Func<IProgress<BackupProgress>, CancellationToken, Task<CommandResponse>> runAsync) =>
         Context.ActorOf(BackupRun.Props(Sender, runAsync));

@@ -26,14 +26,33 @@ public sealed class BackupPalette(IBackups backups, BackupFolder folder) : Comma
                 .WithDescription("lists the keys and cloud servers that would change, and changes nothing"))
             .IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("finish")
-            .WithDescription("lets restored scaling groups create and delete servers again; run it after clients have resent their requests")
+            .WithDescription("compares restored scaling groups with the cloud, and ends their hold if they match; resend requests first")
+            .WithArgument(adopt => adopt.WithName("adopt").WithSwitch("--adopt").IsFlag()
+                .WithDescription("keeps the servers that run: adjusts sizes and limits, and moves orphans to the new group of their name"))
             .WithArgument(force => force.WithName("force").WithSwitch("--force").IsFlag()
-                .WithDescription("finishes even if a group would delete servers"))
+                .WithDescription("skips the comparison: groups create and delete servers to reach their sizes, and orphans keep running"))
+            .Build(),
+        new CommandDefinitionBuilder().WithName("download")
+            .WithDescription("copies a backup from the node's 'backups' folder to this machine")
+            .WithArgument(LocalFile)
+            .WithArgument(offset => offset.WithName("offset").WithSwitch("--offset")
+                .WithDescription("set by pbm: where the next part begins"))
+            .Build(),
+        new CommandDefinitionBuilder().WithName("upload")
+            .WithDescription("copies a backup from this machine to the node's 'backups' folder")
+            .WithArgument(LocalFile)
+            .WithArgument(size => size.WithName("size").WithSwitch("--size")
+                .WithDescription("set by pbm: the file's length, with the first part"))
+            .WithArgument(data => data.WithName("data").WithSwitch("--data").WithDescription("set by pbm: the next part, in Base64"))
             .Build(),
     ]);
 
     /// <inheritdoc />
     public override Props HandlerProps => Props.Create(() => new BackupCommands(backups, folder));
+
+    private static void LocalFile(ArgumentDefinitionBuilder argument) => argument.WithName("file")
+        .WithDescription("a path on this machine; the node's copy has the same file name, and neither is ever replaced")
+        .WithSwitch("-f").WithSwitch("-F").WithSwitch("--file").IsMandatory(true).WithDefaultValue("monday.backup");
 
     private static void File(ArgumentDefinitionBuilder argument) => argument.WithName("file")
         .WithDescription("an absolute path, or a name in the 'backups' folder of the node's data directory")

@@ -145,7 +145,6 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : ICrdtPar
         (_, null) => [],
         ("op-counter", _) => shown is not null ? [] : [new CrdtChange("inc") { By = value.GetValue<long>() }],
         ("op-set", JsonArray elements) => elements.Select(element => new CrdtChange("add") { Element = element!.GetValue<string>() }),
-        // If the register had concurrent values, only the last one survives.
         ("op-register", JsonArray values) => values.Select(one => new CrdtChange("set") { Value = one!.GetValue<string>() }),
         // Insert the pieces in reverse order, so that each goes at index 0.
         ("op-text", _) => Pieces(Before(value.GetValue<string>(), shown?.GetValue<string>() ?? ""))

@@ -17,8 +17,11 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     /// <summary>While set, no restored scaling group may change its servers.</summary>
     public OpId HoldsAllGroups => Named("holds all groups");
 
-    /// <summary>While set, a restored scaling group must wait if it has grown since the backup.</summary>
-    public OpId HoldsGrownGroups => Named("holds grown groups");
+    /// <summary>While set, a restored scaling group must wait until it matches the cloud.</summary>
+    public OpId HoldsDifferingGroups => Named("holds grown groups");
+
+    /// <summary>Set once a restored group has matched the cloud. Later differences are ordinary scaling.</summary>
+    public OpId Matched(string group) => Named($"matched {group}");
 
     /// <summary>Holds the start time of the given cluster's latest backup for which a full restore has begun.</summary>
     public OpId Latest(string cluster) => Named($"latest from {cluster}");

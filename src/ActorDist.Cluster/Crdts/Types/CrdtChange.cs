@@ -39,7 +39,7 @@ public sealed record CrdtChange(string Act)
     /// <summary>The type of a field of a map that is removed: set, register, flag, counter or map.</summary>
     public string? Field { get; init; }
 
-    /// <summary>Whether the update comes from a backup. It was acknowledged once, so the size limit does not apply.</summary>
+    /// <summary>Whether the update comes from a backup. It then replaces no value, and the size limit does not apply.</summary>
     internal bool IsRestored { get; init; }
 
     /// <summary>The amount, for operations that reject a negative one.</summary>

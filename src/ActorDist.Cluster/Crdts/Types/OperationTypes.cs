@@ -30,7 +30,9 @@ internal static class OperationTypes
             "a value; concurrent writes are all kept until a later write replaces them",
             ["set"],
             _ => new OperationRegister(),
-            (state, change) => state.Set(change.Need(change.Value, "value")),
+            (state, change) => change.IsRestored
+                ? OperationRegister.Concurrent(change.Need(change.Value, "value"))
+                : state.Set(change.Need(change.Value, "value")),
             state => StateJson.Texts(state.Values),
             (state, json) => json.Of(state.Entries)),
         new OperationType<OperationText>(

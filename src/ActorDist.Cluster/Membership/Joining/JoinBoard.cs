@@ -34,7 +34,8 @@ public sealed class JoinBoard : IExtension
             + $"bootstrap a new one. Waiting for {waited}. Contacting {string.Join(", ", others)}."
             : Search is { } search ? $"The node has not joined a cluster yet. Discovering peers at {search}."
             : Seeds.Count == 0 ? "The node has not joined a cluster."
-            : $"The node has not joined a cluster yet. Waiting for a reply from {string.Join(" or ", others)}.";
+            : $"The node has not joined a cluster yet. Waiting for a reply from {string.Join(" or ", others)}. "
+                + "Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
     }
 
     /// <summary>Records the latest connection error for a seed.</summary>

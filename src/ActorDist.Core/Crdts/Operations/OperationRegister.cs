@@ -14,4 +14,7 @@ public sealed class OperationRegister : DottedElements
     /// <exception cref="ArgumentException">The value has a lone surrogate or is longer than <see cref="CrdtReader.MaxText"/>
     /// bytes.</exception>
     public byte[] Set(string value) => Prepare(new Element(value), [.. Entries.Keys]);
+
+    /// <summary>Builds an operation that replaces no value, like a write that is concurrent with all others.</summary>
+    internal static byte[] Concurrent(string value) => Prepare(new Element(value), []);
 }

@@ -90,6 +90,36 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
             _operations.AddRange(operations);
     }
 
+    /// <summary>
+    /// Returns to the time of a backup. Reads and operations called after <paramref name="lostFrom"/> are dropped. Those that
+    /// had not returned by <paramref name="keptUntil"/> get an unknown outcome.
+    /// </summary>
+    public void Rewind(long keptUntil, long lostFrom)
+    {
+        lock (_lock)
+        {
+            _operations.RemoveAll(each => each.Call > lostFrom || each.Function is "read");
+            for (var i = 0; i < _operations.Count; i++)
+            {
+                if (_operations[i] is not { Outcome: OperationOutcome.Ok } operation || operation.Return < keptUntil)
+                    continue;
+                _operations[i] = operation with { Process = NewProcess(), Outcome = OperationOutcome.Unknown, Output = null };
+            }
+
+            _answeredOf.Clear();
+            foreach (var (function, count) in _operations.Where(each => each.Outcome == OperationOutcome.Ok)
+                .CountBy(each => each.Function, StringComparer.Ordinal))
+                _answeredOf[function] = count;
+        }
+    }
+
+    /// <summary>A process number that no client uses. Call it only while no operation is running.</summary>
+    public int NewProcess()
+    {
+        lock (_lock)
+            return (_processOf[0] += 2 * clients) - clients;
+    }
+
     /// <summary>Converts the operations to events. At equal times, calls precede returns.</summary>
     public IReadOnlyList<HistoryEvent> Events()
     {

@@ -42,7 +42,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
     /// <inheritdoc/>
     public async Task FinishAsync(CancellationToken cancellation)
     {
-        var acknowledged = History.Answered;
+        var acknowledged = History.AnsweredOf("add");
         long[] sums = [];
         await Polling.UntilAsync(
             async token =>
@@ -61,6 +61,9 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
                 (OperationOutcome.Ok, await door.CountAsync(type, place.Prefix, "local", cancellation) ?? 0));
         }
     }
+
+    /// <inheritdoc/>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.CrdtsUntil, point.Ended);
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()

@@ -40,11 +40,10 @@ internal interface ISoakWorkload
     /// <exception cref="HttpRequestException">The state could not be read.</exception>
     Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
 
-    /// <summary>Checks a new cluster to which a backup from during the run was restored.</summary>
-    /// <param name="backupBegan">On the run's clock.</param>
+    /// <summary>Checks a new cluster that was restored from a backup, or recovered from one disk.</summary>
     /// <returns>The violation, or null. Also null if the workload has no such check.</returns>
     /// <exception cref="HttpRequestException">The cluster did not answer.</exception>
-    Task<string?> CheckRestoredAsync(long backupBegan) => Task.FromResult<string?>(null);
+    Task<string?> CheckRestoredAsync(RestorePoint point) => Task.FromResult<string?>(null);
 
     /// <summary>Runs the checkers and returns one result per property.</summary>
     IEnumerable<Judgement> Judge();

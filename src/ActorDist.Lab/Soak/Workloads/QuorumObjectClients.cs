@@ -54,6 +54,8 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
         }
     });
 
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.ObjectsUntil, point.Ended);
+
     public IEnumerable<Judgement> Judge() => [StoreChecking.Judge(Checker, History.Events())];
 
     private string Key(long number) => $"{Buckets[number % Buckets.Length]}/{place.Prefix}-{number}";

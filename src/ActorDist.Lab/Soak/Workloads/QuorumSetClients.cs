@@ -79,6 +79,9 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     }
 
     /// <inheritdoc/>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.ObjectsUntil, point.Ended);
+
+    /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
         yield return StoreChecking.Judge(Judged, History.Events());

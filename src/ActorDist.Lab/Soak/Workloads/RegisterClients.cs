@@ -34,6 +34,26 @@ internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoak
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() => [StoreChecking.Judge(Judged, History.Events()) with { Property = Judged }];
 
+    /// <summary>A backup is a linearizable read of every register. Only the versions may differ after a restore.</summary>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
+    {
+        var get = RegisterCommand.Get();
+        foreach (var name in History.Operations.Select(each => each.Key!).Distinct(StringComparer.Ordinal))
+        {
+            if (await _doors[0].DoAsync(name, get, CancellationToken.None) is not (OperationOutcome.Ok, var reply))
+                throw new HttpRequestException($"the register {name} could not be read");
+            var read = new ClientOperation(History.NewProcess(), "get", name, Codec.WriteInput(get).Value, point.Began)
+            {
+                Return = point.Ended,
+                Outcome = OperationOutcome.Ok,
+                Output = Codec.WriteOutput(get, reply with { Version = null }).Value,
+            };
+            History.Add([read]);
+        }
+
+        return this.Violation();
+    }
+
     protected WorkloadPlace Place => place;
 
     protected virtual bool HasConditionalDelete => true;

@@ -39,6 +39,7 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
     /// <inheritdoc/>
     public async Task FinishAsync(CancellationToken cancellation)
     {
+        _views.Clear();
         var acknowledged = Acknowledged();
         await Polling.UntilAsync(
             async token =>
@@ -70,6 +71,9 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
             });
         }
     }
+
+    /// <inheritdoc/>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.CrdtsUntil, point.Ended);
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() =>

@@ -1,4 +1,3 @@
-using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
@@ -18,13 +17,14 @@ internal sealed class BackupCapability : Capability
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>
         services.AddBackups().AddSingleton(new BackupFolder(node.Directory.Path)).AddSingleton<BackupJobs>()
             .AddSingleton<IRestorePreview, GroupRestorePreview>()
-            .AddSingleton<ISurplusServers, SurplusServers>()
+            .AddSingleton<CloudComparison>()
+            .AddSingleton<IRestoredGroups, GroupAdoption>()
             .AddSingleton(new RecordKind(EffectStateMachine.KindName, ScalingGroupStateMachine.KindName))
             .AddSingleton(new RecordKind(RequestTargetStateMachine.KindName, ScalingGroupStateMachine.KindName))
             .AddSingleton(provider => new RestoredGroups(
                 ActivatorUtilities.CreateInstance<RegisterGroupRecords>(provider),
                 provider.GetRequiredService<RestoreNotes>(),
-                provider.GetService<ICloud>()))
+                provider.GetRequiredService<CloudComparison>()))
             .AddSingleton<IGroupRecords>(provider => provider.GetRequiredService<RestoredGroups>());
 
     /// <inheritdoc/>

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Converging;
-using ActorDist.Autoscale.Convergence.Planning;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Convergence.Schedules;
 using ActorDist.Cluster.Backups;
@@ -14,10 +12,13 @@ namespace ActorDist.Node.Capabilities;
 /// Shows restored scaling groups to their owners as paused until <c>backup finish</c>, because their desired size is outdated until the
 /// clients have resent their requests. A real pause would reject those requests.
 /// </summary>
-internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, ICloud? cloud) : IGroupRecords
+internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, CloudComparison cloud) : IGroupRecords
 {
-    /// <summary>A restore sets a group's epoch to the Unix time in milliseconds. Other groups count from 0, and need no further read.</summary>
+    /// <summary>A restore sets a group's epoch to the Unix time in milliseconds. Other groups count from 0.</summary>
     public const long FirstRestoredEpoch = 1_000_000_000_000;
+
+    /// <summary>After a restore, new registers start above this version. So other clusters need no further read.</summary>
+    private const long FirstRestoredVersion = 1L << 40;
 
     private const int MostNamed = 5;
 
@@ -52,37 +53,31 @@ internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, 
                 "restore",
                 HealthStatus.Warning,
                 $"Restored scaling groups are on hold and change no servers, including {string.Join(", ", held)}.",
-                "Resend the requests made since the backup, check 'autoscale explain', then run 'backup finish'.")]
+                "Resend the requests made since the backup, then run 'backup finish' to compare the groups with the cloud.")]
             : [];
     }
 
-    /// <summary>The servers that a group has in the cloud.</summary>
-    /// <exception cref="BackupException">The cloud does not answer.</exception>
-    public static async Task<List<CloudServer>> ServersAsync(ICloud cloud, string group)
-    {
-        var listing = await cloud.ListAsync(group, CancellationToken.None);
-        return listing.Error is { } error
-            ? throw new BackupException($"The servers of the restored group {group} cannot be listed: {error}")
-            : [.. listing.Servers.Where(server => ServerDestinies.Of(server.Status) is not (ServerDestiny.Gone or ServerDestiny.Ignore))];
-    }
+    /// <summary>Whether the group was on hold when this node last read it.</summary>
+    public bool WasHeld(string group) => _held.ContainsKey(group);
 
     private async Task<RecordReply> WithHoldAsync(string group, Func<string, Task<RecordReply>> readAsync)
     {
         var wasReleased = _released.ContainsKey(group);
         var reply = await readAsync(group);
+        var isRestored = reply.Epoch >= FirstRestoredEpoch;
         try
         {
-            if (reply is { Epoch: >= FirstRestoredEpoch, Goal: { } goal } && !wasReleased)
+            if (reply.Goal is { } goal
+                && (isRestored ? !wasReleased : goal.Servers.Count == 0 && reply.RegisterVersion >= FirstRestoredVersion))
             {
-                if (await IsHeldAsync(group, goal, restoredMs: reply.Epoch))
+                if (await (isRestored ? IsRestoredGroupHeldAsync(group) : IsNewGroupHeldAsync(group)))
                 {
                     _held[group] = true;
                     return reply with { Goal = goal with { IsPaused = true } };
                 }
 
-                // Read the group again if its hold has just ended, because clients may have resent requests since the first read.
-                if (_released.ContainsKey(group))
-                    reply = await records.ReadAsync(group) with { Epoch = reply.Epoch };
+                // Read the group again, because resent requests or an adoption may have changed it before its hold ended.
+                reply = await records.ReadAsync(group) with { Epoch = reply.Epoch };
             }
         }
         catch (BackupException e)
@@ -95,19 +90,23 @@ internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, 
         return reply;
     }
 
-    private async Task<bool> IsHeldAsync(string group, ConvergenceGoal goal, long restoredMs)
+    private async Task<bool> IsRestoredGroupHeldAsync(string group)
     {
         if (await notes.HasAsync(notes.HoldsAllGroups))
             return true;
-        if (cloud is not null && !goal.IsDeleting && await notes.HasAsync(notes.HoldsGrownGroups))
+        if (cloud.HasCloud && await notes.HasAsync(notes.HoldsDifferingGroups) && !await notes.HasAsync(notes.Matched(group)))
         {
-            var servers = await ServersAsync(cloud, group);
-            var recorded = goal.Servers.Select(server => server.Id).ToHashSet(StringComparer.Ordinal);
-            if (servers.Exists(server => server.CreatedMs < restoredMs && !recorded.Contains(server.Id)))
-                return servers.Count > goal.Desired;
+            if (await cloud.CompareAsync(group, CancellationToken.None) is not null)
+                return true;
+            await notes.AddAsync(notes.Matched(group));
         }
 
         _released[group] = true;
         return false;
     }
+
+    /// <summary>A resent request creates its group again with a new ID, while the original's servers still run as orphans.</summary>
+    private async Task<bool> IsNewGroupHeldAsync(string group) =>
+        (await notes.HasAsync(notes.HoldsAllGroups) || await notes.HasAsync(notes.HoldsDifferingGroups))
+        && (await cloud.OrphansAsync(CancellationToken.None)).Exists(orphan => CloudComparison.HaveSameTenant(orphan.Group, group));
 }

@@ -259,6 +259,8 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
                         (409, Fault("conflictingRequest", 409, $"Cannot 'delete metadata' instance {id} in {server["status"]}")),
                     ("DELETE", []) => Delete(server),
                     ("DELETE", ["metadata", var key]) => (((JsonObject)server["metadata"]!).Remove(key) ? 204 : 404, null),
+                    ("PUT", ["metadata", var key]) when body?["meta"]?[key] is { } value =>
+                        (200, new JsonObject { ["meta"] = new JsonObject { [key] = (string?)(server["metadata"]![key] = value.DeepClone()) } }),
                     _ => (405, null),
                 },
                 _ => (404, Fault("itemNotFound", 404, "Instance could not be found.")),

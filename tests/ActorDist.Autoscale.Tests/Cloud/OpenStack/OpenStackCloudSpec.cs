@@ -40,6 +40,19 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_server_is_found_without_knowing_its_group_and_moves_to_another()
+    {
+        ICloud cloud = _cloud;
+        await CreateAsync("7-1-0");
+        var found = Assert.Single((await cloud.ListAllAsync(Cancel)).Servers);
+        Assert.Equal((Group, "web-7-1-0"), (found.Group, found.Name));
+
+        Assert.Equal(CloudAnswer.Done, await cloud.AdoptAsync("acme/new", epoch: 1, found.Id, Cancel));
+        Assert.Equal("acme/new", Assert.Single((await cloud.ListAllAsync(Cancel)).Servers).Group);
+        Assert.Empty((await cloud.ListAsync(Group, Cancel)).Servers);
+    }
+
+    [Fact]
     public async Task A_server_is_asked_for_with_the_launch_configuration_and_whose_it_is()
     {
         Assert.Equal(CloudAnswer.Done, await CreateAsync("7-1-0"));

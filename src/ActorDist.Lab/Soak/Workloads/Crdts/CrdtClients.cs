@@ -23,7 +23,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
     private readonly List<Crdt> _crdts = [];
     private readonly int _firstType = place.Chance(0).Next(types.Count);
     private bool _isFinished;
-    private bool _isRecovered;
+    private bool _isRestored;
 
     public ClientHistory History { get; } = place.History(3);
 
@@ -51,10 +51,22 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
         _isFinished = true;
     }
 
-    /// <summary>Repeats the final reads after a forced recovery, which may forget a deleted name. Returns the violation, or null.</summary>
-    public async Task<string?> CheckRecoveredAsync()
+    /// <summary>Repeats the final reads without the later updates. A restore may forget a deleted name.</summary>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
     {
-        _isRecovered = true;
+        _isRestored = true;
+        foreach (var crdt in _crdts)
+        {
+            crdt.Converged = crdt.Converged?.At <= point.CrdtsUntil ? crdt.Converged : null;
+            crdt.Deletion = crdt.Deletion?.Call > point.Ended ? null : crdt.Deletion;
+            crdt.Updates.RemoveAll(update => update.Call > point.Ended);
+            foreach (var sent in crdt.Updates.Append(crdt.Deletion).OfType<CrdtEvent>())
+            {
+                if (sent.Outcome == OperationOutcome.Ok && sent.Return >= point.CrdtsUntil)
+                    (sent.Outcome, sent.Return) = (OperationOutcome.Unknown, long.MaxValue);
+            }
+        }
+
         await FinishAsync(CancellationToken.None);
         return HasFailed ? Findings.Judge().Sentence : null;
     }
@@ -132,7 +144,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
     private string? Check(Crdt crdt, CrdtEvent read, Reply reply)
     {
         var problem = reply.Status == Deleted ? (crdt.Deletion?.Call <= read.Return ? null : "it was not deleted")
-            : read.Level is CrdtEvent.Final && crdt.Deletion is { Outcome: OperationOutcome.Ok } ? (_isRecovered && reply.Status == 404 ? null : "it was deleted")
+            : read.Level is CrdtEvent.Final && crdt.Deletion is { Outcome: OperationOutcome.Ok } ? (_isRestored && reply.Status == 404 ? null : "it was deleted")
             : CrdtModel.Check(crdt.Type, place.Faults, crdt.Updates, read, reply.Json["value"]);
         return problem is null ? null : $"a {read.Level} read on {place.Nodes[read.Node].Name} returned {Describe(reply)}: {problem}";
     }
@@ -154,6 +166,10 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
                 return $"{place.Nodes[0].Name} and {node.Name} do not converge";
         }
 
+        // The model allows either order of concurrent updates, but a restore must keep the result that the replicas had agreed on.
+        if (crdt.Converged is var (_, before) && !string.Equals(before, first, StringComparison.Ordinal))
+            return $"it had converged on '{before}', but was restored as '{first}'";
+        crdt.Converged = (place.Run.Now, first);
         return null;
     }
 
@@ -162,5 +178,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
         public List<CrdtEvent> Updates { get; } = [];
 
         public CrdtEvent? Deletion { get; set; }
+
+        public (long At, string? Facts)? Converged { get; set; }
     }
 }

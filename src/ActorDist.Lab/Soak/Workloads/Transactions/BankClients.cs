@@ -55,9 +55,9 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     /// Checks that the backup has every transfer acknowledged before it began, and that resending all transfers applies only the missing
     /// ones.
     /// </summary>
-    public async Task<string?> CheckRestoredAsync(long backupBegan)
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
     {
-        var acknowledged = History.Operations.Count(each => each is { Function: "transfer", Outcome: OperationOutcome.Ok } && each.Return < backupBegan);
+        var acknowledged = History.Operations.Count(each => each is { Function: "transfer", Outcome: OperationOutcome.Ok } && each.Return < point.Began);
         if ((await TotalsAsync(CancellationToken.None))[^1] is var restored && restored < acknowledged)
             return $"{acknowledged} transfers were acknowledged before the backup, but {restored} were restored.";
         long[] expected = [.. _accounts.Select(_ => Each), _transfers];

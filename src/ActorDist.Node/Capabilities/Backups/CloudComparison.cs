@@ -1,0 +1,85 @@
+using System.Text.RegularExpressions;
+using ActorDist.Autoscale.Cloud;
+using ActorDist.Autoscale.Convergence.Planning;
+using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Backups;
+using ActorDist.Cluster.Registers;
+using Akka.Event;
+
+namespace ActorDist.Node.Capabilities;
+
+/// <summary>Compares groups with the cloud. If either does not answer, every method throws a <see cref="BackupException"/>.</summary>
+internal sealed partial class CloudComparison(IConsensus consensus, ConvergenceSettings settings, TimeProvider time, ICloud? cloud = null)
+{
+    private readonly GroupReads _reads = new(consensus);
+
+    public bool HasCloud => cloud is not null;
+
+    public static bool HaveSameTenant(string one, string other) =>
+        string.Equals(one.Split('/')[0], other.Split('/')[0], StringComparison.Ordinal);
+
+    public Task<List<string>> GroupsAsync() => AnswerAsync(_reads.ListAllAsync(ScalingGroupStateMachine.KindName));
+
+    public Task<GroupState?> ReadAsync(string group) => AnswerAsync(_reads.ReadAsync(group));
+
+    /// <summary>Returns null if the group has the servers that it requires. Servers whose removal was requested do not count.</summary>
+    public async Task<CloudDifference?> CompareAsync(string group, CancellationToken cancellation)
+    {
+        if (cloud is null)
+            return null;
+
+        // The lost cluster may have fired the runs that are due. If they fired after the comparison, they would count twice.
+        var parts = new ConvergenceParts(new RegisterGroupRecords(consensus, time), cloud, settings, time);
+        var schedules = await ScheduleRunner.CatchUpAsync(group, parts, NoLogger.Instance, cancellation);
+        if (await ReadAsync(group) is not { Status: not GroupStatus.Deleting } state)
+            return null;
+        if (schedules is null)
+            throw new BackupException($"The due schedule runs of {group} could not be fired. Try again.");
+        var goal = RegisterGroupRecords.GoalOf(state);
+        var servers = Existing(await ServerInventory.ReadAsync(cloud, group, goal.Servers, cancellation))
+            .Where(server => server.IsUnreachable || ServerDestinies.Of(server.Status) is not ServerDestiny.Ignore)
+            .Select(server => server.Id).Except(goal.Victims.Union(goal.Disowned), StringComparer.Ordinal).ToList();
+        return servers.Count == Math.Max(goal.Desired, servers.Count(goal.Protected.Contains))
+            ? null
+            : new CloudDifference(group, state.Configuration.Name, goal.Desired, servers);
+    }
+
+    /// <summary>The servers whose group this cluster does not have, by group.</summary>
+    public async Task<List<CloudDifference>> OrphansAsync(CancellationToken cancellation)
+    {
+        if (cloud is null)
+            return [];
+        var servers = Existing(await cloud.ListAllAsync(cancellation));
+        return
+        [
+            .. servers.GroupBy(server => server.Group, StringComparer.Ordinal)
+                .ExceptBy(await GroupsAsync(), group => group.Key, StringComparer.Ordinal)
+                .Select(group => new CloudDifference(
+                    group.Key,
+                    TokenSuffix().Replace(group.MaxBy(server => server.CreatedMs)!.Name, ""),
+                    Desired: null,
+                    [.. group.Select(server => server.Id)])),
+        ];
+    }
+
+    private static IEnumerable<CloudServer> Existing(CloudListing listing) => listing.Error is { } error
+        ? throw new BackupException($"The groups stay on hold, because the cloud's servers cannot be listed: {error}")
+        : listing.Servers.Where(server => ServerDestinies.Of(server.Status) is not ServerDestiny.Gone);
+
+    private static async Task<T> AnswerAsync<T>(Task<T> read)
+    {
+        try
+        {
+            return await read;
+        }
+        catch (QuorumUnavailableException e)
+        {
+            throw new BackupException($"The scaling groups cannot be read: {e.Message}", e);
+        }
+    }
+
+    [GeneratedRegex(@"-[0-9]+-[0-9]+-[0-9]+\z", RegexOptions.NonBacktracking)]
+    private static partial Regex TokenSuffix();
+}

@@ -1,0 +1,67 @@
+using System.Security.Cryptography;
+using ActorDist.Cluster.Backups;
+using ActorDist.Cluster.Backups.Palettes;
+using ActorDist.Node.Tests.Commands;
+using Xunit;
+
+namespace ActorDist.Pbm.Tests;
+
+[Slow]
+public sealed class BackupTransferSpec : IAsyncLifetime
+{
+    private readonly TemporaryDirectory _files = new();
+    private DoorHost _node = null!;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() => _node = await DoorHost.StartAsync(
+        options: null, joined: false, new BackupPalette(backups: null!, new BackupFolder(_files["data"])));
+
+    public async ValueTask DisposeAsync()
+    {
+        await _node.DisposeAsync();
+        _files.Dispose();
+    }
+
+    [Fact]
+    public async Task A_file_of_many_parts_returns_unchanged_and_replaces_nothing()
+    {
+        var (file, content) = (_files["big.backup"], RandomNumberGenerator.GetBytes(1_200_001));
+        await File.WriteAllBytesAsync(file, content, Cancel);
+        await PbmAsync(0, "uploaded", "upload", "-f", file);
+        await PbmAsync(1, "already exists", "upload", "-f", file);
+        await PbmAsync(1, "already exists", "download", "-f", file);
+        File.Delete(file);
+        await PbmAsync(0, "\"bytes\":1200001", "download", $"--file={file}", "--json");
+
+        Assert.Equal(content, await File.ReadAllBytesAsync(file, Cancel));
+        if (!OperatingSystem.IsWindows())
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
+    }
+
+    [Fact]
+    public async Task A_failed_transfer_leaves_no_file()
+    {
+        await PbmAsync(1, "cannot be read", "download", "-f", _files["absent"]);
+        await PbmAsync(1, "absent", "upload", "-f", _files["absent"]);
+        await PbmAsync(1, "exceeds", "upload", "-f", "long", "--size", "2", "--data", "AAAA");
+        await PbmAsync(0, "", "upload", "-f", "interrupted", "--size", "9", "--data", "AAAA");
+
+        await Eventually.HoldsAsync(() => Directory.GetFiles(_files["."], "*", SearchOption.AllDirectories).Length == 0);
+    }
+
+    [Fact]
+    public async Task The_node_copies_only_within_its_backup_folder()
+    {
+        await File.WriteAllTextAsync(_files["other"], "text", Cancel);
+        await PbmAsync(1, "is a path", "download", "-f", _files["other"], "--offset", "0");
+        await PbmAsync(1, "is a path", "upload", "-f", "../new", "--size", "3", "--data", "AAAA");
+    }
+
+    private async Task PbmAsync(int code, string text, params string[] words)
+    {
+        using var output = new StringWriter();
+        Assert.True(await PbmApp.RunAsync([_node.Address, "backup", .. words], output, output, Cancel) == code, $"{output}");
+        Assert.Contains(text, $"{output}", StringComparison.Ordinal);
+    }
+}
