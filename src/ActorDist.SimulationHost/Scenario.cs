@@ -6,6 +6,7 @@ using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Lab.Soak;
 using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Soak.Workloads.Groups;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
 using ActorDist.SimulationHost.Checks;
@@ -30,6 +31,8 @@ internal sealed class Scenario
     private readonly RunRecorder _run = new(new DemoTimeline(silent: true));
     private readonly ClusterHome _home = new(Machine.Current.Disk.Root);
     private readonly DateTimeOffset _began = DateTimeOffset.UtcNow;
+    private readonly CheckCounts _checks =
+        new([.. SoakWorkloads.Names, .. GroupLifecycle.Checks, "copies", "health", "exit", "failover", "shards"]);
     private readonly ClusterPlan _plan;
     private readonly string _folder;
     private readonly List<SimulatedNode> _nodes;
@@ -48,7 +51,7 @@ internal sealed class Scenario
 
     public Scenario(ClusterPlan plan, string folder, MachineLog log, int portOffset)
     {
-        (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run));
+        (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run, _home, _checks));
         log.Restart(_monitor.Logged);
         BranchProbe.Listener = branch => _probes[branch]++;
         TinyLimits.ApplyShared(plan.TinyLimit);
@@ -64,6 +67,7 @@ internal sealed class Scenario
             Pace = usual => _faults!.Pause(usual),
             Faults = new FaultWindows(() => _run.Now) { Replicas = plan.Replicas, ClocksAgreeUntil = long.MaxValue },
             RegisterClients = plan.RegisterClients,
+            Checks = _checks,
             HotKeys = plan.HotKeys,
             RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
         };
@@ -103,6 +107,7 @@ internal sealed class Scenario
         return new ClusterOutcome(_plan.Seed, verdict, reason)
         {
             TraceHash = traceHash,
+            Checks = _checks.All,
             Messages = _messages,
             Operations = results.Sum(each => each.Operations.Count),
             Faults = _run.Faults.Count(fault => fault.Evidence.Count > 0),
@@ -184,6 +189,7 @@ internal sealed class Scenario
             _messages = await new MessageCounter(_nodes).RunAsync();
         await _runner.RunAsync(CancellationToken.None);
         _results = _runner.Judge();
+        _results.ForEach(each => _checks.Add(each.Name, isWaived: each.Judgements.Any(one => one.Verdict == Checked.Unknown)));
         _worst = new RunCoverage().Faults(_run.Faults)
             .Apply(_results.SelectMany(each => each.Judgements, (each, judgement) => judgement with { Sentence = $"{each.Name}: {judgement.Sentence}" }));
         try
@@ -222,6 +228,7 @@ internal sealed class Scenario
             ("recover", _plan.RecoverFrom is not null, () => disaster.RecoverAsync(_nodes[NodeSpec.NumberOf(_plan.RecoverFrom!) - 1])),
             ("restore", _backups.Point is not null && _plan.Faults.Any(fault => fault.Nemesis.Name is "backup"), () => disaster.RestoreAsync(_backups)),
         ];
+        Array.ForEach(checks, check => _checks.Add(check.Phase, new CheckCounts.Count(check.Applies ? 1 : 0, Waived: 0)));
         foreach (var check in checks.Where(each => each.Applies))
         {
             _run.Phase(check.Phase);

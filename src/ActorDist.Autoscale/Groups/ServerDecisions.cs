@@ -23,12 +23,15 @@ internal static class ServerDecisions
     public static GroupDecision Protect(GroupState group, GroupCommand.Protect protect)
     {
         var named = protect.ServerIds.ToHashSet(StringComparer.Ordinal);
-        return named.All(id => group.Servers.Find(id) is { Doom: ServerDoom.None })
-            ? GroupDecision.Done(group with
-            {
-                Servers = group.Servers.Select(
-                    server => named.Contains(server.Id) ? server with { IsProtected = protect.IsProtected } : server),
-            })
-            : GroupDecision.Refused(GroupOutcome.NoSuchServer, group);
+        if (!named.All(id => group.Servers.Find(id) is { Doom: ServerDoom.None }))
+            return GroupDecision.Refused(GroupOutcome.NoSuchServer, group);
+
+        // A scale-in may be waiting for a server to lose its protection.
+        var releases = !protect.IsProtected && named.Any(id => group.Servers.Find(id)!.IsProtected);
+        return GroupDecision.Done((releases ? group.Dirtied() : group) with
+        {
+            Servers = group.Servers.Select(
+                server => named.Contains(server.Id) ? server with { IsProtected = protect.IsProtected } : server),
+        });
     }
 }

@@ -75,13 +75,13 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
             ((await NodeHttp.SendAsync(method, new Uri(via.Spec.Http, path), body, Timeout, CancellationToken.None)).Known(), null));
         if (outcome != OperationOutcome.Ok)
         {
-            if (await RejectsAsFullAsync(via) && await via.Client.IsReadyAsync(CancellationToken.None) && await RejectsAsFullAsync(via))
-                Findings.Add(marker, place.Run.Now, $"{via.Name} reports that it is ready, but it rejects writes because its disk is full");
+            await CheckReadinessAsync(via, marker);
             return false;
         }
 
         var write = new Write(store, marker, place.Run.Now);
         Writes.Add(write);
+        place.Checks.Add("copies", isWaived: !place.Faults.IsStable(call, write.Time));
         if (place.Faults.IsStable(call, write.Time))
         {
             // The disk of a node that has just stopped or started cannot be read, and counts as a copy.
@@ -118,9 +118,16 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
     private static Task<Reply> PutAsync(SimulatedNode via, string path, string value) =>
         NodeHttp.SendAsync(HttpMethod.Put, new Uri(via.Spec.Http, path), new StringContent(value), Timeout, CancellationToken.None);
 
-    private static async Task<bool> RejectsAsFullAsync(SimulatedNode node) => node.Machine.Disk.Fillers > 0
-        && await PutAsync(node, "v1/registers/free-space", "x") is { IsDone: false } reply
-        && reply.Error.Contains($"{node.DataFolder}/storage is full", StringComparison.Ordinal);
+    private async Task CheckReadinessAsync(SimulatedNode node, string marker)
+    {
+        if (!node.Machine.Disk.IsFull)
+            return;
+        // The node caches its free space for 10 ms.
+        await Task.Delay(Think, CancellationToken.None);
+        var isWrong = node.Machine.Disk.IsFull && await node.Client.IsReadyAsync(CancellationToken.None) && node.Machine.Disk.IsFull;
+        place.Checks.Add("health");
+        Findings.Add(marker, place.Run.Now, isWrong ? $"{node.Name} reports that it is ready, but its disk is full" : null);
+    }
 
     public static bool? Holds(SimulatedNode node, Write write)
     {

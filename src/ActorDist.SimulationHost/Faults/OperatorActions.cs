@@ -1,7 +1,10 @@
 using ActorDist.Cluster.Backups;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Disks;
 using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.Testbed.Processes;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.SimulationHost.Faults;
 
@@ -16,13 +19,18 @@ internal sealed class OperatorActions(IReadOnlyList<SimulatedNode> nodes, Operat
         switch (fault.Nemesis.Name)
         {
             case "shrink" or "grow":
-                var changed = await @operator.ChangeReplicasAsync(fault.Nemesis.Name is "grow" ? new { Add = fault.Nodes } : new { Remove = fault.Nodes });
+                var changed = await UntilChangedAsync(
+                    () => @operator.ChangeReplicasAsync(
+                        fault.Nemesis.Name is "grow" ? new { Add = fault.Nodes } : new { Remove = fault.Nodes }));
                 await during();
                 return changed;
             case "cancel-change":
-                var change = @operator.ChangeReplicasAsync(new { Remove = fault.Nodes });
-                await MachineFaults.SleepAsync(Random.Shared.NextDouble() / 5);
-                return $"{await @operator.ChangeReplicasAsync(new { Cancel = true })}; {await change}";
+                return await UntilChangedAsync(async () =>
+                {
+                    var change = @operator.ChangeReplicasAsync(new { Remove = fault.Nodes });
+                    await MachineFaults.SleepAsync(Random.Shared.NextDouble() / 5);
+                    return $"{await @operator.ChangeReplicasAsync(new { Cancel = true })}; {await change}";
+                });
             case "replace":
                 return await ReplaceAsync(targets, TimeSpan.FromSeconds(fault.Amount));
             case "backup":
@@ -45,6 +53,23 @@ internal sealed class OperatorActions(IReadOnlyList<SimulatedNode> nodes, Operat
             default:
                 throw new NotSupportedException($"The fault '{fault.Kind}' has no simulated back end.");
         }
+    }
+
+    /// <summary>Repeats a request until a replica knows a newer replica set, because a rejected change has no effect.</summary>
+    private async Task<string?> UntilChangedAsync(Func<Task<string>> request)
+    {
+        if (!await MachineFaults.UntilAsync(() => Epoch() > 0))
+            return null;
+        var (before, answer) = (Epoch(), "");
+        return await Polling.UntilAsync(TryAsync, RepairTimeout, TimeSpan.FromSeconds(1), CancellationToken.None) ? answer : null;
+
+        async Task<bool> TryAsync(CancellationToken cancellation)
+        {
+            answer = await request();
+            return Epoch() > before;
+        }
+
+        long Epoch() => nodes.Max(node => (long?)node.Services?.GetRequiredService<ReplicaEngine>().Replica?.Configuration.Epoch) ?? 0;
     }
 
     private static async Task<string?> DamageAsync(SimulatedNode node)

@@ -84,6 +84,16 @@ internal sealed class CloudClient(Uri address)
         reply.EnsureSuccessStatusCode();
     }
 
+    /// <summary>Puts a server into ERROR, unless it has been deleted.</summary>
+    /// <exception cref="HttpRequestException">It did not answer.</exception>
+    public async Task FailBuildAsync(string server, CancellationToken cancellation)
+    {
+        using var reply = await Http.PutAsJsonAsync(
+            new Uri(address, $"v1/operator/servers/{server}/status"), new { Status = "ERROR" }, Format, cancellation);
+        if (reply.StatusCode != System.Net.HttpStatusCode.NotFound)
+            reply.EnsureSuccessStatusCode();
+    }
+
     /// <summary>All nodes of a load balancer, including those added by the operator.</summary>
     /// <exception cref="HttpRequestException">It did not answer.</exception>
     public async Task<IReadOnlyList<CloudNode>> NodesAsync(string balancer, CancellationToken cancellation) =>

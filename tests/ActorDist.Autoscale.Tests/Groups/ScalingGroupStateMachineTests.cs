@@ -316,6 +316,18 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
+    public void LiftingAProtection_MarksTheGroupDirty_Once()
+    {
+        var register = GroupRegister.With(GroupRegister.Configuration(), new Adjustment.Exact(2));
+        register.Execute(0);
+        register.Report(2);
+        var before = register.Group.DirtyVersion;
+        foreach (var isProtected in (bool[])[true, false, false])
+            register.Do(stamp => new GroupCommand.Protect(stamp, ["s1"], isProtected));
+        Assert.Equal(before + 1, register.Group.DirtyVersion);
+    }
+
+    [Fact]
     public void AForcedDeletion_AlsoDeletesProtectedServers()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(min: 2));

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using ActorDist.Lab.Demo;
+using ActorDist.Lab.Soak.Workloads;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 
@@ -35,6 +36,9 @@ internal sealed record ClusterOutcome(int Seed, Verdict Verdict, string? Reason)
 
     /// <summary>How often the run reached each rare branch.</summary>
     public IReadOnlyDictionary<string, int> Probes { get; init; } = new Dictionary<string, int>(StringComparer.Ordinal);
+
+    /// <inheritdoc cref="CheckCounts"/>
+    public IReadOnlyDictionary<string, CheckCounts.Count> Checks { get; init; } = new CheckCounts().All;
 
     /// <summary>The faults and operations that led to a violation.</summary>
     public IReadOnlyList<string> Timeline { get; init; } = [];

@@ -5,11 +5,12 @@ namespace ActorDist.Lab.Simulation.WholeNode;
 
 /// <summary>
 /// Draws the plan of a seed. A mixed plan has a few bursts of load, each with many short faults and the start of one or two long ones.
+/// A subject plan has the same shape, but only the workloads of one part of the node.
 /// A failover plan has few clients, and a fault that outlasts the resolver.
 /// </summary>
 internal sealed class PlanGenerator(int seed)
 {
-    /// <summary>A seed runs one workload from each row. A repeated name is more likely.</summary>
+    /// <summary>A mixed plan runs one workload from each row. A repeated name is more likely.</summary>
     public static readonly string[][] Workloads =
     [
         ["registers"],
@@ -21,6 +22,20 @@ internal sealed class PlanGenerator(int seed)
         ["akka-crdts", "state-crdts"],
         ["op-crdts", "op-crdts", "op-crdts", "state-crdts", "state-crdts", "akka-crdts", "pncounter", "op-counter", "aw-set", "op-set"],
         ["group-lifecycle", "group-lifecycle", "group-lifecycle", "groups"],
+    ];
+
+    /// <summary>A subject plan runs the first workload of one row, and up to two of its others.</summary>
+    private static readonly string[][] Subjects =
+    [
+        ["group-lifecycle", "requests"],
+        ["group-lifecycle", "requests"],
+        ["requests", "groups"],
+        ["registers", "register-queries", "keyed-registers", "client"],
+        ["quorum-siblings", "quorum-sessions", "quorum-set", "quorum-objects", "single-writer"],
+        ["txn-lists", "txn-registers", "bank", "duty", "register-queries"],
+        ["recipes", "long-locks", "lock", "semaphore", "rwlock", "election", "work-queue", "barrier", "partition"],
+        ["state-crdts", "akka-crdts", "single-writer", "pncounter", "aw-set", "streams"],
+        ["op-crdts", "op-counter", "op-set"],
     ];
 
     private const double BurstSeconds = 1.5;
@@ -60,7 +75,16 @@ internal sealed class PlanGenerator(int seed)
     // System.Random gives correlated numbers for consecutive seeds.
     private readonly Random _random = new(BitConverter.ToInt32(SHA256.HashData(BitConverter.GetBytes(seed))));
 
-    public ClusterPlan Draw() => seed % 5 is 1 or 3 ? DrawFailover() : DrawMixed();
+    public ClusterPlan Draw() => seed % 5 is 1 or 3 ? DrawFailover() : seed % 10 == 2 ? DrawMixed() : DrawSubject();
+
+    private ClusterPlan DrawSubject()
+    {
+        var subject = Any(Subjects);
+        string[] workloads = [subject[0], .. Some(subject.Skip(1), 2), .. OneIn(3) ? (string[])["requests"] : []];
+        var plan = WithEnding(WithFaults(DrawCluster() with { Workloads = workloads })) with { RegisterClients = Any(4, 8, 32) };
+        // Cooldowns, schedules and builds take seconds, so a group's clients also work between the bursts.
+        return subject[0] is "group-lifecycle" ? plan with { Think = 0.5 } : plan;
+    }
 
     private ClusterPlan DrawFailover()
     {
@@ -89,10 +113,12 @@ internal sealed class PlanGenerator(int seed)
         }
     }
 
-    private ClusterPlan DrawMixed()
+    private ClusterPlan DrawMixed() => WithEnding(WithFaults(OneIn(16)
+        ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], [])
+        : DrawCluster()));
+
+    private ClusterPlan WithEnding(ClusterPlan plan)
     {
-        var isDemo = OneIn(16);
-        var plan = WithFaults(isDemo ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], []) : DrawCluster());
         // Do not shorten the retention in a plan with backups, because resending requests after a restore needs their idempotency records.
         var backsUp = plan.Faults.Any(fault => fault.Kind is "backup" or "restore");
         var shortRetention = !backsUp && plan.Profile is "production" && OneIn(8);

@@ -90,7 +90,7 @@ internal sealed class SimulateClusterCommand
 
         var worst = outcomes.OrderBy(each => each.Verdict != Verdict.Violated).ThenBy(each => each.Verdict == Verdict.Held).First();
         if (worst.Verdict == Verdict.Held)
-            return Conclude(parsed, worst, outcomes, []);
+            return Conclude(parsed, parsed.GetValue(_workloads) is [_, ..] ? worst : new CheckSummary(outcomes).Conclude(), outcomes, []);
         var plan = WithOptions(plans.First(each => each.Seed == worst.Seed));
         if (worst.Verdict == Verdict.Violated && (parsed.GetValue(_minimize) ?? (!keepGoing && saved is null))
             && await sweep.MinimizeAsync(worst, cancellation) is var minimized && minimized.Outcome.FailsLike(worst))
@@ -115,13 +115,17 @@ internal sealed class SimulateClusterCommand
         string[] unreached = [.. runs.SelectMany(run => run.Probes).GroupBy(probe => probe.Key, StringComparer.Ordinal).Where(all => all.Sum(probe => probe.Value) == 0).Select(all => all.Key)];
         if (parsed.GetValue(_json))
         {
+            var checks = new CheckSummary(runs).Totals;
+            var (seed, verdict, reason) = worst;
             Console.WriteLine(JsonSerializer.Serialize(
-                new { worst.Verdict, worst.Reason, worst.Seed, worst.TraceHash, worst.Report, worst.Timeline, replay, faults, unreached, runs }, ClusterPlan.Json));
+                new { verdict, reason, seed, worst.TraceHash, worst.Report, worst.Timeline, replay, faults, unreached, checks, runs },
+                ClusterPlan.Json));
         }
         else
         {
             if (runs.Sum(run => run.CpuSeconds) is > 0 and var cpu && runs.Count > 1)
             {
+                Console.WriteLine(string.Join(Environment.NewLine, new CheckSummary(runs).Lines));
                 Console.WriteLine($"{runs.Sum(run => run.Operations) / cpu:0} operations and {runs.Sum(run => run.Faults) / cpu:0.0} faults per CPU second");
                 Console.WriteLine($"rare branches that no seed reached: {string.Join(", ", unreached.DefaultIfEmpty("none"))}");
             }

@@ -1,4 +1,5 @@
 using ActorDist.Lab.Soak.Workloads.Crdts;
+using ActorDist.Lab.Soak.Workloads.Groups;
 using ActorDist.Lab.Soak.Workloads.Scripted;
 using ActorDist.Lab.Soak.Workloads.Streams;
 using ActorDist.Lab.Soak.Workloads.Transactions;
@@ -44,7 +45,10 @@ internal static class SoakWorkloads
             ["duty"] = place => new DutyClients(place),
             ["requests"] = place => new RequestClients(place),
             ["groups"] = place => new GroupClients(place),
-            ["group-lifecycle"] = place => new ScriptedClients(place, clients: 3, GroupLifecycleAsync),
+            ["group-lifecycle"] = place => new ScriptedClients(place, clients: 1, script => new GroupLifecycle(place, script).RunAsync())
+            {
+                History = place.History(GroupLifecycle.Clients),
+            },
             ["streams"] = place => new StreamClients(place),
         };
 
@@ -53,15 +57,4 @@ internal static class SoakWorkloads
 
     public static List<(string Name, ISoakWorkload Clients)> Create(IEnumerable<string> names, WorkloadPlace place) =>
         [.. names.Select(name => (name, All[name](place with { Name = name })))];
-
-    /// <summary>
-    /// Runs the group scripts that are assigned to this client. If clients rotated through all scripts, all would soon be waiting for
-    /// servers.
-    /// </summary>
-    private static async Task GroupLifecycleAsync(Script script)
-    {
-        if (script.Client == 1)
-            await ScheduleScript.RunAsync(script);
-        await (script.Client switch { 0 => new GroupScript(script).RunAsync(), 1 => PolicyScript.RunAsync(script), _ => ServerScript.RunAsync(script) });
-    }
 }

@@ -114,6 +114,7 @@ internal sealed class FailoverMonitor
         if (member.IsDowned || !witnesses.Any(each => each.HasDowned(member)))
             return;
         member.IsDowned = true;
+        _monitor.Downed(member.Name);
         if (!MayStop(member.Node))
         {
             _monitor.Report("exit", member.Name, "was downed, but it was outside the fully connected replica majority for only "
@@ -123,6 +124,8 @@ internal sealed class FailoverMonitor
 
     private void CheckStops(Incarnation member, bool mayRun, double elapsed)
     {
+        if (!mayRun)
+            _monitor.Checks.Add("failover", isWaived: !HasDeadlines || member.Node.Machine.IsPaused);
         member.Overdue = mayRun || !HasDeadlines || member.Node.Machine.IsPaused ? 0 : member.Overdue + elapsed;
         var limit = _times.Stop + (member.IsUp ? 0 : FailoverTimes.JoiningGrace);
         if (member.Overdue > limit - _times.Silence)

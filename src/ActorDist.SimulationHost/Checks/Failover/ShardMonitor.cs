@@ -24,6 +24,7 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
     public void Sample(List<Incarnation> running, List<Incarnation> survivors, Configuration replicas)
     {
         _survivors = survivors;
+        monitor.Checks.Add("shards", isWaived: Now <= _due);
         foreach (var paused in running.Where(each => each.Node.Machine.IsPaused && !survivors.Contains(each)))
             _lastPaused[paused] = Now;
         var owners = running.SelectMany(each => each.RunningShards, (owner, shard) => (owner, shard))

@@ -21,13 +21,11 @@ internal sealed class Script(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly long _began = place.Run.Now;
-    private readonly List<Func<Task<string?>>> _finalChecks = [];
+    private readonly Queue<Func<Task<string?>>> _finalChecks = new();
     private int _requests;
 
     /// <summary>A name that no other script uses.</summary>
     public string Name => name;
-
-    public int Client => client;
 
     public Random Random => random;
 
@@ -44,6 +42,24 @@ internal sealed class Script(
 
     /// <summary>The number of steps that have begun.</summary>
     public int Step { get; private set; }
+
+    /// <summary>Whether the script's checker could not reach a verdict.</summary>
+    public bool GaveUp { get; private set; }
+
+    /// <summary>Another client, which works on the same objects at the same time.</summary>
+    public Script Fork(int other) =>
+        new(place, history, findings, other, new ClientRandom(random.Next(), isWary: other % 2 == 1, TimeProvider.System), name, stop);
+
+    /// <summary>Ends the script, and makes the workload's verdict unknown.</summary>
+    public void GiveUp()
+    {
+        GaveUp = true;
+        throw new ScriptEndedException();
+    }
+
+    /// <summary>Shows an action in the timeline that is not a request to a node.</summary>
+    public void Note(string action, string text) =>
+        history.End(client, history.Invoke(client, action, name, input: null), OperationOutcome.Ok, text);
 
     /// <summary>Pauses before the next step. Returns false at the step limit or when the run stops.</summary>
     public async Task<bool> NextAsync(int steps, TimeSpan? pause = null)
@@ -72,10 +88,10 @@ internal sealed class Script(
         var json = JsonSerializer.SerializeToNode(body, NodeHttp.Format);
         Reply? decided = null;
         await history.DoAsync(client, Function, name, json, async () =>
-            (await place.RetryAsync(random, AttemptAsync), decided is null ? null : (JsonNode)$"{decided.Status} {decided.BodyText}"));
+            (await place.RetryAsync(random, TryAsync), decided is null ? null : (JsonNode)$"{decided.Status} {decided.BodyText}"));
         return decided ?? throw new ScriptEndedException();
 
-        async Task<OperationOutcome> AttemptAsync()
+        async Task<OperationOutcome> TryAsync()
         {
             if (decided is not null && key is null)
                 return OperationOutcome.Ok;
@@ -89,18 +105,15 @@ internal sealed class Script(
         }
     }
 
+    /// <summary>Sends one attempt to a random node, and returns its reply even if that decides nothing.</summary>
+    public Task<Reply> AttemptAsync(HttpMethod method, string path, object? body = null, string? key = null, TimeSpan? timeout = null) =>
+        RecordAsync(method, new Uri(random.NextDoor(place.Nodes).Spec.Http, path), body, timeout ?? Timeout, ("Idempotency-Key", key));
+
     /// <summary>Sends one attempt to one node, for the stores in which a resend could apply again.</summary>
     /// <exception cref="ScriptEndedException">The request stayed undecided, or a disk may have been lost since the script began.</exception>
     public async Task<Reply> OnceAsync(NodeProcess node, HttpMethod method, string path, object? body = null, string? context = null)
     {
-        var json = JsonSerializer.SerializeToNode(body, NodeHttp.Format);
-        Reply reply = null!;
-        await history.DoAsync(client, Function, name, json, async () =>
-        {
-            reply = await NodeHttp.SendAsync(
-                method, new Uri(node.Spec.Http, path), json is null ? null : NodeHttp.Json(json), Timeout, CancellationToken.None, (ContextHeader, context));
-            return (reply.Outcome == Outcome.Decided ? OperationOutcome.Ok : reply.Known(), (JsonNode)$"{reply.Status} {reply.BodyText}");
-        });
+        var reply = await RecordAsync(method, new Uri(node.Spec.Http, path), body, Timeout, (ContextHeader, context));
         if (place.Faults.IsStable(_began, place.Run.Now))
             return reply.Outcome == Outcome.Decided ? reply : throw new ScriptEndedException();
         // Pause before ending, or the next script would at once create more objects that it cannot check either.
@@ -109,12 +122,12 @@ internal sealed class Script(
     }
 
     /// <summary>Adds a check that must pass soon after all faults have ended. It returns the problem, or null.</summary>
-    public void AtTheEnd(Func<Task<string?>> check) => _finalChecks.Add(check);
+    public void AtTheEnd(Func<Task<string?>> check) => _finalChecks.Enqueue(check);
 
     /// <exception cref="ScriptEndedException">A final check did not pass.</exception>
     public async Task FinishAsync(CancellationToken cancellation)
     {
-        foreach (var check in _finalChecks)
+        while (_finalChecks.TryDequeue(out var check))
         {
             var problem = await Polling.UntilNoProblemAsync(check, WorkloadPlace.Convergence, Interval, cancellation);
             Require(problem is null, $"{problem}");
@@ -146,10 +159,24 @@ internal sealed class Script(
         Expect(what, string.Join(", ", expected), string.Join(", ", actual));
 
     /// <exception cref="ScriptEndedException">The condition is false.</exception>
-    public void Require(bool condition, string otherwise)
+    public void Require(bool condition, string otherwise, double? atSeconds = null)
     {
-        findings.Add(name, place.Run.Now, condition ? null : otherwise);
+        findings.Add(name, (long?)(atSeconds * 1e9) ?? place.Run.Now, condition ? null : otherwise);
         if (!condition)
             throw new ScriptEndedException();
+    }
+
+    private async Task<Reply> RecordAsync(HttpMethod method, Uri at, object? body, TimeSpan timeout, (string Name, string? Value) header)
+    {
+        var json = JsonSerializer.SerializeToNode(body, NodeHttp.Format);
+        Reply reply = null!;
+        await history.DoAsync(client, Function, name, json, async () =>
+        {
+            reply = await NodeHttp.SendAsync(
+                method, at, json is null ? null : NodeHttp.Json(json), timeout, CancellationToken.None, header);
+            var text = $"{reply.Status} {reply.BodyText}{(header.Value is null ? "" : $" ({header.Name}: {header.Value})")}";
+            return (reply.Outcome == Outcome.Decided ? OperationOutcome.Ok : reply.Known(), (JsonNode)text);
+        });
+        return reply;
     }
 }

@@ -3,7 +3,7 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Soak.Workloads.Scripted;
 
-/// <summary>Clients that each own their objects and settle every request before the next, so a sequential model predicts each answer.</summary>
+/// <summary>Clients that each own their objects, so that a model can check every answer.</summary>
 /// <param name="place">The cluster.</param>
 /// <param name="clients">The number of clients.</param>
 /// <param name="scripts">Each draws operations on new objects and compares the answers with its model. The clients take turns through them.</param>
@@ -12,7 +12,7 @@ internal sealed class ScriptedClients(WorkloadPlace place, int clients, params F
     private readonly ConcurrentQueue<Script> _played = new();
     private int _started = place.Chance(0).Next(scripts.Length);
 
-    public ClientHistory History { get; } = place.History(clients);
+    public ClientHistory History { get; init; } = place.History(clients);
 
     public IReadOnlyList<string> Kinds { get; } = [Script.Function];
 
@@ -33,7 +33,7 @@ internal sealed class ScriptedClients(WorkloadPlace place, int clients, params F
             await UntilEndedAsync(script.FinishAsync(cancellation));
     }
 
-    public IEnumerable<Judgement> Judge() => [Findings.Judge()];
+    public IEnumerable<Judgement> Judge() => [Findings.Judge(isComplete: !_played.Any(script => script.GaveUp))];
 
     private Task PlayAsync(int client, ClientRandom random, CancellationToken stop)
     {

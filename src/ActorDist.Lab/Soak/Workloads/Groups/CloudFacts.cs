@@ -1,0 +1,20 @@
+namespace ActorDist.Lab.Soak.Workloads.Groups;
+
+/// <summary>The cloud's side of a group's history.</summary>
+internal sealed record CloudFacts(IReadOnlyList<ServerLife> Servers)
+{
+    public const int FirstPort = 8000, DrainingSeconds = 30;
+
+    public bool Drains { get; init; }
+
+    public bool IsNewestFirst { get; init; }
+
+    /// <summary>When the group's first owner called the cloud.</summary>
+    public double Owned { get; init; }
+
+    /// <summary>When servers had open connections.</summary>
+    public IReadOnlyList<(string Server, double From, double To)> Connections { get; init; } = [];
+
+    /// <summary>One time for each server that an injected fault may duplicate, hide or keep from being deleted.</summary>
+    public IReadOnlyList<double> Strays { get; init; } = [];
+}
