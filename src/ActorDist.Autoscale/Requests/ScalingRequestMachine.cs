@@ -20,6 +20,9 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     private State _state = State.Unread;
     private ScalingEffect? _effect;
 
+    /// <summary>The number of callers that were waiting when the read began. It may miss an effect that later callers have seen.</summary>
+    private int _readFor;
+
     private enum State
     {
         Unread,
@@ -104,7 +107,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
             _state = IsInDoubt ? State.InDoubt : State.Absent;
         }
 
-        return Replay(hasRead: true);
+        return Replay(_readFor);
     }
 
     /// <summary>Handles the result of a quorum write.</summary>
@@ -135,7 +138,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         _state = IsInDoubt ? State.InDoubt : State.Absent;
         var rejected = _waiting.FindAll(IsRejected);
         _waiting.RemoveAll(IsRejected);
-        return [.. rejected.Select(one => new Output.Answer(one.Waiter, Fail(cause, error))), .. Replay(hasRead: false)];
+        return [.. rejected.Select(one => new Output.Answer(one.Waiter, Fail(cause, error))), .. Replay(readFor: 0)];
 
         bool IsRejected((TWaiter Waiter, ScalingRequest? Request) one) =>
             one.Request is { } request && (cause == FailureCause.Unavailable || _effect!.IsOf(request));
@@ -176,24 +179,24 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
             return Nothing;
         }
 
-        _state = State.Reading;
+        (_state, _readFor) = (State.Reading, _waiting.Count);
         return [new Output.Read()];
     }
 
     private IReadOnlyList<Output> Reread(TWaiter waiter)
     {
         _waiting.Add((waiter, null));
-        _state = State.Reading;
+        (_state, _readFor) = (State.Reading, _waiting.Count);
         return [new Output.Read()];
     }
 
     /// <summary>Processes the waiting callers again, in arrival order.</summary>
-    private List<Output> Replay(bool hasRead)
+    private List<Output> Replay(int readFor)
     {
         var waiting = _waiting.ToArray();
         _waiting.Clear();
         var outputs = new List<Output>(waiting.Length);
-        foreach (var (waiter, request) in waiting)
+        foreach (var (index, (waiter, request)) in waiting.Index())
         {
             if (request is not null)
             {
@@ -203,7 +206,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
             {
                 outputs.Add(new Output.Answer(waiter, Doubtful("an earlier write has not reached a majority")));
             }
-            else if (_state == State.Absent && hasRead)
+            else if (_state == State.Absent && index < readFor)
             {
                 outputs.Add(new Output.Answer(waiter, AbsentReply()));
             }
@@ -213,6 +216,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
             }
         }
 
+        _readFor = _waiting.Count;
         return outputs;
     }
 

@@ -178,7 +178,17 @@ public sealed class ScalingRequestMachineTests
         Assert.Contains($"{MaxWaiting}", refused.Error, StringComparison.Ordinal);
         Assert.Equal(FailureCause.Unavailable, refused.Cause);
         Assert.Equal(Outcome.Unknown, Answered(_machine.Submit(PlusTwo, 98), 98).Outcome);
-        Assert.Equal(MaxWaiting, _machine.OnRead(NothingRead).Count);
+        Assert.Equal(MaxWaiting, _machine.OnRead(NothingRead).Concat(_machine.OnRead(NothingRead)).OfType<Output.Answer>().Count());
+    }
+
+    [Fact]
+    public void Should_not_say_absent_from_a_read_that_began_before_the_question()
+    {
+        _machine.Show(1);
+        _machine.Show(2);
+
+        Assert.True(_machine.OnRead(NothingRead) is [Output.Answer { Waiter: 1 }, Output.Read]);
+        Assert.Equal(Outcome.Executed, Answered(_machine.OnRead(new EffectRead(ScalingEffect.Of(PlusTwo))), 2).Outcome);
     }
 
     [Theory]
