@@ -86,14 +86,15 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await one.PressAsync("#text", "Control+z");
         await one.PressAsync("#text", "Control+y");
         await BothShowAsync("<pay 250\nend>");
-        await one.RouteAsync("**/edits", route => route.AbortAsync());
-        await ReplaceAsync(one, "250", "250 euros");
+        await TypeUnconfirmedAsync(one, "250", "250 old euros");
+        await Browser.ShowsAsync(other, "the unconfirmed edit", "() => document.getElementById('text').value.includes('old euros')");
+        await ReplaceAsync(other, "0 old", "0");
         await Home.Node("n2").KillAsync(Cancellation);
+        await one.Context.SetOfflineAsync(offline: false);
         await ReplaceAsync(other, "pay", "send");
         await ReplaceAsync(other, ">", ">!");
         await Browser.ShowsAsync(one, "both edits", "() => document.getElementById('text').value === '<send 250 euros\\nend>!'");
         await Browser.PictureAsync(one, "document-elsewhere");
-        await one.UnrouteAsync("**/edits");
         await new ClusterControl(Home).StartAsync("n2", new Progress<string>(), Cancellation);
         await BothShowAsync("<send 250 euros\nend>!");
 
@@ -115,6 +116,21 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
             await SameAsync(one, other, text);
             Assert.Equal(text, await one.InputValueAsync("#text"));
         }
+    }
+
+    /// <summary>The node applies the edit, but the page goes offline and receives neither the reply nor the event.</summary>
+    private async Task TypeUnconfirmedAsync(IPage page, string old, string text)
+    {
+        await page.RouteAsync("**/edits", route => route.AbortAsync());
+        var edit = await page.RunAndWaitForRequestAsync(() => ReplaceAsync(page, old, text), "**/edits");
+        var session = edit.PostDataJSON()!.Value.GetProperty("session").GetString();
+        await page.Context.SetOfflineAsync(offline: true);
+        await Browser.ShowsAsync(page, "the outage", "() => document.getElementById('kept').textContent.startsWith('Not saved yet')");
+        await page.UnrouteAsync("**/edits");
+        await using var stream = await _http.GetStreamAsync(new Uri(new Uri(edit.Url), $"changes?session={session}"), Cancellation);
+        using var body = new StringContent(edit.PostData!, mediaType: new("application/json"));
+        using var response = await _http.PostAsync(new Uri(edit.Url), body, Cancellation);
+        response.EnsureSuccessStatusCode();
     }
 
     private static async Task ReplaceAsync(IPage page, string old, string text)

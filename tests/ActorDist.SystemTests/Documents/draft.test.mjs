@@ -32,10 +32,13 @@ function seeded(seed) {
   return bound => Math.floor((seed = Math.imul(seed, 1664525) + 1013904223 >>> 0) / 2 ** 32 * bound);
 }
 
-/** Three editors on links that delay, reorder and lose requests and replies. Every typed character is unique. */
-async function simulate(seed) {
+/**
+ * Three editors on links that delay, reorder and lose requests and replies. Every typed character is unique.
+ * The missed edits identify their author either by origin, with deleted text blanked, or by content, with one origin for all.
+ */
+async function simulate(seed, sharesOrigin) {
   const random = seeded(seed);
-  const node = { text: '', revision: 0 };
+  const node = { text: '', revision: 0, log: [] };
   const [typed, deleted, screens, network] = [[], new Set(), new Set(), []];
   let isFaulty = true;
   const editors = [0, 1, 2].map(() => {
@@ -49,6 +52,7 @@ async function simulate(seed) {
         if (isCurrent) {
           node.text = spliced(node.text, edit);
           node.revision++;
+          node.log.push({ ...edit, editor });
           for (const each of editors) each.stream.push(draft => draft.takeChange(`${+edit.revision + 1}`, [edit], each === editor));
         }
         network.push(() => resolve(isCurrent ? reply(200, { outcome: 'accepted' }) : reply(409, { outcome: 'stale' })));
@@ -67,15 +71,13 @@ async function simulate(seed) {
 
   /** The node forgets its revisions. */
   function restart() {
-    const [revision, text] = [`${++node.revision}`, node.text];
+    const revision = `${++node.revision}`;
+    const stored = text => text.replace(/./gu, each => (sharesOrigin || node.text.includes(each) ? each : ' '.repeat(each.length)));
     for (const editor of editors) {
-      // An unconfirmed insertion that someone else has deleted looks like a lost one, so that editor receives its stream first.
-      if (![...editor.draft.next()?.splice.insert ?? ''].some(each => deleted.has(each)) && !editor.isRestarted) editor.stream = [];
-      editor.isRestarted = true;
-      editor.stream.push(draft => {
-        editor.isRestarted = false;
-        return draft.takeText(revision, text);
-      });
+      const missed = node.log.filter(edit => +edit.revision >= +editor.draft.revision)
+        .map(edit => ({ ...edit, insert: stored(edit.insert) }));
+      const firstIsLocal = Boolean(missed[0]?.insert) && (sharesOrigin || missed[0].editor === editor);
+      editor.stream = [draft => draft.takeMissed(revision, missed, firstIsLocal)];
     }
   }
 
@@ -102,7 +104,7 @@ async function simulate(seed) {
 }
 
 test('every character that was not deleted is stored once, in the order that each editor saw', async () => {
-  for (let seed = 1; seed <= 300; seed++) await assert.doesNotReject(simulate(seed), `seed ${seed}`);
+  for (let seed = 1; seed <= 600; seed++) await assert.doesNotReject(simulate(seed, seed > 300), `seed ${seed}`);
 });
 
 test('concurrent edits of one place both take effect', () => {
@@ -124,20 +126,31 @@ test('concurrent edits of one place both take effect', () => {
   }
 });
 
-test('after a restart, the text tells whether the edit in flight was applied', () => {
-  for (const [own, stored, expected, doubtful = ''] of [
-    [at(8, 0, 'new '), 'Pay 100 coins soon!', 'Pay 100 new coins soon!'],
-    [at(8, 0, 'new '), 'Pay 100 new coins soon!', 'Pay 100 new coins soon!'],
-    [at(8, 0, 'new '), 'Pay 100 nice yellow coins soon', 'Pay 100 new nice yellow coins soon', 'new '],
-    [at(5, 1), 'pay 10 coins soon', 'pay 10 coins soon'],
-    [at(5, 1), 'Pay 100 coins soon!', 'Pay 10 coins soon!'],
-    [at(8, 5), 'pay 100 doubloon soon', 'pay 100 doubloon soon'],
+test('after a restart, the missed edits tell whether the edit in flight was applied', () => {
+  for (const [own, missed, firstIsLocal, expected] of [
+    [at(1, 0, 'XY'), [], false, 'aXYa'],
+    [at(1, 0, 'XY'), [at(1, 0, 'XY')], false, 'aXYXYa'],
+    [at(1, 0, 'XY'), [at(1, 0, 'XYZ')], true, 'aXYZa'],
+    [at(1, 0, 'XY'), [at(1, 0, '  '), at(1, 2)], true, 'aa'],
+    [at(1, 0, 'XY'), [at(1, 0, ' Y'), at(1, 1)], true, 'aYa'],
+    [at(1, 0, 'XY'), [at(1, 0, '  ')], true, 'aXY  a'],
+    [at(1, 0, 'XY'), [at(1, 0, 'X')], true, 'aXYXa'],
+    [at(1, 0, 'XY'), [at(0, 0, 'XY')], true, 'XYaXYa'],
+    [at(1, 1), [at(1, 1)], false, 'a'],
+    [at(1, 1), [at(0, 1)], false, ''],
   ]) {
-    const draft = opened('pay 100 coins soon', own);
+    const draft = opened('aa', own);
     draft.next();
-    draft.takeText('1', stored);
-    assert.deepEqual([draft.text, draft.isSaved, draft.doubtful], [expected, stored === expected, doubtful]);
+    draft.takeMissed('1', missed, firstIsLocal);
+    assert.deepEqual([draft.text, draft.isSaved], [expected, missed.reduce(spliced, 'aa') === expected]);
   }
+});
+
+test('typing survives if the node lacks the version that the editor saw', () => {
+  const draft = opened('pay 100 coins soon', at(8, 0, 'new '));
+  draft.next();
+  draft.takeText('1', 'Pay 100 coins');
+  assert.deepEqual([draft.text, draft.isSaved], ['Pay 100 new coins', false]);
 });
 
 test('an edit that a slow disk applies late is not repeated', async () => {

@@ -38,6 +38,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     private readonly TimeProvider _time = TimeProvider.System;
     private readonly DocumentReaders _readers = new();
     private readonly Queue<Waiting> _waiting = [];
+    private readonly Queue<DocumentVersion> _recentVersions = [];
     private readonly CrdtName _name;
     private readonly ReplicatedDataType _type;
     private readonly ReplicatorKey _key;
@@ -49,6 +50,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     private readonly SharedDocument _document = new(BinaryPrimitives.ReadUInt64LittleEndian(RandomNumberGenerator.GetBytes(sizeof(ulong))));
     private readonly DocumentPresence _presence;
     private readonly string _node;
+    private TextState _known = TextState.Empty;
     private Replicated<ReplicatedText>? _taken;
     private Replicated<ReplicatedText>? _latest;
     private UnderWay? _underWay;
@@ -124,6 +126,8 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
 
     private TimeSpan Now => _time.GetElapsedTime(0);
 
+    private DocumentVersion Version => new(NodeOrigin.Of(_context.Node), _document.Version);
+
     private void Open(DocumentProtocol.Open open)
     {
         if (_readers.Count == DocumentPresence.MaxWriters)
@@ -137,12 +141,12 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         _readers.Add(open.Reader, open.Session, open.Events);
         if (open.Seen is { } seen && _document.After(seen) is { } changes)
         {
-            foreach (var change in changes)
-                _readers.Tell(open.Reader, new DocumentChanged(change));
+            foreach (var (change, version) in changes.Zip(_recentVersions.TakeLast(changes.Count)))
+                _readers.Tell(open.Reader, new DocumentChanged(change) { Version = version });
         }
         else
         {
-            _readers.Tell(open.Reader, new DocumentOpened(_document.Revision, _document.Text));
+            _readers.Tell(open.Reader, new DocumentOpened(_document.Revision, _document.Text) { Version = Version, State = _known });
         }
 
         _presence.Put(open.Session, open.As, index: 0);
@@ -251,8 +255,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     private void TakeOwn(DocumentEdit edit, Replicated<ReplicatedText> state)
     {
         _taken = state;
-        if (_document.Take(state.State.Known, edit.Session, [_node]) is { } change)
-            _readers.Tell(new DocumentChanged(change));
+        Publish(state.State.Known, edit.Session, [_node]);
         if (edit.Cursor is { } cursor)
             Announce(_presence.Move(edit.Session, cursor));
         _catalogue.Add(_name);
@@ -270,8 +273,19 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     {
         string[] by = [.. _source.Of(_taken, state).Select(_cluster.NameOf).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
         (_taken, _latest) = (state, null);
-        if (_document.Take(state.State.Known, session: null, by) is { } change)
-            _readers.Tell(new DocumentChanged(change));
+        Publish(state.State.Known, session: null, by);
+    }
+
+    private void Publish(TextState state, string? session, IReadOnlyList<string> by)
+    {
+        _known = state.Merge(_known);
+        if (_document.Take(state, session, by) is not { } change)
+            return;
+        var version = Version;
+        _recentVersions.Enqueue(version);
+        if (_recentVersions.Count > SharedDocument.MaxKept)
+            _recentVersions.Dequeue();
+        _readers.Tell(new DocumentChanged(change) { Version = version });
     }
 
     private void Take(Signal signal)

@@ -1,4 +1,5 @@
 using ActorDist.Core.Crdts.Documents;
+using ActorDist.Core.Crdts.Text;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
@@ -6,10 +7,19 @@ namespace ActorDist.Cluster.Crdts.Documents;
 public abstract record DocumentEvent;
 
 /// <summary>The full text, sent to a reader that is new or has missed too many changes.</summary>
-public sealed record DocumentOpened(DocumentRevision Revision, string Text) : DocumentEvent;
+public sealed record DocumentOpened(DocumentRevision Revision, string Text) : DocumentEvent
+{
+    internal DocumentVersion? Version { get; init; }
+
+    /// <summary>The text's operations, so that a reader can compute its <see cref="MissedEdits"/> outside the actor.</summary>
+    internal TextState State { get; init; } = TextState.Empty;
+}
 
 /// <summary>The text changed. A reader also receives its own edits.</summary>
-public sealed record DocumentChanged(DocumentChange Change) : DocumentEvent;
+public sealed record DocumentChanged(DocumentChange Change) : DocumentEvent
+{
+    internal DocumentVersion? Version { get; init; }
+}
 
 /// <summary>The sessions that have the document open, including the reader's own.</summary>
 public sealed record DocumentPresent(IReadOnlyList<DocumentWriter> Writers) : DocumentEvent;

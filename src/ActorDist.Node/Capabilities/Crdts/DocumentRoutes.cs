@@ -23,6 +23,7 @@ public static class DocumentRoutes
                 RouteInput.Query("session", "The ID of the editor session."),
                 RouteInput.Query("as", "The user's display name."),
                 RouteInput.Query("after", "Resumes after this revision."),
+                RouteInput.Query("version", "The last event's version. If the whole text is sent, it comes with the edits since then."),
                 RouteInput.Header(ServerSentEvents.ResumeHeader, "Same as after. Browsers send it when they reconnect."))
         {
             Answer = typeof(DocumentJson.TextChangeBody),
@@ -77,18 +78,42 @@ public static class DocumentRoutes
         DocumentRevision? seen = after.Length == 0 ? null : Revision(after, $"after or {ServerSentEvents.ResumeHeader}");
         using var reader = await documents.OpenAsync(
             Name(http), query["session"].ToString(), query["as"].ToString(), seen, http.RequestAborted);
-        await ServerSentEvents.ServeAsync(http, reader.Events.ReadAllAsync(CancellationToken.None), Write, stopping);
+        var missed = reader.Events.TryPeek(out var first) && first is DocumentOpened opened ? Missed(http.Request, opened) : null;
+        await ServerSentEvents.ServeAsync(
+            http, reader.Events.ReadAllAsync(CancellationToken.None), (output, told) => Write(output, told, missed), stopping);
     }
 
-    private static void Write(IBufferWriter<byte> output, DocumentEvent told)
+    private static MissedEdits? Missed(HttpRequest request, DocumentOpened opened)
+    {
+        var token = request.Query["version"].ToString();
+        // A browser that reconnects by itself repeats its first URL, whose version is outdated.
+        if (token.Length == 0 || request.Headers.ContainsKey(ServerSentEvents.ResumeHeader))
+            return null;
+        try
+        {
+            return MissedEdits.Since(DocumentVersion.Parse(token), opened.State);
+        }
+        catch (FormatException)
+        {
+            throw RefusedRequestException.BadRequest($"version must be a version from the change stream; it is '{token}'.");
+        }
+    }
+
+    private static void Write(IBufferWriter<byte> output, DocumentEvent told, MissedEdits? missed)
     {
         switch (told)
         {
             case DocumentOpened opened:
-                Write(output, opened.Revision, new DocumentJson.TextBody(opened.Revision.ToString(), opened.Text));
+                Write(output, opened.Revision, new DocumentJson.TextBody(opened.Revision.ToString(), opened.Text)
+                {
+                    Version = opened.Version?.ToToken(),
+                    Missed = missed?.Splices.Select(DocumentJson.SpliceBody.Of).ToList(),
+                    FirstIsLocal = missed?.FirstIsLocal,
+                });
                 break;
             case DocumentChanged changed:
-                Write(output, changed.Change.Revision, DocumentJson.TextChangeBody.Of(changed.Change));
+                var body = DocumentJson.TextChangeBody.Of(changed.Change) with { Version = changed.Version?.ToToken() };
+                Write(output, changed.Change.Revision, body);
                 break;
             case DocumentPresent present:
                 ServerSentEvents.WriteMessage(output, NodeJson.Line(new DocumentJson.PresentBody(present.Writers)));

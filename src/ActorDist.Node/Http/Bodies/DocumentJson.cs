@@ -28,11 +28,24 @@ public static class DocumentJson
     public sealed record EditedBody(string Outcome, string Revision, string? Error);
 
     /// <summary>A stream event with the whole text.</summary>
-    public sealed record TextBody(string Revision, string Text);
+    public sealed record TextBody(string Revision, string Text)
+    {
+        /// <summary>Identifies this text on every node, even after a restart.</summary>
+        public string? Version { get; init; }
+
+        /// <summary>The edits after the requested version, if the node has it. Characters that were deleted again may be spaces.</summary>
+        public IReadOnlyList<SpliceBody>? Missed { get; init; }
+
+        /// <summary>Whether the first missed edit is an insertion, and the next edit on the node that issued that version.</summary>
+        public bool? FirstIsLocal { get; init; }
+    }
 
     /// <summary>A stream event with a text change and its origin: a session on this node, or other nodes.</summary>
     public sealed record TextChangeBody(string Revision, IReadOnlyList<SpliceBody> Splices, IReadOnlyList<string> By, string? Session)
     {
+        /// <summary>Identifies this text on every node, even after a restart.</summary>
+        public string? Version { get; init; }
+
         /// <summary>Converts a change to its JSON body.</summary>
         public static TextChangeBody Of(DocumentChange change)
         {

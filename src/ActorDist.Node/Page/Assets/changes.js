@@ -9,10 +9,10 @@ import Diff from './jsdiff.js';
 /**
  * @typedef {object} Changes The members of CodeMirror's ChangeSet that the editor uses.
  * @property {boolean} empty
+ * @property {number} newLength
  * @property {(next: Changes) => Changes} compose
  * @property {(concurrent: Changes, before?: boolean) => Changes} map
  * @property {(position: number, side: number) => number} mapPos
- * @property {(from: number, to: number) => boolean | 'cover'} touchesRange
  * @property {(text: object) => object} apply
  * @property {(text: object) => Changes} invert
  * @property {(visit: (from: number, to: number, newFrom: number, newTo: number, insert: object) => void) => void} iterChanges
@@ -24,9 +24,13 @@ const compareTimeout = 2000;
 const words = new Diff();
 words.tokenize = (/** @type {string} */ text) => text.match(/[\p{Cased}\p{N}\p{sc=Arabic}\p{sc=Hebrew}]+ ?|./gsu) ?? [];
 
-/** @type {(text: string, splices?: Splice[]) => Changes} All positions refer to `text`. */
+/** @type {(text: { length: number }, splices?: Splice[]) => Changes} All positions refer to `text`. */
 export const changesOf = (text, splices = []) =>
   ChangeSet.of(splices.map(each => ({ from: each.index, to: each.index + each.delete, insert: each.insert })), text.length, '\n');
+
+/** @type {(text: string, splices: Splice[]) => Changes} Each splice applies to the result of the one before it. */
+export const sequenceOf = (text, splices) =>
+  splices.reduce((all, splice) => all.compose(changesOf({ length: all.newLength }, [splice])), changesOf(text));
 
 /** @type {(text: string, changes: Changes) => string} */
 export const apply = (text, changes) => changes.apply(Text.of(text.split('\n'))).toString();

@@ -35,10 +35,11 @@ function open() {
   const nameOf = startOwnName(() => tellCursor());
   const box = new TextBox(area, draft, send);
   // The last revision received from this page's node. The draft lags behind it while an input method is composing.
-  let received = '';
-  const feed = new DocumentFeed(path, session, nameOf, () => (connection.isElsewhere ? '' : received), message => {
+  let received = { after: '', version: '' };
+  const seen = () => (connection.isElsewhere ? { version: received.version } : received);
+  const feed = new DocumentFeed(path, session, nameOf, seen, message => {
     const { isElsewhere } = connection;
-    if (message.revision && !isElsewhere) received = message.revision;
+    if (message.revision && !isElsewhere) received = { after: message.revision, version: message.version ?? '' };
     box.whenIdle(() => take(message, isElsewhere));
   });
   const outbox = new Outbox(draft, edit => post('edits', { ...edit, session, cursor: area.selectionStart }));
@@ -69,10 +70,6 @@ function open() {
   setText(byId('title'), name);
   setText(byId('object'), `text/${name}`);
   byId('editor').hidden = false;
-  byId('lost-dismiss').onclick = () => {
-    draft.doubtful = '';
-    show();
-  };
   window.addEventListener('beforeunload', event => { if (!draft.isSaved) event.preventDefault(); });
   setInterval(send, retryInterval);
   followCursor();
@@ -86,7 +83,9 @@ function open() {
     else if (message.deleted) isDeleted = true;
     else if (message.splices) changes = next.takeChange(message.revision, message.splices, message.session === session);
     else {
-      changes = next.takeText(message.revision, message.text);
+      changes = message.missed
+        ? next.takeMissed(message.revision, message.missed, message.firstIsLocal)
+        : next.takeText(message.revision, message.text);
       toldCursor = -1;
     }
     if (next !== visible) changes = compare(visible.text, next.text);
@@ -119,8 +118,6 @@ function open() {
     byId('kept').dataset.state = state;
     setText(byId('kept'), sentence);
     setText(byId('refused'), isDeleted ? 'The document was deleted.' : outbox.error);
-    byId('lost-text').hidden = !draft.doubtful;
-    setText(byId('lost-insert'), draft.doubtful);
     const link = byId('elsewhere');
     link.hidden = !connection.isElsewhere;
     link.href = `${connection.base}/document?${new URLSearchParams({ name })}`;

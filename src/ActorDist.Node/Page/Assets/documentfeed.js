@@ -12,7 +12,7 @@ export class DocumentFeed {
    * @param path where the document is
    * @param session this page
    * @param nameOf gives what the person is called
-   * @param seen gives the revision to resume after, or '' for the whole text
+   * @param seen gives the query parameters `after` and `version`
    * @param take called with every message
    */
   constructor(path, session, nameOf, seen, take) {
@@ -23,7 +23,7 @@ export class DocumentFeed {
     this.#take = take;
   }
 
-  get path() { return `${this.#path}/changes?${new URLSearchParams({ session: this.#session, as: this.#nameOf(), after: this.#seen() })}`; }
+  get path() { return `${this.#path}/changes?${new URLSearchParams({ session: this.#session, as: this.#nameOf(), ...this.#seen() })}`; }
 
   attach(source) {
     source.onmessage = message => this.#take(JSON.parse(message.data));

@@ -1,4 +1,4 @@
-import { apply, changesOf, compare, invert, splicesOf } from './changes.js';
+import { apply, changesOf, compare, invert, sequenceOf, splicesOf } from './changes.js';
 import { UndoStack } from './undo.js';
 
 /** @import { Changes, Splice } from './changes.js' */
@@ -13,8 +13,6 @@ import { UndoStack } from './undo.js';
 export class Draft {
   revision = '';
   text = '';
-  /** An insertion whose outcome had to be guessed, for the user to check. */
-  doubtful = '';
   #base = '';
   /** @type {Edit | null} */
   #sent = null;
@@ -75,24 +73,31 @@ export class Draft {
       this.#confirm();
       return this.#rebase(revision, changesOf(this.#base));
     }
-    let [text, remote] = [this.#base, changesOf(this.#base)];
-    for (const splice of splices) {
-      const step = changesOf(text, [splice]);
-      [text, remote] = [apply(text, step), remote.compose(step)];
-    }
     // If the node timed out on its disk, it reports the edit later without an author.
-    if (this.#sent?.outcome === 'unknown') return this.takeText(revision, text);
-    this.withdraw();
-    return this.#rebase(revision, remote);
+    return this.takeMissed(revision, splices, this.#sent?.outcome === 'unknown');
   }
 
   /**
-   * Takes the whole text, which a node sends if it no longer has the missed revisions. Returns the changes to `text`.
+   * Takes edits whose authors are unknown, and returns the changes to `text`.
+   * @param {string} revision
+   * @param {Splice[]} splices Each applies to the result of the one before it.
+   * @param {boolean} firstIsLocal Whether the first is the next edit on this editor's node. No other can be the edit in flight.
+   */
+  takeMissed(revision, splices, firstIsLocal) {
+    const others = firstIsLocal ? this.#afterOwnInsertion(splices) : null;
+    // A deletion is always withdrawn. Rebasing drops it if its text is gone.
+    if (others) this.#confirm();
+    else this.withdraw();
+    return this.#rebase(revision, sequenceOf(this.#base, others ?? splices));
+  }
+
+  /**
+   * Takes the whole text: at first, or from a node that lacks the version that this editor saw. Returns the changes to `text`.
    * @param {string} revision
    * @param {string} text
    */
   takeText(revision, text) {
-    if (this.#sent && (this.#sent.outcome === 'accepted' || this.#isIn(text, this.#sent.splice))) this.#confirm();
+    if (this.#sent?.outcome === 'accepted') this.#confirm();
     else this.withdraw();
     return this.#rebase(revision, compare(this.#base, text));
   }
@@ -100,19 +105,18 @@ export class Draft {
   get #inFlight() { return changesOf(this.#base, this.#sent ? [this.#sent.splice] : []); }
 
   /**
-   * Whether the edit in flight brings the base closer to the node's text.
-   * @param {string} text
-   * @param {Splice} splice
+   * If the splices start with the insertion in flight, returns the rest of them.
+   * @param {Splice[]} splices
    */
-  #isIn(text, { index, insert }) {
-    const [ifLost, ifApplied] = [this.#base, apply(this.#base, this.#inFlight)].map(base => compare(base, text));
-    const gain = sizeOf(ifLost) - sizeOf(ifApplied);
-    const isContested = gain > 0 ? ifApplied.touchesRange(index, index + insert.length) : ifLost.touchesRange(index, index);
-    if (!isContested) return gain > 0;
-    // In doubt, repeat the edit. Rebasing drops a deletion of text that is already gone.
-    if (!insert) return false;
-    this.doubtful = insert;
-    return gain >= insert.length;
+  #afterOwnInsertion([first, ...later]) {
+    const own = this.#sent?.splice;
+    if (!own?.insert || own.index !== first.index) return null;
+    const { length } = own.insert;
+    // A node stores deleted characters as spaces, so a space matches any character that does not reach the final text.
+    if (own.insert.split('').some((unit, i) => first.insert[i] !== unit && first.insert[i] !== ' ')) return null;
+    const others = [{ ...first, index: first.index + length, insert: first.insert.slice(length) }, ...later];
+    const [ifApplied, actual] = [[own, ...others], [first, ...later]].map(all => apply(this.#base, sequenceOf(this.#base, all)));
+    return ifApplied === actual ? others : null;
   }
 
   #confirm() {
@@ -149,9 +153,4 @@ export class Draft {
     if (!this.#sent && this.text === this.#base) this.#unsent = changesOf(this.#base);
     return changes;
   }
-}
-
-/** @param {Changes} changes */
-function sizeOf(changes) {
-  return splicesOf(changes).reduce((sum, splice) => sum + splice.delete + splice.insert.length, 0);
 }
