@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using System.Reflection;
 using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Groups;
@@ -10,8 +9,8 @@ public static class GroupCommandEncoding
     private const byte Format = 1;
 
     /// <summary>The operations are named after their commands.</summary>
-    private static readonly FrozenDictionary<Type, Operation> Operations = typeof(GroupCommand)
-        .GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic).Where(type => type.IsSubclassOf(typeof(GroupCommand)))
+    private static readonly FrozenDictionary<Type, Operation> Operations = typeof(GroupCommand).GetNestedTypes()
+        .Append(typeof(GroupCommand.Adopt))
         .ToFrozenDictionary(type => type, type => Enum.Parse<Operation>(type.Name));
 
     private enum Operation : byte
