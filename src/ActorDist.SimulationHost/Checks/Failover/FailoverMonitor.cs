@@ -97,7 +97,7 @@ internal sealed class FailoverMonitor
         // Bootstrap is not a failover, so it must not extend the deadline of the first fault.
         if (_run.Faults.Count == 0 && HasDeadlines)
             _shards.Allow(survivors.Count < _nodes.Count ? FailoverTimes.ShardMove : 0);
-        else if (_shards.IsSuspended || NeedsTimeouts(members, survivors))
+        else if (_shards.IsSuspended || NeedsTimeouts(members, survivors, replicas))
             _shards.Allow(_times.Recovery);
         if (!survivors.SequenceEqual(_survivors))
             Console.WriteLine($"must keep running: {(survivors.Count == 0 ? "no node" : Names.Of(survivors.Select(each => each.Name)))}");
@@ -135,11 +135,15 @@ internal sealed class FailoverMonitor
     /// <summary>
     /// Whether this failover may have to wait for timeouts. A crash in a healthy cluster or the restart of a downed node does not.
     /// </summary>
-    private bool NeedsTimeouts(List<Incarnation> members, List<Incarnation> survivors)
+    private bool NeedsTimeouts(List<Incarnation> members, List<Incarnation> survivors, Configuration replicas)
     {
         var isPerfect = members.TrueForAll(a => members.TrueForAll(b => _links.IsPerfect(a, b)));
         var lost = _survivors.Except(survivors).ToList();
+
+        // Crash evidence requires the votes of a majority, and a joining member has no vote.
+        var voters = survivors.Where(each => each.IsUp).ToList();
         return survivors.Count == 0
+            || (lost.Count > 0 && ExpectedSurvivors.Of([voters], replicas).Count == 0)
             || members.Exists(each => each.Replicas.Epoch == 0)
             || lost.Exists(each => each.Node.Machine.IsRunning && each.Start == each.Node.Starts)
             || ((!isPerfect || lost.Exists(each => !each.Node.Machine.HasPower)) && !survivors.SequenceEqual(_survivors));
