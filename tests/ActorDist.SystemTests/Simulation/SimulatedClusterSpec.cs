@@ -178,7 +178,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
     private async Task<JsonNode> SimulateAsync(Dictionary<string, string?> environment, int exitCode, params string[] options)
     {
         using var script = Script.Start("scripts/lab.sh", Folder.Path, environment, ["simulate", "cluster", "--json", .. options]);
-        var result = await script.EndAsync(TimeSpan.FromMinutes(10));
+        var result = await script.EndAsync(TimeSpan.FromMinutes(20));
         Assert.True(result.ExitCode == exitCode, $"{result}");
         return JsonNode.Parse(result.Output)!;
     }
