@@ -97,6 +97,8 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await Browser.PictureAsync(one, "document-elsewhere");
         await new ClusterControl(Home).StartAsync("n2", new Progress<string>(), Cancellation);
         await BothShowAsync("<send 250 euros\nend>!");
+        Assert.Contains("old euros", await one.InnerTextAsync("#lost-insert"), StringComparison.Ordinal);
+        await one.ClickAsync("#lost-dismiss");
 
         await one.PressAsync("#text", "Control+z");
         await BothShowAsync("<send 250\nend>!");

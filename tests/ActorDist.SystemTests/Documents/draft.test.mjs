@@ -34,7 +34,7 @@ function seeded(seed) {
 
 /**
  * Three editors on links that delay, reorder and lose requests and replies. Every typed character is unique.
- * The missed edits identify their author either by origin, with deleted text blanked, or by content, with one origin for all.
+ * The missed edits have their deleted text blanked, and either one origin per editor or one for all.
  */
 async function simulate(seed, sharesOrigin) {
   const random = seeded(seed);
@@ -72,7 +72,7 @@ async function simulate(seed, sharesOrigin) {
   /** The node forgets its revisions. */
   function restart() {
     const revision = `${++node.revision}`;
-    const stored = text => text.replace(/./gu, each => (sharesOrigin || node.text.includes(each) ? each : ' '.repeat(each.length)));
+    const stored = text => text.replace(/./gu, each => (node.text.includes(each) ? each : ' '.repeat(each.length)));
     for (const editor of editors) {
       const missed = node.log.filter(edit => +edit.revision >= +editor.draft.revision)
         .map(edit => ({ ...edit, insert: stored(edit.insert) }));
@@ -146,11 +146,28 @@ test('after a restart, the missed edits tell whether the edit in flight was appl
   }
 });
 
+test("an insertion that cannot be told from a colleague's is shown to the user", () => {
+  for (const [missed, outcome, expected] of [
+    [[at(1, 0, '   '), at(1, 3)], undefined, ['XY']],
+    [[at(1, 0, 'X '), at(2, 1)], 'unknown', ['XY']],
+    [[at(1, 0, 'XYZ')], undefined, ['XY']],
+    [[at(1, 0, '  '), at(1, 2)], 'accepted', []],
+    [[at(1, 0, 'XY'), at(0, 0, 'Z')], undefined, []],
+    [[at(1, 0, 'Z')], undefined, []],
+    [[], 'unknown', []],
+  ]) {
+    const draft = opened('aa', at(1, 0, 'XY'));
+    draft.next().outcome = outcome;
+    draft.takeMissed('1', missed, true);
+    assert.deepEqual(draft.doubtful, expected);
+  }
+});
+
 test('typing survives if the node lacks the version that the editor saw', () => {
   const draft = opened('pay 100 coins soon', at(8, 0, 'new '));
   draft.next();
   draft.takeText('1', 'Pay 100 coins');
-  assert.deepEqual([draft.text, draft.isSaved], ['Pay 100 new coins', false]);
+  assert.deepEqual([draft.text, draft.isSaved, draft.doubtful], ['Pay 100 new coins', false, ['new ']]);
 });
 
 test('an edit that a slow disk applies late is not repeated', async () => {

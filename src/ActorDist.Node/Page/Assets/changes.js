@@ -13,6 +13,7 @@ import Diff from './jsdiff.js';
  * @property {(next: Changes) => Changes} compose
  * @property {(concurrent: Changes, before?: boolean) => Changes} map
  * @property {(position: number, side: number) => number} mapPos
+ * @property {(from: number, to: number) => boolean | 'cover'} touchesRange
  * @property {(text: object) => object} apply
  * @property {(text: object) => Changes} invert
  * @property {(visit: (from: number, to: number, newFrom: number, newTo: number, insert: object) => void) => void} iterChanges

@@ -70,7 +70,11 @@ function open() {
   setText(byId('title'), name);
   setText(byId('object'), `text/${name}`);
   byId('editor').hidden = false;
-  window.addEventListener('beforeunload', event => { if (!draft.isSaved) event.preventDefault(); });
+  byId('lost-dismiss').onclick = () => {
+    draft.doubtful = [];
+    show();
+  };
+  window.addEventListener('beforeunload', event => { if (!draft.isSaved || draft.doubtful.length > 0) event.preventDefault(); });
   setInterval(send, retryInterval);
   followCursor();
   connection.start();
@@ -118,6 +122,8 @@ function open() {
     byId('kept').dataset.state = state;
     setText(byId('kept'), sentence);
     setText(byId('refused'), isDeleted ? 'The document was deleted.' : outbox.error);
+    byId('lost-text').hidden = draft.doubtful.length === 0;
+    setText(byId('lost-insert'), draft.doubtful.join('\n'));
     const link = byId('elsewhere');
     link.hidden = !connection.isElsewhere;
     link.href = `${connection.base}/document?${new URLSearchParams({ name })}`;

@@ -13,6 +13,8 @@ import { UndoStack } from './undo.js';
 export class Draft {
   revision = '';
   text = '';
+  /** @type {string[]} The insertions whose outcome had to be guessed, for the user to check. */
+  doubtful = [];
   #base = '';
   /** @type {Edit | null} */
   #sent = null;
@@ -85,10 +87,14 @@ export class Draft {
    */
   takeMissed(revision, splices, firstIsLocal) {
     const others = firstIsLocal ? this.#afterOwnInsertion(splices) : null;
+    const guess = this.#unconfirmedInsertion;
     // A deletion is always withdrawn. Rebasing drops it if its text is gone.
     if (others) this.#confirm();
     else this.withdraw();
-    return this.#rebase(revision, sequenceOf(this.#base, others ?? splices));
+    const remote = sequenceOf(this.#base, others ?? splices);
+    // The CRDT records nodes, not users. Whoever else edited this place may also have typed the matching text.
+    if (others && guess && remote.touchesRange(guess.index, guess.index + guess.insert.length)) this.doubtful.push(guess.insert);
+    return this.#rebase(revision, remote);
   }
 
   /**
@@ -97,10 +103,14 @@ export class Draft {
    * @param {string} text
    */
   takeText(revision, text) {
+    const guess = this.#unconfirmedInsertion;
+    if (guess && text !== this.#base) this.doubtful.push(guess.insert);
     if (this.#sent?.outcome === 'accepted') this.#confirm();
     else this.withdraw();
     return this.#rebase(revision, compare(this.#base, text));
   }
+
+  get #unconfirmedInsertion() { return this.#sent?.splice.insert && this.#sent.outcome !== 'accepted' ? this.#sent.splice : null; }
 
   get #inFlight() { return changesOf(this.#base, this.#sent ? [this.#sent.splice] : []); }
 
@@ -110,7 +120,7 @@ export class Draft {
    */
   #afterOwnInsertion([first, ...later]) {
     const own = this.#sent?.splice;
-    if (!own?.insert || own.index !== first.index) return null;
+    if (!own?.insert || own.index !== first?.index) return null;
     const { length } = own.insert;
     // A node stores deleted characters as spaces, so a space matches any character that does not reach the final text.
     if (own.insert.split('').some((unit, i) => first.insert[i] !== unit && first.insert[i] !== ' ')) return null;
