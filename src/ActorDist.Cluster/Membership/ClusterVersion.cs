@@ -5,7 +5,7 @@ namespace ActorDist.Cluster.Membership;
 
 /// <summary>
 /// The gate for new stored formats: the oldest version that a node of this cluster may run, now or later. A bootstrap or the operator
-/// raises it. It only grows, so each node adopts the highest <see cref="NodeDescription.OldestWire"/> that it hears, without consensus.
+/// raises it. It only grows, so each node adopts the highest <see cref="NodeDescription.OldestWire"/> of a member, without consensus.
 /// </summary>
 internal sealed class ClusterVersion(ActorSystem system) : IExtension
 {

@@ -137,11 +137,13 @@ public sealed class NodeDirectory : INodeNames
                         Context.GetLogger().Error("{Refusal}. The nodes are incompatible", refusal);
 
                     // An outdated member would be given shards that it cannot serve.
-                    if (node.NewestWire < _clusterVersion.Current && _cluster.State.Members.Any(one => one.UniqueAddress.Uid == node.Uid))
+                    if (node.NewestWire < _clusterVersion.Current && IsMember(node) && IsInOwnCluster())
                         _cluster.Down(Address.Parse(node.Address));
                     break;
                 case NodeDescription node:
-                    _clusterVersion.Raise(node.OldestWire);
+                    // A node of another cluster can announce itself too, and raising the version cannot be undone.
+                    if (IsMember(node) && _directory.AllSpeak(node.OldestWire))
+                        _clusterVersion.Raise(node.OldestWire);
                     _directory.Put(node);
                     break;
                 case Tick:
@@ -154,6 +156,12 @@ public sealed class NodeDirectory : INodeNames
                     break;
             }
         }
+
+        private bool IsMember(NodeDescription node) => _cluster.State.Members.Any(one => one.UniqueAddress.Uid == node.Uid);
+
+        /// <summary>A node with another cluster's disk can join through its seeds, but does not find its replicas there.</summary>
+        private bool IsInOwnCluster() =>
+            ReplicaMembership.Get(Context.System).Current is { } quorum && quorum.IsMajority(quorum.Members);
 
         private void Describe(NodeDescription self)
         {
