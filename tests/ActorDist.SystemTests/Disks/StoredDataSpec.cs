@@ -124,6 +124,29 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
         }
     }
 
+    [Fact]
+    public async Task Should_restore_new_formats_only_after_the_upgrade_is_finalized()
+    {
+        using var files = new TemporaryDirectory();
+        await using (var finalized = new RealCluster(RealCluster.Of(1)))
+        {
+            await finalized.ResetAsync(Cancellation);
+            await finalized.PbmAsync(finalized.Nodes[0], "autoscale", "create", "-t", "other", "-n", "web");
+            using var http = new KeyedDoor(finalized.Nodes);
+            await http.OnceAsync(
+                "PUT", "v1.0/other/groups/web/config", """{"metadata":{},"name":"www","cooldown":0,"minEntities":0,"maxEntities":5}""");
+            await finalized.PbmAsync(finalized.Nodes[0], "backup", "create", "-f", files["all"]);
+        }
+
+        await StartAsync("fd468a0a");
+        string[] restore = ["backup", "restore", "-f", files["all"], "--prefix", "autoscale-"];
+        using var pbm = await PbmSocket.ConnectAsync(Home.Nodes[0].Spec.PbmPort, Cancellation);
+        Assert.Matches("Nothing was restored.*finalize-upgrade", (await pbm.RunAsync(restore, isStreaming: false, Cancellation)).Text);
+
+        await Cluster.PbmAsync(Home.Nodes[0], "cluster", "finalize-upgrade");
+        await Cluster.PbmAsync(Home.Nodes[0], restore);
+    }
+
     private async Task StartAsync(string release)
     {
         var data = Directory.CreateDirectory(Path.Combine(Home.Folder, "n1", "data")).FullName;

@@ -32,6 +32,8 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     /// <summary>Describe the effects of restored registers for a dry run.</summary>
     public IEnumerable<IRestorePreview> Previews { get; init; } = [];
 
+    public IEnumerable<IRestoreCheck> Checks { get; init; } = [];
+
     /// <summary>A client that works while the node awaits a restore.</summary>
     public IConsensus? Ungated { get; init; }
 
@@ -71,6 +73,8 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     public async Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
     {
         var (key, state) = Decode(entry);
+        foreach (var check in Checks.Where(_ => state.Exists))
+            check.Check(key, state.Content);
         return IsOwnToCluster(key.Kind) ? Conflict.None : RegisterConflicts.Of(MachineOf(key), state, await ReadSettledAsync(key), plan.Options);
     }
 

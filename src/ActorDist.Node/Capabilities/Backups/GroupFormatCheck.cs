@@ -1,0 +1,21 @@
+using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Backups;
+using ActorDist.Cluster.Membership;
+using ActorDist.Core.Consensus;
+using Akka.Actor;
+
+namespace ActorDist.Node.Capabilities;
+
+/// <summary>Keeps a restore from storing groups that this cluster could not read after a rollback.</summary>
+internal sealed class GroupFormatCheck(ActorSystem system) : IRestoreCheck
+{
+    public void Check(RegisterKey key, ReadOnlyMemory<byte> content)
+    {
+        if (key.Kind is ScalingGroupStateMachine.KindName && !ClusterVersion.Get(system).Allows(NodeDescription.WireOfAddedFields)
+            && GroupStateEncoding.Decode(content).HasAddedFields)
+        {
+            throw new BackupException(
+                $"Nothing was restored: {key} has a format that older versions cannot read. Run 'cluster finalize-upgrade' first.");
+        }
+    }
+}
