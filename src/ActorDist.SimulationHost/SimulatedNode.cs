@@ -42,7 +42,7 @@ internal sealed class SimulatedNode
         (Spec, _tinyLimit, _replicas) = (spec, plan.TinyLimit, plan.Replicas);
         IsInService = !IsSpare;
         _exited = code => monitor.Exited(this, code, log.LastLineOf(Name));
-        _hasRequests = plan.Workloads.Contains("requests", StringComparer.Ordinal);
+        _hasRequests = plan.SendsRequests;
         Client = new NodeClient(spec.Http);
         Machine = new Machine(spec.Name) { Crashed = exception => monitor.Crashed(this, exception) };
         // In a real process, this mutant filters system calls. In the simulation, the disk ignores syncs instead.

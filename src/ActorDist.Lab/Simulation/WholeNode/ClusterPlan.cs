@@ -73,6 +73,9 @@ internal sealed record ClusterPlan(
 
     internal int Replicas => Nodes - Spares;
 
+    /// <summary>Whether there are scaling requests at which faults can be aimed.</summary>
+    internal bool SendsRequests => Workloads.Any(name => name is "requests" or "group-lifecycle");
+
     internal string[] Names => [.. Enumerable.Range(1, Nodes).Select(number => $"n{number}")];
 
     /// <summary>Draws the plan of a seed.</summary>

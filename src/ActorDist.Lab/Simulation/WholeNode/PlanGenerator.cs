@@ -198,7 +198,7 @@ internal sealed class PlanGenerator(int seed)
         return fault with
         {
             Aim = !fault.IsCrash ? null
-                : nemesis.Name is "kill" or "restart" && plan.Workloads.Contains("requests", StringComparer.Ordinal) ? CrashAim.Request
+                : nemesis.Name is "kill" or "restart" && plan.SendsRequests ? CrashAim.Request
                 : nemesis.Name is "torn-log" ? CrashAim.Sync : Any(CrashAim.Sync, CrashAim.Reply),
             Nodes = nemesis.Name switch
             {

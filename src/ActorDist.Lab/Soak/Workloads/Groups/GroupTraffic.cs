@@ -9,7 +9,7 @@ namespace ActorDist.Lab.Soak.Workloads.Groups;
 /// <summary>The steps of a group's concurrent clients, and their shared history. Thread-safe.</summary>
 internal sealed class GroupTraffic(WorkloadPlace place, GroupTenant tenant)
 {
-    private const int Recent = 6, MostLookups = 8;
+    private const int Recent = 6, MostLookups = 8, MostLookupSeconds = 15;
 
     private readonly Lock _gate = new();
     private readonly ConcurrentQueue<SentOperation> _sent = new();
@@ -42,9 +42,10 @@ internal sealed class GroupTraffic(WorkloadPlace place, GroupTenant tenant)
         }
 
         var route = operation is Scale && client.Random.Next(4) > 0 ? GroupRoute.Request : GroupRoute.Command;
-        if (route == GroupRoute.Request && client.Random.Next(4) == 0)
+        if (route == GroupRoute.Request && client.Random.Next(2) == 0)
         {
-            await AttemptAsync(client, sent, route, TimeSpan.FromMilliseconds(client.Any(2, 5, 20, 1000)));
+            // Hang up before the node resends, which would settle an interrupted request before any lookup saw it.
+            await AttemptAsync(client, sent, route, TimeSpan.FromMilliseconds(client.Any(2, 5, 20, 100, 200, 300, 400, 500)));
             await InvestigateAsync(client, sent);
             return;
         }
@@ -98,9 +99,11 @@ internal sealed class GroupTraffic(WorkloadPlace place, GroupTenant tenant)
     /// <summary>Reads the sizes and then looks a request up, so that the lookup must agree with an effect that was visible.</summary>
     private async Task InvestigateAsync(Script client, SentOperation sent)
     {
-        for (var left = MostLookups; left > 0; left--)
+        // A failed read does not count, so that the lookups outlast a restart.
+        var (left, until) = (MostLookups, tenant.Now + MostLookupSeconds);
+        while (tenant.Now < until)
         {
-            if (await ListAsync(client) && await AttemptAsync(client, sent, GroupRoute.Lookup) == Outcome.Decided)
+            if (await ListAsync(client) && (await AttemptAsync(client, sent, GroupRoute.Lookup) == Outcome.Decided || --left == 0))
                 return;
             await Task.Delay(Script.Think, CancellationToken.None);
         }
