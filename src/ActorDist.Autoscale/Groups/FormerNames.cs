@@ -21,9 +21,14 @@ internal static class FormerNames
     {
         var (name, earlier) = (group.Configuration.Name, group.Added[AddedField.FormerNames]);
         return command.Added.Has(AddedField.KeepsFormerName) && !string.Equals(name, command.Configuration.Name, StringComparison.Ordinal)
-            ? group.Added.With(AddedField.FormerNames, Hash(name).Concat(earlier.ToArray()).Take(MaxNames * HashBytes).ToArray())
+            ? group.Added.With(AddedField.FormerNames, Prepend(name, earlier.ToArray()))
             : group.Added;
     }
+
+    private static byte[] Prepend(string name, byte[] hashes) =>
+        [.. hashes.Chunk(HashBytes).Prepend(Hash(name)).DistinctBy(BitsOf).Take(MaxNames).SelectMany(hash => hash)];
+
+    private static long BitsOf(byte[] hash) => BitConverter.ToInt64(hash);
 
     private static byte[] Hash(string name) => SHA256.HashData(Encoding.UTF8.GetBytes(name))[..HashBytes];
 }

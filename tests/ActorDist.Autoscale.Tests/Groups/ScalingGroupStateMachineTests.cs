@@ -316,6 +316,20 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
+    public void RepeatedRenames_DoNotDisplaceAnOlderName()
+    {
+        var register = GroupRegister.With(GroupRegister.Configuration(), new Adjustment.Exact(2));
+        var first = register.Group.Configuration;
+        foreach (var name in Enumerable.Range(0, 12).Select(turn => turn % 2 == 0 ? "blue" : "green"))
+            register.Do(stamp => KeepingFormerName(new GroupCommand.Configure(stamp, first with { Name = name })));
+        Assert.True(register.Group.WasNamed(first.Name));
+
+        // Appends the added field's number and length.
+        static GroupCommand KeepingFormerName(GroupCommand command) =>
+            GroupCommandEncoding.Decode((byte[])[.. GroupCommandEncoding.Encode(command), 2, 0]);
+    }
+
+    [Fact]
     public void LiftingAProtection_MarksTheGroupDirty_Once()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), new Adjustment.Exact(2));
