@@ -13,6 +13,8 @@ internal sealed class GroupCensus(GroupReads reads, TimeProvider time)
     /// <summary>A result lasts longer in a large fleet, so that polling causes at most this many reads.</summary>
     private const int ReadsPerSecond = 100;
 
+    private static readonly TimeSpan Grace = TimeSpan.FromMinutes(2);
+
     private readonly Lock _gate = new();
     private Task<GroupTotals>? _count;
     private volatile GroupTotals? _latest;
@@ -21,13 +23,17 @@ internal sealed class GroupCensus(GroupReads reads, TimeProvider time)
     /// <summary>The result of the last count. Null if it failed, or none has ended.</summary>
     public GroupTotals? Latest => _latest;
 
+    /// <summary>Like <see cref="Latest"/>, but null if it is too old to stand in for a count that is still running.</summary>
+    public GroupTotals? Recent => time.GetElapsedTime(_endedAt) < Lifetime + Grace ? _latest : null;
+
+    private TimeSpan Lifetime => TimeSpan.FromSeconds(_latest is { } last ? Math.Max(MinLifetimeSeconds, last.Groups / ReadsPerSecond) : 0);
+
     /// <summary>Returns a recent or running count, or starts one.</summary>
     public Task<GroupTotals> RefreshAsync()
     {
         lock (_gate)
         {
-            var lifetime = TimeSpan.FromSeconds(_latest is { } last ? Math.Max(MinLifetimeSeconds, last.Groups / ReadsPerSecond) : 0);
-            if (_count is null || (_count.IsCompleted && time.GetElapsedTime(_endedAt) >= lifetime))
+            if (_count is null || (_count.IsCompleted && time.GetElapsedTime(_endedAt) >= Lifetime))
                 _count = Task.Run(CountAsync);
             return _count;
         }

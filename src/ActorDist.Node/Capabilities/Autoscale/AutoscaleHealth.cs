@@ -14,6 +14,9 @@ internal sealed class AutoscaleHealth(IServiceProvider services, CloudSettings c
     /// <summary>The doctor waits 5 s for all checks of a node.</summary>
     private static readonly TimeSpan CountTimeout = TimeSpan.FromSeconds(2);
 
+    /// <summary>The wait if a recent count can be reported instead. A summary, such as /v1/health, also waits for this check.</summary>
+    private static readonly TimeSpan RecountTimeout = TimeSpan.FromMilliseconds(250);
+
     private readonly Meter _meter = new("ActorDist.Groups");
     private readonly Lazy<GroupCensus> _census = new(() => new GroupCensus(services.GetRequiredService<ScalingGroups>().Store.Reads, time));
     private volatile Akka.Cluster.Cluster? _cluster;
@@ -42,9 +45,15 @@ internal sealed class AutoscaleHealth(IServiceProvider services, CloudSettings c
 
     private async Task<HealthFinding> GroupsAsync()
     {
+        var recent = _census.Value.Recent;
         try
         {
-            return (await _census.Value.RefreshAsync().WaitAsync(CountTimeout, time)).Finding(cloud.IsConfigured);
+            var totals = await _census.Value.RefreshAsync().WaitAsync(recent is null ? CountTimeout : RecountTimeout, time);
+            return totals.Finding(cloud.IsConfigured);
+        }
+        catch (TimeoutException) when (recent is not null)
+        {
+            return recent.Finding(cloud.IsConfigured);
         }
         catch (Exception e) when (e is TimeoutException or QuorumUnavailableException)
         {
