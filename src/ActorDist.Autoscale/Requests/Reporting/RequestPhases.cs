@@ -56,7 +56,10 @@ internal static class RequestPhases
                 "request claimed" or "request keyed" => Claim,
                 "request executed" or "request rejected" => writes.Count > 0 ? Record : null,
                 _ when !accept.Key.StartsWith(ScalingGroupStateMachine.KindName, StringComparison.Ordinal) => null,
-                _ => index < claim ? Create : writes.Exists(write => write.Name is Record) ? null : Decide,
+
+                // A request creates an empty group. Any other early write belongs to convergence or to another request.
+                _ when index < claim => StateOf(accept) is "group size 0" ? Create : null,
+                _ => writes.Exists(write => write.Name is Record) ? null : Decide,
             };
             if (name is null)
                 continue;
