@@ -56,10 +56,12 @@ public abstract class SimulatedWalkSpec : HealthWalk
         [SimulatedFact]
         public async Task Up_should_restart_a_stranded_node()
         {
-            var stranded = (await StrandAsync()).Identity;
+            await StrandAsync();
+            var before = Cluster.Clock.Elapsed;
             await TypeAsync("cluster.sh up");
 
-            Assert.False(stranded is { IsAlive: true });
+            // Unless its gossip excludes it, the node restarts itself only 25 s later.
+            Assert.InRange((Cluster.Clock.Elapsed - before).TotalSeconds, 0, 24);
             Assert.Empty(await ClusterControl.NotUpAsync(Home.Nodes, Cancellation));
         }
 

@@ -24,7 +24,9 @@ internal sealed class LostJoinActor : ReceiveActor, IWithTimers
         Receive<Check>(_ =>
         {
             _ignoredChecks = IsIgnored() ? _ignoredChecks + 1 : 0;
-            if (_ignoredChecks == MaxIgnoredChecks)
+
+            // The removed member may have downed the others in this node's gossip. Restart before that makes this node shut down.
+            if (_ignoredChecks == MaxIgnoredChecks || (_ignoredChecks > 2 && SeenPartition.Of(_cluster) is { ExcludesSelf: true }))
                 onFatal(new StartAgainException("The node is restarting to rejoin the cluster: the members that it reaches never learned of its join."));
         });
     }
