@@ -100,7 +100,7 @@ internal static class TextEncoding
     private static byte[] CompressInBlocks(byte[] body)
     {
         using var output = new MemoryStream();
-        using (var brotli = new BrotliStream(output, new BrotliCompressionOptions { Quality = Quality }))
+        using (var brotli = new BrotliStream(output, CompressionLevel.Optimal))
         {
             foreach (var block in body.Chunk(4 * MostExpansion))
             {
