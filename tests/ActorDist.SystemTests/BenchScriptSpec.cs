@@ -108,5 +108,9 @@ public sealed class BenchScriptSpec : IDisposable
         Assert.Contains($"'{value}' for option '{option}'", result.Error, StringComparison.Ordinal);
     }
 
-    private Task<Script.Result> RunAsync(string words, params string[] more) => Script.RunAsync("scripts/bench.sh", _home, [.. words.Split(' '), .. more]);
+    private async Task<Script.Result> RunAsync(string words, params string[] more)
+    {
+        using var script = Script.Start("scripts/bench.sh", _home, [.. words.Split(' '), .. more]);
+        return await script.EndAsync(TimeSpan.FromMinutes(8));
+    }
 }
