@@ -76,26 +76,28 @@ public static class DocumentRoutes
         var query = http.Request.Query;
         var after = ServerSentEvents.Seen(http.Request);
         DocumentRevision? seen = after.Length == 0 ? null : Revision(after, $"after or {ServerSentEvents.ResumeHeader}");
+        var version = query["version"].ToString() is { Length: > 0 } token ? WithValidVersion(() => DocumentVersion.Parse(token)) : null;
         using var reader = await documents.OpenAsync(
             Name(http), query["session"].ToString(), query["as"].ToString(), seen, http.RequestAborted);
-        var missed = reader.Events.TryPeek(out var first) && first is DocumentOpened opened ? Missed(http.Request, opened) : null;
+
+        // A browser that reconnects by itself repeats its first URL, whose version is outdated.
+        var missed = version is not null && !http.Request.Headers.ContainsKey(ServerSentEvents.ResumeHeader)
+            && reader.Events.TryPeek(out var first) && first is DocumentOpened opened
+            ? WithValidVersion(() => MissedEdits.Since(version, opened.State))
+            : null;
         await ServerSentEvents.ServeAsync(
             http, reader.Events.ReadAllAsync(CancellationToken.None), (output, told) => Write(output, told, missed), stopping);
     }
 
-    private static MissedEdits? Missed(HttpRequest request, DocumentOpened opened)
+    private static T WithValidVersion<T>(Func<T> use)
     {
-        var token = request.Query["version"].ToString();
-        // A browser that reconnects by itself repeats its first URL, whose version is outdated.
-        if (token.Length == 0 || request.Headers.ContainsKey(ServerSentEvents.ResumeHeader))
-            return null;
         try
         {
-            return MissedEdits.Since(DocumentVersion.Parse(token), opened.State);
+            return use();
         }
         catch (FormatException)
         {
-            throw RefusedRequestException.BadRequest($"version must be a version from the change stream; it is '{token}'.");
+            throw RefusedRequestException.BadRequest("version must be a version from this document's change stream.");
         }
     }
 
