@@ -186,6 +186,7 @@ async function useCluster() {
   for (const path of ['/cluster/members/n2', '/cluster/shards/request']) await expect(200, 'GET', path);
   await until('/cluster/overview', overview => overview.nodes.length === 2);
   await expect(200, 'PUT', '/v1/log/level', { level: 'info' });
+  await expect(204, 'PUT', '/v1/upgrade/finalized');
   for (const change of ['remove', 'add']) await expect(200, 'POST', '/v1/replicas', { [change]: ['n2'], force: change === 'remove' });
   await expect(200, 'POST', '/v1/faults', { shape: 'slow', from: 'n1', to: 'n2', delay: '1ms' });
   await expect(200, 'POST', '/v1/faults/node', { rules: [] });
