@@ -92,7 +92,7 @@ export class Draft {
     if (others) this.#confirm();
     else this.withdraw();
     const remote = sequenceOf(this.#base, others ?? splices);
-    // The CRDT records nodes, not users. Whoever else edited this place may also have typed the matching text.
+    // The CRDT records nodes, not users. Another user who edited this position may have typed the matching text.
     if (others && guess && remote.touchesRange(guess.index, guess.index + guess.insert.length)) this.doubtful.push(guess.insert);
     return this.#rebase(revision, remote);
   }
