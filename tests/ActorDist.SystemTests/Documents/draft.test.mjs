@@ -149,12 +149,12 @@ test('after a restart, the missed edits tell whether the edit in flight was appl
 test("an insertion that cannot be told from a colleague's is shown to the user", () => {
   for (const [missed, outcome, expected] of [
     [[at(1, 0, '   '), at(1, 3)], undefined, ['XY']],
-    [[at(1, 0, 'X '), at(2, 1)], 'unknown', ['XY']],
+    [[at(1, 0, 'X '), at(2, 1)], undefined, ['XY']],
     [[at(1, 0, 'XYZ')], undefined, ['XY']],
     [[at(1, 0, '  '), at(1, 2)], 'accepted', []],
     [[at(1, 0, 'XY'), at(0, 0, 'Z')], undefined, []],
     [[at(1, 0, 'Z')], undefined, []],
-    [[], 'unknown', []],
+    [[], undefined, []],
   ]) {
     const draft = opened('aa', at(1, 0, 'XY'));
     draft.next().outcome = outcome;
@@ -170,11 +170,11 @@ test('typing survives if the node lacks the version that the editor saw', () => 
   assert.deepEqual([draft.text, draft.isSaved, draft.doubtful], ['Pay 100 new coins', false, ['new ']]);
 });
 
-test('an edit that a slow disk applies late is not repeated', async () => {
+test("an edit that timed out is not mistaken for a colleague's identical one", async () => {
   const draft = opened('a', at(1, 0, 'b'));
   await new Outbox(draft, async () => reply(503, { outcome: 'unknown' })).send();
   draft.takeChange('1', [at(1, 0, 'b')], false);
-  assert.deepEqual([draft.text, draft.isSaved], ['ab', true]);
+  assert.deepEqual([draft.text, draft.isSaved], ['abb', false]);
 });
 
 test("undo and redo leave another editor's text alone", () => {

@@ -305,7 +305,10 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
                 Context.Parent.Tell(new DocumentProtocol.Idle(_name.Name));
                 break;
             case Signal.TimeOut:
-                _underWay!.Write.Asker.Tell(new DocumentOutcome(
+                // An edit that appeared later would have no session, so its writer would send it again.
+                if (!_underWay!.Update.TryCancel())
+                    TakeOwn(_underWay.Write.Edit, _underWay.Update.State!);
+                _underWay.Write.Asker.Tell(new DocumentOutcome(
                     DocumentOutcomeKind.Unknown, _document.Revision, $"the replicator did not answer within {Patience.TotalSeconds:0} s"));
                 GoOn();
                 break;

@@ -2,7 +2,7 @@ import { apply, changesOf, compare, invert, sequenceOf, splicesOf } from './chan
 import { UndoStack } from './undo.js';
 
 /** @import { Changes, Splice } from './changes.js' */
-/** @typedef {{ revision: string, splice: Splice, outcome?: 'accepted' | 'unknown' }} Edit */
+/** @typedef {{ revision: string, splice: Splice, outcome?: 'accepted' }} Edit */
 
 /**
  * One editor's text: a node's text at a revision, then at most one edit in flight, then the unsent changes.
@@ -75,8 +75,7 @@ export class Draft {
       this.#confirm();
       return this.#rebase(revision, changesOf(this.#base));
     }
-    // If the node timed out on its disk, it reports the edit later without an author.
-    return this.takeMissed(revision, splices, this.#sent?.outcome === 'unknown');
+    return this.takeMissed(revision, splices, false);
   }
 
   /**

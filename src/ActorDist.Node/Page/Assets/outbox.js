@@ -35,7 +35,7 @@ export class Outbox {
     // The stream can overtake the reply.
     if (edit.revision !== this.#draft.revision) return;
     this.#posting = null;
-    if (outcome === 'accepted' || outcome === 'unknown') edit.outcome = outcome;
+    if (outcome === 'accepted') edit.outcome = outcome;
     const message = status === 200 || outcome === 'stale' ? '' : error.replace(/\.?$/, '.') + (status === 413 ? wayOut : '');
     this.#failure = { revision: edit.revision, message };
     if (status === 400 || status === 413) {

@@ -3,6 +3,7 @@ using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Core.Crdts.Documents;
+using Akka.Actor;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts.Documents;
@@ -71,6 +72,34 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
         Assert.Single(await Task.WhenAll(edits.Where(edit => !edit.IsFaulted)), outcome => outcome.Kind == DocumentOutcomeKind.Accepted);
         await ada.TextBecomesAsync("a");
         Assert.Equal(DocumentOutcomeKind.Accepted, (await ada.EditAsync(0, 0, "b")).Kind);
+    }
+
+    [Theory]
+    [FullTier]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_edit_that_times_out_and_is_resent_is_applied_once_with_its_author(bool isDiskSlow)
+    {
+        using var ada = await OpenAsync("n1", New(), "ada");
+        await ada.TextBecomesAsync("");
+        var replicator = nodes.ReplicatorOf("n1");
+        var stalled = isDiskSlow
+            ? Descendants(replicator).Single(actor => actor.Path.Name is "durableStore")
+            : replicator;
+
+        stalled.Suspend();
+        var timedOut = ada.EditAsync(0, 0, "a");
+        await Task.WhenAny(timedOut);
+        stalled.Resume();
+        var resent = await ada.EditAsync(0, 0, "a");
+
+        await ada.TextBecomesAsync("a");
+        Assert.Equal("ada", Assert.Single(ada.Changes).Session);
+        Assert.Equal(DocumentOutcomeKind.Unknown, (await timedOut).Kind);
+        Assert.Equal(isDiskSlow ? DocumentOutcomeKind.Stale : DocumentOutcomeKind.Accepted, resent.Kind);
+
+        static IEnumerable<IInternalActorRef> Descendants(IInternalActorRef actor) =>
+            ((ActorRefWithCell)actor).Children.Cast<IInternalActorRef>().SelectMany(child => Descendants(child).Append(child));
     }
 
     [Fact]
