@@ -152,7 +152,7 @@ test("an insertion that cannot be told from a colleague's is shown to the user",
     [[at(1, 0, 'X '), at(2, 1)], undefined, ['XY']],
     [[at(1, 0, 'XYZ')], undefined, ['XY']],
     [[at(1, 0, '  '), at(1, 2)], 'accepted', []],
-    [[at(1, 0, 'XY'), at(0, 0, 'Z')], undefined, []],
+    [[at(1, 0, 'XY'), at(0, 0, 'Z')], undefined, ['XY']],
     [[at(1, 0, 'Z')], undefined, []],
     [[], undefined, []],
   ]) {
@@ -175,6 +175,13 @@ test("an edit that timed out is not mistaken for a colleague's identical one", a
   await new Outbox(draft, async () => reply(503, { outcome: 'unknown' })).send();
   draft.takeChange('1', [at(1, 0, 'b')], false);
   assert.deepEqual([draft.text, draft.isSaved], ['abb', false]);
+});
+
+test('an insertion that the node has only in memory is kept for the user', async () => {
+  const draft = opened('a', at(1, 0, 'b'));
+  await new Outbox(draft, async () => draft.takeChange('1', [at(1, 0, 'b')], true) && reply(503, { outcome: 'unknown' })).send();
+  draft.takeText('2', 'a');
+  assert.deepEqual(draft.doubtful, ['b']);
 });
 
 test("undo and redo leave another editor's text alone", () => {

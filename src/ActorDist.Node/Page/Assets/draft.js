@@ -13,7 +13,7 @@ import { UndoStack } from './undo.js';
 export class Draft {
   revision = '';
   text = '';
-  /** @type {string[]} The insertions whose outcome had to be guessed, for the user to check. */
+  /** @type {string[]} The insertions whose outcome is unknown, for the user to check. */
   doubtful = [];
   #base = '';
   /** @type {Edit | null} */
@@ -90,10 +90,9 @@ export class Draft {
     // A deletion is always withdrawn. Rebasing drops it if its text is gone.
     if (others) this.#confirm();
     else this.withdraw();
-    const remote = sequenceOf(this.#base, others ?? splices);
-    // The CRDT records nodes, not users. Another user who edited this position may have typed the matching text.
-    if (others && guess && remote.touchesRange(guess.index, guess.index + guess.insert.length)) this.doubtful.push(guess.insert);
-    return this.#rebase(revision, remote);
+    // The CRDT records nodes, not users, so another user may have typed the matching text.
+    if (others && guess) this.doubtful.push(guess.insert);
+    return this.#rebase(revision, sequenceOf(this.#base, others ?? splices));
   }
 
   /**
