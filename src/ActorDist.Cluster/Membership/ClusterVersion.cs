@@ -19,6 +19,14 @@ internal sealed class ClusterVersion(ActorSystem system) : IExtension
 
     public static ClusterVersion Get(ActorSystem system) => system.WithExtension<ClusterVersion, Provider>();
 
+    /// <summary>
+    /// Whether to adopt a member's version. That cannot be undone, so every node must support it, and it must not come from another cluster's
+    /// disk. A new disk belongs to no cluster yet.
+    /// </summary>
+    public static bool MayAdopt(NodeDescription member, string ownClusterId, IEnumerable<NodeDescription> nodes) =>
+        (ownClusterId is "" || member.ClusterId is "" || string.Equals(member.ClusterId, ownClusterId, StringComparison.Ordinal))
+        && nodes.All(node => node.NewestWire >= member.OldestWire);
+
     /// <summary>Whether this node may write the formats that a version introduced.</summary>
     public bool Allows(int version) => Current >= version;
 

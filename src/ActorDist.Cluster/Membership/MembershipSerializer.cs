@@ -53,6 +53,7 @@ public sealed class MembershipSerializer : ProtobufSerializer
         OldestWire = node.OldestWire,
         Scheme = node.Scheme,
         SharedSettings = node.SharedSettings,
+        ClusterId = node.ClusterId,
     };
 
     private static NodeDescription Decode(Schema.NodeDescription node) =>
@@ -67,6 +68,7 @@ public sealed class MembershipSerializer : ProtobufSerializer
             OldestWire = Math.Max(1, node.OldestWire),
             Scheme = node.Scheme.Length > 0 ? node.Scheme : "http",
             SharedSettings = node.SharedSettings,
+            ClusterId = node.ClusterId,
         };
 
     private static Schema.MemberKey Encode(MemberKey key) => new() { Address = key.Address, Uid = key.Uid };

@@ -67,6 +67,9 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     /// <summary>The settings that must agree in a cluster, one path=value per line. Empty from an older version.</summary>
     internal string SharedSettings { get; init; } = "";
 
+    /// <summary>The cluster that the node's disk belongs to. Empty for a new disk, and from an older version.</summary>
+    internal string ClusterId { get; init; } = "";
+
     /// <summary>Returns the reason that two nodes are incompatible, or null if they are compatible.</summary>
     public string? Refusal(NodeDescription other) =>
         other.OldestWire > NewestWire ? $"{other.Name} runs a version that is too new for {Name}: upgrade {Name}"

@@ -127,7 +127,7 @@ public sealed class NodeDirectory : INodeNames
                 case NodeDescription node when string.Equals(node.Address, _cluster.SelfAddress.ToString(), StringComparison.Ordinal):
                     Describe(node);
                     break;
-                case ClusterVersion.Raised when _self is not null:
+                case Tick or ClusterVersion.Raised when _self is not null:
                     Describe(_self);
                     break;
                 case NodeDescription node when _self?.Refusal(node) is { } refusal:
@@ -141,15 +141,11 @@ public sealed class NodeDirectory : INodeNames
                         _cluster.Down(Address.Parse(node.Address));
                     break;
                 case NodeDescription node:
-                    // A node of another cluster can announce itself too, and raising the version cannot be undone.
-                    if (IsMember(node) && _directory.AllSpeak(node.OldestWire))
+                    if (IsMember(node) && ClusterVersion.MayAdopt(node, ReplicaMembership.Get(Context.System).ClusterId, _directory.Nodes))
                         _clusterVersion.Raise(node.OldestWire);
                     _directory.Put(node);
                     break;
-                case Tick:
-                    IntroduceToAll();
-                    break;
-                case ClusterEvent.IMemberEvent or ClusterVersion.Raised:
+                case ClusterEvent.IMemberEvent or Tick or ClusterVersion.Raised:
                     break;
                 default:
                     Unhandled(message);
@@ -165,13 +161,12 @@ public sealed class NodeDirectory : INodeNames
 
         private void Describe(NodeDescription self)
         {
-            _self = self with { OldestWire = Math.Max(self.OldestWire, _clusterVersion.Current) };
+            _self = self with
+            {
+                OldestWire = Math.Max(self.OldestWire, _clusterVersion.Current),
+                ClusterId = ReplicaMembership.Get(Context.System).ClusterId,
+            };
             _directory.Put(_self);
-            IntroduceToAll();
-        }
-
-        private void IntroduceToAll()
-        {
             foreach (var member in _cluster.State.Members)
             {
                 Introduce(member);

@@ -40,6 +40,9 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
         }
     }
 
+    /// <inheritdoc cref="NodeDescription.ClusterId"/>
+    public string ClusterId => _source?.ClusterId?.Invoke() ?? "";
+
     /// <summary>Whether <see cref="PartitionResolver"/> decides, which requires the default provider and strategy.</summary>
     public bool ResolvesPartitions => _hasDefaultStrategy && Akka.Cluster.Cluster.Get(system).DowningProvider is MonotonicDowningProvider;
 
@@ -66,7 +69,8 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
     internal sealed record Source(
         Func<Configuration> Replicas,
         NodeDirectory Directory,
-        Func<IEnumerable<NodeDescription>, Dictionary<ReplicaId, NodeDescription>> ByDisk);
+        Func<IEnumerable<NodeDescription>, Dictionary<ReplicaId, NodeDescription>> ByDisk,
+        Func<string?>? ClusterId = null);
 
     private sealed record Snapshot((object Members, Configuration Replicas, long Version) Inputs, ReplicaQuorum Quorum);
 

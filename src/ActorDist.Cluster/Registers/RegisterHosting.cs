@@ -134,8 +134,8 @@ public static class RegisterHosting
             system.ActorOf(IdempotencyExpiry.Props(book, engine, store, options), "receipt-expiry");
             var way = services.GetService<WritePriority>()!;
             way.DeliverTo(system.ActorOf(ClaimKeeper.Props(way, directory), ClaimKeeper.Name));
-            ReplicaMembership.Get(system).Follow(
-                new ReplicaMembership.Source(() => engine.Replica?.Configuration ?? Configuration.None, directory, ReplicaNodes.ByDisk));
+            ReplicaMembership.Get(system).Follow(new ReplicaMembership.Source(
+                () => engine.Replica?.Configuration ?? Configuration.None, directory, ReplicaNodes.ByDisk, () => engine.Cluster));
             engine.Start();
             system.ActorOf(ReplicaChannelActor.Props(engine), ReplicaChannelActor.Name);
             system.ActorOf(ReplicaReporter.Props(engine, store, options.Node), ReplicaReporter.Name);

@@ -21,6 +21,7 @@ public sealed class MembershipSerializerSpec(ITestOutputHelper output) : TestKit
             TlsStreamPort = 4055,
             Uid = One.Uid,
             Hello = "127.0.0.1:5001",
+            ClusterId = "shop",
         },
         new EvidenceMessages.Vote(One, Other, Finding.Refused),
         new EvidenceMessages.Vote(One, Other, Finding.Open),
