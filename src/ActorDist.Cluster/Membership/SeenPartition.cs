@@ -19,13 +19,17 @@ internal sealed class SeenPartition(List<Member> members, int self, PartitionVie
     public static SeenPartition? Of(Akka.Cluster.Cluster cluster)
     {
         var (own, detector) = (cluster.SelfUniqueAddress, cluster.FailureDetector);
+        var gossip = GossipReachability.Of(cluster).ToList();
+        if (gossip.Count == 0 && cluster.State.Members.All(member => detector.IsAvailable(member.Address)))
+            return null;
+
         var members = cluster.State.Members
             .Where(member => PhaseOf(member) != MemberPhase.Departing || !detector.IsAvailable(member.Address))
             .Order(Member.AgeOrdering).ToList();
 
         // For this node's own links, prefer the local failure detector to the gossip, which lags by seconds. A heartbeat is a round trip,
         // so a reply shows that the link works in both directions.
-        var reports = GossipReachability.Of(cluster)
+        var reports = gossip
             .Where(each => each.IsQuarantined || !(each.Observer.Equals(own) || (each.Subject.Equals(own) && IsHeard(each.Observer))))
             .Select(each => (Observer: IndexOf(each.Observer), Subject: IndexOf(each.Subject)))
             .Concat(members.Where(member => !detector.IsAvailable(member.Address))

@@ -1,7 +1,10 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
+using ActorDist.Core.Consensus;
+using Akka.Actor;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -30,14 +33,23 @@ public static class RecipeHosting
     public static AkkaConfigurationBuilder AddRecipes(this AkkaConfigurationBuilder builder) =>
         builder.WithActors((system, _, services) =>
         {
+            var store = services.GetService<AcceptorStore>();
             system.ActorOf(SessionKeeper.Props(services.GetService<IRecipes>()!), SessionKeeper.Name);
             system.ActorOf(
                 SessionSweeper.Props(
-                    services.GetService<IConsensus>()!,
+                    new SessionGroupList(services.GetService<IConsensus>()!, () => OwnSessionGroups(system, store)),
                     services.GetService<SessionEnd>()!,
                     services.GetService<NodeDirectory>()!,
                     services.GetService<RecipeSettings>()!,
                     services.GetService<RegisterSettings>()!),
                 "session-sweeper");
         });
+
+    /// <summary>Null unless this node receives all writes, as a replica in a cluster without broken links.</summary>
+    private static IReadOnlyList<RegisterKey>? OwnSessionGroups(ActorSystem system, AcceptorStore? store)
+    {
+        var cluster = Akka.Cluster.Cluster.Get(system);
+        var isReplica = ReplicaMembership.Get(system).Current?.Members.Contains(cluster.SelfUniqueAddress) == true;
+        return isReplica && cluster.State.Unreachable.Count == 0 ? store?.ListKeys(SessionGroupList.Prefix, after: null, int.MaxValue) : null;
+    }
 }

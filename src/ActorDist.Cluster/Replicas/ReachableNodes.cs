@@ -9,14 +9,14 @@ namespace ActorDist.Cluster.Replicas;
 /// </summary>
 internal sealed class ReachableNodes(Akka.Cluster.Cluster cluster, NodeDirectory directory)
 {
+    private volatile Snapshot? _last;
+
     /// <summary>Returns the reachable nodes, including this one, by replica ID.</summary>
-    public Dictionary<ReplicaId, NodeDescription> ByDisk() => ReplicaNodes.ByDisk(directory.Nodes)
-        .Where(node => IsReachable(Address.Parse(node.Value.Address)))
-        .ToDictionary(node => node.Key, node => node.Value);
+    public Dictionary<ReplicaId, NodeDescription> ByDisk() =>
+        Known().Where(each => IsReachable(each.Address)).ToDictionary(each => each.Disk, each => each.Node);
 
     /// <summary>Returns the replica IDs of unreachable members, excluding those that have left or were removed.</summary>
-    public IReadOnlyCollection<ReplicaId> Silent() =>
-        [.. ReplicaNodes.ByDisk(directory.Nodes).Where(node => !IsReachable(Address.Parse(node.Value.Address))).Select(node => node.Key)];
+    public IReadOnlyCollection<ReplicaId> Silent() => [.. Known().Where(each => !IsReachable(each.Address)).Select(each => each.Disk)];
 
     /// <summary>Whether a member answers.</summary>
     public bool IsReachable(Address address)
@@ -29,4 +29,20 @@ internal sealed class ReachableNodes(Akka.Cluster.Cluster cluster, NodeDirectory
             ? cluster.FailureDetector.IsAvailable(address)
             : !state.Unreachable.Any(member => member.Address.Equals(address));
     }
+
+    /// <summary>Parses the disk IDs and addresses once per change of the directory.</summary>
+    private KnownNode[] Known()
+    {
+        var version = directory.Version;
+        if (_last is { } last && last.Version == version)
+            return last.Nodes;
+        KnownNode[] nodes =
+            [.. ReplicaNodes.ByDisk(directory.Nodes).Select(each => new KnownNode(each.Key, each.Value, Address.Parse(each.Value.Address)))];
+        _last = new Snapshot(version, nodes);
+        return nodes;
+    }
+
+    private sealed record KnownNode(ReplicaId Disk, NodeDescription Node, Address Address);
+
+    private sealed record Snapshot(long Version, KnownNode[] Nodes);
 }

@@ -90,6 +90,10 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
 
     public void Dispose() => Scene.Dispose();
 
+    private static bool AgreeThatAllAreUp(MembersView one, MembersView? other) =>
+        one.Unreachable.Count == 0 && other is { Unreachable.Count: 0, Members.Count: > 0 } && one.Members.Count == other.Members.Count
+        && one.Members.All(member => member.IsUp && other.Member(member.Name) is { IsUp: true });
+
     private void Add(ClusterFrame frame)
     {
         if (_frames is [.., var last])
@@ -114,7 +118,10 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             return;
         try
         {
-            var view = await NodeHttp.GetAsync<MembersView>(new Uri(node.Spec.Http, "cluster/members"), ReadTimeout, cancellation);
+            // Gossip shows every change to the watch, so the other nodes need not be asked while all is well.
+            var view = _answers.GetValueOrDefault(process)?.View is { } last && AgreeThatAllAreUp(last, watch.Members)
+                ? last
+                : await NodeHttp.GetAsync<MembersView>(new Uri(node.Spec.Http, "cluster/members"), ReadTimeout, cancellation);
             var at = new Uri(node.Spec.Http, "v1/faults/node");
             var faults = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
             // Keep the last answer of a node that has left the cluster. Its empty member list would make it look as if it were starting.

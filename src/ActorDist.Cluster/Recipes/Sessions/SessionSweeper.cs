@@ -18,8 +18,6 @@ namespace ActorDist.Cluster.Recipes.Sessions;
 /// </remarks>
 internal sealed class SessionSweeper : ReceiveActor, IWithTimers
 {
-    private const int Page = 1000;
-
     /// <summary>
     /// The number of sessions processed concurrently. Sequential processing over slow links would keep locks held long after their leases.
     /// </summary>
@@ -39,7 +37,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
-    private readonly IConsensus _consensus;
+    private readonly SessionGroupList _groups;
     private readonly SessionEnd _end;
     private readonly NodeDirectory _directory;
     private readonly TimeSpan _interval;
@@ -55,9 +53,9 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
 
     /// <summary>Created through <see cref="Props"/>.</summary>
     public SessionSweeper(
-        IConsensus consensus, SessionEnd end, NodeDirectory directory, RecipeSettings settings, RegisterSettings registers)
+        SessionGroupList groups, SessionEnd end, NodeDirectory directory, RecipeSettings settings, RegisterSettings registers)
     {
-        (_consensus, _end, _directory, _interval) = (consensus, end, directory, settings.SweepInterval);
+        (_groups, _end, _directory, _interval) = (groups, end, directory, settings.SweepInterval);
         _lateCopies = 2 * registers.OperationTimeout;
         ReceiveAsync<Tick>(_ => SweepAsync());
     }
@@ -67,8 +65,8 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
 
     /// <summary>The actor's props.</summary>
     public static Props Props(
-        IConsensus consensus, SessionEnd end, NodeDirectory directory, RecipeSettings settings, RegisterSettings registers) =>
-        Akka.Actor.Props.Create(() => new SessionSweeper(consensus, end, directory, settings, registers));
+        SessionGroupList groups, SessionEnd end, NodeDirectory directory, RecipeSettings settings, RegisterSettings registers) =>
+        Akka.Actor.Props.Create(() => new SessionSweeper(groups, end, directory, settings, registers));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, _interval);
@@ -78,7 +76,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         try
         {
             var mayScan = _scan.IsCompleted;
-            var groups = await GroupsAsync();
+            var groups = (await _groups.ReadAsync()).Where(IsMine).ToHashSet(StringComparer.Ordinal);
             foreach (var group in _seen.Keys.Where(group => !groups.Contains(group)).ToArray())
                 _seen.Remove(group);
             await Task.WhenAll(groups.Select(SweepAsync));
@@ -119,24 +117,6 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
 
     private Task<RecipeReply?> ForgetAsync(SessionId id) =>
         _end.ExecuteAsync(id.Group, new RecipeCommand(RecipeOperation.Forget) { Number = id.Number });
-
-    private async Task<HashSet<string>> GroupsAsync()
-    {
-        var groups = new HashSet<string>(StringComparer.Ordinal);
-        for (var after = ""; ;)
-        {
-            var page = await _consensus.ListAsync(SessionMachine.KindName, after, Page);
-            foreach (var key in page)
-            {
-                after = key.Text[(SessionMachine.KindName.Length + 1)..];
-                if (IsMine(after))
-                    groups.Add(after);
-            }
-
-            if (page.Count == 0)
-                return groups;
-        }
-    }
 
     private async Task SweepAsync(string group)
     {
