@@ -46,7 +46,8 @@ internal sealed class BackupOperator(WorkloadPlace place, IReadOnlyList<Simulate
 
             // The workloads write at least two copies.
             var until = report.Missing.Count <= (isStable ? 1 : 0) ? began : 0;
-            (_file, Point) = (file.ToArray(), new RestorePoint(began, place.Run.Now) { CrdtsUntil = until, ObjectsUntil = until });
+            _file = file.ToArray();
+            Point = new RestorePoint(began, place.Run.Now) { CrdtsUntil = until, ObjectsUntil = until, Missing = report.Missing };
             return $"saved {report.Registers} registers, {report.Objects} objects and {report.Replicated} CRDTs";
         });
     }

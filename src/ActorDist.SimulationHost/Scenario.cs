@@ -7,6 +7,7 @@ using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Lab.Soak;
 using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Lab.Soak.Workloads.Groups;
+using ActorDist.Lab.Soak.Workloads.Scripted;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
 using ActorDist.SimulationHost.Checks;
@@ -32,7 +33,7 @@ internal sealed class Scenario
     private readonly ClusterHome _home = new(Machine.Current.Disk.Root);
     private readonly DateTimeOffset _began = DateTimeOffset.UtcNow;
     private readonly CheckCounts _checks =
-        new([.. SoakWorkloads.Names, .. GroupLifecycle.Checks, "copies", "health", "exit", "failover", "shards"]);
+        new([.. SoakWorkloads.Names, .. GroupLifecycle.Checks, .. TrackedObject.Checks, "copies", "health", "exit", "failover", "shards"]);
     private readonly ClusterPlan _plan;
     private readonly string _folder;
     private readonly List<SimulatedNode> _nodes;

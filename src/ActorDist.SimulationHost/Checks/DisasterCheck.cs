@@ -21,6 +21,7 @@ internal sealed class DisasterCheck(
     {
         disks.Writes.Clear();
         disks.Writes.AddRange(backups.Required);
+        var point = backups.Point! with { Lost = place.Run.Now };
         var problem = backups.Violation ?? await RunAsync(survivor: null, async () =>
         {
             foreach (var node in nodes.Where(node => !node.IsSpare))
@@ -28,7 +29,7 @@ internal sealed class DisasterCheck(
             return await backups.RestoreAsync(nodes[0], new RestoreOptions { DryRun = true }) is not null
                 && await backups.RestoreAsync(nodes[1], new RestoreOptions()) is not null;
         });
-        problem ??= await CheckModelsAsync(backups.Point!, round: 2);
+        problem ??= await CheckModelsAsync(point, round: 2);
         return problem is null ? null : $"restore: {problem}";
     }
 
@@ -45,7 +46,12 @@ internal sealed class DisasterCheck(
             survivor.IsInService = await survivor.RecoverAsync();
             return survivor.IsInService && await @operator.RepairAsync(Operator.RecoveryTimeout, addReplicas: false) is null;
         });
-        var point = new RestorePoint(lost, place.Run.Now) { ObjectsUntil = place.Faults.Replicas > 3 ? 0 : lost };
+        var point = new RestorePoint(lost, place.Run.Now)
+        {
+            ObjectsUntil = place.Faults.Replicas > 3 ? 0 : lost,
+            Missing = [.. nodes.Where(node => node != survivor).Select(node => node.Name)],
+            Lost = lost,
+        };
         problem ??= await CheckModelsAsync(point, round: 1);
         return problem is null ? null : $"recover: {problem}";
     }
@@ -53,11 +59,11 @@ internal sealed class DisasterCheck(
     /// <summary>Checks the restored data with the workloads' models, then runs all workloads again and compares the replicas.</summary>
     private async Task<string?> CheckModelsAsync(RestorePoint point, int round)
     {
-        foreach (var (name, clients) in workloads)
-        {
-            if (await clients.CheckRestoredAsync(point) is { } violation)
-                return $"{name}: {violation}";
-        }
+        // Check all at once, or the restored leases of one workload would end while another one waits.
+        var violations = await Task.WhenAll(workloads.Select(async each =>
+            await each.Clients.CheckRestoredAsync(point) is { } violation ? $"{each.Name}: {violation.TrimEnd('.')}." : null));
+        if (violations.Any(each => each is not null))
+            return string.Join(' ', violations.OfType<string>());
 
         // Another seed gives the workloads new keys.
         var again = SoakWorkloads.Create(

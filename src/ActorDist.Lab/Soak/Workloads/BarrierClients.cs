@@ -38,6 +38,18 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
     }
 
     /// <inheritdoc/>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
+    {
+        foreach (var barrier in History.Operations.Select(each => each.Key).Distinct(StringComparer.Ordinal))
+        {
+            if (await new RestoredRecipe(place, $"double-barrier/{barrier}").CheckReleasedAsync("members") is { } violation)
+                return violation;
+        }
+
+        return null;
+    }
+
+    /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
         List<BarrierPass> passes;

@@ -31,6 +31,20 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public Task RunAsync(CancellationToken stop) => place.EachAsync(Clients, Think, HoldAsync, stop);
 
+    /// <summary>The resource must have the highest token that it had accepted at the backup, and the lock's tokens must rise.</summary>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
+    {
+        var puts = History.Operations.Where(each => each.Function is "put").ToList();
+        var (least, most) = (Top(Writes().Where(each => each.Return < point.Began)), Top(puts.Where(each => each.Call <= point.Ended)));
+        var fence = (await new RestoredRecipe(place, $"fenced/{place.Prefix}").ReadAsync()).GetProperty("token").GetInt64();
+        return fence < least || fence > most
+            ? $"the fenced value has the token {fence}, but had one from {least} to {most} at the time of the backup"
+            : await new RestoredRecipe(place, $"lock/{place.Prefix}")
+                .CheckGrantAsync(_sessions.Select(each => each.Id), Top(puts), session => new { session });
+
+        static long Top(IEnumerable<ClientOperation> writes) => writes.Max(each => (long?)each.Input) ?? 0;
+    }
+
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {

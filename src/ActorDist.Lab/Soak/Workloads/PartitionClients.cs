@@ -48,6 +48,10 @@ internal sealed class PartitionClients(WorkloadPlace place) : ISoakWorkload
     public Task RunAsync(CancellationToken stop) => place.EachAsync(place.Nodes.Count, Again, (member, _) => BelongAsync(member, stop), stop);
 
     /// <inheritdoc/>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) =>
+        new RestoredRecipe(place, $"partition/{place.Prefix}").CheckReleasedAsync("members");
+
+    /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() =>
         [new PartitionJudge(Numbers, long.MaxValue).Judge([.. Workers.SelectMany(worker => worker.Holds)], 0, place.Run.Now).Judgement];
 

@@ -22,6 +22,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     private readonly int _limit = kind switch { "semaphore" => 3, "rwlock" => Clients, _ => 1 };
     private readonly Lock _lock = new();
     private readonly List<PermitHold> _holds = [];
+    private readonly long[] _tokens = new long[Clients];
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(Clients);
@@ -35,11 +36,23 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     public Task RunAsync(CancellationToken stop) => place.EachAsync(Clients, Think, HoldAsync, stop);
 
     /// <inheritdoc/>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => new RestoredRecipe(place, Key)
+        .CheckGrantAsync(_sessions.Select(each => each.Id), _tokens.Max(), session => Request(session, _limit));
+
+    /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
         lock (_lock)
             return [new PermitJudge(_limit).Judge([.. _holds])];
     }
+
+    private object Request(string? session, int permits) => kind switch
+    {
+        "semaphore" => new { session, Number = permits, Limit = _limit, WaitMs },
+        // 1 asks to write, 0 to read.
+        "rwlock" => new { session, Number = permits / _limit, WaitMs },
+        _ => new { session, WaitMs },
+    };
 
     private async Task HoldAsync(int client, ClientRandom random)
     {
@@ -55,13 +68,8 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
         var isGranted = false;
         var outcome = await History.DoAsync(client, "acquire", Key, permits, async () =>
         {
-            var (end, reply) = await door.DoAsync(Key, "acquire", kind switch
-            {
-                "semaphore" => new { Session = session.Id, Number = permits, Limit = _limit, WaitMs },
-                // 1 asks to write, 0 to read.
-                "rwlock" => new { Session = session.Id, Number = permits / _limit, WaitMs },
-                _ => (object)new { Session = session.Id, WaitMs },
-            });
+            var (end, reply) = await door.DoAsync(Key, "acquire", Request(session.Id, permits));
+            _tokens[client] = Math.Max(_tokens[client], reply?.Token ?? 0);
             isGranted = reply is { IsOk: true };
             return (end, reply?.Outcome);
         });

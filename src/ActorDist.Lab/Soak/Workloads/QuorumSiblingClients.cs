@@ -56,6 +56,8 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
         _isFinished = true;
     }
 
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.ObjectsUntil, point.Ended);
+
     public IEnumerable<Judgement> Judge()
     {
         foreach (var ofKey in History.Operations.Where(each => each.Outcome != OperationOutcome.Failed).GroupBy(each => each.Key!, StringComparer.Ordinal))

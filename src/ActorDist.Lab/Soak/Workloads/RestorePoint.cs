@@ -10,4 +10,10 @@ internal sealed record RestorePoint(long Began, long Ended)
 
     /// <summary>Quorum objects that were acknowledged before this time must be present.</summary>
     public long ObjectsUntil { get; init; } = Began;
+
+    /// <summary>The replicas whose disks did not contribute.</summary>
+    public IReadOnlyList<string> Missing { get; init; } = [];
+
+    /// <summary>When the old cluster was lost. A restored session keeps its grants for at least one lease after that.</summary>
+    public long Lost { get; init; }
 }

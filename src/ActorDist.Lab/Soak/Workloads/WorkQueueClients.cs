@@ -50,6 +50,10 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
     }
 
     /// <inheritdoc/>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point) =>
+        await this.RecheckAsync(point.Began, point.Ended) ?? (_isDrained ? null : $"{Queue} does not deliver all of its items");
+
+    /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
         var operations = History.Operations;

@@ -8,19 +8,33 @@ internal static class IdempotencyScript
 
     public static async Task RunAsync(Script script)
     {
-        var path = $"v1/registers/{script.Name}/increment";
-        List<(string Key, TimeSpan Sent, string Answer)> past = [];
+        var path = $"v1/registers/{script.Name}.sum/increment";
+        List<(string Key, TimeSpan Sent, long Answered, string Answer)> past = [];
+        RegisterScript.Track(script, () => past.Count == 0 ? [] : [$"{script.Name}.sum={past.Count}"]);
+        script.AfterRestore(async point =>
+        {
+            var kept = past.Where(each => each.Answered < point.Began && point.Ended < (each.Sent + script.KeyLifetime).TotalNanoseconds);
+            foreach (var (key, _, _, answer) in kept)
+            {
+                var reply = await script.SendAsync(HttpMethod.Post, path, new { Delta = 1 }, key);
+                var isRetained = script.Place.Run.Now < point.Lost + script.KeyLifetime.TotalNanoseconds;
+                if (isRetained && !answer.Equals(reply.BodyText, StringComparison.Ordinal))
+                    return $"a resend of '{key}' got {reply.BodyText} instead of {answer}";
+            }
+
+            return null;
+        });
         while (await script.NextAsync(Writes, TimeSpan.Zero))
         {
             var (key, sent) = ($"write {script.Step}", script.Now);
             var reply = await script.SendAsync(HttpMethod.Post, path, new { Delta = 1 }, key);
             script.Expect("the sum of the increments", script.Step, (int?)reply.Json["value"]);
-            past.Add((key, sent, reply.BodyText));
+            past.Add((key, sent, script.Place.Run.Now, reply.BodyText));
         }
 
         while (await script.NextAsync(Writes + 8))
         {
-            var ((key, sent, answer), isSame) = (past[script.Random.Next(past.Count)], script.Any(true, false));
+            var ((key, sent, _, answer), isSame) = (past[script.Random.Next(past.Count)], script.Any(true, false));
             var reply = await script.SendAsync(HttpMethod.Post, path, new { Delta = isSame ? 1 : 2 }, key);
             if (script.Now - sent > script.KeyLifetime)
                 return;

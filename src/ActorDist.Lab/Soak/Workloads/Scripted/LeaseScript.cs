@@ -14,6 +14,9 @@ internal static class LeaseScript
         var holder = await OpenAsync(script, Lease);
         var grant = await script.PostAsync(path, new { Session = holder });
         script.Require(grant.Status == 200 || script.Now >= validUntil, $"a free lock was not granted: {grant.Error}");
+        var token = (long?)grant.Json["token"] ?? 0;
+        script.AfterRestore(_ => new RestoredRecipe(script.Place, $"lock/{script.Name}")
+            .CheckGrantAsync([holder, rival], token, session => new { session }));
         script.AtTheEnd(async () => (await script.GetAsync($"v1/recipes/lock/{script.Name}")).BodyText.Contains($"\"{holder}\"", StringComparison.Ordinal)
             ? $"the session {holder} still holds the lock, long after its last renewal"
             : null);
@@ -33,6 +36,7 @@ internal static class LeaseScript
                 continue;
             script.Require(attempt.Status == 410 || script.Now >= validUntil, $"a rival got the lock, although it is held until {validUntil.TotalSeconds:0.000} s");
             script.Require(attempt.Status == 410 || (long?)attempt.Json["token"] > (long?)grant.Json["token"], "the fencing token did not rise");
+            token = Math.Max(token, (long?)attempt.Json["token"] ?? 0);
             return;
         }
     }

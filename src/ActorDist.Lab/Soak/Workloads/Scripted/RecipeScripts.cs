@@ -15,17 +15,20 @@ internal static class RecipeScripts
 
     private static async Task CounterAsync(Script script)
     {
-        for (long value = 0; await script.NextAsync(Steps);)
+        var (recipe, value) = (new Recipe(script, "counter"), 0L);
+        recipe.TrackField(() => $"{value}", "value");
+        while (await script.NextAsync(Steps))
         {
             var (operation, number) = (script.Any("add", "add", "set"), script.Random.Next(-9, 99));
             value = operation is "add" ? value + number : number;
-            script.Expect("the counter", value, (long?)(await new Recipe(script, "counter").DoAsync(operation, 200, new { number })).Json["number"]);
+            script.Expect("the counter", value, (long?)(await recipe.DoAsync(operation, 200, new { number })).Json["number"]);
         }
     }
 
     private static async Task QueueAsync(Script script)
     {
         var (recipe, items) = (new Recipe(script, "queue"), new Queue<string>());
+        recipe.Track(() => items, each => $"{each["value"]}", ["items"]);
         while (await script.NextAsync(Steps))
         {
             if (script.Random.Next(5) < 3)
@@ -44,8 +47,9 @@ internal static class RecipeScripts
 
     private static async Task BarrierAsync(Script script)
     {
-        var recipe = new Recipe(script, "barrier");
-        for (var isUp = false; await script.NextAsync(Steps / 2);)
+        var (recipe, isUp) = (new Recipe(script, "barrier"), false);
+        recipe.TrackField(() => isUp ? "true" : "false", "up");
+        while (await script.NextAsync(Steps / 2))
         {
             var raises = script.Random.Next(2) == 0;
             await recipe.DoAsync(raises ? "set" : "lift", raises || isUp ? 200 : 404);
@@ -57,19 +61,23 @@ internal static class RecipeScripts
     private static async Task GroupAsync(Script script)
     {
         var (recipe, members) = (new Recipe(script, "group"), new List<string>());
+        recipe.Track(() => members, NameOf, ["members"], released: () => []);
         for (var session = await recipe.OpenAsync(); await script.NextAsync(Steps / 2);)
         {
             var (name, joins) = (script.Any("a", "b", "c"), script.Random.Next(3) > 0);
             await recipe.DoAsync(joins ? "join" : "leave", joins || members.Remove(name) ? 200 : 404, new { session, name });
             if (joins && !members.Contains(name, StringComparer.Ordinal))
                 members.Add(name);
-            await recipe.ExpectAsync(members, each => $"{each["name"]}", "members");
+            await recipe.ExpectModelAsync();
         }
     }
 
     private static async Task WorkQueueAsync(Script script)
     {
         var (recipe, jobs) = (new Recipe(script, "work-queue"), new List<Job>());
+        recipe.Track(
+            () => jobs.Select(each => $"{each.Value} {each.State}"), each => $"{each["value"]} {each["state"]}", ["items"],
+            released: () => jobs.Select(each => $"{each.Value} {(each with { Token = null }).State}"));
         for (var session = await recipe.OpenAsync(); await script.NextAsync(Steps);)
         {
             var job = jobs.Count < 2 ? null : script.Any<Job>(jobs);
@@ -99,7 +107,7 @@ internal static class RecipeScripts
                     break;
             }
 
-            await recipe.ExpectAsync(jobs.Select(each => $"{each.Value} {each.State}"), each => $"{each["value"]} {each["state"]}", "items");
+            await recipe.ExpectModelAsync();
         }
     }
 
@@ -109,6 +117,9 @@ internal static class RecipeScripts
     private static async Task LockAsync(Script script)
     {
         var (recipe, line) = (new Recipe(script, "lock"), new List<string>());
+        recipe.Track(
+            () => line.CountBy(each => each, StringComparer.Ordinal).Select(each => $"{each.Key} {each.Value}"),
+            each => $"{each["name"]} {each["depth"]}", ["holders", "waiters"], released: () => []);
         for (var session = await recipe.OpenAsync(); await script.NextAsync(Steps);)
         {
             var name = script.Any("a", "b", "c", "d");
@@ -126,8 +137,7 @@ internal static class RecipeScripts
                 line.RemoveAt(place);
             }
 
-            await recipe.ExpectAsync(
-                line.CountBy(each => each, StringComparer.Ordinal).Select(each => $"{each.Key} {each.Value}"), each => $"{each["name"]} {each["depth"]}", "holders", "waiters");
+            await recipe.ExpectModelAsync();
         }
     }
 
@@ -140,6 +150,7 @@ internal static class RecipeScripts
         const int Limit = 4;
         var kind = script.Any("semaphore", "rwlock");
         var (recipe, line) = (new Recipe(script, kind), new List<(string Name, int Permits)>());
+        recipe.Track(() => line.Where((_, index) => Fits(index + 1)).Select(each => each.Name), NameOf, ["holders"], released: () => []);
         for (var session = await recipe.OpenAsync(); await script.NextAsync(Steps);)
         {
             if (line.Count >= script.Any(3, Limit))
@@ -156,7 +167,7 @@ internal static class RecipeScripts
                 await recipe.DoAsync("acquire", Fits(line.Count) ? 200 : 202, body);
             }
 
-            await recipe.ExpectAsync(line.Where((_, index) => Fits(index + 1)).Select(each => each.Name), each => $"{each["name"]}", "holders");
+            await recipe.ExpectModelAsync();
         }
 
         bool Fits(int count) => line.Take(count).Sum(each => each.Permits) <= Limit;
@@ -164,10 +175,11 @@ internal static class RecipeScripts
 
     private static async Task ElectionAsync(Script script)
     {
-        var recipe = new Recipe(script, "election");
+        var (recipe, leader, next) = (new Recipe(script, "election"), "", "b");
+        recipe.Track(() => [leader], NameOf, ["holders"], released: () => []);
         var session = await recipe.OpenAsync();
         await recipe.DoAsync("acquire", 200, new { session, Name = "a" });
-        for (var (leader, next) = ("a", "b"); await script.NextAsync(Steps / 4); (leader, next) = (next, leader))
+        for (leader = "a"; await script.NextAsync(Steps / 4); (leader, next) = (next, leader))
         {
             await recipe.DoAsync("acquire", 202, new { session, Name = next });
             await recipe.DoAsync("proclaim", 200, new { session, Name = leader, Value = $"{script.Step}" });
@@ -176,6 +188,8 @@ internal static class RecipeScripts
             await recipe.DoAsync("release", 200, new { session, Name = leader });
         }
     }
+
+    private static string NameOf(JsonNode member) => $"{member["name"]}";
 
     private sealed record Job(string Value, long? Id)
     {
@@ -191,6 +205,25 @@ internal static class RecipeScripts
     {
         private readonly string _path = $"v1/recipes/{kind}/{script.Name}.r";
         private TimeSpan _validUntil = TimeSpan.MaxValue;
+        private Func<Task>? _expectModel;
+
+        public void TrackField(Func<string> model, string field) =>
+            script.Track(new TrackedObject($"the {kind}", model, async () => $"{(await script.GetAsync(_path)).Json["state"]?[field]}"));
+
+        /// <summary>Sets the model of the state's lists. <paramref name="released"/> is the model after the session has ended.</summary>
+        public void Track(
+            Func<IEnumerable<string>> model, Func<JsonNode, string> describe, string[] lists, Func<IEnumerable<string>>? released = null)
+        {
+            _expectModel = () => ExpectAsync(model(), describe, lists);
+            script.Track(new TrackedObject($"the {kind}", () => string.Join(", ", model()), ReadAsync)
+            {
+                Session = released is null ? null : (script.Now, Lease, () => string.Join(", ", released())),
+            });
+
+            async Task<string> ReadAsync() => string.Join(", ", Entries(await script.GetAsync(_path), lists).Select(describe));
+        }
+
+        public Task ExpectModelAsync() => _expectModel!();
 
         public Task<string> OpenAsync()
         {
@@ -205,11 +238,11 @@ internal static class RecipeScripts
             return reply;
         }
 
-        public async Task ExpectAsync(IEnumerable<string> expected, Func<JsonNode, string> describe, params string[] lists)
-        {
-            var state = InTime(await script.GetAsync(_path)).Json["state"];
-            script.ExpectAll($"the state of the {kind}", expected, lists.SelectMany(list => state?[list]?.AsArray() ?? []).Select(each => describe(each!)));
-        }
+        public async Task ExpectAsync(IEnumerable<string> expected, Func<JsonNode, string> describe, params string[] lists) =>
+            script.ExpectAll($"the state of the {kind}", expected, Entries(InTime(await script.GetAsync(_path)), lists).Select(describe));
+
+        private static IEnumerable<JsonNode> Entries(Reply reply, string[] lists) =>
+            lists.SelectMany(list => reply.Json["state"]?[list]?.AsArray() ?? []).OfType<JsonNode>();
 
         private Reply InTime(Reply reply) => script.Now < _validUntil ? reply : throw new ScriptEndedException();
     }

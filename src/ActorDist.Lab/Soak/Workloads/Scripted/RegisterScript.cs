@@ -9,6 +9,7 @@ internal static class RegisterScript
     {
         SortedDictionary<string, (long Value, long Version)> live = new(StringComparer.Ordinal);
         List<(string Key, long Value, long Version)> past = [];
+        Track(script, () => live.Select(each => $"{each.Key}={each.Value.Value}"));
         while (await script.NextAsync(steps: 40))
         {
             var key = $"{script.Name}.{script.Random.Next(4)}";
@@ -47,6 +48,13 @@ internal static class RegisterScript
             }
         }
     }
+
+    /// <summary>Tracks all registers of a script. The model lists them as <c>key=value</c>.</summary>
+    public static void Track(Script script, Func<IEnumerable<string>> model) => script.Track(new TrackedObject(
+        "the listing",
+        () => string.Join(", ", model().Order(StringComparer.Ordinal)),
+        async () => string.Join(", ", (await script.ListAsync($"v1/registers?prefix={script.Name}.", "registers"))
+            .Select(each => $"{each["key"]}={each["value"]}"))));
 
     /// <summary>Starts a watch. Call the result after the change: a watch that a fault interrupted must then see it at once.</summary>
     private static Func<Task<Reply>> Watch(Script script, string path, long after)

@@ -22,10 +22,14 @@ internal sealed class Script(
 
     private readonly long _began = place.Run.Now;
     private readonly Queue<Func<Task<string?>>> _finalChecks = new();
+    private readonly List<Func<RestorePoint, Task<string?>>> _restoreChecks = [];
+    private TrackedObject? _tracked;
     private int _requests;
 
     /// <summary>A name that no other script uses.</summary>
     public string Name => name;
+
+    public WorkloadPlace Place => place;
 
     public Random Random => random;
 
@@ -64,8 +68,45 @@ internal sealed class Script(
     /// <summary>Pauses before the next step. Returns false at the step limit or when the run stops.</summary>
     public async Task<bool> NextAsync(int steps, TimeSpan? pause = null)
     {
+        _tracked?.EndStep(place.Run.Now);
         await Task.Delay(pause ?? place.Pause(Think), CancellationToken.None);
-        return ++Step <= steps && !stop.IsCancellationRequested;
+        if (++Step > steps || stop.IsCancellationRequested)
+            return false;
+        _tracked?.BeginStep(place.Run.Now);
+        return true;
+    }
+
+    /// <summary>Records the model's state after each step, to check a restore. Call it once, before the first write.</summary>
+    public void Track(TrackedObject tracked)
+    {
+        _tracked = tracked;
+        // The initial state also holds for a backup from before the script.
+        tracked.BeginStep(long.MinValue);
+        tracked.EndStep(long.MinValue);
+        tracked.BeginStep(place.Run.Now);
+        AfterRestore(point => tracked.CompareAsync(place, point));
+    }
+
+    /// <summary>Adds a check of a restored or recovered cluster. It returns the violation, or null.</summary>
+    public void AfterRestore(Func<RestorePoint, Task<string?>> check) => _restoreChecks.Add(check);
+
+    /// <inheritdoc cref="ISoakWorkload.CheckRestoredAsync"/>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
+    {
+        try
+        {
+            foreach (var check in _restoreChecks)
+            {
+                if (await check(point) is { } violation)
+                    return $"{name}: {violation}";
+            }
+
+            return null;
+        }
+        catch (ScriptEndedException)
+        {
+            return findings.HasFailed ? findings.Judge().Sentence : $"{name}: a request stayed undecided";
+        }
     }
 
     public T Any<T>(params IReadOnlyList<T> choices) => choices[random.Next(choices.Count)];

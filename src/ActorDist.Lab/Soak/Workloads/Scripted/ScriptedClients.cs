@@ -33,6 +33,9 @@ internal sealed class ScriptedClients(WorkloadPlace place, int clients, params F
             await UntilEndedAsync(script.FinishAsync(cancellation));
     }
 
+    public async Task<string?> CheckRestoredAsync(RestorePoint point) =>
+        (await Task.WhenAll(_played.Select(script => script.CheckRestoredAsync(point)))).OfType<string>().FirstOrDefault();
+
     public IEnumerable<Judgement> Judge() => [Findings.Judge(isComplete: !_played.Any(script => script.GaveUp))];
 
     private Task PlayAsync(int client, ClientRandom random, CancellationToken stop)

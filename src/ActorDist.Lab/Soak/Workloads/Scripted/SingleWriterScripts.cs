@@ -21,7 +21,9 @@ internal static class SingleWriterScripts
 
     private static async Task TextAsync(Script script, string type)
     {
-        for (var (crdt, text) = (new Crdt(script, type), ""); await script.NextAsync(Steps);)
+        var (crdt, text) = (new Crdt(script, type), "");
+        crdt.Track(() => text);
+        while (await script.NextAsync(Steps))
         {
             var index = script.Random.Next(text.Length + 1);
             var delete = script.Random.Next(Math.Min(2, text.Length - index) + 1);
@@ -72,17 +74,24 @@ internal static class SingleWriterScripts
     private static async Task ObjectAsync(Script script, string bucket)
     {
         var path = $"v1/quorum/{bucket}/{script.Name}?sloppy=false&timeout=2s";
+        int? value = null;
+        script.Track(new TrackedObject($"the object in {bucket}", () => $"{value}", async () => ValueOf(await script.GetAsync(path)))
+        {
+            KeptUntil = point => point.ObjectsUntil,
+        });
         for (string? context = null; await script.NextAsync(Steps / 2); await Task.Delay(ClockMargin, CancellationToken.None))
         {
-            var (value, sent) = (context is not null && script.Random.Next(3) == 0 ? (int?)null : script.Step, script.Now);
+            (value, var sent) = (context is not null && script.Random.Next(3) == 0 ? (int?)null : script.Step, script.Now);
             var write = await script.OnceAsync(script.Any(script.Replicas), value is null ? HttpMethod.Delete : HttpMethod.Put, path, value, context);
             script.Require(write.IsDone, $"a write to {bucket} was rejected: {write.Error}");
             if ((script.Now - sent).TotalNanoseconds >= QuorumSiblingClients.ForwardTimeout || (bucket is "lww" && !script.ClocksAgree))
                 return;
             var read = await script.OnceAsync(script.Any(script.Replicas), HttpMethod.Get, path);
-            script.Expect($"the object in {bucket}", $"{value}", read.Status == 404 ? "" : read.BodyText);
+            script.Expect($"the object in {bucket}", $"{value}", ValueOf(read));
             context = read.Headers.GetValueOrDefault(Script.ContextHeader);
         }
+
+        static string ValueOf(Reply read) => read.Status == 404 ? "" : read.BodyText;
     }
 
     /// <summary>
@@ -111,6 +120,19 @@ internal static class SingleWriterScripts
         private readonly string _path = $"v1/crdts/{type}/{script.Name}.{type}";
 
         public NodeProcess Node { get; } = script.Any(script.Replicas);
+
+        /// <summary>A local update is certain to be restored only if the backup includes the disk that stored it.</summary>
+        public void Track(Func<string> model)
+        {
+            var began = script.Place.Run.Now;
+            script.Track(new TrackedObject($"the {type}", model, async () => (await script.GetAsync($"{_path}?r=all")).Text("value") ?? "")
+            {
+                KeptUntil = point =>
+                    !point.Missing.Contains(Node.Name, StringComparer.Ordinal) && script.Place.Faults.IsStable(began, point.Began)
+                        ? point.Began
+                        : null,
+            });
+        }
 
         public Task<Reply> UpdateAsync(object update) => script.OnceAsync(Node, HttpMethod.Post, $"{_path}?w=local", update);
 

@@ -11,6 +11,7 @@ internal sealed class TransactionScript(Script script)
 
     public async Task RunAsync()
     {
+        RegisterScript.Track(script, () => _values.Select(each => $"{each.Key}={each.Value}"));
         while (await script.NextAsync(steps: 20))
         {
             var conditions = Enumerable.Range(0, script.Any(1, 1, 2)).Select(_ => DrawCondition(script.Any(_keys))).ToList();

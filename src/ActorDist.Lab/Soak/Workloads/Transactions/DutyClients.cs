@@ -38,6 +38,18 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         place.EachAsync(History.Clients, Think, (client, random) => random.Next(3) == 0 ? CountAsync(client, random) : ChangeAsync(client, random), stop);
 
     /// <inheritdoc/>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
+    {
+        for (var pair = 0; pair < Pairs; pair++)
+        {
+            if (await CountAsync(client: 0, place.Chance(0), pair) != OperationOutcome.Ok)
+                throw new HttpRequestException($"pair {pair} could not be read");
+        }
+
+        return this.Violation();
+    }
+
+    /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
         const string Property = "on-duty";
@@ -54,9 +66,9 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
 
     private string[] Pair(int number) => [$"{place.Prefix}-{number}-a", $"{place.Prefix}-{number}-b"];
 
-    private Task CountAsync(int client, ClientRandom random)
+    private Task<OperationOutcome> CountAsync(int client, ClientRandom random, int? chosen = null)
     {
-        var pair = random.Next(Pairs);
+        var pair = chosen ?? random.Next(Pairs);
         return History.DoAsync(client, Count, $"pair {pair}", input: null, async () =>
         {
             var reply = await LookAsync(random, pair);

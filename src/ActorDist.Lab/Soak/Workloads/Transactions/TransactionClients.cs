@@ -51,13 +51,32 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task FinishAsync(CancellationToken cancellation)
     {
-        var keys = Enumerable.Range(0, AtOnce).SelectMany(slot => Enumerable.Range(0, 1 + (_writes[slot] / MostWrites)).Select(turn => Key(slot, turn)));
-        foreach (var some in keys.Chunk(ReadAtOnce))
+        foreach (var some in Keys().Chunk(ReadAtOnce))
         {
             var reads = new Transaction([.. some.Select(key => MicroOperation.Read(key))]);
             if (await DoAsync(0, reads, () => TransactAsync(_doors[0], reads)) != OperationOutcome.Ok)
                 throw new HttpRequestException($"{some.Length} registers could not be read at the end");
         }
+    }
+
+    /// <summary>A backup is one read-only transaction over all keys. Only the versions may differ after a restore.</summary>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
+    {
+        var (reads, found) = (new Transaction([.. Keys().Select(key => MicroOperation.Read(key))]), new List<MicroOperation>());
+        foreach (var read in reads)
+        {
+            var told = (await PlainAsync(_plain[0], read)).Told ?? throw new HttpRequestException($"{read.Key} could not be read");
+            found.Add(told[0] with { Version = null });
+        }
+
+        var backup = new ClientOperation(History.NewProcess(), Function, Key: null, Codec.WriteInput(reads).Value, point.Began)
+        {
+            Return = point.Ended,
+            Outcome = OperationOutcome.Ok,
+            Output = Codec.WriteOutput(reads, new Transaction([.. found])).Value,
+        };
+        History.Add([backup]);
+        return this.Violation();
     }
 
     /// <inheritdoc/>
@@ -103,6 +122,9 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
 
     private MicroOperation NextWrite(int slot) =>
         Write(Key(slot, (Interlocked.Increment(ref _writes[slot]) - 1) / MostWrites), Interlocked.Increment(ref _number));
+
+    private IEnumerable<string> Keys() => Enumerable.Range(0, AtOnce)
+        .SelectMany(slot => Enumerable.Range(0, 1 + (_writes[slot] / MostWrites)).Select(turn => Key(slot, turn)));
 
     private string Key(int slot, int turn) => $"{place.Prefix}-{slot}-{turn}";
 

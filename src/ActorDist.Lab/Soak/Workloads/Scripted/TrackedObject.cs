@@ -1,0 +1,62 @@
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Soak.Workloads.Scripted;
+
+/// <summary>
+/// The states that a script's model went through. A restored object must have one that was current during the backup.
+/// Each step of the script may change the state at most once.
+/// </summary>
+/// <param name="what">Names the object in a violation.</param>
+/// <param name="model">Describes the model's current state.</param>
+/// <param name="read">Describes the cluster's state in the same form.</param>
+internal sealed class TrackedObject(string what, Func<string> model, Func<Task<string>> read)
+{
+    private const string Check = "restored scripts";
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private readonly List<Step> _steps = [];
+
+    public static IEnumerable<string> Checks => [Check];
+
+    /// <summary>The time before which acknowledged steps must survive, or null if the backup may lack any of them.</summary>
+    public Func<RestorePoint, long?> KeptUntil { get; init; } = point => point.Began;
+
+    /// <summary>The session that holds a part of the state, and the model's state once that session has ended.</summary>
+    public (TimeSpan Opened, TimeSpan Lease, Func<string> Released)? Session { get; init; }
+
+    public void BeginStep(long now) => _steps.Add(new Step(now, long.MaxValue, State: null, Released: null));
+
+    public void EndStep(long now)
+    {
+        if (_steps[^1].State is null)
+            _steps[^1] = new Step(_steps[^1].Began, now, model(), (Session?.Released ?? model)());
+    }
+
+    /// <summary>Returns the violation, or null.</summary>
+    public async Task<string?> CompareAsync(WorkloadPlace place, RestorePoint point)
+    {
+        var kept = KeptUntil(point);
+        var steps = _steps.Skip(_steps.FindLastIndex(step => step.Ended < kept)).TakeWhile(step => step.Began <= point.Ended).ToList();
+        // The model has no state for a step that stayed undecided.
+        var isUnknown = kept is null || steps.Exists(step => step.State is null);
+        place.Checks.Add(Check, isWaived: isUnknown);
+        if (isUnknown)
+            return null;
+
+        var (held, released) = (steps.ConvertAll(step => step.State), steps.ConvertAll(step => step.Released));
+        var first = await read();
+        if (Session is not var (opened, lease, _))
+            return Differs(first, held, "at the time of the backup");
+        var isLeased = point.Ended < (opened + lease).TotalNanoseconds && place.Run.Now < point.Lost + lease.TotalNanoseconds;
+        return Differs(first, isLeased ? held : [.. held, .. released], "at the time of the backup")
+            ?? await Polling.UntilNoProblemAsync(
+                async () => Differs(await read(), released, "after its session has ended"), lease * 2, Interval, CancellationToken.None);
+    }
+
+    private string? Differs(string actual, List<string?> expected, string when) => expected.Contains(actual, StringComparer.Ordinal)
+        ? null
+        : $"{what} is '{actual}', but the model has '{string.Join("' or '", expected.Distinct(StringComparer.Ordinal))}' {when}";
+
+    private sealed record Step(long Began, long Ended, string? State, string? Released);
+}
