@@ -12,7 +12,6 @@ internal sealed class MachineLog(string folder) : TextWriter
     private readonly StringBuilder _line = new();
     private readonly Dictionary<string, string> _lastLines = new(StringComparer.Ordinal);
     private TimeSpan _origin;
-    private Action<string, string>? _logged;
 
     public override Encoding Encoding => Encoding.UTF8;
 
@@ -31,11 +30,11 @@ internal sealed class MachineLog(string folder) : TextWriter
         return log;
     }
 
-    /// <summary>Empties the file, counts its times from now, and passes each further line with its machine to a listener.</summary>
-    public void Restart(Action<string, string> logged)
+    /// <summary>Empties the file, and counts its times from now.</summary>
+    public void Restart()
     {
         _file.BaseStream.SetLength(0);
-        (_origin, _logged) = (Scheduler.Now, logged);
+        _origin = Scheduler.Now;
     }
 
     public string LastLineOf(string machine) => _lastLines.GetValueOrDefault(machine, "");
@@ -52,7 +51,6 @@ internal sealed class MachineLog(string folder) : TextWriter
         _lastLines[machine] = _line.ToString();
         _file.WriteLine($"{(Scheduler.Now - _origin).TotalSeconds,8:0.000} {machine} {_line}");
         _line.Clear();
-        _logged?.Invoke(machine, _lastLines[machine]);
         if (Scheduler.IsSimulatedThread)
             Written?.Invoke(Machine.Current, _lastLines[machine]);
     }

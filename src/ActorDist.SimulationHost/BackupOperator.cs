@@ -1,5 +1,4 @@
 using ActorDist.Cluster.Backups;
-using ActorDist.Lab.Runs;
 using ActorDist.Lab.Soak.Workloads;
 using ActorDist.SimulationHost.Checks;
 using ActorDist.Testbed.Processes;
@@ -10,9 +9,6 @@ namespace ActorDist.SimulationHost;
 internal sealed class BackupOperator(WorkloadPlace place, IReadOnlyList<SimulatedNode> nodes, DiskAudit disks)
 {
     private const int DivergedObjects = 4;
-
-    /// <summary>How long after a fault a node may still be unreachable, downed or restarting.</summary>
-    private const double AftermathSeconds = 60;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
@@ -38,7 +34,7 @@ internal sealed class BackupOperator(WorkloadPlace place, IReadOnlyList<Simulate
             var copies = disks.Writes.Concat(singleCopies.OfType<DiskAudit.Write>()).ToDictionary(write => write, HoldersOf);
             var report = await node.CallAsync((IBackups backups) => backups.SaveAsync(file, progress: null, CancellationToken.None));
             var isStable = place.Faults.IsStable(began, place.Run.Now);
-            if (report.Missing.Count > 0 && isStable && !place.Run.Faults.Any(fault => Disturbs(fault, began)))
+            if (report.Missing.Count > 0 && isStable && !place.Faults.Waives(Exemption.PartialBackup, began, place.Run.Now))
                 Violation ??=
                     $"the backup at {began / 1e9:0.000} s left out {string.Join(", ", report.Missing)}, although there was no fault";
             Required = [.. copies.Keys.Where(write => write.Store == DiskAudit.Store.Registers || report.Missing.Count == 0
@@ -58,9 +54,6 @@ internal sealed class BackupOperator(WorkloadPlace place, IReadOnlyList<Simulate
         var report = await node.CallAsync((IBackups backups) => backups.RestoreAsync(new MemoryStream(_file!), options, progress: null, CancellationToken.None));
         return $"restored {report.Restored} entries and kept {report.Kept}";
     });
-
-    private static bool Disturbs(RunFault fault, long began) =>
-        fault.To > (began / 1e9) - AftermathSeconds && fault.What.Split(' ')[0] is not ("backup" or "restore");
 
     private string[] HoldersOf(DiskAudit.Write write) =>
         [.. nodes.Where(node => !node.IsSpare && DiskAudit.Holds(node, write) is true).Select(node => node.Name)];

@@ -8,6 +8,7 @@ using ActorDist.Lab.Soak;
 using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Lab.Soak.Workloads.Groups;
 using ActorDist.Lab.Soak.Workloads.Scripted;
+using ActorDist.Node.Logging;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
 using ActorDist.SimulationHost.Checks;
@@ -52,8 +53,10 @@ internal sealed class Scenario
 
     public Scenario(ClusterPlan plan, string folder, MachineLog log, int portOffset)
     {
-        (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run, _home, _checks));
-        log.Restart(_monitor.Logged);
+        var windows = new FaultWindows(() => _run.Now) { Replicas = plan.Replicas, HasExactClocks = true, Checks = _checks };
+        (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run, _home, windows));
+        log.Restart();
+        NodeLog.ErrorSink = _monitor;
         BranchProbe.Listener = branch => _probes[branch]++;
         TinyLimits.ApplyShared(plan.TinyLimit);
         var cluster = ClusterSpec.Of(plan.Nodes, plan.Profile, freePorts: false, plan.Settings);
@@ -66,9 +69,8 @@ internal sealed class Scenario
         _place = new WorkloadPlace(_home.Nodes, _home.Cloud, _run, "", plan.Seed)
         {
             Pace = usual => _faults!.Pause(usual),
-            Faults = new FaultWindows(() => _run.Now) { Replicas = plan.Replicas, ClocksAgreeUntil = long.MaxValue },
+            Faults = windows,
             RegisterClients = plan.RegisterClients,
-            Checks = _checks,
             HotKeys = plan.HotKeys,
             RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
         };
@@ -210,11 +212,17 @@ internal sealed class Scenario
     /// Describes a scaling audit that is undecided because a group or the cloud was late, or returns null. That counts as a failure,
     /// because a busy machine cannot cause it in virtual time.
     /// </summary>
-    private string? UnfinishedScaling() => _results!
-        // Include "groups" only after short faults. Its clients give up after 60 s, which long faults and a failover can use up.
-        .Where(each => each.Name is "requests" || (each.Name is "groups" && _runner.FaultTime.To - _runner.FaultTime.From < 30))
-        .SelectMany(each => each.Judgements)
-        .FirstOrDefault(each => each is { Verdict: Checked.Unknown, Property: "exactly-once" or "as-asked" })?.Sentence;
+    private string? UnfinishedScaling()
+    {
+        const double LongFaults = 30;
+        var (from, to) = ((long)((_runner.FaultTime.From + LongFaults) * 1e9), (long)(_runner.FaultTime.To * 1e9));
+        return Undecided("requests")
+            ?? (Undecided("groups") is { } late && !(from <= to && _place.Faults.Waives(Exemption.LateGroup, from, to)) ? late : null);
+
+        string? Undecided(string workload) => _results!.Where(each => workload.Equals(each.Name, StringComparison.Ordinal))
+            .SelectMany(each => each.Judgements)
+            .FirstOrDefault(each => each is { Verdict: Checked.Unknown, Property: "exactly-once" or "as-asked" })?.Sentence;
+    }
 
     /// <summary>The checks after the final reads. Returns the first violation, or null.</summary>
     private async Task<string?> CheckClusterAsync()
@@ -233,7 +241,8 @@ internal sealed class Scenario
         foreach (var check in checks.Where(each => each.Applies))
         {
             _run.Phase(check.Phase);
-            _monitor.Failover.HasDeadlines &= check.Phase is not ("recover" or "restore");
+            if (check.Phase is "recover" or "restore")
+                _ = _place.Faults.Begin(Exemption.Disaster);
             Console.WriteLine($"checking: {check.Phase}");
             if (await check.Run() is { } violation)
                 return violation;

@@ -27,6 +27,8 @@ public sealed class AkkaLogger : ReceiveActor, IRequiresMessageQueue<ILoggerMess
     private void Write(LogEvent e)
     {
         var log = _log.ForContext("Source", e.LogSource);
+        if (e is Error)
+            log = log.ForContext(e.LogClass);
         if (e.Message is LogMessage message && !message.Format.Contains("{0", StringComparison.Ordinal))
         {
             log.Write(Level(e), e.Cause, message.Format, [.. message.Parameters()]);

@@ -11,6 +11,9 @@ namespace ActorDist.Node.Logging;
 /// <summary>The node's log: one line of text per event on the console, and JSON in a rolling file.</summary>
 public static class NodeLog
 {
+    /// <summary>Lets the simulator see the errors of the logs that are opened afterwards.</summary>
+    internal static ILogEventSink? ErrorSink { get; set; }
+
     /// <summary>Opens the log in a folder, with the settings of <c>actordist.log</c>.</summary>
     /// <exception cref="SettingException">The level is invalid.</exception>
     public static Logger Open(Config config, string folder) => Open(config, folder, LogThreshold.Read(config));
@@ -19,7 +22,7 @@ public static class NodeLog
     public static Logger Open(Config config, string folder, LoggingLevelSwitch level)
     {
         var section = config.GetConfig("actordist.log");
-        return new LoggerConfiguration()
+        var log = new LoggerConfiguration()
             .MinimumLevel.ControlledBy(level)
             .MinimumLevel.Override("Microsoft", LogEventLevel.Warning)
             .WriteTo.Console(new OneLineFormatter())
@@ -29,8 +32,8 @@ public static class NodeLog
                 rollingInterval: RollingInterval.Day,
                 rollOnFileSizeLimit: true,
                 fileSizeLimitBytes: section.Size("file-size", "actordist.log"),
-                retainedFileCountLimit: section.Whole("files", "actordist.log"))
-            .CreateLogger();
+                retainedFileCountLimit: section.Whole("files", "actordist.log"));
+        return (ErrorSink is { } sink ? log.WriteTo.Sink(sink, LogEventLevel.Error) : log).CreateLogger();
     }
 
     /// <summary>Closes the log. If the disk is full, the last lines appear only on the console.</summary>

@@ -1,19 +1,22 @@
-using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Node.Logging;
+using ActorDist.Simulation;
 using ActorDist.SimulationHost.Checks.Failover;
 using ActorDist.Testbed.Processes;
+using Serilog.Core;
+using Serilog.Events;
 
 namespace ActorDist.SimulationHost.Checks;
 
 /// <summary>Ends the run at the first exit, exception or logged error that no fault explains.</summary>
-internal sealed class NodeMonitor(RunRecorder run, ClusterHome home, CheckCounts checks)
+internal sealed class NodeMonitor(RunRecorder run, ClusterHome home, FaultWindows faults) : ILogEventSink
 {
     private readonly List<string> _violations = [];
-    private readonly List<(string Node, double At)> _downed = [];
 
-    public CheckCounts Checks => checks;
+    public CheckCounts Checks => faults.Checks;
+
+    public FaultWindows Faults => faults;
 
     public FailoverMonitor Failover { get; set; } = null!;
 
@@ -33,38 +36,32 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterHome home, CheckCounts
         if (code == SimulatedNode.CannotStart && node.Starts == 1 && run.Faults.Count == 0)
             RejectedSettings ??= lastLine;
         var hasFailed = code is SimulatedNode.Failed or SimulatedNode.CannotStart;
-        checks.Add("exit");
-        if (!(hasFailed ? node.IsDamaged || IsExempt(node.Name, Exemption.FailedExit) : Failover.MayStop(node)))
+        Checks.Add("exit");
+        var exemption = node.IsDamaged ? Exemption.RefusedStart : Exemption.FailedStorage;
+        if (!(hasFailed ? faults.Waives(exemption, node.Name) : Failover.MayStop(node)))
             Report("exit", node.Name, $"exited with code {code}. Its log ends with: {lastLine}");
         Downed(node.Name);
     }
 
-    public void Downed(string node) => _downed.Add((node, run.Now / 1e9));
+    public void Downed(string node) => faults.Begin(Exemption.Downed, node).Dispose();
 
-    public void Logged(string machine, string line)
+    /// <summary>Receives each error on the machine that logs it.</summary>
+    public void Emit(LogEvent logEvent)
     {
-        if (line.Contains(Exemption.Quarantine, StringComparison.Ordinal))
-            Failover.Quarantined(machine, line);
-        if (line.Split(' ', 3) is [_, "error" or "fatal", _] && !IsExempt(machine, line))
-            Report("error", machine, $"logged: {line}");
-    }
+        using var text = new StringWriter();
+        new OneLineFormatter().Format(logEvent, text);
+        var (node, line) = (Machine.Current.Name, text.ToString().TrimEnd());
+        var source = logEvent.Properties.GetValueOrDefault(Constants.SourceContextPropertyName) as ScalarValue;
+        var error = new LoggedError(source?.Value as string, logEvent.Exception);
+        if (error.IsQuarantine)
+            Failover.Quarantined(node, line);
 
-    private bool IsExempt(string node, string line)
-    {
+        // An error that has no peer's address may be about any peer.
         var others = home.Spec.Nodes.Where(each => !each.Name.Equals(node, StringComparison.Ordinal)).ToList();
         var named = others.FindAll(each => line.Contains($"@{each.Address}]", StringComparison.Ordinal));
-        var now = run.Now / 1e9;
-        var faults = from fault in run.Faults
-                     let label = fault.What.Split(' ')
-                     select (KnownNemeses.Of(label[0]).Name, label[1].Split(','), now - fault.To);
-        var exemption = Exemption.For(
-            line,
-            node,
-            [.. (named.Count > 0 ? named : others).Select(each => each.Name)],
-            faults.Concat(_downed.Select(each => (Exemption.Downed, new[] { each.Node }, now - each.At))));
-        if (exemption is not null)
-            checks.Add($"{CheckSummary.ExemptionPrefix}{exemption.Name}", isWaived: true);
-        return exemption is not null;
+        string[] peers = [.. (named.Count > 0 ? named : others).Select(each => each.Name)];
+        if (!Exemption.Errors.Any(each => each.Matches(error) && faults.Waives(each.Exemption, node, peers)))
+            Report("error", node, $"logged in {error.Source ?? "its host"}: {line}");
     }
 
     public void Report(string check, string node, string what) => _violations.Add($"{check}: at {run.Now / 1e9:0.000} s, {node} {what}");

@@ -13,7 +13,7 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
     private const int BurstFactor = 6;
 
     private readonly RunRecorder _run = place.Run;
-    private readonly MachineFaults _machines = new(nodes, place.Faults, place.Run);
+    private readonly MachineFaults _machines = new(nodes, place.Faults);
 
     // One operator does one thing at a time. Other faults overlap with it freely.
     private readonly SemaphoreSlim _operatorTurn = new(0);
@@ -63,6 +63,7 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
         var (id, targets) = ($"{++_injected}", _machines.Targets(fault));
         Console.WriteLine($"FAULT {fault.Label}");
         _run.FaultBegan(id, fault.Label, _machines.ShapeOf(fault));
+        using var window = place.Faults.Begin(fault.Nemesis.Name, [.. fault.Nodes]);
         var traps = targets.Where(_ => fault.Nemesis.IsOfLinks).Select(node => node.Trap).OfType<RequestTrap>().ToList();
         traps.ForEach(trap => trap.LinkFaults++);
         var effect = await (fault.IsByOperator

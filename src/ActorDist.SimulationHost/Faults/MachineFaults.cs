@@ -8,7 +8,7 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.SimulationHost.Faults;
 
 /// <summary>Faults of simulated processes, links, disks and clocks. Each returns its observed effect, or null if it had none.</summary>
-internal sealed class MachineFaults(IReadOnlyList<SimulatedNode> nodes, FaultWindows windows, RunRecorder run)
+internal sealed class MachineFaults(IReadOnlyList<SimulatedNode> nodes, FaultWindows windows)
 {
     private const double ThrottledBytesPerSecond = 64 * 1024;
     private const double JumpSeconds = 1.5;
@@ -38,7 +38,8 @@ internal sealed class MachineFaults(IReadOnlyList<SimulatedNode> nodes, FaultWin
 
     public void ShiftClock(Machine machine, TimeSpan by)
     {
-        windows.ClocksAgreeUntil = Math.Min(windows.ClocksAgreeUntil, run.Now);
+        if (by != TimeSpan.Zero)
+            windows.Begin(Exemption.ClockError, machine.Name).Dispose();
         machine.ClockOffset += by;
     }
 

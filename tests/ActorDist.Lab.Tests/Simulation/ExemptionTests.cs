@@ -8,23 +8,51 @@ namespace ActorDist.Lab.Tests.Simulation;
 
 public sealed class ExemptionTests
 {
-    private const string Lost = "Akka.Remote.EndpointDisassociatedException";
+    private static readonly Exemption[] All =
+    [
+        .. Exemption.Errors.Select(each => each.Exemption),
+        .. typeof(Exemption).GetProperties().Where(each => each.PropertyType == typeof(Exemption))
+            .Select(each => (Exemption)each.GetValue(null)!),
+    ];
 
     [Theory]
-    [InlineData(Lost, "kill", "n2", 5, true)]
-    [InlineData(Lost, "kill", "n3", 5, false)]
-    [InlineData(Lost, "kill", "n2", 61, false)]
-    [InlineData(Lost, "slow-disk", "n2", 5, false)]
-    [InlineData(Exemption.FailedExit, "full-disk", "n1", 5, true)]
-    [InlineData(Exemption.FailedExit, "full-disk", "n2", 5, false)]
-    public void An_error_of_n1_about_n2_is_limited_by_fault_node_and_time(string line, string kind, string node, int ago, bool isExempt) =>
-        Assert.Equal(isExempt, Exemption.For(line, "n1", ["n2"], [(kind, [node], ago)]) is not null);
+    [InlineData("lost connection", "kill", "n2", 5, true)]
+    [InlineData("lost connection", "kill", "n3", 5, false)]
+    [InlineData("lost connection", "kill", "n2", 61, false)]
+    [InlineData("lost connection", "slow-disk", "n2", 5, false)]
+    [InlineData("failed storage", "full-disk", "n1", 5, true)]
+    [InlineData("failed storage", "full-disk", "n2", 5, false)]
+    [InlineData("late schedule", "kill", "n3", 5, true)]
+    [InlineData("late schedule", "backup", "n1", 5, false)]
+    [InlineData("replica change", Exemption.OtherReplicas, "n1", 1, false)]
+    [InlineData("wrong clock", Exemption.ClockError, "n1", -1, false)]
+    public void A_waiver_for_n1_about_n2_is_limited_and_counted(string name, string kind, string node, int ago, bool isExempt)
+    {
+        var (faults, at) = (new FaultWindows(() => 0), ago * 1_000_000_000L);
+        faults.Begin(kind, node).Dispose();
+
+        var isWaived = faults.Waives(All.Single(each => name.Equals(each.Name, StringComparison.Ordinal)), at, at, "n1", "n2");
+
+        Assert.Equal((isExempt, isExempt ? 1L : 0), (isWaived, faults.Checks.All.Values.Sum(each => each.Waived)));
+    }
+
+    [Theory]
+    [InlineData("Reworded", 28, true)]
+    [InlineData("No space left on device", 5, false)]
+    public void An_error_is_recognized_by_its_code(string message, int code, bool isKnown)
+    {
+        var error = new LoggedError(Source: null, new InvalidOperationException(message, new IOException(message, code)));
+
+        Assert.Equal(isKnown, Exemption.Errors.Any(each => each.Matches(error)));
+    }
 
     [Fact]
-    public void Exemptions_name_known_faults() => Assert.Equal(
-        Exemption.Downed,
-        Assert.Single(Exemption.All.SelectMany(each => each.Faults)
-            .Except(KnownNemeses.Catalogue.Select(each => each.Name), StringComparer.Ordinal)));
+    public void Exemptions_name_known_faults() => Assert.Empty(All.SelectMany(each => each.Faults).Except(
+        [
+            .. KnownNemeses.Catalogue.Select(each => each.Name),
+            Exemption.Downed, Exemption.ClockError, Exemption.OtherReplicas, Exemption.OtherTimeouts, Exemption.Disaster,
+        ],
+        StringComparer.Ordinal));
 
     [Theory]
     [InlineData(CheckSummary.SeedsForAll, true, false)]
@@ -34,7 +62,7 @@ public sealed class ExemptionTests
     {
         var counts = new CheckCounts();
         counts.Add("shards", isWaived);
-        counts.Add($"{CheckSummary.ExemptionPrefix}quarantine", isWaived: true);
+        counts.Add($"{Exemption.Prefix}quarantine", isWaived: true);
 
         var summary = new CheckSummary([.. Enumerable.Repeat(new ClusterOutcome(1, Verdict.Held, null) { Checks = counts.All }, seeds)]);
 

@@ -31,7 +31,7 @@ public sealed class CrdtModelTests
     public void A_read_may_return_only_what_the_type_allows(string name, string history, string level, string right, string wrong)
     {
         var (type, random, now) = (CrdtDefinitions.All.Single(each => name.Equals(each.Type, StringComparison.Ordinal)), new Random(1), 0L);
-        var faults = new FaultWindows(() => now += Second) { ClocksAgreeUntil = long.MaxValue };
+        var faults = new FaultWindows(() => now += Second) { HasExactClocks = true };
         List<CrdtEvent> updates;
         using (faults.BeginPartition(1))
         {

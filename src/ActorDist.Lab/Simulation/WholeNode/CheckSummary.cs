@@ -6,9 +6,6 @@ namespace ActorDist.Lab.Simulation.WholeNode;
 /// <summary>The counts of the checks over all runs of a sweep.</summary>
 internal sealed class CheckSummary(IReadOnlyList<ClusterOutcome> runs)
 {
-    /// <summary>Starts the name of an <see cref="Exemption"/>, which is only ever waived.</summary>
-    public const string ExemptionPrefix = "error: ";
-
     /// <summary>This many drawn seeds reach every check, unless one is broken.</summary>
     public const int SeedsForAll = 300;
 
@@ -22,7 +19,7 @@ internal sealed class CheckSummary(IReadOnlyList<ClusterOutcome> runs)
     ];
 
     private IEnumerable<string> NeverRan =>
-        Totals.Where(each => each.Value.Ran == 0 && !each.Key.StartsWith(ExemptionPrefix, StringComparison.Ordinal))
+        Totals.Where(each => each.Value.Ran == 0 && !each.Key.StartsWith(Exemption.Prefix, StringComparison.Ordinal))
             .Select(each => each.Key);
 
     /// <summary>The outcome of a sweep of drawn seeds that all held.</summary>

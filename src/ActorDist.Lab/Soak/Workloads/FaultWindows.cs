@@ -1,24 +1,41 @@
 namespace ActorDist.Lab.Soak.Workloads;
 
-/// <summary>The faults that change what a reference model may expect. Times are on the run's clock. Thread-safe.</summary>
+/// <summary>The faults that change what a check may expect. Times are on the run's clock. Thread-safe.</summary>
 internal sealed class FaultWindows(Func<long> now)
 {
     private readonly Lock _gate = new();
-    private readonly List<Window> _replicaChanges = [];
+    private readonly Dictionary<string, List<(string[] Nodes, Window Window)>> _faults = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Exemption, long At, string? Node)> _counted = [];
     private readonly List<(int[] Side, Window Window)> _partitions = [];
 
+    /// <summary>Receives the count of each exemption.</summary>
+    public CheckCounts Checks { get; init; } = new();
+
+    /// <summary>Only simulated clocks are known to be correct without a fault.</summary>
+    public bool HasExactClocks { get; init; }
+
     /// <summary>Until then, all wall clocks have always been correct.</summary>
-    public long ClocksAgreeUntil { get; set; }
+    public long ClocksAgreeUntil
+    {
+        get
+        {
+            lock (_gate)
+                return HasExactClocks ? _faults.GetValueOrDefault(Exemption.ClockError)?[0].Window.From ?? long.MaxValue : 0;
+        }
+    }
 
     /// <summary>The number of leading nodes that form the replica set, except during a replica change.</summary>
     public int Replicas { get; init; } = int.MaxValue;
 
     /// <summary>Until the result is disposed, a disk may be lost or the replica set may differ.</summary>
-    public IDisposable BeginReplicaChange()
+    public IDisposable BeginReplicaChange() => Begin(Exemption.OtherReplicas);
+
+    /// <summary>Records a fault that lasts until the result is disposed.</summary>
+    public IDisposable Begin(string kind, params string[] nodes)
     {
         var window = new Window(now);
         lock (_gate)
-            _replicaChanges.Add(window);
+            _faults[kind] = [.. _faults.GetValueOrDefault(kind, []), (nodes, window)];
         return window;
     }
 
@@ -32,10 +49,32 @@ internal sealed class FaultWindows(Func<long> now)
     }
 
     /// <summary>Whether the same disks were the replicas during the whole time.</summary>
-    public bool IsStable(long from, long to)
+    public bool IsStable(long from, long to) => !Waives(Exemption.ReplicaChange, from, to);
+
+    public bool ClocksAgree(long at) => HasExactClocks && !Waives(Exemption.WrongClock, at, at);
+
+    /// <summary>Whether an exemption applies now to a node that was talking to one of these peers.</summary>
+    public bool Waives(Exemption exemption, string? node = null, params string[] peers) => Waives(exemption, now(), now(), node, peers);
+
+    /// <summary>Whether an exemption applies at some point of this time. If so, it is counted once per node and end time.</summary>
+    public bool Waives(Exemption exemption, long from, long to, string? node = null, params string[] peers)
     {
         lock (_gate)
-            return _replicaChanges.TrueForAll(change => change.To < from || change.From > to);
+        {
+            if (exemption.Faults.Length > 0 && !Array.Exists(exemption.Faults, Explains))
+                return false;
+            if (_counted.Add((exemption.Name, to, node)))
+                Checks.Add($"{Exemption.Prefix}{exemption.Name}", isWaived: true);
+            return true;
+        }
+
+        bool Explains(string kind) => _faults.TryGetValue(kind, out var faults) && faults.Exists(fault =>
+            fault.Window.From <= to && from <= fault.Window.To + (exemption.Seconds * 1e9)
+            // These shapes also cut links between nodes that they do not name.
+            && (kind is "bridge" or "ring" || Reaches(fault.Nodes)));
+
+        bool Reaches(string[] faulty) => exemption.Reach == Exemption.Scope.Cluster || faulty.Contains(node, StringComparer.Ordinal)
+            || (exemption.Reach == Exemption.Scope.Peer && faulty.Intersect(peers, StringComparer.Ordinal).Any());
     }
 
     /// <summary>Whether one partition separated two nodes during the whole time.</summary>

@@ -15,11 +15,6 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
     private const string Strict = "sloppy=false&timeout=2s";
     private const int StepsPerKey = 40;
 
-    /// <summary>
-    /// The forwarding timeout, in nanoseconds. A put that takes longer may have been sent to two primaries, and then has two dots.
-    /// </summary>
-    internal const long ForwardTimeout = 200_000_000;
-
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -81,12 +76,15 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
             var replacements = writes.FindAll(each => Has(each.Input!["replaces"], value));
             if (!Has(get.Output, value) && IsVisible(put) && replacements.Count == 0)
                 return $"a strict get lacks {value}, which was acknowledged and not replaced";
-            if (Has(get.Output, value) && IsVisible(put) && put.Return - put.Call < ForwardTimeout && replacements.Exists(IsVisible))
+            if (Has(get.Output, value) && IsVisible(put) && replacements.Exists(IsVisible) && !IsResent(put))
                 return $"a strict get shows {value}, which was replaced or deleted";
         }
 
         return get.Output!.AsArray().Where(value => !writes.Exists(each => JsonNode.DeepEquals(each.Input!["value"], value)))
             .Select(value => $"a get shows {value}, whose put failed or was never sent").FirstOrDefault();
+
+        bool IsResent(ClientOperation put) => (put.Return - put.Call) / 1e9 >= Exemption.ForwardTimeout
+            && place.Faults.Waives(Exemption.ResentPut, put.Call, put.Return!.Value);
 
         bool IsVisible(ClientOperation write) =>
             write.Outcome == OperationOutcome.Ok && write.Return < get.Call && (get.Function is "final" || place.Faults.IsStable(write.Call, get.Return!.Value));

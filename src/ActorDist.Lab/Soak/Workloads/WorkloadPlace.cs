@@ -28,7 +28,7 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
 
     public FaultWindows Faults { get; init; } = new(() => Run.Now);
 
-    public CheckCounts Checks { get; init; } = new();
+    public CheckCounts Checks => Faults.Checks;
 
     /// <summary>Transaction clients share two keys and mix in many plain writes. Two stay with each node, so a pause stops only those.</summary>
     public bool HotKeys { get; init; }

@@ -1,6 +1,7 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.Lab.Soak.Workloads;
 using ActorDist.SimulationHost.Faults;
 using ActorDist.Testbed.Processes;
 
@@ -24,13 +25,14 @@ internal sealed class FailoverMonitor
     {
         (_nodes, _run, _monitor, _times) = (nodes, run, monitor, FailoverTimes.Of(plan.Profile));
         (_links, _shards) = (new LinkWatch(nodes, _times), new ShardMonitor(run, monitor, _times));
-        HasDeadlines = plan.Profile is not "stage" && !plan.Settings.Any(setting =>
+        var hasOtherTimeouts = plan.Profile is "stage" || plan.Settings.Any(setting =>
             setting.StartsWith("akka.cluster.", StringComparison.Ordinal)
             || setting.StartsWith("actordist.takeover.", StringComparison.Ordinal));
+        if (hasOtherTimeouts)
+            _ = monitor.Faults.Begin(Exemption.OtherTimeouts);
     }
 
-    /// <summary>False if the plan changes the timeouts, and once the cluster is being replaced.</summary>
-    public bool HasDeadlines { get; set; }
+    private bool HasDeadlines => !_monitor.Faults.Waives(Exemption.NoDeadlines);
 
     private double Now => _run.Now / 1e9;
 
@@ -93,7 +95,8 @@ internal sealed class FailoverMonitor
             CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);
         }
 
-        _shards.IsSuspended = !HasDeadlines || members.Exists(a => members.Exists(b => LinkWatch.IsLagging(a, b)));
+        _shards.IsSuspended = !HasDeadlines || members.Exists(a => members.Exists(b =>
+            LinkWatch.IsLagging(a, b) && _monitor.Faults.Waives(Exemption.LaggingLink, a.Name, b.Name)));
         // Bootstrap is not a failover, so it must not extend the deadline of the first fault.
         if (_run.Faults.Count == 0 && HasDeadlines)
             _shards.Allow(survivors.Count < _nodes.Count ? FailoverTimes.ShardMove : 0);
@@ -124,9 +127,11 @@ internal sealed class FailoverMonitor
 
     private void CheckStops(Incarnation member, bool mayRun, double elapsed)
     {
+        var isWaived = !mayRun
+            && (!HasDeadlines || (member.Node.Machine.IsPaused && _monitor.Faults.Waives(Exemption.PausedNode, member.Name)));
         if (!mayRun)
-            _monitor.Checks.Add("failover", isWaived: !HasDeadlines || member.Node.Machine.IsPaused);
-        member.Overdue = mayRun || !HasDeadlines || member.Node.Machine.IsPaused ? 0 : member.Overdue + elapsed;
+            _monitor.Checks.Add("failover", isWaived);
+        member.Overdue = mayRun || isWaived ? 0 : member.Overdue + elapsed;
         var limit = _times.Stop + (member.IsUp ? 0 : FailoverTimes.JoiningGrace);
         if (member.Overdue > limit - _times.Silence)
             _monitor.Report("failover", member.Name, $"still runs {limit} s after it lost its place in a fully connected majority");

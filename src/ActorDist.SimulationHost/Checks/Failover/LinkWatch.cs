@@ -35,7 +35,7 @@ internal sealed class LinkWatch(IReadOnlyList<SimulatedNode> nodes, FailoverTime
     public bool IsPerfect(Incarnation a, Incarnation b) =>
         _silences.GetValueOrDefault((a.Node, b.Node)) == 0 && Between(a.Node, b.Node) is { Delay.Ticks: 0, Shaper: null };
 
-    /// <summary>Moving a shard takes about ten round trips, so no deadline applies over a link with this much latency.</summary>
+    /// <summary>Whether the link has too much latency for a shard to move in time.</summary>
     public static bool IsLagging(Incarnation a, Incarnation b) =>
         Between(a.Node, b.Node) is { Delay.TotalSeconds: > 0.2 } or { Shaper: not null };
 

@@ -1,5 +1,6 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Soak.Workloads;
 using ActorDist.SimulationHost.Faults;
 
 namespace ActorDist.SimulationHost.Checks.Failover;
@@ -69,6 +70,6 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
 
         bool MustServe() => !IsSuspended && run.CurrentPhase is "faults" or "outage"
             && _survivors.Exists(each => each.Node == node && each.IsUp)
-            && _survivors.TrueForAll(each => each.Node.Machine.Disk is { Fillers: 0, SyncDelay.Ticks: 0 });
+            && !_survivors.Exists(each => monitor.Faults.Waives(Exemption.StalledDisk, each.Name));
     }
 }

@@ -67,7 +67,8 @@ internal sealed class CrdtModel
         });
     }
 
-    private bool HasLaterTimestamp(CrdtEvent later, CrdtEvent update) => update.Return < later.Call - ClockMargin && later.Return < _faults.ClocksAgreeUntil;
+    private bool HasLaterTimestamp(CrdtEvent later, CrdtEvent update) =>
+        update.Return < later.Call - ClockMargin && later.Return < long.MaxValue && _faults.ClocksAgree(later.Return);
 
     private bool MustOverride(CrdtEvent removal, CrdtEvent addition) => _type.Rule switch
     {

@@ -10,8 +10,8 @@ internal sealed class GroupLifecycle
 
     private const int Rounds = 14, MostUnanswered = 4;
 
-    /// <summary>A schedule must fire within this many seconds, unless a node or link failed in the time of a failover before.</summary>
-    private const double FiringTime = 5, FailoverTime = 90;
+    /// <summary>A schedule must fire within this many seconds.</summary>
+    private const double FiringTime = 5;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(400);
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(2);
@@ -91,7 +91,7 @@ internal sealed class GroupLifecycle
         foreach (var call in calls)
         {
             counts.Add("group answers", isWaived: search.GaveUp || !call.IsSettled);
-            counts.Add("group timing", isWaived: search.GaveUp || call.Call >= _traffic.ClocksAgreeUntil);
+            counts.Add("group timing", isWaived: search.GaveUp || !_place.Faults.ClocksAgree((long)(call.Call * 1e9)));
         }
 
         if (search.GaveUp)
@@ -105,12 +105,13 @@ internal sealed class GroupLifecycle
 
     private GroupSearch Search(List<GroupCall> calls, ServerAudit audit, double firedBy)
     {
-        var faults = _place.Run.Faults;
         return new GroupSearch(new GroupModel(_traffic.ClocksAgreeUntil, Deadline, audit.Serving), calls);
 
         double Deadline(double due) => Math.Min(
             Math.Max(due, firedBy),
-            faults.Any(fault => fault.From < due + FiringTime && fault.To > due - FailoverTime) ? double.MaxValue : due + FiringTime);
+            _place.Faults.Waives(Exemption.LateSchedule, (long)(due * 1e9), (long)((due + FiringTime) * 1e9))
+                ? double.MaxValue
+                : due + FiringTime);
     }
 
     /// <summary>Deletes both groups. An old request must then change nothing, and a new one must create a new group.</summary>
@@ -121,7 +122,9 @@ internal sealed class GroupLifecycle
         var name = GroupTenant.Neighbour.Settings.Name;
         _script.Expect("the status of an old request for a deleted group", 200, (await _tenant.AddOneAsync("first", name)).Status);
         var (sent, isDone) = (_tenant.Now, (await _tenant.AddOneAsync("last", name)).IsDone);
-        _script.Require(isDone || _tenant.Now - sent >= SentOperation.EarliestResend, "a request for a deleted group's name was rejected");
+        _script.Require(
+            isDone || (_tenant.Now - sent >= Exemption.EarliestResend && _place.Faults.Waives(Exemption.ResentName)),
+            "a request for a deleted group's name was rejected");
         var group = (await _script.GetAsync($"{_tenant.Groups}/{name}")).Json["group"];
         if (!_traffic.Calls().Exists(call => call is { IsSettled: false, MayApply: true }))
             _script.Expect($"the size of the new {name}", isDone ? 1 : 0, (int?)group?["state"]?["desiredCapacity"] ?? 0);

@@ -19,7 +19,7 @@ internal sealed class GroupTraffic(WorkloadPlace place, GroupTenant tenant)
 
     public double ClocksAgreeUntil => place.Faults.ClocksAgreeUntil / 1e9;
 
-    public List<GroupCall> Calls() => [.. _sent.Select(each => each.ToCall(Renamed(each.Operation), ClocksAgreeUntil)), .. _reads];
+    public List<GroupCall> Calls() => [.. _sent.Select(each => each.ToCall(Renamed(each.Operation), place.Faults)), .. _reads];
 
     public async Task StepAsync(Script client)
     {

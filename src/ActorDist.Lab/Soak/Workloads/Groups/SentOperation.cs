@@ -6,9 +6,6 @@ namespace ActorDist.Lab.Soak.Workloads.Groups;
 /// <summary>An operation's HTTP exchanges, and what their statuses and error types claim. Thread-safe.</summary>
 internal sealed class SentOperation(string id, GroupOperation operation, double began)
 {
-    /// <summary>A node may itself resend a request that takes this long.</summary>
-    public const double EarliestResend = 0.1;
-
     private readonly ConcurrentQueue<Exchange> _exchanges = new();
 
     public string Id => id;
@@ -28,12 +25,12 @@ internal sealed class SentOperation(string id, GroupOperation operation, double 
 
     /// <summary>Interprets the replies so far.</summary>
     /// <param name="renamed">When a group first gave up the name that the operation uses, or infinity.</param>
-    /// <param name="clocksAgreeUntil">Afterwards, a node may take any scheduled time to be in the past.</param>
-    public GroupCall ToCall(double renamed, double clocksAgreeUntil)
+    /// <param name="faults">After a clock error, a node may take any scheduled time to be in the past.</param>
+    public GroupCall ToCall(double renamed, FaultWindows faults)
     {
         var sent = _exchanges.Where(each => each.Reply is not { Silence: not null, Outcome: Outcome.NotDone }).ToList();
         var isResent = sent.Count(each => each.Route != GroupRoute.Lookup) > 1
-            || sent.Exists(each => each.End - each.Call >= EarliestResend);
+            || sent.Exists(each => each.End - each.Call >= Exemption.EarliestResend);
         return new GroupCall(
             id, operation, [new GroupAttempt(began, began, DeniesEffect: true), .. sent.Select(Claim).OfType<GroupAttempt>()]);
 
@@ -52,14 +49,14 @@ internal sealed class SentOperation(string id, GroupOperation operation, double 
             if (reply.Outcome == Outcome.Unknown)
                 return new GroupAttempt(call, end);
             if (operation is GroupOperation.SavePolicy { Rule: { EveryMinute: false, Due: { } due } } && reply.Status == 400
-                && end + GroupModel.Rounding >= Math.Min(due, clocksAgreeUntil))
+                && (end + GroupModel.Rounding >= due || !faults.ClocksAgree((long)(end * 1e9))))
             {
                 return denial;
             }
 
-            // A resent request does not follow its name to another group, and the rejection of an unknown name is not final.
             var answer = AnswerOf(route, reply);
-            return !reply.IsDone && answer.HasFlag(Decisions.NoGroup) && isResent && renamed <= end ? denial : new(call, end, answer);
+            return !reply.IsDone && answer.HasFlag(Decisions.NoGroup) && isResent && renamed <= end
+                && faults.Waives(Exemption.ResentName, (long)(call * 1e9), (long)(end * 1e9)) ? denial : new(call, end, answer);
         }
     }
 

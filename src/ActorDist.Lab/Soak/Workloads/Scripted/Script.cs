@@ -39,7 +39,7 @@ internal sealed class Script(
 
     public TimeSpan Now => TimeSpan.FromTicks(place.Run.Now / TimeSpan.NanosecondsPerTick);
 
-    public bool ClocksAgree => place.Run.Now < place.Faults.ClocksAgreeUntil;
+    public bool ClocksAgree => place.Faults.ClocksAgree(place.Run.Now);
 
     /// <summary>The nodes honour an idempotency key for at least this long.</summary>
     public TimeSpan KeyLifetime => place.RetryFor;

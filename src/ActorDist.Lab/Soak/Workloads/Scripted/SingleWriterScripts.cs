@@ -84,7 +84,8 @@ internal static class SingleWriterScripts
             (value, var sent) = (context is not null && script.Random.Next(3) == 0 ? (int?)null : script.Step, script.Now);
             var write = await script.OnceAsync(script.Any(script.Replicas), value is null ? HttpMethod.Delete : HttpMethod.Put, path, value, context);
             script.Require(write.IsDone, $"a write to {bucket} was rejected: {write.Error}");
-            if ((script.Now - sent).TotalNanoseconds >= QuorumSiblingClients.ForwardTimeout || (bucket is "lww" && !script.ClocksAgree))
+            var isSlow = (script.Now - sent).TotalSeconds >= Exemption.ForwardTimeout;
+            if ((isSlow && script.Place.Faults.Waives(Exemption.ResentPut)) || (bucket is "lww" && !script.ClocksAgree))
                 return;
             var read = await script.OnceAsync(script.Any(script.Replicas), HttpMethod.Get, path);
             script.Expect($"the object in {bucket}", $"{value}", ValueOf(read));
