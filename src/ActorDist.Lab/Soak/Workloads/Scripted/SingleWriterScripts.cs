@@ -126,8 +126,10 @@ internal static class SingleWriterScripts
         public void Track(Func<string> model)
         {
             var began = script.Place.Run.Now;
-            script.Track(new TrackedObject($"the {type}", model, async () => (await script.GetAsync($"{_path}?r=all")).Text("value") ?? "")
+            var path = $"{_path}?r=local";
+            script.Track(new TrackedObject($"the {type}", model, async () => (await script.GetAsync(path)).Text("value") ?? "")
             {
+                Lag = WorkloadPlace.Convergence,
                 KeptUntil = point =>
                     !point.Missing.Contains(Node.Name, StringComparer.Ordinal) && script.Place.Faults.IsStable(began, point.Began)
                         ? point.Began

@@ -11,7 +11,7 @@ namespace ActorDist.Lab.Soak.Workloads.Scripted;
 /// <param name="read">Describes the cluster's state in the same form.</param>
 internal sealed class TrackedObject(string what, Func<string> model, Func<Task<string>> read)
 {
-    private const string Check = "restored scripts";
+    private const string Check = "restored scripts", AtBackup = "at the time of the backup";
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -24,6 +24,9 @@ internal sealed class TrackedObject(string what, Func<string> model, Func<Task<s
 
     /// <summary>The session that holds a part of the state, and the model's state once that session has ended.</summary>
     public (TimeSpan Opened, TimeSpan Lease, Func<string> Released)? Session { get; init; }
+
+    /// <summary>How long a read may miss the restored state, if it is only eventually consistent.</summary>
+    public TimeSpan? Lag { get; init; }
 
     public void BeginStep(long now) => _steps.Add(new Step(now, long.MaxValue, State: null, Released: null));
 
@@ -45,14 +48,18 @@ internal sealed class TrackedObject(string what, Func<string> model, Func<Task<s
             return null;
 
         var (held, released) = (steps.ConvertAll(step => step.State), steps.ConvertAll(step => step.Released));
+        if (Lag is { } lag)
+            return await AwaitAsync(held, AtBackup, lag);
         var first = await read();
         if (Session is not var (opened, lease, _))
-            return Differs(first, held, "at the time of the backup");
+            return Differs(first, held, AtBackup);
         var isLeased = point.Ended < (opened + lease).TotalNanoseconds && place.Run.Now < point.Lost + lease.TotalNanoseconds;
-        return Differs(first, isLeased ? held : [.. held, .. released], "at the time of the backup")
-            ?? await Polling.UntilNoProblemAsync(
-                async () => Differs(await read(), released, "after its session has ended"), lease * 2, Interval, CancellationToken.None);
+        return Differs(first, isLeased ? held : [.. held, .. released], AtBackup)
+            ?? await AwaitAsync(released, "after its session has ended", lease * 2);
     }
+
+    private Task<string?> AwaitAsync(List<string?> expected, string when, TimeSpan timeout) =>
+        Polling.UntilNoProblemAsync(async () => Differs(await read(), expected, when), timeout, Interval, CancellationToken.None);
 
     private string? Differs(string actual, List<string?> expected, string when) => expected.Contains(actual, StringComparer.Ordinal)
         ? null
