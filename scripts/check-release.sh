@@ -58,6 +58,10 @@ run_old_tests() {
   scripts/build-lab.sh
   [[ -e $old/built ]] || build_release
   replace_programs
+  # The old browser tests would skip themselves without the packages that install-test-tools.sh put in this checkout.
+  for name in tests/ActorDist.SystemTests/*/node_modules; do
+    [[ ! -d $name || ! -d $old/${name%/*} ]] || ln -sfn "$PWD/$name" "$old/$name"
+  done
   rm -rf "$results"
   mkdir -p "$results"
   . scripts/short-lived.env
