@@ -2,7 +2,7 @@ import { apply, changesOf, compare, invert, sequenceOf, splicesOf } from './chan
 import { UndoStack } from './undo.js';
 
 /** @import { Changes, Splice } from './changes.js' */
-/** @typedef {{ revision: string, splice: Splice, outcome?: 'accepted' }} Edit */
+/** @typedef {{ revision: string, splice: Splice, outcome?: 'accepted', isDoubted?: boolean }} Edit */
 
 /**
  * One editor's text: a node's text at a revision, then at most one edit in flight, then the unsent changes.
@@ -27,7 +27,7 @@ export class Draft {
   /** A copy without undo history, to follow another node. */
   fork() {
     const copy = new Draft();
-    [copy.text, copy.#base, copy.#sent, copy.#unsent] = [this.text, this.#base, this.#sent, this.#unsent];
+    [copy.text, copy.#base, copy.#sent, copy.#unsent] = [this.text, this.#base, this.#sent && { ...this.#sent }, this.#unsent];
     return copy;
   }
 
@@ -86,12 +86,11 @@ export class Draft {
    */
   takeMissed(revision, splices, firstIsLocal) {
     const others = firstIsLocal ? this.#afterOwnInsertion(splices) : null;
-    const guess = this.#unconfirmedInsertion;
+    // The CRDT records nodes, not users, so another user may have typed the matching text.
+    if (others) this.doubt(this.#sent);
     // A deletion is always withdrawn. Rebasing drops it if its text is gone.
     if (others) this.#confirm();
     else this.withdraw();
-    // The CRDT records nodes, not users, so another user may have typed the matching text.
-    if (others && guess) this.doubtful.push(guess.insert);
     return this.#rebase(revision, sequenceOf(this.#base, others ?? splices));
   }
 
@@ -101,14 +100,21 @@ export class Draft {
    * @param {string} text
    */
   takeText(revision, text) {
-    const guess = this.#unconfirmedInsertion;
-    if (guess && text !== this.#base) this.doubtful.push(guess.insert);
+    if (text !== this.#base) this.doubt(this.#sent);
     if (this.#sent?.outcome === 'accepted') this.#confirm();
     else this.withdraw();
     return this.#rebase(revision, compare(this.#base, text));
   }
 
-  get #unconfirmedInsertion() { return this.#sent?.splice.insert && this.#sent.outcome !== 'accepted' ? this.#sent.splice : null; }
+  /**
+   * Lists an unconfirmed insertion for the user to check, once.
+   * @param {Edit | null} edit
+   */
+  doubt(edit) {
+    if (!edit?.splice.insert || edit.outcome === 'accepted' || edit.isDoubted) return;
+    edit.isDoubted = true;
+    this.doubtful.push(edit.splice.insert);
+  }
 
   get #inFlight() { return changesOf(this.#base, this.#sent ? [this.#sent.splice] : []); }
 

@@ -7,8 +7,6 @@ const wayOut = ' Undo the edit, or delete some text first.';
 export class Outbox {
   /** @type {Edit | null} */
   #posting = null;
-  /** @type {Edit | null} The last edit with an unknown outcome. It is listed once, however often it is retried. */
-  #doubted = null;
   /** @type {string | null} The draft's text when the node rejected it. */
   #rejected = null;
   #failure = { revision: '', message: '' };
@@ -35,11 +33,7 @@ export class Outbox {
     const text = this.#draft.text;
     const { status, outcome, error = `The node answered with status ${status}` } = await this.#replyTo(edit);
     // The node may have the edit only in memory, even if its stream shows it.
-    const [{ doubtful }, { insert }] = [this.#draft, edit.splice];
-    if (outcome === 'unknown' && insert && edit !== this.#doubted) {
-      doubtful.push(insert);
-      this.#doubted = edit;
-    }
+    if (outcome === 'unknown') this.#draft.doubt(edit);
     // The stream can overtake the reply.
     if (edit.revision !== this.#draft.revision) return;
     this.#posting = null;
