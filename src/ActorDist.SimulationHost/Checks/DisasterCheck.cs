@@ -71,7 +71,7 @@ internal sealed class DisasterCheck(
             place with { Seed = place.Seed ^ (round << 20) });
         var run = new WorkloadRun(new NoFaults(@operator), again, place.Run, Console.WriteLine);
         await run.RunAsync(CancellationToken.None);
-        return again.Select(each => each.Clients.Violation() is { } wrong ? $"{each.Name}: {wrong}" : null)
+        return again.Select(each => each.Clients.Violation(place.Checks) is { } wrong ? $"{each.Name}: {wrong}" : null)
             .OfType<string>().FirstOrDefault()
             ?? run.Stuck ?? run.Trouble ?? await ReplicaCheck.RunAsync([.. nodes.Where(node => !node.IsSpare)]);
     }

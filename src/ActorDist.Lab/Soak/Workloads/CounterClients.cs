@@ -63,7 +63,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
     }
 
     /// <inheritdoc/>
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.CrdtsUntil, point.Ended);
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(place.Checks, point.CrdtsUntil, point.Ended);
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()

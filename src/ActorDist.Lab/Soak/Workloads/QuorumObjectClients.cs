@@ -54,7 +54,7 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
         }
     });
 
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.ObjectsUntil, point.Ended);
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(place.Checks, point.ObjectsUntil, point.Ended);
 
     public IEnumerable<Judgement> Judge() => [StoreChecking.Judge(Checker, History.Events())];
 

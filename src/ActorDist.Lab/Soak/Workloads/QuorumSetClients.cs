@@ -79,7 +79,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     }
 
     /// <inheritdoc/>
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.ObjectsUntil, point.Ended);
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(place.Checks, point.ObjectsUntil, point.Ended);
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()

@@ -51,7 +51,7 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
         _isFinished = true;
     }
 
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.ObjectsUntil, point.Ended);
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(place.Checks, point.ObjectsUntil, point.Ended);
 
     public IEnumerable<Judgement> Judge()
     {

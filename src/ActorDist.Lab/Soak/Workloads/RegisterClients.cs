@@ -51,7 +51,7 @@ internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoak
             History.Add([read]);
         }
 
-        return this.Violation();
+        return this.Violation(place.Checks);
     }
 
     protected WorkloadPlace Place => place;

@@ -28,8 +28,9 @@ internal sealed class RestoredRecipe(WorkloadPlace place, string key)
     {
         foreach (var old in oldSessions.OfType<string>())
         {
-            if (await _node.RenewAsync(old) is true)
-                return $"the session {old} of the lost cluster was renewed";
+            var isRenewed = await _node.RenewAsync(old);
+            if (isRenewed is not false)
+                return $"the renewal of the lost cluster's session {old} {(isRenewed is true ? "succeeded" : "got no answer")}";
         }
 
         if (await CheckReleasedAsync("holders") is { } held)

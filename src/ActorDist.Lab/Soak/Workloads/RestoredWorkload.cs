@@ -6,13 +6,18 @@ namespace ActorDist.Lab.Soak.Workloads;
 internal static class RestoredWorkload
 {
     /// <summary>Rewinds the history to the backup and repeats the final reads. Returns the violation, or null.</summary>
-    public static async Task<string?> RecheckAsync(this ISoakWorkload workload, long keptUntil, long lostFrom)
+    public static async Task<string?> RecheckAsync(this ISoakWorkload workload, CheckCounts checks, long keptUntil, long lostFrom)
     {
         workload.History.Rewind(keptUntil, lostFrom);
         await workload.FinishAsync(CancellationToken.None);
-        return workload.Violation();
+        return workload.Violation(checks);
     }
 
-    public static string? Violation(this ISoakWorkload workload) =>
-        workload.Judge().FirstOrDefault(each => each.Verdict == Verdict.Violated)?.Sentence;
+    /// <summary>Returns the first violation, or null. A checker that cannot decide is counted as waived.</summary>
+    public static string? Violation(this ISoakWorkload workload, CheckCounts checks)
+    {
+        var judgements = workload.Judge().ToList();
+        checks.Add("restored histories", isWaived: judgements.Exists(each => each.Verdict == Verdict.Unknown));
+        return judgements.Find(each => each.Verdict == Verdict.Violated)?.Sentence;
+    }
 }

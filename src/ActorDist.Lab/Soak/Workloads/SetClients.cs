@@ -73,7 +73,7 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
     }
 
     /// <inheritdoc/>
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(point.CrdtsUntil, point.Ended);
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(place.Checks, point.CrdtsUntil, point.Ended);
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() =>

@@ -51,7 +51,8 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
 
     /// <inheritdoc/>
     public async Task<string?> CheckRestoredAsync(RestorePoint point) =>
-        await this.RecheckAsync(point.Began, point.Ended) ?? (_isDrained ? null : $"{Queue} does not deliver all of its items");
+        await this.RecheckAsync(place.Checks, point.Began, point.Ended)
+        ?? (_isDrained ? null : $"{Queue} does not deliver all of its items");
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()

@@ -11,13 +11,13 @@ namespace ActorDist.Lab.Soak.Workloads.Scripted;
 /// <param name="read">Describes the cluster's state in the same form.</param>
 internal sealed class TrackedObject(string what, Func<string> model, Func<Task<string>> read)
 {
-    private const string Check = "restored scripts", AtBackup = "at the time of the backup";
+    private const string Check = "restored scripts", GrantCheck = "restored grants", AtBackup = "at the time of the backup";
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly List<Step> _steps = [];
 
-    public static IEnumerable<string> Checks => [Check];
+    public static IEnumerable<string> Checks => [Check, GrantCheck];
 
     /// <summary>The time before which acknowledged steps must survive, or null if the backup may lack any of them.</summary>
     public Func<RestorePoint, long?> KeptUntil { get; init; } = point => point.Began;
@@ -54,6 +54,8 @@ internal sealed class TrackedObject(string what, Func<string> model, Func<Task<s
         if (Session is not var (opened, lease, _))
             return Differs(first, held, AtBackup);
         var isLeased = point.Ended < (opened + lease).TotalNanoseconds && place.Run.Now < point.Lost + lease.TotalNanoseconds;
+        // After the lease, a lost grant looks like a released one.
+        place.Checks.Add(GrantCheck, isWaived: !isLeased);
         return Differs(first, isLeased ? held : [.. held, .. released], AtBackup)
             ?? await AwaitAsync(released, "after its session has ended", lease * 2);
     }

@@ -46,7 +46,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
                 throw new HttpRequestException($"pair {pair} could not be read");
         }
 
-        return this.Violation();
+        return this.Violation(place.Checks);
     }
 
     /// <inheritdoc/>

@@ -76,7 +76,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
             Output = Codec.WriteOutput(reads, new Transaction([.. found])).Value,
         };
         History.Add([backup]);
-        return this.Violation();
+        return this.Violation(place.Checks);
     }
 
     /// <inheritdoc/>
