@@ -21,11 +21,15 @@ internal sealed class ClusterVersion(ActorSystem system) : IExtension
 
     /// <summary>
     /// Whether to adopt a member's version. That cannot be undone, so every node must support it, and it must not come from another cluster's
-    /// disk. A new disk belongs to no cluster yet.
+    /// disk. A new disk belongs to no cluster yet, so it goes by the other nodes.
     /// </summary>
-    public static bool MayAdopt(NodeDescription member, string ownClusterId, IEnumerable<NodeDescription> nodes) =>
-        (ownClusterId is "" || member.ClusterId is "" || string.Equals(member.ClusterId, ownClusterId, StringComparison.Ordinal))
-        && nodes.All(node => node.NewestWire >= member.OldestWire);
+    public static bool MayAdopt(NodeDescription member, string ownClusterId, IEnumerable<NodeDescription> nodes)
+    {
+        return Matches(ownClusterId)
+            && nodes.All(node => node.NewestWire >= member.OldestWire && (ownClusterId is not "" || Matches(node.ClusterId)));
+
+        bool Matches(string id) => id is "" || member.ClusterId is "" || string.Equals(member.ClusterId, id, StringComparison.Ordinal);
+    }
 
     /// <summary>Whether this node may write the formats that a version introduced.</summary>
     public bool Allows(int version) => Current >= version;

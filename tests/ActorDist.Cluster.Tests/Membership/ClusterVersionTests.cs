@@ -12,8 +12,9 @@ public sealed class ClusterVersionTests
     [InlineData("", "shop", true)]
     [InlineData("shop", "", true)]
     [InlineData("shop", "staging", false)]
+    [InlineData("", "staging", false)]
     public void A_disk_of_another_cluster_does_not_finalize_an_upgrade(string own, string other, bool adopts) =>
-        Assert.Equal(adopts, ClusterVersion.MayAdopt(Finalized with { ClusterId = other }, own, [Finalized]));
+        Assert.Equal(adopts, ClusterVersion.MayAdopt(Finalized with { ClusterId = other }, own, [Finalized with { ClusterId = "shop" }]));
 
     [Fact]
     public void A_version_that_a_member_lacks_is_not_adopted() =>
