@@ -1,4 +1,3 @@
-using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes.Sessions;

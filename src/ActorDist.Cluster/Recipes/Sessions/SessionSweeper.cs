@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Storage;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Sessions;
 using Akka.Actor;
@@ -85,7 +86,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
             else if (_toScan.Count > 0 || (Environment.TickCount64 >= _nextScanAt && IsMine(group: "")))
                 StartScan();
         }
-        catch (QuorumUnavailableException e)
+        catch (Exception e) when (e is QuorumUnavailableException or StorageFailedException)
         {
             _log.Debug("Sessions were not swept: {Error}", e.Message);
         }
