@@ -17,7 +17,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(150);
-    private readonly RecipeEndpoint[] _doors = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
+    private readonly RecipeEndpoint[] _endpoints = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Clients).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly int _limit = kind switch { "semaphore" => 3, "rwlock" => Clients, _ => 1 };
     private readonly Lock _lock = new();
@@ -56,8 +56,8 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
 
     private async Task HoldAsync(int client, ClientRandom random)
     {
-        var (door, session) = (random.NextDoor(_doors), _sessions[client]);
-        if (!await session.EnsureAsync(door))
+        var (endpoint, session) = (random.NextDoor(_endpoints), _sessions[client]);
+        if (!await session.EnsureAsync(endpoint))
             return;
         var permits = kind switch
         {
@@ -68,7 +68,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
         var isGranted = false;
         var outcome = await History.DoAsync(client, "acquire", Key, permits, async () =>
         {
-            var (end, reply) = await door.DoAsync(Key, "acquire", Request(session.Id, permits));
+            var (end, reply) = await endpoint.DoAsync(Key, "acquire", Request(session.Id, permits));
             _tokens[client] = Math.Max(_tokens[client], reply?.Token ?? 0);
             isGranted = reply is { IsOk: true };
             return (end, reply?.Outcome);
@@ -77,7 +77,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
         {
             // The client may hold permits or still be queued for them. Closing the session releases both.
             if (outcome != OperationOutcome.Failed)
-                await session.DropAsync(door);
+                await session.DropAsync(endpoint);
             return;
         }
 
@@ -92,10 +92,10 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
 
         var released = await History.DoAsync(client, "release", Key, permits, async () =>
         {
-            var (end, reply) = await door.DoAsync(Key, "release", new { Session = session.Id });
+            var (end, reply) = await endpoint.DoAsync(Key, "release", new { Session = session.Id });
             return (end, reply?.Outcome);
         });
         if (released != OperationOutcome.Ok)
-            await session.DropAsync(door);
+            await session.DropAsync(endpoint);
     }
 }
