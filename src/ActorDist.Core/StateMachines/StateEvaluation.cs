@@ -46,8 +46,11 @@ public sealed class StateEvaluation
     internal int RememberedOperations { get; init; } = RegisterState.MaxOperations;
 
     /// <summary>The state after all commands so far.</summary>
-    public RegisterState Result() =>
-        Changed ? new RegisterState(_version, _forgotten, _exists, _content, Remembered.ToArray(), _locks) : _base;
+    public RegisterState Result()
+    {
+        Invariant.Check(_version >= _base.Version, "a register's version, the source of fencing tokens, never falls");
+        return Changed ? new RegisterState(_version, _forgotten, _exists, _content, Remembered.ToArray(), _locks) : _base;
+    }
 
     /// <summary>Applies one command.</summary>
     /// <param name="command">A command that the kind found well-formed.</param>

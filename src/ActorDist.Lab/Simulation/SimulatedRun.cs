@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using ActorDist.Lab.Simulation.Monitors;
 using ActorDist.Lab.Simulation.Plans;
 using ActorDist.Lab.Simulation.World;
@@ -59,6 +60,20 @@ internal sealed class SimulatedRun
 
     private RunResult Run()
     {
+        try
+        {
+            Play();
+        }
+        catch (UnreachableException broken)
+        {
+            _world.Log.Add(Invariants.Assertions, broken.Message);
+        }
+
+        return Result();
+    }
+
+    private void Play()
+    {
         foreach (var node in _world.Nodes)
             _world.Start(node);
         for (var i = 0; i < _plan.Clients.Length; i++)
@@ -75,7 +90,6 @@ internal sealed class SimulatedRun
         if (!IsOver)
             ReadEverything(healAt + LongestWait + 2 * Liveness);
         Judge();
-        return Result();
     }
 
     private bool IsOver => _stopsAtViolation && _world.Log.Violations.Count > 0;

@@ -81,6 +81,24 @@ public sealed class RequestLedgerTests
         Assert.Equal((GroupOutcome.Done, 1), (Send(2, name: "web").Outcome, Size));
     }
 
+    [Fact]
+    public void Repeated_and_reordered_batches_apply_each_request_once_and_break_no_invariant()
+    {
+        var (random, decided) = (new Random(1), new HashSet<int>());
+        for (var step = 0; step < 400; step++)
+        {
+            var number = 1 + random.Next(10 + (step / 4));
+            var result = Send(number);
+            // A node confirms a reservation only if the request's registers hold no outcome.
+            if (result.Status == ScaleStatus.Reserved && !decided.Contains(number))
+                result = Send(number, result.Reservation - random.Next(2));
+            if (result.Status == ScaleStatus.Decided)
+                decided.Add(number);
+            Apply(new ScaleBatch([], [(ulong)random.Next(number + 1)], [(ulong)random.Next(number + 1)]));
+            Assert.Equal(decided.Count, Size);
+        }
+    }
+
     private void Complete(int first, int last)
     {
         for (var number = first; number <= last; number++)

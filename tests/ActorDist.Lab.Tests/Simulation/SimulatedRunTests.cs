@@ -1,3 +1,4 @@
+using ActorDist.Core.Consensus;
 using ActorDist.Lab.Simulation;
 using ActorDist.Lab.KillMatrix.Replicas;
 using ActorDist.Lab.Simulation.Plans;
@@ -64,5 +65,23 @@ public sealed class SimulatedRunTests
         List<string> lines = [];
         SimulatedRun.Of(PlanGenerator.Generate(seed), ReplicaFactory.Correct, stopsAtViolation: true, lines.Add);
         return lines;
+    }
+
+    [Fact]
+    public void AFailedAssertion_IsAViolation()
+    {
+        var result = SimulatedRun.Of(PlanGenerator.Generate(1), new InflatedPromises());
+
+        Assert.Equal(RunVerdict.Violated, result.Verdict);
+        Assert.StartsWith("Broken invariant", result.Violations[0].Detail, StringComparison.Ordinal);
+    }
+
+    /// <summary>Each promise reports a state that was accepted with the promised ballot, which no acceptor does.</summary>
+    private sealed class InflatedPromises : ReplicaFactory
+    {
+        public override Envelope OnTheWayIn(Envelope envelope) =>
+            envelope.Message is RegisterProtocol.Promise { State.IsEmpty: false } promise
+                ? envelope with { Message = promise with { Accepted = promise.Ballot } }
+                : envelope;
     }
 }

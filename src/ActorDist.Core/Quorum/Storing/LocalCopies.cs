@@ -49,7 +49,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         if (ObjectLimits.Refusal(mint.Key, held, written, bucket) is { } refusal)
             return new QuorumReply(new Refused(mint.Request, refusal), 0);
         Dot? dot = isTimed ? null : new Dot(origin, written.Context.Clock[origin]);
-        Invariant.Check(dot is not { } minted || held?.Context.Clock.Contains(minted) != true, "each write gets a new dot");
+        Invariant.Check(isTimed || dot?.Counter == (record?.Object.Context.Clock[origin] ?? 0) + 1, "each write gets the next dot");
         _recent.Add(from, mint.Request, dot);
         var saved = Save(hintFor, mint.Key, new QuorumRecord(epoch, written), record?.Object);
 
@@ -118,7 +118,15 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         var epoch = record is null ? 0 : Trusted(record, context.Clock);
         if (epoch != 0 && held is not null)
             epoch = Trusted(record!, held.Context.Clock);
-        return epoch == 0 ? _epochs.Take() : epoch;
+        if (epoch != 0)
+            return epoch;
+
+        // A client's context can name an epoch that was not taken yet, with a counter that would overflow.
+        Origin next;
+        do
+            next = new Origin(options.Self, _epochs.Take());
+        while (context.Clock[next] > 0 || held?.Context.Clock[next] > 0);
+        return next.Epoch;
     }
 
     /// <summary>
@@ -159,7 +167,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
     private long Save(ReplicaId? hintFor, QuorumKey key, QuorumRecord? record, VersionedObject? before)
     {
         if (before is not null && record?.Object.Mode == before.Mode)
-            Invariant.Check(record.Object.Context.Clock.Descends(before.Context.Clock), "a replica never forgets a version");
+            Invariant.Check(record.Object.Compare(before) is Causality.After or Causality.Equal, "a replica never forgets a version");
         if (hintFor is null)
             trees.Changed(key, before?.Digest, record?.Object.Digest);
         else if (before is null && record is not null)

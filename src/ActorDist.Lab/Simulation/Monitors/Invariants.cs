@@ -22,6 +22,7 @@ internal static class Invariants
         [StaleIsMonotone] = "stale reads are of chosen states and never go back",
         [MinorityIsBlocked] = "a cut-off node decides nothing",
         [Progress] = "after all faults end, everything ends",
+        [Assertions] = "no replica fails an assertion",
     };
 
     internal const string BallotsRise = "I01";
@@ -40,4 +41,5 @@ internal static class Invariants
     internal const string StaleIsMonotone = "I14";
     internal const string MinorityIsBlocked = "I15";
     internal const string Progress = "I17";
+    internal const string Assertions = "I18";
 }
