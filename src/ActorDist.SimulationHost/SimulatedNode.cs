@@ -133,8 +133,7 @@ internal sealed class SimulatedNode
             var code = await Node.Hosting.NodeProcess.RunAsync(options, Configure, _terminate.Token);
             // All simulated processes share Environment.ExitCode.
             (Environment.ExitCode, Refusals) = (0, Refusals + (code == CannotStart ? 1 : 0));
-            // SIGTERM during the start cancels it.
-            _exited(code == CannotStart && _terminate.IsCancellationRequested ? 0 : code);
+            _exited(code);
         });
     }
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Storage;
 using Akka.Configuration;
@@ -9,7 +10,7 @@ namespace ActorDist.Node.Hosting;
 /// Shuts the node down after a storage or replica failure. After a failed fsync the disk's contents are unknown, so continuing could break
 /// consensus promises. Acknowledged writes were replicated to a majority.
 /// </summary>
-internal sealed class NodeFailure
+internal sealed class NodeFailure(Logger log)
 {
     private readonly TaskCompletionSource<Exception> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -22,10 +23,14 @@ internal sealed class NodeFailure
     /// <summary>Whether a setting must change before another start can succeed.</summary>
     public bool IsMisconfigured => _failed.Task is { IsCompletedSuccessfully: true, Result: ConfigurationException };
 
-    /// <summary>Reports a fatal error. Only the first one is kept.</summary>
-    public void Report(Exception failure) => _failed.TrySetResult(failure);
+    /// <summary>Reports a fatal error. Only the first one is kept, but a broken invariant is always logged.</summary>
+    public void Report(Exception failure)
+    {
+        if (!_failed.TrySetResult(failure) && failure is UnreachableException)
+            log.Fatal(failure, "While the node was stopping: {Error}", failure.Message);
+    }
 
-    public void StopOn(IHostApplicationLifetime lifetime, Logger log) => _ = _failed.Task.ContinueWith(
+    public void StopOn(IHostApplicationLifetime lifetime) => _ = _failed.Task.ContinueWith(
         failed =>
         {
             // Data directory and configuration errors need no stack trace.

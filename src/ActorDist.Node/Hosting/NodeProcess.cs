@@ -73,7 +73,7 @@ public static class NodeProcess
             var log = NodeLog.Open(settings.Config, Path.Combine(directory.Path, "log"), level);
             try
             {
-                var failure = new NodeFailure();
+                var failure = new NodeFailure(log);
                 using (var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.Report))
                 {
                     directory.CountStart(storage);
@@ -129,7 +129,7 @@ public static class NodeProcess
     {
         var (directory, failure) = (resources.Directory, resources.Failure);
         await using var app = NodeHost.Build(settings, capabilities, resources, replace);
-        failure.StopOn(app.Lifetime, resources.Log);
+        failure.StopOn(app.Lifetime);
         if (OpenAccess.Applies(settings))
             resources.Log.Warning($"{OpenAccess.Problem}. {OpenAccess.Remedy}");
         var endpoints = new EndpointsFile(directory.Path);
@@ -140,6 +140,11 @@ public static class NodeProcess
         }
         catch (Exception) when (failure.StartsAgain && !cancellation.IsCancellationRequested)
         {
+            return;
+        }
+        catch (OperationCanceledException) when (cancellation.IsCancellationRequested && failure.Reason is null)
+        {
+            // SIGTERM during the start is an ordinary stop, not a wrong setting.
             return;
         }
         catch (Exception e)

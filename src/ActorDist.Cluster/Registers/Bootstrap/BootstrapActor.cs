@@ -142,12 +142,20 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
         // A new cluster has no earlier version to roll back to.
         if (step.Announce && _directory.AllSpeak(ClusterVersion.Newest))
             ClusterVersion.Get(Context.System).Raise(ClusterVersion.Newest);
-        if (step.Bind is { } cluster)
-            await _engine.CallAsync((engine, now) => engine.JoinCluster(cluster, now));
-        if (step.Install is { } configuration)
+        try
         {
-            await _engine.CallAsync((engine, now) => engine.Replica!.Install(now, configuration, engine.Outbox));
-            Self.Tell(Tick.Instance);
+            if (step.Bind is { } cluster)
+                await _engine.CallAsync((engine, now) => engine.JoinCluster(cluster, now));
+            if (step.Install is { } configuration)
+            {
+                await _engine.CallAsync((engine, now) => engine.Replica!.Install(now, configuration, engine.Outbox));
+                Self.Tell(Tick.Instance);
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            _log.Debug("The bootstrap cannot continue, because the replica has stopped");
+            return;
         }
 
         foreach (var node in Others().Where(node => step.Join.Contains(ReplicaNodes.IdOf(node))))

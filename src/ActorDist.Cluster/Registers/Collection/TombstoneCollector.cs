@@ -35,7 +35,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
     {
         _endTransaction = endTransaction;
         (_engine, _store, _directory, _options, _receipts) = (engine, store, directory, options, receipts);
-        ReceiveAsync<Tick>(async tick => Timers.StartSingleTimer(nameof(Tick), tick, await LookAsync()));
+        ReceiveAsync<Tick>(TickAsync);
     }
 
     /// <inheritdoc />
@@ -49,6 +49,21 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Idle);
+
+    private async Task TickAsync(Tick tick)
+    {
+        var pause = Idle;
+        try
+        {
+            pause = await LookAsync();
+        }
+        catch (OperationCanceledException)
+        {
+            _log.Debug("Tombstones were not collected, because the replica has stopped");
+        }
+
+        Timers.StartSingleTimer(nameof(Tick), tick, pause);
+    }
 
     /// <summary>Runs one scan step, and returns the delay until the next.</summary>
     private async Task<TimeSpan> LookAsync()
