@@ -34,7 +34,8 @@ internal sealed class BackupOperator(WorkloadPlace place, IReadOnlyList<Simulate
             var copies = disks.Writes.Concat(singleCopies.OfType<DiskAudit.Write>()).ToDictionary(write => write, HoldersOf);
             var report = await node.CallAsync((IBackups backups) => backups.SaveAsync(file, progress: null, CancellationToken.None));
             var isStable = place.Faults.IsStable(began, place.Run.Now);
-            if (report.Missing.Count > 0 && isStable && !place.Faults.Waives(Exemption.PartialBackup, began, place.Run.Now))
+            if (isStable
+                && !report.Missing.All(each => place.Faults.Waives(Exemption.PartialBackup, began, place.Run.Now, each, node.Name)))
                 Violation ??=
                     $"the backup at {began / 1e9:0.000} s left out {string.Join(", ", report.Missing)}, although there was no fault";
             Required = [.. copies.Keys.Where(write => write.Store == DiskAudit.Store.Registers || report.Missing.Count == 0

@@ -241,8 +241,7 @@ internal sealed class Scenario
         foreach (var check in checks.Where(each => each.Applies))
         {
             _run.Phase(check.Phase);
-            if (check.Phase is "recover" or "restore")
-                _ = _place.Faults.Begin(Exemption.Disaster);
+            using var window = check.Phase is "recover" or "restore" ? _place.Faults.Begin(Exemption.Disaster) : null;
             Console.WriteLine($"checking: {check.Phase}");
             if (await check.Run() is { } violation)
                 return violation;

@@ -35,10 +35,14 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterHome home, FaultWindow
     {
         if (code == SimulatedNode.CannotStart && node.Starts == 1 && run.Faults.Count == 0)
             RejectedSettings ??= lastLine;
-        var hasFailed = code is SimulatedNode.Failed or SimulatedNode.CannotStart;
         Checks.Add("exit");
-        var exemption = node.IsDamaged ? Exemption.RefusedStart : Exemption.FailedStorage;
-        if (!(hasFailed ? faults.Waives(exemption, node.Name) : Failover.MayStop(node)))
+        var isExplained = code switch
+        {
+            SimulatedNode.CannotStart => faults.Waives(node.IsDamaged ? Exemption.RefusedStart : Exemption.FailedStorage, node.Name),
+            SimulatedNode.Failed => node.IsTerminating && faults.Waives(Exemption.FailedStorage, node.Name),
+            _ => Failover.MayStop(node),
+        };
+        if (!isExplained)
             Report("exit", node.Name, $"exited with code {code}. Its log ends with: {lastLine}");
         Downed(node.Name);
     }

@@ -38,9 +38,8 @@ internal sealed class MachineFaults(IReadOnlyList<SimulatedNode> nodes, FaultWin
 
     public void ShiftClock(Machine machine, TimeSpan by)
     {
-        if (by != TimeSpan.Zero)
-            windows.Begin(Exemption.ClockError, machine.Name).Dispose();
         machine.ClockOffset += by;
+        windows.SetClockError(machine.Name, machine.ClockOffset);
     }
 
     public async Task<string?> ApplyAsync(ScheduledFault fault, Func<Task> during)

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Simulation.WholeNode;
@@ -24,6 +25,9 @@ public sealed class ExemptionTests
     [InlineData("failed storage", "full-disk", "n2", 5, false)]
     [InlineData("late schedule", "kill", "n3", 5, true)]
     [InlineData("late schedule", "backup", "n1", 5, false)]
+    [InlineData("late schedule", "skew", "n1", 5, false)]
+    [InlineData("partial backup", "kill", "n1", 5, true)]
+    [InlineData("partial backup", "kill", "n3", 5, false)]
     [InlineData("replica change", Exemption.OtherReplicas, "n1", 1, false)]
     [InlineData("wrong clock", Exemption.ClockError, "n1", -1, false)]
     public void A_waiver_for_n1_about_n2_is_limited_and_counted(string name, string kind, string node, int ago, bool isExempt)
@@ -45,6 +49,35 @@ public sealed class ExemptionTests
 
         Assert.Equal(isKnown, Exemption.Errors.Any(each => each.Matches(error)));
     }
+
+    [Fact]
+    public void A_channel_may_fail_only_because_of_the_network()
+    {
+        Assert.True(IsKnown(new SocketException((int)SocketError.TimedOut)));
+        Assert.False(IsKnown(new InvalidCastException()));
+
+        static bool IsKnown(Exception exception) =>
+            Exemption.Errors.Any(each => each.Matches(new LoggedError("Akka.Remote.Transport.DotNetty.TcpServerHandler", exception)));
+    }
+
+    [Fact]
+    public void A_wrong_clock_counts_until_its_timestamps_have_passed()
+    {
+        const long Second = 1_000_000_000;
+        var now = 10 * Second;
+        var faults = new FaultWindows(() => now) { HasExactClocks = true };
+        faults.SetClockError("n1", TimeSpan.FromSeconds(100));
+        now = 500 * Second;
+        Assert.False(faults.ClocksAgree(now));
+        faults.SetClockError("n1", TimeSpan.Zero);
+        var end = (600 + (long)Exemption.WrongClock.Seconds) * Second;
+
+        Assert.Equal((true, false, true), (faults.ClocksAgree(9 * Second), faults.ClocksAgree(end), faults.ClocksAgree(end + Second)));
+        Assert.Equal((10 * Second, long.MaxValue), (faults.ClocksAgreeUntil(end), faults.ClocksAgreeUntil(end + Second)));
+    }
+
+    [Fact]
+    public void Every_exemption_expires() => Assert.All(All, each => Assert.InRange(each.Seconds, 0, 90));
 
     [Fact]
     public void Exemptions_name_known_faults() => Assert.Empty(All.SelectMany(each => each.Faults).Except(

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Nemeses;
+using System.Net.Sockets;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
@@ -29,8 +29,8 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
         "delay", "throttle", "reset", Downed,
     ];
 
-    private static readonly string[] Disturbing =
-        [.. KnownNemeses.Catalogue.Select(each => each.Name).Where(name => name is not ("backup" or "restore"))];
+    /// <summary>The faults that can delay a request.</summary>
+    private static readonly string[] Disturbing = [.. Disconnecting, "slow-disk", "grow", "shrink", "cancel-change"];
 
     public enum Scope
     {
@@ -44,8 +44,11 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
         Cluster,
     }
 
-    /// <summary>Last-write-wins, cooldowns and schedules are unpredictable. A wrong timestamp is stored and outlasts the fault.</summary>
-    public static Exemption WrongClock { get; } = new("wrong clock", [ClockError], double.PositiveInfinity, Scope.Cluster);
+    /// <summary>
+    /// Last-write-wins, cooldowns and schedules are unpredictable, on every node that receives a wrong timestamp. The fault ends when
+    /// correct clocks have passed its timestamps. A request that carries one may be answered later.
+    /// </summary>
+    public static Exemption WrongClock { get; } = new("wrong clock", [ClockError], 60, Scope.Cluster);
 
     /// <summary>Until the operator has repaired the replica set, a copy may be lost, and two quorums need not overlap.</summary>
     public static Exemption ReplicaChange { get; } = new("replica change", [OtherReplicas], 0, Scope.Cluster);
@@ -63,7 +66,7 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     public static Exemption LateGroup { get; } = new("late group", Disturbing, 0, Scope.Cluster);
 
     /// <summary>A backup leaves out a node that is unreachable, downed or restarting.</summary>
-    public static Exemption PartialBackup { get; } = new("partial backup", Disturbing, 60, Scope.Cluster);
+    public static Exemption PartialBackup { get; } = new("partial backup", Disturbing, 60, Scope.Peer);
 
     /// <summary>The documented failover times assume a profile's own timeouts, and a cluster that is not being replaced.</summary>
     public static Exemption NoDeadlines { get; } = new("no deadlines", [OtherTimeouts, Disaster], 0, Scope.Cluster);
@@ -80,7 +83,7 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     /// <summary>A node must refuse to start on a damaged journal.</summary>
     public static Exemption RefusedStart { get; } = new("refused start", ["damaged-log"], 0, Scope.Node);
 
-    /// <summary>A write that was under way when the disk filled makes the storage fail, and the node exits.</summary>
+    /// <summary>A node cannot start on a full disk. If its storage fails later, it restarts itself unless it is asked to stop.</summary>
     public static Exemption FailedStorage { get; } = new("failed storage", ["full-disk"], 60, Scope.Node);
 
     /// <summary>The errors that a node may log.</summary>
@@ -88,21 +91,22 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     [
         // Akka.Remote reports every lost connection as an error.
         (new("lost connection", Disconnecting, 60, Scope.Peer), error => error.Has("Akka.Remote.EndpointDisassociatedException")),
-        (new("broken channel", Disconnecting, 60, Scope.Peer), error => error.Source
-            is "Akka.Remote.Transport.DotNetty.TcpServerHandler" or "Akka.Remote.Transport.DotNetty.TcpClientHandler"),
+        (new("broken channel", Disconnecting, 60, Scope.Peer), error => error is (
+            "Akka.Remote.Transport.DotNetty.TcpServerHandler" or "Akka.Remote.Transport.DotNetty.TcpClientHandler",
+            SocketException or IOException)),
+        // This actor and the next log only their timeouts without an exception.
         (new("association timeout", Disconnecting, 60, Scope.Peer), error => error is ("Akka.Remote.Transport.ProtocolStateActor", null)),
         // Cluster.Sharding retries until a majority of the members answers. The shards check limits the delay.
         (new("coordinator retry", Disconnecting, 60, Scope.Peer), error => error is ("Akka.Cluster.Sharding.DDataShardCoordinator", null)),
         // Without TLS, Akka.Remote takes a TCP reset for the peer's shutdown, forgets its sequence numbers, and is then quarantined.
         (new("quarantine", ["reset"], 60, Scope.Peer), error => error.IsQuarantine),
-        // SIGTERM during the start cancels it.
+        // The .NET host reports a start that SIGTERM cancelled.
         (new("cancelled start", ["stop"], 1, Scope.Node), error => error
-            is ("Microsoft.Extensions.Hosting.Internal.Host", TaskCanceledException)),
+            is ("Microsoft.Extensions.Hosting.Internal.Host", OperationCanceledException)),
         // A node that is downed while it leaves waits for its shutdown phase to time out. Akka tries to restart its replicator meanwhile.
         (new("downed while leaving", ["stop"], 60, Scope.Node), error => error.Causes.Any(cause => cause
             is ArgumentException { TargetSite: { IsConstructor: true, DeclaringType.FullName: "Akka.DistributedData.Replicator" } })),
-        // A storage that fails on a full disk reports it, and cancels background calls.
+        // A storage that fails on a full disk reports it.
         (new("no space", ["full-disk"], 60, Scope.Node), error => error.Causes.Any(cause => cause is IOException { HResult: NoSpace })),
-        (new("cancelled call", ["full-disk"], 60, Scope.Node), error => error.Exception is TaskCanceledException),
     ];
 }

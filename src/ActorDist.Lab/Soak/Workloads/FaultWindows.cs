@@ -7,22 +7,13 @@ internal sealed class FaultWindows(Func<long> now)
     private readonly Dictionary<string, List<(string[] Nodes, Window Window)>> _faults = new(StringComparer.Ordinal);
     private readonly HashSet<(string Exemption, long At, string? Node)> _counted = [];
     private readonly List<(int[] Side, Window Window)> _partitions = [];
+    private readonly Dictionary<string, Window> _wrongClocks = new(StringComparer.Ordinal);
 
     /// <summary>Receives the count of each exemption.</summary>
     public CheckCounts Checks { get; init; } = new();
 
-    /// <summary>Only simulated clocks are known to be correct without a fault.</summary>
+    /// <summary>Only simulated time is exact. Without it, no check depends on a wall clock or on a schedule's deadline.</summary>
     public bool HasExactClocks { get; init; }
-
-    /// <summary>Until then, all wall clocks have always been correct.</summary>
-    public long ClocksAgreeUntil
-    {
-        get
-        {
-            lock (_gate)
-                return HasExactClocks ? _faults.GetValueOrDefault(Exemption.ClockError)?[0].Window.From ?? long.MaxValue : 0;
-        }
-    }
 
     /// <summary>The number of leading nodes that form the replica set, except during a replica change.</summary>
     public int Replicas { get; init; } = int.MaxValue;
@@ -31,12 +22,18 @@ internal sealed class FaultWindows(Func<long> now)
     public IDisposable BeginReplicaChange() => Begin(Exemption.OtherReplicas);
 
     /// <summary>Records a fault that lasts until the result is disposed.</summary>
-    public IDisposable Begin(string kind, params string[] nodes)
+    public IDisposable Begin(string kind, params string[] nodes) => Add(kind, nodes, new Window(now));
+
+    /// <summary>Records a node's new clock error. The previous error counts for as much longer as it was large.</summary>
+    public void SetClockError(string node, TimeSpan error)
     {
-        var window = new Window(now);
         lock (_gate)
-            _faults[kind] = [.. _faults.GetValueOrDefault(kind, []), (nodes, window)];
-        return window;
+        {
+            if (_wrongClocks.Remove(node, out var previous))
+                previous.Dispose();
+            if (error != TimeSpan.Zero)
+                _wrongClocks[node] = Add(Exemption.ClockError, [node], new Window(now, (long)error.Duration().TotalNanoseconds));
+        }
     }
 
     /// <summary>Until the result is disposed, no new message passes between the nodes with these indexes and the others.</summary>
@@ -52,6 +49,16 @@ internal sealed class FaultWindows(Func<long> now)
     public bool IsStable(long from, long to) => !Waives(Exemption.ReplicaChange, from, to);
 
     public bool ClocksAgree(long at) => HasExactClocks && !Waives(Exemption.WrongClock, at, at);
+
+    /// <summary>The start of the first clock error that can affect an object created at this time.</summary>
+    public long ClocksAgreeUntil(long created)
+    {
+        lock (_gate)
+        {
+            return !HasExactClocks ? 0 : _faults.GetValueOrDefault(Exemption.ClockError, []).Select(fault => fault.Window)
+                .FirstOrDefault(window => window.Outlasts(created, Exemption.WrongClock))?.From ?? long.MaxValue;
+        }
+    }
 
     /// <summary>Whether an exemption applies now to a node that was talking to one of these peers.</summary>
     public bool Waives(Exemption exemption, string? node = null, params string[] peers) => Waives(exemption, now(), now(), node, peers);
@@ -69,7 +76,7 @@ internal sealed class FaultWindows(Func<long> now)
         }
 
         bool Explains(string kind) => _faults.TryGetValue(kind, out var faults) && faults.Exists(fault =>
-            fault.Window.From <= to && from <= fault.Window.To + (exemption.Seconds * 1e9)
+            fault.Window.From <= to && fault.Window.Outlasts(from, exemption)
             // These shapes also cut links between nodes that they do not name.
             && (kind is "bridge" or "ring" || Reaches(fault.Nodes)));
 
@@ -84,11 +91,20 @@ internal sealed class FaultWindows(Func<long> now)
             return _partitions.Exists(each => each.Window.From < from && to < each.Window.To && each.Side.Contains(one) != each.Side.Contains(other));
     }
 
-    private sealed class Window(Func<long> now) : IDisposable
+    private Window Add(string kind, string[] nodes, Window window)
+    {
+        lock (_gate)
+            _faults[kind] = [.. _faults.GetValueOrDefault(kind, []), (nodes, window)];
+        return window;
+    }
+
+    private sealed class Window(Func<long> now, long aftermath = 0) : IDisposable
     {
         public long From { get; } = now();
 
         public long To { get; private set; } = long.MaxValue;
+
+        public bool Outlasts(long time, Exemption exemption) => time <= To + (aftermath + (exemption.Seconds * 1e9));
 
         public void Dispose() => To = now();
     }

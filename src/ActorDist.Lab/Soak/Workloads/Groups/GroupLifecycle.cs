@@ -91,7 +91,7 @@ internal sealed class GroupLifecycle
         foreach (var call in calls)
         {
             counts.Add("group answers", isWaived: search.GaveUp || !call.IsSettled);
-            counts.Add("group timing", isWaived: search.GaveUp || !_place.Faults.ClocksAgree((long)(call.Call * 1e9)));
+            counts.Add("group timing", isWaived: search.GaveUp || call.Call >= _traffic.ClocksAgreeUntil);
         }
 
         if (search.GaveUp)

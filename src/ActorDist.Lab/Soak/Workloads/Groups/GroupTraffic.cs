@@ -11,13 +11,14 @@ internal sealed class GroupTraffic(WorkloadPlace place, GroupTenant tenant)
 {
     private const int Recent = 6, MostLookups = 8, MostLookupSeconds = 15;
 
+    private readonly long _created = place.Run.Now;
     private readonly Lock _gate = new();
     private readonly ConcurrentQueue<SentOperation> _sent = new();
     private readonly ConcurrentQueue<GroupCall> _reads = new();
 
     public IEnumerable<SentOperation> Unanswered => _sent.Where(each => !each.IsAnswered);
 
-    public double ClocksAgreeUntil => place.Faults.ClocksAgreeUntil / 1e9;
+    public double ClocksAgreeUntil => place.Faults.ClocksAgreeUntil(_created) / 1e9;
 
     public List<GroupCall> Calls() => [.. _sent.Select(each => each.ToCall(Renamed(each.Operation), place.Faults)), .. _reads];
 
@@ -37,7 +38,7 @@ internal sealed class GroupTraffic(WorkloadPlace place, GroupTenant tenant)
         SentOperation sent;
         lock (_gate)
         {
-            operation ??= new GroupGenerator(client.Random, Calls(), tenant, client.ClocksAgree).Draw();
+            operation ??= new GroupGenerator(client.Random, Calls(), tenant, tenant.Now < ClocksAgreeUntil).Draw();
             _sent.Enqueue(sent = new($"{tenant.Name}-{_sent.Count}", operation, tenant.Now) { PolicyByName = client.Any(true, false) });
         }
 
