@@ -17,6 +17,3 @@ sed "s|'@marijn/find-cluster-break'|'./find-cluster-break.js'|" @codemirror/stat
 cp @codemirror/state/LICENSE "$page/Vendor/codemirror-state.LICENSE.txt"
 cp @marijn/find-cluster-break/src/index.js "$page/Vendor/find-cluster-break.js"
 cp @marijn/find-cluster-break/LICENSE "$page/Vendor/find-cluster-break.LICENSE.txt"
-sed "s|'../util/yield.js'|'./jsdiff-yield.js'|" diff/libesm/diff/base.js >"$page/Vendor/jsdiff.js"
-cp diff/libesm/util/yield.js "$page/Vendor/jsdiff-yield.js"
-cp diff/LICENSE "$page/Vendor/jsdiff.LICENSE.txt"

@@ -57,6 +57,10 @@ public readonly struct VectorClock : IEquatable<VectorClock>
         return new VectorClock(sorted);
     }
 
+    /// <summary>Like the indexer, but by binary search, for clocks with many entries.</summary>
+    internal ulong Search(Origin origin) =>
+        Entries[~Entries.BinarySearch(new Dot(origin, 0))..] is [var entry, ..] && entry.Origin == origin ? entry.Counter : 0;
+
     /// <summary>Wraps entries that are already sorted and have distinct origins.</summary>
     internal static VectorClock OfSorted(Dot[] entries) => new(entries);
 

@@ -14,6 +14,8 @@ public static class CrdtEncoding
         writer.Byte(Format);
         writer.Byte((byte)T.Kind);
         state.Write(writer);
+        if (state is IHasAddedFields<T> extended)
+            writer.Added(extended.Added);
         return writer.ToArray();
     }
 
@@ -30,6 +32,8 @@ public static class CrdtEncoding
         if (kind != T.Kind)
             throw new FormatException($"CRDT: a {kind}, not a {T.Kind}");
         var state = T.Read(ref reader);
+        if (state is IHasAddedFields<T> extended && reader.Added() is { Count: > 0 } fields)
+            state = extended.With(fields);
         reader.End($"{kind}");
         return state;
     }

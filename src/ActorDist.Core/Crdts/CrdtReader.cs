@@ -105,6 +105,8 @@ public ref struct CrdtReader
     /// <summary>Fails unless everything was read.</summary>
     public readonly void End(string what) => _reader.End(what);
 
+    internal AddedFields Added() => _reader.Remaining == 0 ? default : AddedFields.Read(ref _reader, _buffer.ToArray());
+
     /// <summary>Fails unless the second comes after the first.</summary>
     internal static void RequireOrder<T>(T before, T after, string field)
         where T : IComparable<T>

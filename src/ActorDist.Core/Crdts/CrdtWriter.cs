@@ -82,4 +82,11 @@ public sealed class CrdtWriter
         foreach (var value in values)
             value.Write(this);
     }
+
+    internal void Added(AddedFields fields)
+    {
+        var writer = new SpanWriter(_buffer.GetSpan(fields.EncodedLength));
+        fields.WriteTo(ref writer);
+        _buffer.Advance(writer.Length);
+    }
 }

@@ -48,6 +48,10 @@ public sealed class DocumentRoutesSpec : IAsyncLifetime
     [InlineData("""{"revision": "9f0c.12", "index": 99999999999, "delete": 1, "insert": "x", "session": "a1"}""")]
     [InlineData("""{"revision": "9f0c.12", "index": 3, "delete": 1, "insert": "\ud83d", "session": "a1"}""")]
     [InlineData("""{"revision": "twelve", "index": 3, "delete": 1, "insert": "x", "session": "a1"}""")]
+    [InlineData("""{"revision": "9.1", "index": 3, "delete": 0, "insert": "x", "session": "a1", "id": "?:1"}""")]
+    [InlineData("""{"revision": "9.1", "index": 3, "delete": 0, "insert": "x", "session": "a1", "id": "AAAAAAAAAAAAAAAAAAAAAAE:1"}""")]
+    [InlineData("""{"revision":"9.1","index":3,"delete":0,"insert":"x","session":"a1","id":"AAAAAAAAAAAAAAAAAAAAAICAgICAgICAgAE:0"}""")]
+    [InlineData("""{"revision":"9.1","index":3,"delete":1,"insert":"x","session":"a1","id":"AAAAAAAAAAAAAAAAAAAAAICAgICAgICAgAE:1"}""")]
     [InlineData("null")]
     [InlineData("")]
     public async Task Should_refuse_a_body_that_is_no_edit(string body)

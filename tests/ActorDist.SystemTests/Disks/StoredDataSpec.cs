@@ -135,16 +135,22 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
             using var http = new KeyedDoor(finalized.Nodes);
             await http.OnceAsync(
                 "PUT", "v1.0/other/groups/web/config", """{"metadata":{},"name":"www","cooldown":0,"minEntities":0,"maxEntities":5}""");
+            await http.OnceAsync("POST", "v1/crdts/text/note", $$"""{"act":"edit","insert":"{{new string('x', 150_000)}}"}""");
+            await http.OnceAsync("POST", "v1/crdts/text/note", """{"act":"edit","delete":149999}""");
             await finalized.PbmAsync(finalized.Nodes[0], "backup", "create", "-f", files["all"]);
         }
 
         await StartAsync("fd468a0a");
-        string[] restore = ["backup", "restore", "-f", files["all"], "--prefix", "autoscale-"];
+        string[] restore = ["backup", "restore", "-f", files["all"], "--prefix"];
         using var pbm = await PbmSocket.ConnectAsync(Home.Nodes[0].Spec.PbmPort, Cancellation);
-        Assert.Matches("Nothing was restored.*finalize-upgrade", (await pbm.RunAsync(restore, isStreaming: false, Cancellation)).Text);
+        foreach (var prefix in (string[])["autoscale-", "crdt/text/"])
+        {
+            var reply = await pbm.RunAsync([.. restore, prefix], isStreaming: false, Cancellation);
+            Assert.Matches("Nothing was restored.*finalize-upgrade", reply.Text);
+        }
 
         await Cluster.PbmAsync(Home.Nodes[0], "cluster", "finalize-upgrade");
-        await Cluster.PbmAsync(Home.Nodes[0], restore);
+        await Cluster.PbmAsync(Home.Nodes[0], [.. restore, "autoscale-", "--prefix", "crdt/text/"]);
     }
 
     private async Task StartAsync(string release)

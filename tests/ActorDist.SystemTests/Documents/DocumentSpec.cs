@@ -97,8 +97,6 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await Browser.PictureAsync(one, "document-elsewhere");
         await new ClusterControl(Home).StartAsync("n2", new Progress<string>(), Cancellation);
         await BothShowAsync("<send 250 euros\nend>!");
-        Assert.Contains("old euros", await one.InnerTextAsync("#lost-insert"), StringComparison.Ordinal);
-        await one.ClickAsync("#lost-dismiss");
 
         await one.PressAsync("#text", "Control+z");
         await BothShowAsync("<send 250\nend>!");
@@ -111,6 +109,17 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await Browser.PictureAsync(one, "document-rejected");
         await one.PressAsync("#text", "Control+z");
         await BothShowAsync("<send 250 euros\nend>!");
+
+        // The node never gets this insertion before its restart, and a colleague makes the same one.
+        await one.RouteAsync("**/edits", route => route.AbortAsync());
+        await one.RunAndWaitForRequestAsync(() => ReplaceAsync(one, "!", "!?"), "**/edits");
+        await Home.Node("n2").KillAsync(Cancellation);
+        await one.UnrouteAsync("**/edits");
+        await ReplaceAsync(other, "!", "!?");
+        await new ClusterControl(Home).StartAsync("n2", new Progress<string>(), Cancellation);
+        await BothShowAsync("<send 250 euros\nend>!??");
+        await ReplaceAsync(other, "send", "lend");
+        await BothShowAsync("<lend 250 euros\nend>!??");
         Assert.All(browser.Complaints.Concat(second.Complaints), complaint => Assert.Matches("net::ERR_|status of", complaint));
 
         async Task BothShowAsync(string text)

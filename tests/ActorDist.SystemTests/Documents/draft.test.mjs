@@ -20,10 +20,12 @@ const [{ Draft }, { Outbox }, { apply, difference }] =
 const at = (index, deleted, insert = '') => ({ index, delete: deleted, insert });
 const spliced = (text, splice) => text.slice(0, splice.index) + splice.insert + text.slice(splice.index + splice.delete);
 const reply = (status, body) => ({ status, json: async () => body });
+const change = (splice, author = 'other') => ({ revision: '0.1', splices: [splice], ids: [`${author}:1:${splice.insert.length}`] });
+const outboxOf = (draft, post) => new Outbox(draft, post, () => draft.refresh());
 
 function opened(text, ...typed) {
   const draft = new Draft();
-  draft.takeText('0', text);
+  draft.takeText({ revision: '0.0', text, ids: [`first:1:${text.length}`], author: 'me' });
   for (const splice of typed) draft.type(splice);
   return draft;
 }
@@ -32,34 +34,87 @@ function seeded(seed) {
   return bound => Math.floor((seed = Math.imul(seed, 1664525) + 1013904223 >>> 0) / 2 ** 32 * bound);
 }
 
-/**
- * Three editors on links that delay, reorder and lose requests and replies. Every typed character is unique.
- * The missed edits have their deleted text blanked, and either one origin per editor or one for all.
- */
-async function simulate(seed, sharesOrigin) {
+/** A node whose disk can stall. A restart then loses the latest edits, which a peer may bring back later. */
+class Node {
+  editors = [];
+  isStalled = false;
+  #epoch = 0;
+  #number = 0;
+  /** Every character, with `inserted` and `deleted` each 'disk', 'memory', 'peer' or undefined. */
+  #all = [];
+
+  get text() { return this.#visible.map(each => each.unit).join(''); }
+
+  get #revision() { return `${this.#epoch}.${this.#number}`; }
+
+  get #visible() { return this.#all.filter(each => Node.#isHere(each.inserted) && !Node.#isHere(each.deleted)); }
+
+  static #isHere(place) { return place === 'disk' || place === 'memory'; }
+
+  edit(edit) {
+    if (!this.#all.some(each => each.id === edit.id && Node.#isHere(each.inserted))) {
+      if (edit.revision !== this.#revision) return reply(409, { outcome: 'stale' });
+      const [visible, [author, first]] = [this.#visible, edit.id?.split(':') ?? []];
+      const added = edit.insert.split('').map((unit, i) => {
+        const id = `${author}:${+first + i}`;
+        return { ...this.#all.find(each => each.id === id), id, unit, inserted: 'memory' };
+      });
+      for (const each of visible.slice(edit.index, edit.index + edit.delete)) each.deleted = 'memory';
+      this.#all = this.#all.filter(each => !added.some(({ id }) => id === each.id));
+      this.#all.splice(this.#all.indexOf(visible[edit.index - 1]) + 1, 0, ...added);
+      this.#publish(visible);
+    }
+    if (this.isStalled) return reply(503, { outcome: 'unknown' });
+    this.#move('memory', 'disk');
+    return reply(200, { outcome: 'accepted', revision: this.#revision });
+  }
+
+  restart(survivesOn) {
+    this.#move('memory', survivesOn);
+    [this.#epoch, this.#number, this.isStalled] = [this.#epoch + 1, 0, false];
+    const whole = { revision: this.#revision, text: this.text, ids: this.#visible.map(each => `${each.id}:1`) };
+    this.editors.forEach((editor, i) => { editor.stream = [draft => draft.takeText({ ...whole, author: `${whole.revision}-${i}` })]; });
+  }
+
+  gossip() {
+    const visible = this.#visible;
+    this.#move('peer', 'memory');
+    this.#publish(visible);
+  }
+
+  #move(from, to) {
+    for (const each of this.#all) for (const fact of ['inserted', 'deleted']) if (each[fact] === from) each[fact] = to;
+  }
+
+  #publish(before) {
+    const after = this.#visible;
+    const added = after.filter(each => !before.includes(each));
+    const splices = [
+      ...before.flatMap((each, i) => (after.includes(each) ? [] : [at(i, 1)])).reverse(),
+      ...added.map(each => at(after.indexOf(each), 0, each.unit))];
+    this.#number++;
+    const event = { revision: this.#revision, splices, ids: added.map(each => `${each.id}:1`) };
+    for (const { stream } of this.editors) stream.push(draft => draft.takeChange(event));
+  }
+}
+
+/** Three editors on links that delay, reorder and lose requests and replies. Every typed character is unique. */
+async function simulate(seed, losesWrites) {
   const random = seeded(seed);
-  const node = { text: '', revision: 0, log: [] };
+  const node = new Node();
   const [typed, deleted, screens, network] = [[], new Set(), new Set(), []];
   let isFaulty = true;
-  const editors = [0, 1, 2].map(() => {
-    const editor = { draft: opened(''), stream: [] };
-    editor.outbox = new Outbox(editor.draft, edit => new Promise((resolve, reject) => {
+  const editors = node.editors = [0, 1, 2].map(() => {
+    const draft = new Draft();
+    const outbox = outboxOf(draft, edit => new Promise((resolve, reject) => {
       const fault = isFaulty && ['timeout', 'lost'][random(8)];
       if (fault) network.push(reject);
-      if (fault === 'lost') return;
-      network.push(() => {
-        const isCurrent = edit.revision === `${node.revision}`;
-        if (isCurrent) {
-          node.text = spliced(node.text, edit);
-          node.revision++;
-          node.log.push({ ...edit, editor });
-          for (const each of editors) each.stream.push(draft => draft.takeChange(`${+edit.revision + 1}`, [edit], each === editor));
-        }
-        network.push(() => resolve(isCurrent ? reply(200, { outcome: 'accepted' }) : reply(409, { outcome: 'stale' })));
-      });
+      if (fault !== 'lost') network.push(() => network.push(resolve.bind(null, node.edit(edit))));
     }));
-    return editor;
+    return { draft, outbox };
   });
+  node.restart('disk');
+  for (const { draft, stream } of editors) stream.shift()(draft);
 
   function type({ draft }) {
     const characters = [...draft.text];
@@ -69,25 +124,15 @@ async function simulate(seed, sharesOrigin) {
     draft.type(difference(draft.text, characters.join('')));
   }
 
-  /** The node forgets its revisions. */
-  function restart() {
-    const revision = `${++node.revision}`;
-    const stored = text => text.replace(/./gu, each => (node.text.includes(each) ? each : ' '.repeat(each.length)));
-    for (const editor of editors) {
-      const missed = node.log.filter(edit => +edit.revision >= +editor.draft.revision)
-        .map(edit => ({ ...edit, insert: stored(edit.insert) }));
-      const firstIsLocal = Boolean(missed[0]?.insert) && (sharesOrigin || missed[0].editor === editor);
-      editor.stream = [draft => draft.takeMissed(revision, missed, firstIsLocal)];
-    }
-  }
-
   for (let step = 0; isFaulty || network.length > 0 || editors.some(each => each.stream.length > 0 || !each.draft.isSaved); step++) {
     assert.ok(step < 20_000, 'the editors never finish saving');
     isFaulty = step < 250;
     const editor = editors[random(3)];
     const isOffline = isFaulty && editor === editors[Math.floor(step / 40) % 4];
     if (isFaulty && random(5) === 0) type(editor);
-    if (isFaulty && random(80) === 0) restart();
+    if (isFaulty && random(80) === 0) node.restart(losesWrites ? [undefined, 'peer'][random(2)] : 'disk');
+    node.isStalled = isFaulty && node.isStalled !== (random(40) === 0);
+    if (step === 250 || isFaulty && random(40) === 0) node.gossip();
     screens.add(editor.draft.text);
     if (isOffline) continue;
     if (editor.stream.length > 0) assert.equal(apply(editor.draft.text, editor.stream.shift()(editor.draft)), editor.draft.text);
@@ -98,13 +143,18 @@ async function simulate(seed, sharesOrigin) {
 
   for (const { draft } of editors) assert.equal(draft.text, node.text);
   assert.deepEqual([...node.text].sort(), typed.filter(each => !deleted.has(each)).sort());
-  for (const screen of screens) {
+  // Two editors whose lost insertions were adjacent can resend them in either order.
+  for (const screen of losesWrites ? [] : screens) {
     assert.deepEqual([...node.text].filter(each => screen.includes(each)), [...screen].filter(each => !deleted.has(each)));
   }
 }
 
 test('every character that was not deleted is stored once, in the order that each editor saw', async () => {
-  for (let seed = 1; seed <= 600; seed++) await assert.doesNotReject(simulate(seed, seed > 300), `seed ${seed}`);
+  for (let seed = 1; seed <= 600; seed++) await assert.doesNotReject(simulate(seed, false), `seed ${seed}`);
+});
+
+test('every character that was not deleted is stored once, even if restarts lose edits that editors and peers saw', async () => {
+  for (let seed = 1; seed <= 300; seed++) await assert.doesNotReject(simulate(seed, true), `seed ${seed}`);
 });
 
 test('concurrent edits of one place both take effect', () => {
@@ -121,83 +171,52 @@ test('concurrent edits of one place both take effect', () => {
     ['abcd', at(0, 4), at(1, 2), ''],
   ]) {
     const draft = opened(text, own);
-    draft.takeChange('1', [other], false);
+    draft.takeChange(change(other));
     assert.equal(draft.text, expected);
   }
 });
 
-test('after a restart, the missed edits tell whether the edit in flight was applied', () => {
-  for (const [own, missed, firstIsLocal, expected] of [
-    [at(1, 0, 'XY'), [], false, 'aXYa'],
-    [at(1, 0, 'XY'), [at(1, 0, 'XY')], false, 'aXYXYa'],
-    [at(1, 0, 'XY'), [at(1, 0, 'XYZ')], true, 'aXYZa'],
-    [at(1, 0, 'XY'), [at(1, 0, '  '), at(1, 2)], true, 'aa'],
-    [at(1, 0, 'XY'), [at(1, 0, ' Y'), at(1, 1)], true, 'aYa'],
-    [at(1, 0, 'XY'), [at(1, 0, '  ')], true, 'aXY  a'],
-    [at(1, 0, 'XY'), [at(1, 0, 'X')], true, 'aXYXa'],
-    [at(1, 0, 'XY'), [at(0, 0, 'XY')], true, 'XYaXYa'],
-    [at(1, 1), [at(1, 1)], false, 'a'],
-    [at(1, 1), [at(0, 1)], false, ''],
+test("after a restart, the edit in flight is told from a colleague's identical one", async () => {
+  for (const [own, text, ids, expected] of [
+    [at(1, 0, 'XY'), 'aa', 'first:1:2', 'aXYa'],
+    [at(1, 0, 'XY'), 'aXYa', 'first:1:1 other:1:2 first:2:1', 'aXYXYa'],
+    [at(1, 0, 'XY'), 'aXYa', 'first:1:1 me:1:2 first:2:1', 'aXYa'],
+    [at(1, 0, 'XY'), 'aYa', 'first:1:1 me:2:1 first:2:1', 'aYa'],
+    [at(1, 1), 'a', 'first:1:1', 'a'],
+    [at(1, 1), 'a', 'first:2:1', ''],
   ]) {
     const draft = opened('aa', own);
-    draft.next();
-    draft.takeMissed('1', missed, firstIsLocal);
-    assert.deepEqual([draft.text, draft.isSaved], [expected, missed.reduce(spliced, 'aa') === expected]);
+    await outboxOf(draft, async () => reply(503, { outcome: 'unknown' })).send();
+    draft.takeText({ revision: '1.0', text, ids: ids.split(' '), author: 'new' });
+    assert.equal(draft.text, expected);
   }
 });
 
-test("an insertion that cannot be told from a colleague's is shown to the user", () => {
-  for (const [missed, outcome, expected] of [
-    [[at(1, 0, '   '), at(1, 3)], undefined, ['XY']],
-    [[at(1, 0, 'X '), at(2, 1)], undefined, ['XY']],
-    [[at(1, 0, 'XYZ')], undefined, ['XY']],
-    [[at(1, 0, '  '), at(1, 2)], 'accepted', []],
-    [[at(1, 0, 'XY'), at(0, 0, 'Z')], undefined, ['XY']],
-    [[at(1, 0, 'Z')], undefined, []],
-    [[], undefined, []],
-  ]) {
-    const draft = opened('aa', at(1, 0, 'XY'));
-    draft.next().outcome = outcome;
-    draft.takeMissed('1', missed, true);
-    assert.deepEqual(draft.doubtful, expected);
-  }
-});
-
-test('typing survives if the node lacks the version that the editor saw', () => {
-  const draft = opened('pay 100 coins soon', at(8, 0, 'new '));
-  draft.next();
-  draft.takeText('1', 'Pay 100 coins');
-  assert.deepEqual([draft.text, draft.isSaved, draft.doubtful], ['Pay 100 new coins', false, ['new ']]);
-});
-
-test("an edit that timed out is not mistaken for a colleague's identical one", async () => {
-  const draft = opened('a', at(1, 0, 'b'));
-  await new Outbox(draft, async () => reply(503, { outcome: 'unknown' })).send();
-  draft.takeChange('1', [at(1, 0, 'b')], false);
-  assert.deepEqual([draft.text, draft.isSaved], ['abb', false]);
-});
-
-test('an insertion that the node has only in memory is kept for the user', async () => {
-  const draft = opened('a', at(1, 0, 'b'));
-  await new Outbox(draft, async () => draft.takeChange('1', [at(1, 0, 'b')], true) && reply(503, { outcome: 'unknown' })).send();
-  draft.takeText('2', 'a');
-  assert.deepEqual(draft.doubtful, ['b']);
+test('an insertion that the node had only in memory is resent in its place, with a new ID only if the node asks', async () => {
+  const [draft, posted] = [opened('ac', at(1, 0, 'b')), []];
+  await outboxOf(draft, async () => draft.takeChange(change(at(1, 0, 'b'), 'me')) && reply(503, { outcome: 'unknown' })).send();
+  assert.equal(draft.isSaved, false);
+  draft.takeText({ revision: '1.0', text: '<ac', ids: ['other:1:1', 'first:1:2'], author: 'new' });
+  const outbox = outboxOf(draft, async edit => posted.push(edit) && reply(409, { error: 'cannot use that id' }));
+  await outbox.send();
+  await outbox.send();
+  assert.deepEqual(posted, ['me:1', 'new:1'].map(id => ({ revision: '1.0', ...at(2, 0, 'b'), id })));
 });
 
 test("undo and redo leave another editor's text alone", () => {
   const draft = opened('one two', at(0, 3, '1'), at(5, 0, ' 3'));
   draft.type(at(7, 0, '4'), true);
-  draft.takeChange('1', [at(4, 0, 'and ')], false);
+  draft.takeChange(change(at(4, 0, 'and ')));
   const texts = ['undo', 'undo', 'undo', 'redo', 'redo'].map(action => draft[action]() && draft.text);
   assert.deepEqual(texts, ['1 and two', 'one and two', null, '1 and two', '1 and two 34']);
 });
 
 test('a rejected paste is reported, deletes nothing and can be undone', async () => {
   const [draft, posted] = [opened('old', at(0, 3, 'huge')), []];
-  const outbox = new Outbox(draft, async edit => posted.push(edit) && reply(413, { error: 'too large' }));
+  const outbox = outboxOf(draft, async edit => posted.push(edit) && reply(413, { error: 'too large' }));
   await outbox.send();
   await outbox.send();
-  assert.deepEqual(posted, [{ revision: '0', ...at(0, 0, 'huge') }]);
+  assert.deepEqual(posted, [{ revision: '0.0', ...at(0, 0, 'huge'), id: 'me:1' }]);
   assert.match(outbox.error, /^too large.*delete some text/);
   draft.undo();
   assert.deepEqual([draft.text, draft.isSaved, outbox.error], ['old', true, '']);

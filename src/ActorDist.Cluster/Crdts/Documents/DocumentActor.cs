@@ -38,7 +38,6 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     private readonly TimeProvider _time = TimeProvider.System;
     private readonly DocumentReaders _readers = new();
     private readonly Queue<Waiting> _waiting = [];
-    private readonly Queue<DocumentVersion> _recentVersions = [];
     private readonly CrdtName _name;
     private readonly ReplicatedDataType _type;
     private readonly ReplicatorKey _key;
@@ -50,7 +49,6 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     private readonly SharedDocument _document = new(BinaryPrimitives.ReadUInt64LittleEndian(RandomNumberGenerator.GetBytes(sizeof(ulong))));
     private readonly DocumentPresence _presence;
     private readonly string _node;
-    private TextState _known = TextState.Empty;
     private Replicated<ReplicatedText>? _taken;
     private Replicated<ReplicatedText>? _latest;
     private UnderWay? _underWay;
@@ -126,8 +124,6 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
 
     private TimeSpan Now => _time.GetElapsedTime(0);
 
-    private DocumentVersion Version => new(NodeOrigin.Of(_context.Node), _document.Version);
-
     private void Open(DocumentProtocol.Open open)
     {
         if (_readers.Count == DocumentPresence.MaxWriters)
@@ -141,12 +137,12 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         _readers.Add(open.Reader, open.Session, open.Events);
         if (open.Seen is { } seen && _document.After(seen) is { } changes)
         {
-            foreach (var (change, version) in changes.Zip(_recentVersions.TakeLast(changes.Count)))
-                _readers.Tell(open.Reader, new DocumentChanged(change) { Version = version });
+            foreach (var change in changes)
+                _readers.Tell(open.Reader, new DocumentChanged(change));
         }
         else
         {
-            _readers.Tell(open.Reader, new DocumentOpened(_document.Revision, _document.Text) { Version = Version, State = _known });
+            _readers.Tell(open.Reader, new DocumentOpened(_document.Revision, _document.Text) { Spans = _document.Visible.Spans });
         }
 
         _presence.Put(open.Session, open.As, index: 0);
@@ -192,7 +188,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
             write.Asker.Tell(Unknown(edit.Session));
         else if (edit.Delete == 0 && edit.Insert.Length == 0)
             write.Asker.Tell(DocumentProtocol.Refused.For(CrdtRefusal.Malformed, "an edit must delete or insert text"));
-        else if (edit.Revision != _document.Revision)
+        else if (edit.Revision != _document.Revision && !edit.IsIn(_document.State.Version))
             write.Asker.Tell(Stale(edit));
         else
             Update(write);
@@ -200,7 +196,8 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
 
     private void Update(Waiting write)
     {
-        var update = new DocumentUpdate(_type, write.Edit, _document.Version, _context);
+        var context = _context with { MayCompactText = ClusterVersion.Get(Context.System).Allows(NodeDescription.WireOfAddedFields) };
+        var update = new DocumentUpdate(_type, write.Edit, _document.State, context);
         _underWay = new UnderWay(write, update);
         _replicator.Tell(new Update(_key, WriteLocal.Instance, Modify, request: update));
         Timers.StartSingleTimer(nameof(Signal.TimeOut), Signal.TimeOut, Patience);
@@ -208,7 +205,8 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         IReplicatedData Modify(IReplicatedData state)
         {
             var next = update.Apply(state);
-            _events.RecordChange(_name, "edit", CrdtLevel.Local);
+            if (!update.IsRepeat)
+                _events.RecordChange(_name, "edit", CrdtLevel.Local);
             return next;
         }
     }
@@ -219,7 +217,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         switch (response)
         {
             case UpdateSuccess:
-                TakeOwn(write.Edit, update.State!);
+                TakeOwn(write.Edit, update);
                 write.Asker.Tell(new DocumentOutcome(DocumentOutcomeKind.Accepted, _document.Revision, Error: null));
                 break;
             case ModifyFailure { Cause: DocumentUpdate.StaleTextException }:
@@ -230,7 +228,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
                 write.Asker.Tell(new DocumentProtocol.Refused(failure.Cause));
                 break;
             default:
-                TakeOwn(write.Edit, update.State!);
+                TakeOwn(write.Edit, update);
                 write.Asker.Tell(new DocumentOutcome(
                     DocumentOutcomeKind.Unknown, _document.Revision, $"{_name} was updated in this node's memory, but could not be written to disk"));
                 break;
@@ -247,15 +245,23 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         Timers.Cancel(nameof(Signal.TimeOut));
         _underWay = null;
         if (_latest is { } latest)
-            TakeElsewhere(latest);
+            Take(latest);
+        _latest = null;
         while (_underWay is null && _waiting.TryDequeue(out var next))
             Begin(next);
     }
 
-    private void TakeOwn(DocumentEdit edit, Replicated<ReplicatedText> state)
+    private void TakeOwn(DocumentEdit edit, DocumentUpdate update)
     {
+        var state = update.State!;
+        if (update.IsRepeat)
+        {
+            Take(state);
+            return;
+        }
+
         _taken = state;
-        Publish(state.State.Known, edit.Session, [_node]);
+        Publish(state.State, edit.Session, [_node]);
         if (edit.Cursor is { } cursor)
             Announce(_presence.Move(edit.Session, cursor));
         _catalogue.Add(_name);
@@ -272,20 +278,14 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     private void Take(Replicated<ReplicatedText> state)
     {
         string[] by = [.. _source.Of(_taken, state).Select(_cluster.NameOf).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
-        (_taken, _latest) = (state, null);
-        Publish(state.State.Known, session: null, by);
+        _taken = state;
+        Publish(state.State, session: null, by);
     }
 
-    private void Publish(TextState state, string? session, IReadOnlyList<string> by)
+    private void Publish(ReplicatedText state, string? session, IReadOnlyList<string> by)
     {
-        _known = state.Merge(_known);
-        if (_document.Take(state, session, by) is not { } change)
-            return;
-        var version = Version;
-        _recentVersions.Enqueue(version);
-        if (_recentVersions.Count > SharedDocument.MaxKept)
-            _recentVersions.Dequeue();
-        _readers.Tell(new DocumentChanged(change) { Version = version });
+        if (_document.Follow(state, session, by) is { } change)
+            _readers.Tell(new DocumentChanged(change));
     }
 
     private void Take(Signal signal)
@@ -307,7 +307,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
             case Signal.TimeOut:
                 // An edit that appeared later would have no session, so its writer would send it again.
                 if (!_underWay!.Update.TryCancel())
-                    TakeOwn(_underWay.Write.Edit, _underWay.Update.State!);
+                    TakeOwn(_underWay.Write.Edit, _underWay.Update);
                 _underWay.Write.Asker.Tell(new DocumentOutcome(
                     DocumentOutcomeKind.Unknown, _document.Revision, $"the replicator did not answer within {Patience.TotalSeconds:0} s"));
                 GoOn();

@@ -1,12 +1,16 @@
+using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Core.Crdts.Documents;
 using Akka.Actor;
+using Akka.Cluster;
 using Akka.Hosting;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
 /// <summary>The document client, which calls this node's document actors.</summary>
-internal sealed class DocumentClient(ICrdts crdts, IRequiredActor<DocumentDirectory> directory, CrdtCatalogue catalogue, CrdtSettings settings) : IDocuments
+internal sealed class DocumentClient(
+    ActorSystem system, ICrdts crdts, IRequiredActor<DocumentDirectory> directory, CrdtCatalogue catalogue, CrdtSettings settings)
+    : IDocuments
 {
     private const string Type = "text";
     private const int MaxLength = 64;
@@ -14,13 +18,17 @@ internal sealed class DocumentClient(ICrdts crdts, IRequiredActor<DocumentDirect
     /// <summary>Longer than the document actor's own timeout.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
+    private uint _authors;
+
+    private UniqueAddress Node => Akka.Cluster.Cluster.Get(system).SelfUniqueAddress;
+
     /// <inheritdoc />
     public async Task<DocumentReader> OpenAsync(
         string name, string session, string writer, DocumentRevision? seen, CancellationToken cancellation)
     {
         await crdts.FindAsync(name, Type, cancellation);
         Check(session, writer);
-        var reader = new DocumentReader(name, directory.ActorRef);
+        var reader = new DocumentReader(name, directory.ActorRef) { Author = NodeOrigin.Author(Node, Interlocked.Increment(ref _authors)) };
         try
         {
             await AskAsync<DocumentProtocol.Done>(reader.Opening(session, writer, seen), cancellation);
@@ -37,8 +45,21 @@ internal sealed class DocumentClient(ICrdts crdts, IRequiredActor<DocumentDirect
     public async Task<DocumentOutcome> EditAsync(string name, DocumentEdit edit, CancellationToken cancellation)
     {
         RequireIndex(edit.Cursor ?? 0, "cursor");
-        await catalogue.RequireRoomAsync(new CrdtName(CrdtTypes.Named(Type), name), settings.MaxKeys, cancellation);
-        return await AskAsync<DocumentOutcome>(new DocumentProtocol.Write(name, edit), cancellation);
+        var text = new CrdtName(CrdtTypes.Named(Type), name);
+        await catalogue.RequireRoomAsync(text, settings.MaxKeys, cancellation);
+        try
+        {
+            return await WriteAsync();
+        }
+        catch (CrdtRefusedException refused) when (refused.Reason is CrdtRefusal.Conflict or CrdtRefusal.TooLarge
+            && edit.FirstId is { } id && NodeOrigin.IssuerOf(id.Origin) != NodeOrigin.Of(Node))
+        {
+            // The editor will insert the text again with another ID, which is safe only if no replica has this one.
+            await FetchFromAllAsync(text, cancellation);
+            return await WriteAsync();
+        }
+
+        Task<DocumentOutcome> WriteAsync() => AskAsync<DocumentOutcome>(new DocumentProtocol.Write(name, edit), cancellation);
     }
 
     /// <inheritdoc />
@@ -47,6 +68,18 @@ internal sealed class DocumentClient(ICrdts crdts, IRequiredActor<DocumentDirect
         Check(session, writer);
         RequireIndex(index, "index");
         return AskAsync<DocumentProtocol.Done>(new DocumentProtocol.Move(name, session, writer, index), cancellation);
+    }
+
+    private async Task FetchFromAllAsync(CrdtName text, CancellationToken cancellation)
+    {
+        try
+        {
+            await crdts.GetAsync(text, CrdtLevel.All, cancellation);
+        }
+        catch (CrdtRefusedException refused) when (refused.Reason == CrdtRefusal.NotFound)
+        {
+            // All replicas answered, and this is the document's first edit.
+        }
     }
 
     private async Task<T> AskAsync<T>(DocumentProtocol.ILocal message, CancellationToken cancellation)

@@ -1,3 +1,4 @@
+using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Documents;
 
 namespace ActorDist.Cluster.Crdts.Documents;
@@ -9,4 +10,10 @@ namespace ActorDist.Cluster.Crdts.Documents;
 /// <param name="Insert">The text to insert.</param>
 /// <param name="Session">The editing session.</param>
 /// <param name="Cursor">The new cursor position, or null if it has not moved.</param>
-public sealed record DocumentEdit(DocumentRevision Revision, int Index, int Delete, string Insert, string Session, int? Cursor);
+public sealed record DocumentEdit(DocumentRevision Revision, int Index, int Delete, string Insert, string Session, int? Cursor)
+{
+    /// <summary>The ID of the first inserted character. An insertion with an ID applies once, even if it is resent.</summary>
+    internal Dot? FirstId { get; init; }
+
+    internal bool IsIn(VectorClock version) => FirstId is { } id && version.Contains(id);
+}

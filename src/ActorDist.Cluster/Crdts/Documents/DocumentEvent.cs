@@ -9,16 +9,15 @@ public abstract record DocumentEvent;
 /// <summary>The full text, sent to a reader that is new or has missed too many changes.</summary>
 public sealed record DocumentOpened(DocumentRevision Revision, string Text) : DocumentEvent
 {
-    internal DocumentVersion? Version { get; init; }
+    internal IReadOnlyList<TextSpan> Spans { get; init; } = [];
 
-    /// <summary>The text's operations, so that a reader can compute its <see cref="MissedEdits"/> outside the actor.</summary>
-    internal TextState State { get; init; } = TextState.Empty;
+    internal string[] FormatIds() => CharacterIds.Format(Spans.Select(span => span.Ids));
 }
 
 /// <summary>The text changed. A reader also receives its own edits.</summary>
 public sealed record DocumentChanged(DocumentChange Change) : DocumentEvent
 {
-    internal DocumentVersion? Version { get; init; }
+    internal string[] FormatIds() => CharacterIds.Format(Change.Inserted);
 }
 
 /// <summary>The sessions that have the document open, including the reader's own.</summary>

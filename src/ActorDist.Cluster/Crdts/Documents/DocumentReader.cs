@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using ActorDist.Core.Clocks;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Documents;
@@ -21,6 +22,9 @@ public sealed class DocumentReader : IDisposable
     /// completes and the document must be reopened.
     /// </summary>
     public ChannelReader<DocumentEvent> Events => _events.Reader;
+
+    /// <summary>An unused origin for the IDs of this reader's insertions.</summary>
+    internal Origin Author { get; init; }
 
     /// <inheritdoc />
     public void Dispose() => _directory.Tell(new DocumentProtocol.Close(_document, _id), ActorRefs.NoSender);

@@ -1,18 +1,20 @@
 using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
-using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Text;
 using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
 /// <summary>An edit that the replicator applies only if the text is still at the version that the writer saw.</summary>
-internal sealed class DocumentUpdate(ReplicatedDataType type, DocumentEdit edit, VectorClock seen, ChangeContext context)
+internal sealed class DocumentUpdate(ReplicatedDataType type, DocumentEdit edit, ReplicatedText seen, ChangeContext context)
 {
     private int _decided;
 
     /// <summary>The edited text, or the current text if the edit was stale. Null until the replicator runs the update.</summary>
     public Replicated<ReplicatedText>? State { get; private set; }
+
+    /// <summary>Whether the text already had the edit. The replicator then only confirms that it is on disk.</summary>
+    public bool IsRepeat { get; private set; }
 
     /// <summary>Applies the edit. Runs inside the replicator.</summary>
     /// <exception cref="StaleTextException">The text has changes that the writer has not seen.</exception>
@@ -21,13 +23,16 @@ internal sealed class DocumentUpdate(ReplicatedDataType type, DocumentEdit edit,
     public IReplicatedData Apply(IReplicatedData? state)
     {
         var before = (Replicated<ReplicatedText>?)state ?? Replicated<ReplicatedText>.Empty;
-        if (before.State.Known.Version != seen)
+        IsRepeat = edit.IsIn(before.State.Version);
+        if (IsRepeat)
+            return State = before;
+        if (before.State.Version != seen.Version || before.State.Checkpoint.Id != seen.Checkpoint.Id)
         {
             State = before;
             throw new StaleTextException();
         }
 
-        var change = new CrdtChange("edit") { Index = edit.Index, Delete = edit.Delete, Insert = edit.Insert };
+        var change = new CrdtChange("edit") { Index = edit.Index, Delete = edit.Delete, Insert = edit.Insert, FirstId = edit.FirstId };
         State = (Replicated<ReplicatedText>)type.Change(before, change, context);
         return TryDecide() ? State : throw new OperationCanceledException("the edit timed out");
     }

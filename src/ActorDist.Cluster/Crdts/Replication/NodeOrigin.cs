@@ -13,6 +13,10 @@ namespace ActorDist.Cluster.Crdts.Replication;
 /// </summary>
 internal static class NodeOrigin
 {
+    // Epochs from 2^63 belong to editors, in one block per UID.
+    private const ulong FirstAuthor = 1UL << 63;
+    private const ulong AuthorsPerUid = 1UL << 31;
+
     /// <summary>Returns the origin of a node incarnation. Every node computes the same value.</summary>
     public static Origin Of(UniqueAddress node)
     {
@@ -22,4 +26,12 @@ internal static class NodeOrigin
         // Add 1 because epochs start at 1 and a UID may be 0.
         return new Origin(replica, (ulong)(uint)node.Uid + 1);
     }
+
+    /// <summary>Returns the origin that a node incarnation issues to one editor of a document.</summary>
+    public static Origin Author(UniqueAddress node, uint number) =>
+        Of(node) with { Epoch = FirstAuthor + ((uint)node.Uid * AuthorsPerUid) + (number % AuthorsPerUid) };
+
+    /// <summary>Returns the origin of the incarnation that issued an author. A node's own origin is returned unchanged.</summary>
+    public static Origin IssuerOf(Origin origin) =>
+        origin.Epoch < FirstAuthor ? origin : origin with { Epoch = ((origin.Epoch - FirstAuthor) / AuthorsPerUid) + 1 };
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts;
 
 namespace ActorDist.Cluster.Crdts.Types;
@@ -41,6 +42,12 @@ public sealed record CrdtChange(string Act)
 
     /// <summary>Whether the update comes from a backup. It then replaces no value, and the size limit does not apply.</summary>
     internal bool IsRestored { get; init; }
+
+    /// <summary>The ID of the first inserted character, if an editor chose it.</summary>
+    internal Dot? FirstId { get; init; }
+
+    /// <summary>Whether a first attempt at this text edit exceeded the size limit.</summary>
+    internal bool WasTooLarge { get; init; }
 
     /// <summary>The amount, for operations that reject a negative one.</summary>
     internal ulong Amount => By is null ? 1 : By >= 0 ? (ulong)By : throw Refused($"'by' must not be negative; it is {By}. Use inc to add and dec to subtract.");

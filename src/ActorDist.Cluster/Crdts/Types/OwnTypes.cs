@@ -8,7 +8,6 @@ using ActorDist.Core.Crdts.Graphs;
 using ActorDist.Core.Crdts.Maps;
 using ActorDist.Core.Crdts.Registers;
 using ActorDist.Core.Crdts.Sets;
-using ActorDist.Core.Crdts.Text;
 
 namespace ActorDist.Cluster.Crdts.Types;
 
@@ -18,7 +17,7 @@ internal static class OwnTypes
     /// <summary>The number of replicator keys per set. With 100,000 short elements, each holds about 65 KB.</summary>
     public const int SetParts = 64;
 
-    public static IEnumerable<CrdtType> All => [.. Registers, .. Flags, .. Sets, .. Counters, .. Graphs, Map, Text];
+    public static IEnumerable<CrdtType> All => [.. Registers, .. Flags, .. Sets, .. Counters, .. Graphs, Map, new TextType()];
 
     private static IEnumerable<CrdtType> Registers =>
     [
@@ -216,15 +215,6 @@ internal static class OwnTypes
         states => Fields(states[0].Store),
         (state, json) => json.Of(state, StateJson.Of(state.Store, json.Of)),
         state => state.Context.Clock);
-
-    private static CrdtType Text => new StateType<ReplicatedText>(
-        "text",
-        "collaborative text; concurrent insertions do not interleave",
-        ["edit"],
-        (state, origin, change, _) => state.Edit(origin, change.Index ?? 0, change.Delete ?? 0, change.Insert ?? ""),
-        states => JsonValue.Create(states[0].Value),
-        (state, json) => new JsonObject { ["operations"] = json.Of(state.Known.Version), ["waiting"] = state.Waiting.Count },
-        state => state.Known.Version);
 
     /// <summary>
     /// Applies a bounded counter update and returns the whole state as its delta. Otherwise a decrement could arrive before the increment

@@ -18,7 +18,7 @@ namespace ActorDist.Cluster.Crdts.Types;
 /// <param name="raw">Renders the internal state as JSON.</param>
 /// <param name="progress">Returns the state's per-origin counters.</param>
 /// <param name="parts">The number of replicator keys per CRDT.</param>
-internal sealed class StateType<T>(
+internal class StateType<T>(
     string name,
     string description,
     IReadOnlyList<string> acts,
@@ -56,7 +56,7 @@ internal sealed class StateType<T>(
         }
 
         if (next.MaxEncodedLength > context.MaxBytes)
-            RequireSize(next.EncodedLength, context.MaxBytes, () => ((Replicated<T>)part).EncodedLength);
+            RequireSize(CountedBytes(next), context.MaxBytes, () => CountedBytes((Replicated<T>)part));
         return next;
     }
 
@@ -82,6 +82,9 @@ internal sealed class StateType<T>(
         var clock = progress(data.State);
         return data.ChangedBy.ToDictionary(node => node, node => clock[NodeOrigin.Of(node)]);
     }
+
+    /// <summary>The bytes that count against the size limit.</summary>
+    protected virtual int CountedBytes(Replicated<T> part) => part.EncodedLength;
 
     private static T StateOf(IReplicatedData data) => ((Replicated<T>)data).State;
 }

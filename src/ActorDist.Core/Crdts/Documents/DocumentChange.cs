@@ -1,3 +1,4 @@
+using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Text;
 
 namespace ActorDist.Core.Crdts.Documents;
@@ -9,6 +10,9 @@ namespace ActorDist.Core.Crdts.Documents;
 /// <param name="By">The nodes on which it was written.</param>
 public sealed record DocumentChange(DocumentRevision Revision, IReadOnlyList<TextSplice> Splices, string? Session, IReadOnlyList<string> By)
 {
+    /// <summary>The IDs of the inserted characters that no later splice deletes, in text order.</summary>
+    internal IReadOnlyList<(Dot First, int Length)> Inserted { get; init; } = [];
+
     /// <summary>The size counted against the history limit: inserted UTF-16 units plus an overhead per splice.</summary>
     internal int Weight => Splices.Sum(splice => splice.Inserted.Length + 8);
 }

@@ -16,8 +16,8 @@ public sealed class SharedDocument(ulong epoch)
     /// <summary>Maximum total size of the kept changes, in UTF-16 units plus an overhead per splice.</summary>
     public const int MaxKeptUnits = 256 * 1024;
 
-    private readonly TextDocument _document = new(default);
     private readonly Queue<DocumentChange> _kept = [];
+    private TextDocument _document = new(default);
     private int _keptUnits;
 
     /// <summary>The revision of the text now.</summary>
@@ -29,6 +29,11 @@ public sealed class SharedDocument(ulong epoch)
     /// <summary>The operations that the text is made of.</summary>
     public VectorClock Version => _document.Version;
 
+    /// <summary>The newest state that was taken.</summary>
+    internal ReplicatedText State { get; private set; } = ReplicatedText.Empty;
+
+    internal VisibleText Visible => State.Checkpoint.Translate(_document);
+
     /// <summary>Applies the new operations from a replica's state.</summary>
     /// <param name="state">The replica's state.</param>
     /// <param name="session">The author's session if it is local, or null.</param>
@@ -39,15 +44,7 @@ public sealed class SharedDocument(ulong epoch)
         ArgumentNullException.ThrowIfNull(state);
         List<TextSplice> splices = [];
         state.ApplyTo(_document, splices);
-        if (splices.Count == 0)
-            return null;
-        Revision = Revision.Next;
-        var change = new DocumentChange(Revision, splices, session, by);
-        _kept.Enqueue(change);
-        _keptUnits += change.Weight;
-        while (_kept.Count > MaxKept || _keptUnits > MaxKeptUnits)
-            _keptUnits -= _kept.Dequeue().Weight;
-        return change;
+        return Keep(new DocumentChange(Revision.Next, splices, session, by));
     }
 
     /// <summary>
@@ -58,5 +55,39 @@ public sealed class SharedDocument(ulong epoch)
         if (seen.Epoch != Revision.Epoch || seen.Number > Revision.Number || seen.Number < Revision.Number - _kept.Count)
             return null;
         return [.. _kept.Where(change => change.Revision.Number > seen.Number)];
+    }
+
+    /// <summary>Takes a state that may start from another checkpoint, and reports the IDs of the new characters.</summary>
+    internal DocumentChange? Follow(ReplicatedText state, string? session, IReadOnlyList<string> by)
+    {
+        var before = State;
+        State = state.Merge(before);
+        List<TextSplice> splices = [];
+        IEnumerable<TextSpan> inserted;
+        if (State.Checkpoint.Id == before.Checkpoint.Id)
+        {
+            State.Known.ApplyTo(_document, splices);
+            inserted = splices.Count == 0 ? [] : Visible.After(before.Version);
+        }
+        else
+        {
+            var shown = before.Checkpoint.Translate(_document);
+            _document = State.Known.ToDocument(default);
+            inserted = shown.SplicesTo(Visible, splices);
+        }
+
+        return Keep(new DocumentChange(Revision.Next, splices, session, by) { Inserted = [.. inserted.Select(span => span.Ids)] });
+    }
+
+    private DocumentChange? Keep(DocumentChange change)
+    {
+        if (change.Splices.Count == 0)
+            return null;
+        Revision = change.Revision;
+        _kept.Enqueue(change);
+        _keptUnits += change.Weight;
+        while (_kept.Count > MaxKept || _keptUnits > MaxKeptUnits)
+            _keptUnits -= _kept.Dequeue().Weight;
+        return change;
     }
 }

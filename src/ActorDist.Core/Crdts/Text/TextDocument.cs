@@ -145,6 +145,17 @@ public sealed class TextDocument
     /// <summary>Like <see cref="EncodeInOrder"/>, but without the content of deleted text.</summary>
     internal byte[] EncodeCompact() => TextEncoding.Encode(new SequenceOperations(_sequence) { BlanksDeleted = true }.InOrder());
 
+    /// <summary>The text with the IDs of its characters.</summary>
+    internal IEnumerable<TextSpan> Spans()
+    {
+        var rest = ToString().AsMemory();
+        foreach (var piece in _sequence.VisiblePieces())
+        {
+            yield return new TextSpan(new Dot(_sequence.Agents[piece.Agent].Origin, (ulong)piece.Seq + 1), rest[..piece.Length]);
+            rest = rest[piece.Length..];
+        }
+    }
+
     /// <summary>The operations that a peer at the given version lacks.</summary>
     internal TextBatch Collect(VectorClock known)
     {

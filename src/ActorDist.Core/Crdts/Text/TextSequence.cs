@@ -56,6 +56,19 @@ internal sealed class TextSequence
         }
     }
 
+    /// <summary>The visible pieces in document order.</summary>
+    public IEnumerable<Piece> VisiblePieces()
+    {
+        for (var leaf = _tree.First; leaf is not null; leaf = leaf.Next)
+        {
+            for (var slot = 0; slot < leaf.Count; slot++)
+            {
+                if (leaf.Lengths[slot] > 0)
+                    yield return _pieces[leaf.Handles[slot]];
+            }
+        }
+    }
+
     /// <summary>Returns the index of an origin, adding it if it is new.</summary>
     public int AgentOf(Origin origin)
     {

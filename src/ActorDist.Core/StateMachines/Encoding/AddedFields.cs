@@ -16,6 +16,10 @@ internal readonly record struct AddedFields
     private ImmutableSortedDictionary<ulong, ReadOnlyMemory<byte>> Values =>
         _values ?? ImmutableSortedDictionary<ulong, ReadOnlyMemory<byte>>.Empty;
 
+    public int Count => Values.Count;
+
+    public int EncodedLength => Values.Sum(pair => SpanWriter.SizeOf(pair.Key) + SpanWriter.SizeOfBytes(pair.Value.Length));
+
     /// <summary>A field's value, which is empty if the field is absent.</summary>
     public ReadOnlyMemory<byte> this[AddedField field] => Values.GetValueOrDefault((ulong)field);
 

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using ActorDist.Cluster.Crdts.Documents;
+using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Documents;
 using ActorDist.Node.Http.Description;
 
@@ -23,7 +24,6 @@ public static class DocumentRoutes
                 RouteInput.Query("session", "The ID of the editor session."),
                 RouteInput.Query("as", "The user's display name."),
                 RouteInput.Query("after", "Resumes after this revision."),
-                RouteInput.Query("version", "The last event's version. If the whole text is sent, it comes with the edits since then."),
                 RouteInput.Header(ServerSentEvents.ResumeHeader, "Same as after. Browsers send it when they reconnect."))
         {
             Answer = typeof(DocumentJson.TextChangeBody),
@@ -50,7 +50,12 @@ public static class DocumentRoutes
     {
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.EditBody, MaxBody, "such as " + EditExample)
             ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an edit such as {EditExample}.");
-        var edit = new DocumentEdit(Revision(body.Revision, "revision"), body.Index, body.Delete, body.Insert, body.Session, body.Cursor);
+        var edit = new DocumentEdit(Revision(body.Revision, "revision"), body.Index, body.Delete, body.Insert, body.Session, body.Cursor)
+        {
+            FirstId = body.Id is null ? null : FirstId(body.Id),
+        };
+        if (body is { Id: not null, Delete: not 0 })
+            throw RefusedRequestException.BadRequest("An edit with an id can only insert. Send the deletion separately.");
         // A client disconnect must not cancel the edit.
         var outcome = await documents.EditAsync(Name(http), edit, CancellationToken.None).WaitAsync(http.RequestAborted);
         var status = outcome.Kind switch
@@ -76,45 +81,37 @@ public static class DocumentRoutes
         var query = http.Request.Query;
         var after = ServerSentEvents.Seen(http.Request);
         DocumentRevision? seen = after.Length == 0 ? null : Revision(after, $"after or {ServerSentEvents.ResumeHeader}");
-        var version = query["version"].ToString() is { Length: > 0 } token ? WithValidVersion(() => DocumentVersion.Parse(token)) : null;
         using var reader = await documents.OpenAsync(
             Name(http), query["session"].ToString(), query["as"].ToString(), seen, http.RequestAborted);
-
-        // A browser that reconnects by itself repeats its first URL, whose version is outdated.
-        var missed = version is not null && !http.Request.Headers.ContainsKey(ServerSentEvents.ResumeHeader)
-            && reader.Events.TryPeek(out var first) && first is DocumentOpened opened
-            ? WithValidVersion(() => MissedEdits.Since(version, opened.State))
-            : null;
         await ServerSentEvents.ServeAsync(
-            http, reader.Events.ReadAllAsync(CancellationToken.None), (output, told) => Write(output, told, missed), stopping);
+            http, reader.Events.ReadAllAsync(CancellationToken.None), (output, told) => Write(output, told, reader.Author), stopping);
     }
 
-    private static T WithValidVersion<T>(Func<T> use)
+    private static Dot FirstId(string id)
     {
         try
         {
-            return use();
+            return CharacterIds.Parse(id);
         }
         catch (FormatException)
         {
-            throw RefusedRequestException.BadRequest("version must be a version from this document's change stream.");
+            throw RefusedRequestException.BadRequest($"id must be the change stream's author, a colon and a number from 1; it is '{id}'.");
         }
     }
 
-    private static void Write(IBufferWriter<byte> output, DocumentEvent told, MissedEdits? missed)
+    private static void Write(IBufferWriter<byte> output, DocumentEvent told, Origin author)
     {
         switch (told)
         {
             case DocumentOpened opened:
                 Write(output, opened.Revision, new DocumentJson.TextBody(opened.Revision.ToString(), opened.Text)
                 {
-                    Version = opened.Version?.ToToken(),
-                    Missed = missed?.Splices.Select(DocumentJson.SpliceBody.Of).ToList(),
-                    FirstIsLocal = missed?.FirstIsLocal,
+                    Ids = opened.FormatIds(),
+                    Author = CharacterIds.Format(author),
                 });
                 break;
             case DocumentChanged changed:
-                var body = DocumentJson.TextChangeBody.Of(changed.Change) with { Version = changed.Version?.ToToken() };
+                var body = DocumentJson.TextChangeBody.Of(changed.Change) with { Ids = changed.FormatIds() };
                 Write(output, changed.Change.Revision, body);
                 break;
             case DocumentPresent present:

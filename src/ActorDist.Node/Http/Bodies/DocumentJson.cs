@@ -15,7 +15,14 @@ public static class DocumentJson
     /// <param name="Session">The editor session's ID.</param>
     /// <param name="Cursor">The cursor position after the edit.</param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-    public sealed record EditBody(string Revision, int Index, int Delete, string Insert, string Session, int? Cursor = null);
+    public sealed record EditBody(string Revision, int Index, int Delete, string Insert, string Session, int? Cursor = null)
+    {
+        /// <summary>
+        /// Makes an insertion safe to resend, even after a restart: <c>author:number</c> of its first character. An author's UTF-16 units
+        /// are numbered from 1, without gaps.
+        /// </summary>
+        public string? Id { get; init; }
+    }
 
     /// <summary>The body of POST /v1/documents/{name}/cursors.</summary>
     /// <param name="Session">The editor session's ID.</param>
@@ -30,21 +37,18 @@ public static class DocumentJson
     /// <summary>A stream event with the whole text.</summary>
     public sealed record TextBody(string Revision, string Text)
     {
-        /// <summary>Identifies this text on every node, even after a restart.</summary>
-        public string? Version { get; init; }
+        /// <summary>The permanent IDs of the characters, in runs of the form <c>author:number:length</c>.</summary>
+        public IReadOnlyList<string>? Ids { get; init; }
 
-        /// <summary>The edits after the requested version, if the node has it. Characters that were deleted again may be spaces.</summary>
-        public IReadOnlyList<SpliceBody>? Missed { get; init; }
-
-        /// <summary>Whether the first missed edit is an insertion, and the next edit on the node that issued that version.</summary>
-        public bool? FirstIsLocal { get; init; }
+        /// <summary>A new author for the IDs of this client's insertions.</summary>
+        public string? Author { get; init; }
     }
 
     /// <summary>A stream event with a text change and its origin: a session on this node, or other nodes.</summary>
     public sealed record TextChangeBody(string Revision, IReadOnlyList<SpliceBody> Splices, IReadOnlyList<string> By, string? Session)
     {
-        /// <summary>Identifies this text on every node, even after a restart.</summary>
-        public string? Version { get; init; }
+        /// <summary>The runs of IDs of the inserted characters that no later splice deletes, in text order.</summary>
+        public IReadOnlyList<string>? Ids { get; init; }
 
         /// <summary>Converts a change to its JSON body.</summary>
         public static TextChangeBody Of(DocumentChange change)

@@ -1,7 +1,5 @@
 // @ts-expect-error The untyped library is served from the Vendor folder.
 import { ChangeSet, Text } from './codemirror-state.js';
-// @ts-expect-error The untyped library is served from the Vendor folder.
-import Diff from './jsdiff.js';
 
 // Converts between strings, the node's splices and CodeMirror's change sets. Positions are UTF-16 units.
 
@@ -19,17 +17,11 @@ import Diff from './jsdiff.js';
  * @property {(visit: (from: number, to: number, newFrom: number, newTo: number, insert: object) => void) => void} iterChanges
  */
 
-const compareTimeout = 2000;
-
-// A comparison by letters would find the letters of a deleted sentence in an unrelated new one.
-const words = new Diff();
-words.tokenize = (/** @type {string} */ text) => text.match(/[\p{Cased}\p{N}\p{sc=Arabic}\p{sc=Hebrew}]+ ?|./gsu) ?? [];
-
 /** @type {(text: { length: number }, splices?: Splice[]) => Changes} All positions refer to `text`. */
 export const changesOf = (text, splices = []) =>
   ChangeSet.of(splices.map(each => ({ from: each.index, to: each.index + each.delete, insert: each.insert })), text.length, '\n');
 
-/** @type {(text: string, splices: Splice[]) => Changes} Each splice applies to the result of the one before it. */
+/** @type {(text: { length: number }, splices: Splice[]) => Changes} Each splice applies to the result of the one before it. */
 export const sequenceOf = (text, splices) =>
   splices.reduce((all, splice) => all.compose(changesOf({ length: all.newLength }, [splice])), changesOf(text));
 
@@ -67,24 +59,4 @@ export function difference(from, to, caret = to.length) {
   if (splitsPair(start)) start--;
   matchEnd(shorter - start);
   return { index: start, delete: from.length - end - start, insert: to.slice(start, to.length - end) };
-}
-
-/**
- * Reconstructs the edits between two versions of a text.
- * @param {string} from
- * @param {string} to
- */
-export function compare(from, to) {
-  const parts = words.diff(from, to, { timeout: compareTimeout });
-  if (!parts) return changesOf(from, [difference(from, to)]);
-  const splices = [];
-  let index = 0;
-  for (const { added, removed, value } of parts) {
-    if (added || removed) splices.push({ index, delete: removed ? value.length : 0, insert: added ? value : '' });
-    if (!added) index += value.length;
-  }
-  return changesOf(from, splicesOf(changesOf(from, splices)).map(whole => {
-    const trimmed = difference(from.slice(whole.index, whole.index + whole.delete), whole.insert);
-    return { ...trimmed, index: whole.index + trimmed.index };
-  }));
 }

@@ -1,5 +1,5 @@
 import { request } from './access.js';
-import { compare } from './changes.js';
+import { changesOf, difference } from './changes.js';
 import { Connection } from './connection.js';
 import { DocumentFeed } from './documentfeed.js';
 import { byId, setText } from './dom.js';
@@ -35,14 +35,14 @@ function open() {
   const nameOf = startOwnName(() => tellCursor());
   const box = new TextBox(area, draft, send);
   // The last revision received from this page's node. The draft lags behind it while an input method is composing.
-  let received = { after: '', version: '' };
-  const seen = () => (connection.isElsewhere ? { version: received.version } : received);
+  let after = '';
+  const seen = () => (connection.isElsewhere ? {} : { after });
   const feed = new DocumentFeed(path, session, nameOf, seen, message => {
     const { isElsewhere } = connection;
-    if (message.revision && !isElsewhere) received = { after: message.revision, version: message.version ?? '' };
+    if (message.ids && !isElsewhere) after = message.revision;
     box.whenIdle(() => take(message, isElsewhere));
   });
-  const outbox = new Outbox(draft, edit => post('edits', { ...edit, session, cursor: area.selectionStart }));
+  const outbox = new Outbox(draft, edit => post('edits', { ...edit, session, cursor: area.selectionStart }), () => box.whenIdle(refresh));
   const doors = {
     nodes: new Map(),
     takeOverview(overview) {
@@ -63,6 +63,7 @@ function open() {
   let visible = draft;
   let isListening = false;
   let isDeleted = false;
+  let isNodeOlder = false;
   let present = [];
   let toldCursor = -1;
 
@@ -70,36 +71,39 @@ function open() {
   setText(byId('title'), name);
   setText(byId('object'), `text/${name}`);
   byId('editor').hidden = false;
-  byId('lost-dismiss').onclick = () => {
-    draft.doubtful = [];
-    show();
-  };
-  window.addEventListener('beforeunload', event => { if (!draft.isSaved || draft.doubtful.length > 0) event.preventDefault(); });
+  window.addEventListener('beforeunload', event => { if (!draft.isSaved) event.preventDefault(); });
   setInterval(send, retryInterval);
   followCursor();
   connection.start();
 
   function take(message, isElsewhere) {
+    // After a rollback, the node sends no IDs. The draft waits, because it could not tell which of its edits that node has.
+    if (message.revision && !isElsewhere) isNodeOlder = !message.ids;
     isListening = !isElsewhere;
+    if (message.revision && !message.ids) return show();
     const next = !isElsewhere ? draft : message.text === undefined ? visible : draft.fork();
     let changes;
     if (message.present) present = message.present;
     else if (message.deleted) isDeleted = true;
-    else if (message.splices) changes = next.takeChange(message.revision, message.splices, message.session === session);
+    else if (message.splices) changes = next.takeChange(message);
     else {
-      changes = message.missed
-        ? next.takeMissed(message.revision, message.missed, message.firstIsLocal)
-        : next.takeText(message.revision, message.text);
+      changes = next.takeText(message);
       toldCursor = -1;
     }
-    if (next !== visible) changes = compare(visible.text, next.text);
+    if (next !== visible) changes = changesOf(visible.text, [difference(visible.text, next.text)]);
     visible = next;
     if (changes) box.show(visible.text, changes);
     writers.draw(present, visible.text);
     send();
   }
 
-  function isEditable() { return draft.revision !== '' && !isDeleted && visible === draft; }
+  function refresh() {
+    const changes = draft.refresh();
+    if (visible === draft) box.show(draft.text, changes);
+    send();
+  }
+
+  function isEditable() { return draft.revision !== '' && !isDeleted && !isNodeOlder && visible === draft; }
 
   function isConnected() { return isEditable() && isListening; }
 
@@ -110,6 +114,7 @@ function open() {
 
   function saveState() {
     if (isDeleted) return ['failed', 'Not saved.'];
+    if (isNodeOlder) return ['failed', 'The node was rolled back. Copy any unsaved text and reload the page.'];
     if (!visible.revision) return ['opening', 'Opening …'];
     if (draft.isSaved) return ['kept', 'Saved.'];
     if (!isConnected()) return ['unsent', 'Not saved yet. Keep this page open until its node answers again.'];
@@ -122,8 +127,6 @@ function open() {
     byId('kept').dataset.state = state;
     setText(byId('kept'), sentence);
     setText(byId('refused'), isDeleted ? 'The document was deleted.' : outbox.error);
-    byId('lost-text').hidden = draft.doubtful.length === 0;
-    setText(byId('lost-insert'), draft.doubtful.join('\n'));
     const link = byId('elsewhere');
     link.hidden = !connection.isElsewhere;
     link.href = `${connection.base}/document?${new URLSearchParams({ name })}`;

@@ -12,7 +12,7 @@ export class DocumentFeed {
    * @param path where the document is
    * @param session this page
    * @param nameOf gives what the person is called
-   * @param seen gives the query parameters `after` and `version`
+   * @param seen gives the query parameter `after`
    * @param take called with every message
    */
   constructor(path, session, nameOf, seen, take) {

@@ -1,33 +1,54 @@
-import { apply, changesOf, compare, invert, sequenceOf, splicesOf } from './changes.js';
+import { apply, changesOf, invert, splicesOf } from './changes.js';
+import { changesBetween, identify, patch, textOf } from './characters.js';
 import { UndoStack } from './undo.js';
 
 /** @import { Changes, Splice } from './changes.js' */
-/** @typedef {{ revision: string, splice: Splice, outcome?: 'accepted', isDoubted?: boolean }} Edit */
+/** @import { Character } from './characters.js' */
+/** @typedef {{ author: { name: string, next: number }, characters: Character[], index: number, isOnNode: boolean }} Insertion */
+/** @typedef {{ revision: string, splice: Splice, insertion?: Insertion, deleted: Character[], storedAt?: string }} Edit */
+
+/** @type {(revision: string, earlier?: string) => boolean} */
+const hasReached = (revision, earlier = '') => {
+  const [[epoch, number], [earlierEpoch, earlierNumber]] = [revision.split('.'), earlier.split('.')];
+  return epoch === earlierEpoch && +number >= +earlierNumber;
+};
+
+/** @type {(characters: Character[], changes: Changes) => Character[]} */
+const deletedBy = (characters, changes) => splicesOf(changes).flatMap(each => characters.slice(each.index, each.index + each.delete));
 
 /**
- * One editor's text: a node's text at a revision, then at most one edit in flight, then the unsent changes.
+ * One editor's text: a node's text, then the edits that the node has not confirmed, then the unsent changes.
  *
- * A node applies an edit only at the revision that it names. So an edit can be resent safely, and the next revision tells its outcome.
+ * The editor chooses the IDs of the characters that it inserts, and remembers deletions by ID. So it can resend both safely.
  * An idempotency key would require a majority, and stop typing on the minority side of a partition.
  */
 export class Draft {
   revision = '';
   text = '';
-  /** @type {string[]} The insertions whose outcome is unknown, for the user to check. */
-  doubtful = [];
-  #base = '';
-  /** @type {Edit | null} */
-  #sent = null;
+  #author = { name: '', next: 1 };
+  /** @type {Character[]} */
+  #node = [];
+  /** @type {Insertion | null} */
+  #insertion = null;
+  /** @type {Set<string>} */
+  #deleted = new Set();
+  /** @type {Character[]} The node's text with that insertion and without those IDs. */
+  #base = [];
   #unsent = changesOf('');
+  /** @type {Edit | null} */
+  #sending = null;
+  /** @type {Set<Edit>} Stored edits that the stream may not have shown yet. */
+  #accepted = new Set();
   #undo = new UndoStack();
   #redo = new UndoStack();
 
-  get isSaved() { return !this.#sent && this.#unsent.empty; }
+  get isSaved() { return this.#isConfirmed && this.#unsent.empty; }
 
   /** A copy without undo history, to follow another node. */
   fork() {
     const copy = new Draft();
-    [copy.text, copy.#base, copy.#sent, copy.#unsent] = [this.text, this.#base, this.#sent && { ...this.#sent }, this.#unsent];
+    [copy.text, copy.#node, copy.#base, copy.#unsent] = [this.text, this.#node, this.#base, this.#unsent];
+    [copy.#insertion, copy.#deleted] = [this.#insertion && { ...this.#insertion }, new Set(this.#deleted)];
     return copy;
   }
 
@@ -46,112 +67,125 @@ export class Draft {
 
   redo() { return this.#edit(this.#redo.pop(), this.#undo); }
 
-  /** The edit to send. It stays the same until the revision changes or it is withdrawn. */
+  /** The edit to send. It is a new object whenever it must be sent again for a new revision. */
   next() {
-    if (this.#sent || this.#unsent.empty) return this.#sent;
-    const [first, ...others] = splicesOf(this.#unsent);
-    // A replacement inserts first, so a rejected paste deletes nothing.
-    const splice = first.insert ? { ...first, delete: 0 } : first;
-    const rest = first.insert ? [{ ...first, insert: '' }, ...others] : others;
-    this.#sent = { revision: this.revision, splice };
-    this.#unsent = changesOf(this.#base, rest).map(this.#inFlight);
-    return this.#sent;
+    if (this.isSaved) return null;
+    if (this.#isConfirmed) this.#takeUnsent();
+    return this.#sending ??= this.#firstUnconfirmed();
   }
 
-  /** Returns the edit in flight, which was not applied, to the unsent changes. */
+  /** @param {Edit} edit */
+  isSending(edit) { return edit === this.#sending; }
+
+  /**
+   * Records that an edit is on the node's disk.
+   * @param {Edit} edit
+   * @param {string} revision A revision that includes it.
+   */
+  accept(edit, revision) {
+    edit.storedAt = revision;
+    this.#accepted.add(edit);
+  }
+
+  /** Returns the edit that the node rejected to the unsent changes. */
   withdraw() {
-    this.#unsent = this.#inFlight.compose(this.#unsent);
-    this.#sent = null;
+    if (this.#insertion?.isOnNode) return;
+    for (const { id } of this.#sending?.deleted ?? []) this.#deleted.delete(id);
+    this.#insertion = this.#sending = null;
+    const base = this.#withUnconfirmed();
+    this.#unsent = changesBetween(base, this.#base).compose(this.#unsent);
+    this.#base = base;
   }
 
   /**
    * Takes the next revision, and returns the changes to `text`.
-   * @param {string} revision
-   * @param {Splice[]} splices Each applies to the result of the one before it.
-   * @param {boolean} isOwn Whether the node names this editor as the author.
+   * @param {{ revision: string, splices: Splice[], ids: string[] }} change
    */
-  takeChange(revision, splices, isOwn) {
-    if (isOwn && this.#sent) {
-      this.#confirm();
-      return this.#rebase(revision, changesOf(this.#base));
-    }
-    return this.takeMissed(revision, splices, false);
-  }
+  takeChange({ revision, splices, ids }) { return this.#take(revision, patch(this.#node, splices, ids)); }
 
   /**
-   * Takes edits whose authors are unknown, and returns the changes to `text`.
-   * @param {string} revision
-   * @param {Splice[]} splices Each applies to the result of the one before it.
-   * @param {boolean} firstIsLocal Whether the first is the next edit on this editor's node. No other can be the edit in flight.
+   * Takes the whole text, and returns the changes to `text`. The node may have restarted and lost unconfirmed edits.
+   * @param {{ revision: string, text: string, ids: string[], author: string }} whole
    */
-  takeMissed(revision, splices, firstIsLocal) {
-    const others = firstIsLocal ? this.#afterOwnInsertion(splices) : null;
-    // The CRDT records nodes, not users, so another user may have typed the matching text.
-    if (others) this.doubt(this.#sent);
-    // A deletion is always withdrawn. Rebasing drops it if its text is gone.
-    if (others) this.#confirm();
-    else this.withdraw();
-    return this.#rebase(revision, sequenceOf(this.#base, others ?? splices));
+  takeText({ revision, text, ids, author }) {
+    this.#author = { name: author, next: 1 };
+    this.#sending = null;
+    if (this.#insertion) this.#insertion.isOnNode = false;
+    return this.#take(revision, identify(text, ids));
   }
 
-  /**
-   * Takes the whole text: at first, or from a node that lacks the version that this editor saw. Returns the changes to `text`.
-   * @param {string} revision
-   * @param {string} text
-   */
-  takeText(revision, text) {
-    if (text !== this.#base) this.doubt(this.#sent);
-    if (this.#sent?.outcome === 'accepted') this.#confirm();
-    else this.withdraw();
-    return this.#rebase(revision, compare(this.#base, text));
-  }
+  /** Forgets the confirmed edits, rebases the unsent ones, and returns the changes to `text`. */
+  refresh() {
+    for (const edit of this.#accepted) if (hasReached(this.revision, edit.storedAt)) this.#forget(edit);
+    // Text can vanish and come back, if a node lost it in a crash and gets it again from a peer. The user's deletion must outlast that.
+    const vanished = new Set(deletedBy(this.#base, changesBetween(this.#base, this.#withUnconfirmed())));
+    for (const each of deletedBy(this.#base, this.#unsent)) if (vanished.has(each)) this.#deleted.add(each.id);
 
-  /**
-   * Lists an unconfirmed insertion for the user to check, once.
-   * @param {Edit | null} edit
-   */
-  doubt(edit) {
-    if (!edit?.splice.insert || edit.outcome === 'accepted' || edit.isDoubted) return;
-    edit.isDoubted = true;
-    this.doubtful.push(edit.splice.insert);
-  }
-
-  get #inFlight() { return changesOf(this.#base, this.#sent ? [this.#sent.splice] : []); }
-
-  /**
-   * If the splices start with the insertion in flight, returns the rest of them.
-   * @param {Splice[]} splices
-   */
-  #afterOwnInsertion([first, ...later]) {
-    const own = this.#sent?.splice;
-    if (!own?.insert || own.index !== first?.index) return null;
-    const { length } = own.insert;
-    // A node stores deleted characters as spaces, so a space matches any character that does not reach the final text.
-    if (own.insert.split('').some((unit, i) => first.insert[i] !== unit && first.insert[i] !== ' ')) return null;
-    const others = [{ ...first, index: first.index + length, insert: first.insert.slice(length) }, ...later];
-    const [ifApplied, actual] = [[own, ...others], [first, ...later]].map(all => apply(this.#base, sequenceOf(this.#base, all)));
-    return ifApplied === actual ? others : null;
-  }
-
-  #confirm() {
-    this.#base = apply(this.#base, this.#inFlight);
-    this.#sent = null;
-  }
-
-  /**
-   * At the same position the user's text stays on the left, so two people's words do not interleave.
-   * @param {string} revision
-   * @param {Changes} remote
-   */
-  #rebase(revision, remote) {
+    const base = this.#withUnconfirmed();
+    const remote = changesBetween(this.#base, base);
     const visible = remote.map(this.#unsent);
-    this.revision = revision;
-    this.#base = apply(this.#base, remote);
+    this.#base = base;
+    // At the same position the user's text stays on the left, so two people's words do not interleave.
     this.#unsent = this.#unsent.map(remote, true);
-    this.text = apply(this.#base, this.#unsent);
+    this.text = apply(textOf(base), this.#unsent);
     this.#undo.rebase(visible);
     this.#redo.rebase(visible);
     return visible;
+  }
+
+  get #isConfirmed() { return !this.#insertion && this.#base.length === this.#node.length; }
+
+  /**
+   * @param {string} revision
+   * @param {Character[]} node
+   */
+  #take(revision, node) {
+    const insertion = this.#insertion;
+    if (insertion) {
+      const own = new Set(insertion.characters.map(each => each.id));
+      const found = node.findIndex(each => own.has(each.id));
+      insertion.isOnNode ||= found >= 0;
+      insertion.index = found >= 0 ? found : changesBetween(this.#node, node).mapPos(insertion.index, -1);
+    }
+    if (!insertion?.isOnNode) this.#sending = null;
+    [this.revision, this.#node] = [revision, node];
+    return this.refresh();
+  }
+
+  #withUnconfirmed() {
+    const [node, own] = [this.#node, this.#insertion];
+    const all = own && !own.isOnNode ? node.slice(0, own.index).concat(own.characters, node.slice(own.index)) : node;
+    return this.#deleted.size > 0 ? all.filter(each => !this.#deleted.has(each.id)) : all;
+  }
+
+  #takeUnsent() {
+    const [first, ...others] = splicesOf(this.#unsent);
+    // A replacement inserts first, so a rejected paste deletes nothing.
+    const taken = changesOf(this.#base, [first.insert ? { ...first, delete: 0 } : first]);
+    this.#unsent = changesOf(this.#base, first.insert ? [{ ...first, insert: '' }, ...others] : others).map(taken);
+    const author = this.#author;
+    const characters = identify(first.insert, [`${author.name}:${author.next}:${first.insert.length}`]);
+    if (first.insert) this.#insertion = { author, characters, index: first.index, isOnNode: false };
+    for (const { id } of deletedBy(this.#base, taken)) this.#deleted.add(id);
+    this.#base = this.#withUnconfirmed();
+  }
+
+  /** @returns {Edit} */
+  #firstUnconfirmed() {
+    const [revision, insertion] = [this.revision, this.#insertion ?? undefined];
+    const splice = insertion
+      ? { index: insertion.index, delete: 0, insert: textOf(insertion.characters) }
+      : splicesOf(changesBetween(this.#node, this.#base))[0];
+    return { revision, splice, insertion, deleted: this.#node.slice(splice.index, splice.index + splice.delete) };
+  }
+
+  /** @param {Edit} edit */
+  #forget(edit) {
+    this.#accepted.delete(edit);
+    for (const { id } of edit.deleted) this.#deleted.delete(id);
+    if (!edit.insertion || edit.insertion !== this.#insertion) return;
+    edit.insertion.author.next += edit.insertion.characters.length;
+    this.#insertion = this.#sending = null;
   }
 
   /**
@@ -164,7 +198,7 @@ export class Draft {
     this.text = apply(this.text, changes);
     this.#unsent = this.#unsent.compose(changes);
     // Undoing a rejected replacement must leave nothing to send.
-    if (!this.#sent && this.text === this.#base) this.#unsent = changesOf(this.#base);
+    if (this.#isConfirmed && this.text === textOf(this.#base)) this.#unsent = changesOf(this.#base);
     return changes;
   }
 }

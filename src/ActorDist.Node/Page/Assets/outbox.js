@@ -12,14 +12,17 @@ export class Outbox {
   #failure = { revision: '', message: '' };
   #draft;
   #post;
+  #accepted;
 
   /**
    * @param {Draft} draft
-   * @param {(edit: Splice & { revision: string }) => Promise<Response>} post
+   * @param {(edit: Splice & { revision: string, id?: string }) => Promise<Response>} post
+   * @param {() => void} accepted Must call the draft's `refresh` once the text may change.
    */
-  constructor(draft, post) {
+  constructor(draft, post, accepted) {
     this.#draft = draft;
     this.#post = post;
+    this.#accepted = accepted;
   }
 
   /** Why the draft is not being saved, or ''. */
@@ -28,32 +31,36 @@ export class Outbox {
   async send() {
     if (this.error && this.#rejected === this.#draft.text) return;
     const edit = this.#draft.next();
-    if (!edit || edit === this.#posting || edit.outcome === 'accepted') return;
+    if (!edit || edit === this.#posting || edit.storedAt) return;
     [this.#posting, this.#rejected] = [edit, null];
     const text = this.#draft.text;
-    const { status, outcome, error = `The node answered with status ${status}` } = await this.#replyTo(edit);
-    // The node may have the edit only in memory, even if its stream shows it.
-    if (outcome === 'unknown') this.#draft.doubt(edit);
+    const { status, outcome, revision, error = `The node answered with status ${status}` } = await this.#replyTo(edit);
+    if (outcome === 'accepted' && revision) {
+      this.#failure = { revision: '', message: '' };
+      this.#draft.accept(edit, revision);
+      this.#accepted();
+      return;
+    }
     // The stream can overtake the reply.
-    if (edit.revision !== this.#draft.revision) return;
+    if (!this.#draft.isSending(edit)) return;
     this.#posting = null;
-    if (outcome === 'accepted') edit.outcome = outcome;
+    const isIdUnusable = status === 409 && !outcome;
     const message = status === 200 || outcome === 'stale' ? '' : error.replace(/\.?$/, '.') + (status === 413 ? wayOut : '');
-    this.#failure = { revision: edit.revision, message };
-    if (status === 400 || status === 413) {
+    this.#failure = { revision: this.#draft.revision, message };
+    if (status === 400 || status === 413 || isIdUnusable) {
       this.#draft.withdraw();
-      this.#rejected = text;
+      this.#rejected = isIdUnusable ? null : text;
     }
   }
 
   /**
    * @param {Edit} edit
-   * @returns {Promise<{ status: number, outcome?: string, error?: string }>}
+   * @returns {Promise<{ status: number, outcome?: string, revision?: string, error?: string }>}
    */
-  async #replyTo({ revision, splice }) {
+  async #replyTo({ revision, splice, insertion }) {
     let status = 0;
     try {
-      const reply = await this.#post({ revision, ...splice });
+      const reply = await this.#post({ revision, ...splice, id: insertion?.characters[0].id });
       status = reply.status;
       return { ...await reply.json(), status };
     } catch {

@@ -7,7 +7,6 @@ using ActorDist.Core.Crdts.Text;
 using Akka.Actor;
 using Akka.Cluster;
 using Xunit;
-using VectorClock = ActorDist.Core.Clocks.VectorClock;
 
 namespace ActorDist.Cluster.Tests.Crdts.Documents;
 
@@ -21,7 +20,7 @@ public sealed class DocumentUpdateSpec
     [Fact]
     public void Should_edit_the_text_that_was_seen()
     {
-        var update = Update(Text.State.Known.Version);
+        var update = Update(Text.State);
         var edited = Assert.IsType<Replicated<ReplicatedText>>(update.Apply(Text));
         Assert.Equal("axb", edited.State.Value);
         Assert.Same(edited, update.State);
@@ -30,11 +29,11 @@ public sealed class DocumentUpdateSpec
     [Fact]
     public void Should_leave_a_text_that_has_changed_and_give_it()
     {
-        var update = Update(VectorClock.Empty);
+        var update = Update(ReplicatedText.Empty);
         Assert.Throws<DocumentUpdate.StaleTextException>(() => update.Apply(Text));
         Assert.Same(Text, update.State);
     }
 
-    private static DocumentUpdate Update(VectorClock seen) => new(
+    private static DocumentUpdate Update(ReplicatedText seen) => new(
         (ReplicatedDataType)CrdtTypes.Named("text"), new DocumentEdit(new DocumentRevision(1, 1), 1, 0, "x", "ada", Cursor: null), seen, Context);
 }

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Crdts.Documents;
+using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Documents;
 using Xunit;
 
@@ -19,6 +20,8 @@ internal sealed class OpenDocument(IDocuments documents, string name, string ses
 
     public bool IsDeleted { get; private set; }
 
+    public Dot FirstId => new(reader.Author, 1);
+
     /// <summary>Opens it, or goes on with a text that it has seen.</summary>
     public static async Task<OpenDocument> OpenAsync(
         CrdtNodes nodes, string node, string name, string session, DocumentRevision? seen, string text)
@@ -30,6 +33,9 @@ internal sealed class OpenDocument(IDocuments documents, string name, string ses
     /// <summary>Edits what it has seen.</summary>
     public Task<DocumentOutcome> EditAsync(int index, int delete, string insert, DocumentRevision? revision = null) =>
         documents.EditAsync(name, new DocumentEdit(revision ?? Revision, index, delete, insert, session, Cursor: null), Cancel);
+
+    public Task<DocumentOutcome> InsertAsync(Dot id, string insert) =>
+        documents.EditAsync(name, new DocumentEdit(Revision, 0, 0, insert, session, Cursor: null) { FirstId = id }, Cancel);
 
     public Task MoveAsync(int index) => documents.MoveAsync(name, session, "Ada", index, Cancel);
 

@@ -1,0 +1,111 @@
+using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Crdts.Replication;
+using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Core.Clocks;
+using ActorDist.Core.Crdts;
+using ActorDist.Core.Crdts.Text;
+using Akka.Actor;
+using Akka.Cluster;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Crdts;
+
+public sealed class TextTypeTests
+{
+    private static readonly TextType Type = new();
+    private static readonly UniqueAddress Self = new(Address.Parse("akka.tcp://crdts@127.0.0.1:1"), -7);
+    private static readonly ChangeContext Here = new(Self, () => default, _ => null, 1024) { MayCompactText = true };
+    private static readonly ChangeContext Restarted = Here with { Node = new UniqueAddress(Self.Address, 8) };
+
+    [Fact]
+    public void AShortText_NeverFillsUp() => Rewrite(Here, length: 80, replacements: 500);
+
+    [Fact]
+    [FullTier]
+    public void AShortText_NeverFillsTheDefaultLimit() => Rewrite(Here with { MaxBytes = 128 * 1024 }, length: 2000, replacements: 20_000);
+
+    [Fact]
+    public void DeletedPastes_AreNotKeptInMemory()
+    {
+        var (text, here) = (Replicated<ReplicatedText>.Empty, Here with { MaxBytes = 128 * 1024 });
+        for (var i = 0; i < 30; i++)
+            text = Edit(Edit(text, here, 0, 0, new string('x', 20_000)), here, 0, 20_000, "");
+
+        Assert.InRange(text.State.Known.ToDocument(default).Operations, 0, 300_000);
+    }
+
+    [Fact]
+    public void DeltasThatWaitForTheirCheckpoint_DoNotFillAText()
+    {
+        var text = Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, "a");
+        var elsewhere = Edit(text, Restarted, 0, 0, "resent", IdOf(0)).State;
+        for (var editor = 1U; editor <= 20; editor++)
+            text = text.Merge(new Replicated<ReplicatedText>(elsewhere.Edit(IdOf(editor).Origin, 0, 0, "x"), []));
+
+        Assert.Equal("abc", Edit(text, Here, 1, 0, "bc").State.Value);
+    }
+
+    [Fact]
+    public void BeforeTheUpgradeIsFinalized_ATextKeepsTheReleasedFormat()
+    {
+        var here = Here with { MayCompactText = false };
+        var text = Edit(Edit(Replicated<ReplicatedText>.Empty, here, 0, 0, new string('x', 150_000), IdOf(1)), here, 1, 149_999, "");
+
+        var released = new CrdtReader(text.Encoded.AsSpan(2));
+        Assert.Equal("x", ReplicatedText.Read(ref released).Value);
+        released.End("text");
+    }
+
+    [Fact]
+    public void AnInsertion_ThatReachedAPeerButNotTheDisk_IsThereOnceAfterItsResend() => Assert.All(Enumerable.Range(0, 20), seed =>
+    {
+        var random = new Random(seed);
+        var disk = Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, "abc");
+        var (index, deleted) = (random.Next(4), random.Next(3));
+        var peer = Edit(Edit(disk, Here, index, 0, "XY", IdOf(1)), Here, index, deleted, "");
+        var resent = Edit(Edit(disk, Restarted, index, 0, "XY"), Restarted, index + (2 * random.Next(2)), 0, "XY", IdOf(1));
+
+        var merged = peer.Merge(resent).State.Value;
+        Assert.Equal(merged, resent.Merge(peer).State.Value);
+        Assert.Equal(CrdtEncoding.Encode(peer.Merge(resent).State), CrdtEncoding.Encode(resent.Merge(peer).State));
+        Assert.Matches($"^{"abc".Insert(index, $"({"XY"[deleted..]}XY|XY{"XY"[deleted..]})")}$", merged);
+    });
+
+    [Fact]
+    public void AnIdAfterAGap_IsRejected() => Assert.Equal(CrdtRefusal.Conflict, Assert.Throws<CrdtRefusedException>(
+        () => Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, "x", IdOf(1) with { Counter = 2 })).Reason);
+
+    [Fact]
+    [FullTier]
+    public void ManyEditors_CostAFewBytesEach_AndCountForTheirNode()
+    {
+        var text = Replicated<ReplicatedText>.Empty;
+        for (var editor = 1U; editor <= 250; editor++)
+            text = Edit(Edit(text, Here, 0, 0, "x", IdOf(editor)), Here, 0, 1, "");
+
+        Assert.Equal(500UL, Type.Progress(text)[Self]);
+    }
+
+    private static void Rewrite(ChangeContext context, int length, int replacements)
+    {
+        var (random, expected) = (new Random(1), new string('.', length));
+        var text = Edit(Replicated<ReplicatedText>.Empty, context, 0, 0, expected + "|");
+        var offline = Edit(text, Restarted, length + 1, 0, "typed offline");
+        for (var i = 0; i < replacements; i++)
+        {
+            var (index, word) = (random.Next(length - 4), $"{random.Next(10_000, 100_000)}");
+            (text, expected) = (Edit(text, context, index, 5, word), expected.Remove(index, 5).Insert(index, word));
+        }
+
+        Assert.Equal(expected + "|typed offline", offline.Merge(text).State.Value);
+    }
+
+    private static Dot IdOf(uint editor) => new(NodeOrigin.Author(Self, editor), 1);
+
+    private static Replicated<ReplicatedText> Edit(
+        Replicated<ReplicatedText> text, ChangeContext context, int index, int delete, string insert, Dot? id = null)
+    {
+        var change = new CrdtChange("edit") { Index = index, Delete = delete, Insert = insert, FirstId = id };
+        return text.Merge((Replicated<ReplicatedText>)Type.Change(text, change, context)).ResetDelta();
+    }
+}
