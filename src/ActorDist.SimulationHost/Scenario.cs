@@ -72,6 +72,9 @@ internal sealed class Scenario
             Faults = windows,
             RegisterClients = plan.RegisterClients,
             HotKeys = plan.HotKeys,
+            Disks = new QuorumDisks(_nodes.FindAll(node => !node.IsSpare)),
+            // The leak check requires an idle cluster, and a group's schedules would keep writing.
+            KeepsGroups = !plan.ShortRetention && (plan.RecoverFrom is not null || plan.Faults.Any(each => each.Nemesis.Name is "backup")),
             RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
         };
         _disks = new DiskAudit(_place, _nodes);

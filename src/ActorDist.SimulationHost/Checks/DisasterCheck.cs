@@ -21,15 +21,16 @@ internal sealed class DisasterCheck(
     {
         disks.Writes.Clear();
         disks.Writes.AddRange(backups.Required);
-        var point = backups.Point! with { Lost = place.Run.Now };
         var problem = backups.Violation ?? await RunAsync(survivor: null, async () =>
         {
             foreach (var node in nodes.Where(node => !node.IsSpare))
                 (node.AwaitsRestore, node.IsInService) = (true, true);
-            return await backups.RestoreAsync(nodes[0], new RestoreOptions { DryRun = true }) is not null
-                && await backups.RestoreAsync(nodes[1], new RestoreOptions()) is not null;
+            if (await backups.RestoreAsync(nodes[0], new RestoreOptions { DryRun = true }) is null)
+                return null;
+            var point = backups.Point! with { Restored = place.Run.Now };
+            return await backups.RestoreAsync(nodes[1], new RestoreOptions()) is null ? null : point;
         });
-        problem ??= await CheckModelsAsync(point, round: 2);
+        problem ??= await RunWorkloadsAsync(round: 2);
         return problem is null ? null : $"restore: {problem}";
     }
 
@@ -44,31 +45,34 @@ internal sealed class DisasterCheck(
         var problem = await RunAsync(survivor, async () =>
         {
             survivor.IsInService = await survivor.RecoverAsync();
-            return survivor.IsInService && await @operator.RepairAsync(Operator.RecoveryTimeout, addReplicas: false) is null;
+            if (!survivor.IsInService || await @operator.RepairAsync(Operator.RecoveryTimeout, addReplicas: false) is not null)
+                return null;
+            return new RestorePoint(lost, place.Run.Now)
+            {
+                ObjectsUntil = place.Faults.Replicas > 3 ? 0 : lost,
+                Missing = [.. nodes.Where(node => node != survivor).Select(node => node.Name)],
+                Restored = lost,
+            };
         });
-        var point = new RestorePoint(lost, place.Run.Now)
-        {
-            ObjectsUntil = place.Faults.Replicas > 3 ? 0 : lost,
-            Missing = [.. nodes.Where(node => node != survivor).Select(node => node.Name)],
-            Lost = lost,
-        };
-        problem ??= await CheckModelsAsync(point, round: 1);
+        problem ??= await RunWorkloadsAsync(round: 1);
         return problem is null ? null : $"recover: {problem}";
     }
 
-    /// <summary>Checks the restored data with the workloads' models, then runs all workloads again and compares the replicas.</summary>
-    private async Task<string?> CheckModelsAsync(RestorePoint point, int round)
+    /// <summary>Checks all workloads at once, or the restored leases of one would end while another one waits.</summary>
+    private async Task<string?> CheckAllAsync(Func<ISoakWorkload, Task<string?>> check)
     {
-        // Check all at once, or the restored leases of one workload would end while another one waits.
-        var violations = await Task.WhenAll(workloads.Select(async each =>
-            await each.Clients.CheckRestoredAsync(point) is { } violation ? $"{each.Name}: {violation.TrimEnd('.')}." : null));
-        if (violations.Any(each => each is not null))
-            return string.Join(' ', violations.OfType<string>());
+        var violations = await Task.WhenAll(workloads.Where(each => each.Clients != disks).Select(async each =>
+            await check(each.Clients) is { } violation ? $"{each.Name}: {violation.TrimEnd('.')}." : null));
+        return violations.Any(each => each is not null) ? string.Join(' ', violations.OfType<string>()) : null;
+    }
 
+    /// <summary>Runs all workloads again and compares the replicas.</summary>
+    private async Task<string?> RunWorkloadsAsync(int round)
+    {
         // Another seed gives the workloads new keys.
         var again = SoakWorkloads.Create(
             workloads.Select(each => each.Name).Where(name => name is not DiskAudit.Name),
-            place with { Seed = place.Seed ^ (round << 20) });
+            place with { Seed = place.Seed ^ (round << 20), KeepsGroups = false });
         var run = new WorkloadRun(new NoFaults(@operator), again, place.Run, Console.WriteLine);
         await run.RunAsync(CancellationToken.None);
         return again.Select(each => each.Clients.Violation(place.Checks) is { } wrong ? $"{each.Name}: {wrong}" : null)
@@ -76,10 +80,10 @@ internal sealed class DisasterCheck(
             ?? run.Stuck ?? run.Trouble ?? await ReplicaCheck.RunAsync([.. nodes.Where(node => !node.IsSpare)]);
     }
 
-    private async Task<string?> RunAsync(SimulatedNode? survivor, Func<Task<bool>> runbook)
+    private async Task<string?> RunAsync(SimulatedNode? survivor, Func<Task<RestorePoint?>> runbook)
     {
         var oldToken = await LockAsync();
-        using var change = place.Faults.BeginReplicaChange();
+        var change = place.Faults.BeginReplicaChange();
         foreach (var node in nodes)
         {
             node.IsInService = false;
@@ -93,16 +97,19 @@ internal sealed class DisasterCheck(
         var groups = new RestoredGroupsCheck(nodes[0], place.Cloud!.Client, await place.Cloud.Client.LedgerAsync(group: null, CancellationToken.None));
         using var stop = new CancellationTokenSource();
         var (writing, locking) = (disks.RunAsync(stop.Token), LockAsync());
-        if (!await runbook())
+        if (await runbook() is not { } point)
             return "the runbook failed. See nodes.log";
         foreach (var node in nodes)
             node.IsInService = true;
         await @operator.RequireHealthyAsync();
         await stop.CancelAsync();
+        var problem = await CheckAllAsync(workload => workload.ResumeAsync(point));
         await writing;
-        return await locking is var newToken && newToken <= oldToken ? $"the lost cluster issued the fencing token {oldToken}, and the new one {newToken}"
-            : await disks.AwaitCopiesAsync() is { } missing ? disks.Describe(missing)
-            : await groups.RunAsync([.. workloads.Select(each => each.Clients).OfType<RequestClients>().SelectMany(each => each.Sent)]);
+        if (await locking is var newToken && newToken <= oldToken)
+            return $"the lost cluster issued the fencing token {oldToken}, and the new one {newToken}";
+        problem ??= await disks.CheckRestoredAsync(point);
+        change.Dispose();
+        return problem ?? await groups.RunAsync(() => CheckAllAsync(workload => workload.CheckRestoredAsync(point)));
     }
 
     private async Task<long> LockAsync()

@@ -16,8 +16,6 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
 {
     public const string Name = "disks";
 
-    private const int QuorumCopies = 3;
-
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RepairTimeout = TimeSpan.FromSeconds(120);
@@ -53,6 +51,8 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
         var missing = await AwaitCopiesAsync();
         Findings.Add(missing?.Key ?? "", place.Run.Now, missing is null ? null : Describe(missing));
     }
+
+    public async Task<string?> CheckRestoredAsync(RestorePoint point) => await AwaitCopiesAsync() is { } missing ? Describe(missing) : null;
 
     public IEnumerable<Judgement> Judge() => [Findings.Judge()];
 
@@ -151,7 +151,7 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
 
     private string NextMarker() => $"marker-{++_markers:D5}";
 
-    private int CopiesOf(Write write) => write.Store == Store.Quorum ? QuorumCopies : _replicas.Count;
+    private int CopiesOf(Write write) => write.Store == Store.Quorum ? QuorumDisks.Copies : _replicas.Count;
 
     public sealed record Write(Store Store, string Key, long Time);
 }

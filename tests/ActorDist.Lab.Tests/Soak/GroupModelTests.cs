@@ -78,6 +78,17 @@ public sealed class GroupModelTests
     public void Target_tracking_starts_from_the_servers_that_serve() => Assert.Equal([3], Sizes(
         At(1, new SavePolicy("p", new PolicyRule(PolicyRule.Tracking, 1), IsNew: true)), At(2, new Execute("p", Metric: 250))));
 
+    [Theory]
+    [InlineData(6, 8001, "p change=1 cooldown=2 webhook", true)]
+    [InlineData(7, 8001, "p change=1 cooldown=2 webhook", false)]
+    [InlineData(6, 8000, "p change=1 cooldown=2 webhook", false)]
+    [InlineData(6, 8001, "p change=1 cooldown=2", false)]
+    public void A_definition_shows_every_change(int max, int port, string policies, bool fits) => Assert.Equal(fits, Sizes(
+        At(1, new Launch(8001)),
+        At(2, new SavePolicy("p", new PolicyRule(PolicyRule.Change, 1, Cooldown: 2), IsNew: true)),
+        At(3, new SetWebhook("p", Exists: true)),
+        At(4, new Show(new Configure("web", 2, max, 0), port, policies))) is [2]);
+
     internal static GroupCall At(double time, GroupOperation operation, Decisions answer = Decisions.Done) =>
         new("call", operation, new GroupAttempt(time, time + 0.1, answer));
 

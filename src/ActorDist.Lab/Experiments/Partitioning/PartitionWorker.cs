@@ -34,6 +34,9 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
     /// <summary>Its name as a member.</summary>
     public string Name => node.Name;
 
+    /// <summary>The session with which it joined.</summary>
+    public string Session => _session;
+
     /// <summary>The number of successful reads of the partition's state.</summary>
     public long Looks => Interlocked.Read(ref _looks);
 

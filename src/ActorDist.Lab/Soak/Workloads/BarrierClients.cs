@@ -1,3 +1,4 @@
+using System.Net;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Workloads.Barriers;
@@ -18,6 +19,8 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Parties).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly Lock _lock = new();
     private readonly List<BarrierPass> _passes = [];
+    private readonly RestoredRecipe _restored = new(place, $"double-barrier/{place.Prefix}", "members");
+    private (string Session, long Since)? _waiter;
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(Parties);
@@ -33,21 +36,19 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
         {
             var name = $"{place.Prefix}-{barrier}";
             await Task.WhenAll(chances.Select((random, party) => PassAsync(party, name, random)));
+            await WaitAloneAsync(_sessions[0], chances[0].NextDoor(_doors));
             await Task.Delay(Think, CancellationToken.None);
         }
     }
 
     /// <inheritdoc/>
-    public async Task<string?> CheckRestoredAsync(RestorePoint point)
-    {
-        foreach (var barrier in History.Operations.Select(each => each.Key).Distinct(StringComparer.Ordinal))
-        {
-            if (await new RestoredRecipe(place, $"double-barrier/{barrier}").CheckReleasedAsync("members") is { } violation)
-                return violation;
-        }
+    public Task<string?> ResumeAsync(RestorePoint point) => _restored.CheckKeptAsync(point, Lease);
 
-        return null;
-    }
+    /// <inheritdoc/>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) =>
+        History.Operations.Select(each => each.Key).Distinct(StringComparer.Ordinal)
+            .Select(barrier => new RestoredRecipe(place, $"double-barrier/{barrier}", "members")).Append(_restored)
+            .FirstViolationAsync(recipe => recipe.CheckReleasedAsync());
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
@@ -56,6 +57,22 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
         lock (_lock)
             passes = [.. _passes];
         return [new BarrierJudge(Parties).Judge(passes)];
+    }
+
+    /// <summary>Keeps a session at a barrier that never opens. The others empty too quickly to show whether a backup has them.</summary>
+    private async Task WaitAloneAsync(ClientSession session, RecipeEndpoint node)
+    {
+        if (session.Id is not { } id)
+            return;
+        if (!id.Equals(_waiter?.Session, StringComparison.Ordinal))
+        {
+            var join = new { Session = id, Name = "alone", Number = Parties };
+            var (_, reply) = await node.DoAsync($"double-barrier/{place.Prefix}", "join", join);
+            _waiter = reply?.Code == HttpStatusCode.Accepted ? (id, place.Run.Now) : null;
+        }
+
+        if (_waiter is { } waiter)
+            _restored.Held(id, waiter.Since, session.ValidUntil);
     }
 
     private async Task PassAsync(int party, string barrier, Random random)

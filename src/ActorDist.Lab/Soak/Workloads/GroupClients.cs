@@ -44,6 +44,29 @@ internal sealed class GroupClients(WorkloadPlace place) : ISoakWorkload
     public async Task FinishAsync(CancellationToken cancellation) => _ledgers = await Task.WhenAll(_scaled.Select(async each =>
         GroupLedger.Judge(each.Group.Name, each.Steps, await place.Cloud!.Client.LedgerAsync(each.Group.Key, cancellation))));
 
+    /// <summary>Each group must have a size that it had during the backup.</summary>
+    public Task<string?> ResumeAsync(RestorePoint point) => _scaled.FirstViolationAsync(async each =>
+    {
+        var calls = History.Operations.Where(call => each.Group.Name.Equals(call.Key, StringComparison.Ordinal)).ToList();
+        var kept = calls.Count(call => call.Outcome == OperationOutcome.Ok && call.Return < point.Began);
+        var sizes = Enumerable.Range(kept, calls.Count(call => call.Call <= point.Ended) - kept + 1)
+            .Select(steps => each.Steps.Take(steps).Sum(step => step.Change)).ToList();
+        var size = (await ReadAsync(each.Group))?.State.DesiredCapacity;
+        return sizes.Contains(size ?? -1)
+            ? null
+            : $"the size of {each.Group.Name} is '{size}', but was {string.Join(" or ", sizes)} at the time of the backup";
+    });
+
+    /// <summary>Each group must have adopted the servers of all its steps.</summary>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => _scaled.Where(each => each.Steps[^1].IsConverged).FirstViolationAsync(
+        each => WorkloadPlace.EventuallyAsync(async () =>
+        {
+            var (state, size) = ((await ReadAsync(each.Group))?.State, each.Steps.Sum(step => step.Change));
+            return (state?.ActiveCapacity, state?.DesiredCapacity) == (size, size)
+                ? null
+                : $"{each.Group.Name} has {state?.ActiveCapacity} of {state?.DesiredCapacity} servers after adopting {size}";
+        }));
+
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
@@ -62,6 +85,8 @@ internal sealed class GroupClients(WorkloadPlace place) : ISoakWorkload
                     + $"{_ledgers.Sum(ledger => ledger.Deleted)} deleted as asked.",
                 size);
     }
+
+    private Task<SeenGroup?> ReadAsync(GroupHandle group) => place.Nodes[0].Client.GroupAsync(group.Key, CancellationToken.None);
 
     /// <summary>Records a completed step and opens the group's next operation.</summary>
     private void Ended(int group, ScalingStep step)

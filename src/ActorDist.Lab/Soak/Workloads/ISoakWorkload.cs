@@ -40,10 +40,17 @@ internal interface ISoakWorkload
     /// <exception cref="HttpRequestException">The state could not be read.</exception>
     Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
 
-    /// <summary>Checks a new cluster that was restored from a backup, or recovered from one disk.</summary>
-    /// <returns>The violation, or null. Also null if the workload has no such check.</returns>
+    /// <summary>
+    /// Checks the restored state that does not last, and resends requests. It runs as soon as the new cluster serves, while the restored
+    /// leases are valid and the scaling groups are on hold.
+    /// </summary>
+    /// <inheritdoc cref="CheckRestoredAsync"/>
+    Task<string?> ResumeAsync(RestorePoint point) => Task.FromResult<string?>(null);
+
+    /// <summary>Checks a new cluster that was restored from a backup, or recovered from one disk, after <c>backup finish</c>.</summary>
+    /// <returns>The violation, or null.</returns>
     /// <exception cref="HttpRequestException">The cluster did not answer.</exception>
-    Task<string?> CheckRestoredAsync(RestorePoint point) => Task.FromResult<string?>(null);
+    Task<string?> CheckRestoredAsync(RestorePoint point);
 
     /// <summary>Runs the checkers and returns one result per property.</summary>
     IEnumerable<Judgement> Judge();

@@ -21,6 +21,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Clients).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly Lock _lock = new();
     private readonly List<LockHold> _holds = [];
+    private readonly RestoredRecipe _restored = new(place, $"lock/{place.Prefix}");
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(Clients);
@@ -31,16 +32,17 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public Task RunAsync(CancellationToken stop) => place.EachAsync(Clients, Think, HoldAsync, stop);
 
+    /// <inheritdoc/>
+    public Task<string?> ResumeAsync(RestorePoint point) => _restored.CheckKeptAsync(point, Lease);
+
     /// <summary>The resource must have the highest token that it had accepted at the backup, and the lock's tokens must rise.</summary>
     public async Task<string?> CheckRestoredAsync(RestorePoint point)
     {
         var puts = History.Operations.Where(each => each.Function is "put").ToList();
         var (least, most) = (Top(Writes().Where(each => each.Return < point.Began)), Top(puts.Where(each => each.Call <= point.Ended)));
         var fence = (await new RestoredRecipe(place, $"fenced/{place.Prefix}").ReadAsync()).GetProperty("token").GetInt64();
-        return fence < least || fence > most
-            ? $"the fenced value has the token {fence}, but had one from {least} to {most} at the time of the backup"
-            : await new RestoredRecipe(place, $"lock/{place.Prefix}")
-                .CheckGrantAsync(_sessions.Select(each => each.Id), Top(puts), session => new { session });
+        return RestorePoint.Outside("the token of the fenced value", fence, least, most)
+            ?? await _restored.CheckGrantAsync(_sessions.Select(each => each.Id), Top(puts), session => new { session });
 
         static long Top(IEnumerable<ClientOperation> writes) => writes.Max(each => (long?)each.Input) ?? 0;
     }
@@ -78,6 +80,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
         await WriteAsync(client, random, granted);
         await Task.Delay(HoldTime, CancellationToken.None);
         until = Math.Min(until, place.Run.Now);
+        _restored.Held(session.Id!, from, until);
         lock (_lock)
         {
             if (from < until)

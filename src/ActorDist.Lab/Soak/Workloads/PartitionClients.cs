@@ -19,6 +19,7 @@ internal sealed class PartitionClients(WorkloadPlace place) : ISoakWorkload
 
     private readonly Lock _lock = new();
     private readonly List<PartitionWorker> _workers = [];
+    private readonly RestoredRecipe _restored = new(place, $"partition/{place.Prefix}", "members");
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(place.Nodes.Count);
@@ -48,8 +49,10 @@ internal sealed class PartitionClients(WorkloadPlace place) : ISoakWorkload
     public Task RunAsync(CancellationToken stop) => place.EachAsync(place.Nodes.Count, Again, (member, _) => BelongAsync(member, stop), stop);
 
     /// <inheritdoc/>
-    public Task<string?> CheckRestoredAsync(RestorePoint point) =>
-        new RestoredRecipe(place, $"partition/{place.Prefix}").CheckReleasedAsync("members");
+    public Task<string?> ResumeAsync(RestorePoint point) => _restored.CheckKeptAsync(point, PartitionWorker.Lease);
+
+    /// <inheritdoc/>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => _restored.CheckReleasedAsync();
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() =>
@@ -62,6 +65,8 @@ internal sealed class PartitionClients(WorkloadPlace place) : ISoakWorkload
         lock (_lock)
             _workers.Add(worker);
         await worker.BelongAsync(Numbers, stop);
+        foreach (var hold in worker.Holds)
+            _restored.Held(worker.Session, hold.From, hold.Until);
         History.Add(worker.Holds.Select(hold => new ClientOperation(member, Owning, hold.Part, Input: null, hold.From)
         {
             Return = hold.From,

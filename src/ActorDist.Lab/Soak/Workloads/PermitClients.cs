@@ -23,6 +23,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     private readonly Lock _lock = new();
     private readonly List<PermitHold> _holds = [];
     private readonly long[] _tokens = new long[Clients];
+    private readonly RestoredRecipe _restored = new(place, $"{kind}/{place.Prefix}");
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(Clients);
@@ -36,8 +37,11 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     public Task RunAsync(CancellationToken stop) => place.EachAsync(Clients, Think, HoldAsync, stop);
 
     /// <inheritdoc/>
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => new RestoredRecipe(place, Key)
-        .CheckGrantAsync(_sessions.Select(each => each.Id), _tokens.Max(), session => Request(session, _limit));
+    public Task<string?> ResumeAsync(RestorePoint point) => _restored.CheckKeptAsync(point, Lease);
+
+    /// <inheritdoc/>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) =>
+        _restored.CheckGrantAsync(_sessions.Select(each => each.Id), _tokens.Max(), session => Request(session, _limit));
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
@@ -84,6 +88,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
         var (from, until) = (place.Run.Now, session.ValidUntil);
         await Task.Delay(HoldTime, CancellationToken.None);
         until = Math.Min(until, place.Run.Now);
+        _restored.Held(session.Id!, from, until);
         lock (_lock)
         {
             if (from < until)

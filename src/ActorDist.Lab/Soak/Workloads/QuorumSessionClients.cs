@@ -22,6 +22,7 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
 
     private readonly string?[] _contexts = new string?[place.Nodes.Count];
     private readonly long[] _written = new long[place.Nodes.Count];
+    private long _finalReads = long.MaxValue;
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(place.Nodes.Count);
@@ -35,12 +36,51 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public Task RunAsync(CancellationToken stop) => place.EachAsync(History.Clients, Think, StepAsync, stop);
 
+    /// <summary>Reads each object with its writer's session, and waits until that version is on all primaries.</summary>
+    public async Task FinishAsync(CancellationToken cancellation)
+    {
+        var began = place.Run.Now;
+        foreach (var client in Enumerable.Range(0, History.Clients))
+        {
+            await ReadAsync(client, client, _doors[0]);
+            if (await WorkloadPlace.EventuallyAsync(() => DivergenceAsync(Key(client)), cancellation) is { } problem)
+                throw new HttpRequestException(problem);
+        }
+
+        _finalReads = began;
+
+        async Task<string?> DivergenceAsync(string key) =>
+            await place.PrimariesAgreeAsync(key, cancellation) ? null : $"the primaries of {key} do not converge";
+    }
+
+    /// <summary>Checks the restored values. The old sessions must then be rejected, or keep their guarantees.</summary>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point) =>
+        await Enumerable.Range(0, History.Clients).FirstViolationAsync(async client =>
+        {
+            var key = Key(client);
+            var read = await _doors[0].GetAsync(key, $"r=all&{Query}", CancellationToken.None);
+            var before = History.Operations.Where(each => key.Equals(each.Key, StringComparison.Ordinal) && each.Call <= point.Ended)
+                .Where(each => each.Outcome != OperationOutcome.Failed).ToList();
+            var least = before.Where(each => MustSurvive(each, point)).Max(each => (long?)each.Output) ?? 0;
+            await ReadAsync(client, client, _doors[0]);
+            return read.IsAnswered
+                ? RestorePoint.Outside($"the newest value of {key}", Newest(read) ?? 0, least, before.Max(each => (long?)each.Input) ?? 0)
+                : $"{key} could not be read: {read.Error}";
+        }) ?? this.Violation(place.Checks);
+
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
         var events = History.Events();
         return Judges.Select(judge => StoreChecking.Judge(judge, events));
     }
+
+    private static long? Newest(QuorumRead read) => read.Values.Max(value => (long?)long.Parse(value, CultureInfo.InvariantCulture));
+
+    /// <summary>Before the final reads, a value may be on a single disk.</summary>
+    private bool MustSurvive(ClientOperation operation, RestorePoint point) =>
+        operation.Outcome == OperationOutcome.Ok && operation.Return < point.ObjectsUntil
+        && (operation.Call >= _finalReads || (point.Missing.Count == 0 && place.Faults.IsStable(operation.Call, point.Ended)));
 
     private Task StepAsync(int client, ClientRandom random) => random.Next(3) == 0
         ? WriteAsync(client, random.NextDoor(_doors))
@@ -69,9 +109,7 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
             Keep(client, key, read.Session);
             if (of == client)
                 _contexts[client] = read.Context;
-            return (OperationOutcome.Ok, read.Values.Count == 0
-                ? null
-                : (JsonNode)read.Values.Max(value => long.Parse(value, CultureInfo.InvariantCulture)));
+            return (OperationOutcome.Ok, (JsonNode?)Newest(read));
         });
     }
 

@@ -44,8 +44,8 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
             {
                 try
                 {
-                    var placements = await Task.WhenAll(Enumerable.Range(0, Keys).Select(key => _doors[0].PlacementAsync(Key(key), token)));
-                    torn = placements.Count(placement => !placement.HasConverged);
+                    var agreed = await Task.WhenAll(Enumerable.Range(0, Keys).Select(key => place.PrimariesAgreeAsync(Key(key), token)));
+                    torn = agreed.Count(each => !each);
                 }
                 catch (HttpRequestException)
                 {

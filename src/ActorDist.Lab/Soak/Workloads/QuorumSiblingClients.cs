@@ -38,7 +38,8 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
         foreach (var key in Enumerable.Range(0, (_steps / StepsPerKey) + 1).Select(Key))
         {
             // Inspect the replicas before the get, whose read repair would hide a difference.
-            if (!await Polling.UntilAsync(async token => (await _nodes[0].PlacementAsync(key, token)).HasConverged, WorkloadPlace.Convergence, Interval, cancellation))
+            if (!await Polling.UntilAsync(
+                token => place.PrimariesAgreeAsync(key, token), WorkloadPlace.Convergence, Interval, cancellation))
             {
                 Findings.Add(key, place.Run.Now, "its primaries do not converge");
                 return;

@@ -14,6 +14,10 @@ internal sealed record RestorePoint(long Began, long Ended)
     /// <summary>The replicas whose disks did not contribute.</summary>
     public IReadOnlyList<string> Missing { get; init; } = [];
 
-    /// <summary>When the old cluster was lost. A restored session keeps its grants for at least one lease after that.</summary>
-    public long Lost { get; init; }
+    /// <summary>When the restore began. A restored session keeps its grants for at least one lease after that.</summary>
+    public long Restored { get; init; }
+
+    /// <summary>Compares a restored number with its bounds during the backup. Returns the violation, or null.</summary>
+    public static string? Outside(string what, long actual, long least, long most) =>
+        actual < least || actual > most ? $"{what} is {actual}, but was {least} to {most} at the time of the backup" : null;
 }

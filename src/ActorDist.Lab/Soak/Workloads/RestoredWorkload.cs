@@ -13,6 +13,18 @@ internal static class RestoredWorkload
         return workload.Violation(checks);
     }
 
+    /// <summary>Checks the items in turn. Returns the first violation, or null.</summary>
+    public static async Task<string?> FirstViolationAsync<T>(this IEnumerable<T> items, Func<T, Task<string?>> check)
+    {
+        foreach (var item in items)
+        {
+            if (await check(item) is { } violation)
+                return violation;
+        }
+
+        return null;
+    }
+
     /// <summary>Returns the first violation, or null. A checker that cannot decide is counted as waived.</summary>
     public static string? Violation(this ISoakWorkload workload, CheckCounts checks)
     {

@@ -1,3 +1,4 @@
+using ActorDist.Lab.Experiments.Quorum;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
@@ -16,6 +17,7 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     public static readonly TimeSpan Convergence = TimeSpan.FromSeconds(60);
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     /// <summary>Overrides the workload's pause between client steps.</summary>
     public TimeSpan? Think { get; init; }
@@ -29,6 +31,12 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     public FaultWindows Faults { get; init; } = new(() => Run.Now);
 
     public CheckCounts Checks => Faults.Checks;
+
+    /// <summary>Null for real processes, whose storage only they can open.</summary>
+    public IQuorumDisks? Disks { get; init; }
+
+    /// <summary>Scaling groups are not deleted at the end, so that a restore or recovery finds their servers running.</summary>
+    public bool KeepsGroups { get; init; }
 
     /// <summary>Transaction clients share two keys and mix in many plain writes. Two stay with each node, so a pause stops only those.</summary>
     public bool HotKeys { get; init; }
@@ -49,6 +57,15 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// Creates a client's random source. Odd clients avoid slow nodes. Even clients keep calling them, to test partitioned nodes too.
     /// </summary>
     public ClientRandom Chance(int client) => new(unchecked((Seed * 31) + client), isWary: client % 2 == 1, TimeProvider.System);
+
+    /// <summary>Polls a check for up to <see cref="Convergence"/>. Returns its last problem, or null.</summary>
+    public static Task<string?> EventuallyAsync(Func<Task<string?>> check, CancellationToken cancellation = default) =>
+        Polling.UntilNoProblemAsync(check, Convergence, Interval, cancellation);
+
+    /// <summary>Whether all primaries of a quorum object hold the same version.</summary>
+    /// <exception cref="HttpRequestException">A real node did not answer.</exception>
+    public async Task<bool> PrimariesAgreeAsync(string key, CancellationToken cancellation) =>
+        Disks?.PrimariesAgree(key) ?? (await new QuorumHttpClient(Nodes[0].Spec.Http).PlacementAsync(key, cancellation)).HasConverged;
 
     /// <summary>Resends a keyed request until it succeeds. One in four is sent once more, as if its reply had been lost.</summary>
     public async Task<OperationOutcome> RetryAsync(Random random, Func<Task<OperationOutcome>> send)

@@ -52,7 +52,7 @@ internal sealed class GroupGenerator(Random random, IReadOnlyList<GroupCall> cal
         var added = Done<SavePolicy>().Where(each => each.IsNew).ToList();
         var live = added.FindAll(each => !Done<DeletePolicy>().Contains(new DeletePolicy(each.Policy)));
         if (live.Count == 0 || (live.Count < MostPolicies && OneIn(3)))
-            return new SavePolicy($"p{calls.Count}", DrawRule(isScheduled: OneIn(3)), IsNew: true);
+            return new SavePolicy($"p{calls.Count(call => call.Operation is SavePolicy)}", DrawRule(isScheduled: OneIn(3)), IsNew: true);
         var (name, rule, _) = Any<SavePolicy>(OneIn(8) ? added : live);
         var gotWebhook = Done<SetWebhook>().Contains(new SetWebhook(name, Exists: true));
         var hook = new SetWebhook(name, Exists: !gotWebhook);

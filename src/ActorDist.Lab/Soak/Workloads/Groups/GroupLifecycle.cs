@@ -21,18 +21,24 @@ internal sealed class GroupLifecycle
     private readonly GroupTenant _tenant;
     private readonly GroupTraffic _traffic;
     private readonly GroupCloud _cloud;
+    private readonly RestoredGroup _restored;
 
     public GroupLifecycle(WorkloadPlace place, Script script)
     {
         (_place, _script, _tenant) = (place, script, new GroupTenant(script));
         (_traffic, _cloud) = (new GroupTraffic(place, _tenant), new GroupCloud(place, _tenant));
+        _restored = new RestoredGroup(script, _tenant, _traffic, _cloud);
     }
 
-    public static IEnumerable<string> Checks => ServerAudit.Rules.Concat(["answers", "timing"]).Select(rule => $"group {rule}");
+    public static IEnumerable<string> Checks =>
+        ServerAudit.Rules.Concat(["answers", "timing"]).Select(rule => $"group {rule}").Append(RestoredGroup.Check);
 
     public async Task RunAsync()
     {
+        _script.OnResume(_restored.ResumeAsync);
+        _script.AfterRestore(_restored.CheckAdoptedAsync);
         await _tenant.CreateAsync();
+        _restored.Created = _place.Run.Now;
         var (clients, cloudFails) = (Enumerable.Range(0, Clients).Select(_script.Fork).ToList(), _script.Any(true, true, false));
         while (_traffic.Unanswered.Count() < MostUnanswered && await _script.NextAsync(Rounds, TimeSpan.Zero))
         {
@@ -72,12 +78,14 @@ internal sealed class GroupLifecycle
         if (!await _traffic.HasConvergedAsync(_script) || idle is not null)
             return $"the group does not converge: {idle ?? "it stays dirty"}";
         await _traffic.ListAsync(_script);
+        await _traffic.ShowAsync(_script);
         var calls = _traffic.Calls();
         var search = Search(calls, new ServerAudit(calls, await _cloud.FactsAsync()), firedBy: began);
         if (search.Run(GroupTenant.Group, _tenant.NewNeighbour) is { } late)
             return late.Problem;
         await CheckAsync(_place.Checks);
-        await DeleteAsync();
+        if (!_place.KeepsGroups)
+            await DeleteAsync();
         return null;
     }
 
@@ -117,8 +125,10 @@ internal sealed class GroupLifecycle
     /// <summary>Deletes both groups. An old request must then change nothing, and a new one must create a new group.</summary>
     private async Task DeleteAsync()
     {
+        _restored.Deleting = _place.Run.Now;
         await DeleteAsync(_tenant.GroupId);
         await DeleteAsync(_tenant.NeighbourId);
+        _restored.Deleted = _place.Run.Now;
         var name = GroupTenant.Neighbour.Settings.Name;
         _script.Expect("the status of an old request for a deleted group", 200, (await _tenant.AddOneAsync("first", name)).Status);
         var (sent, isDone) = (_tenant.Now, (await _tenant.AddOneAsync("last", name)).IsDone);
@@ -136,11 +146,6 @@ internal sealed class GroupLifecycle
     {
         var path = $"{_tenant.Groups}/{id}";
         _script.Expect($"the status of deleting {id}", 204, (await _script.SendAsync(HttpMethod.Delete, $"{path}?force=true")).Status);
-        _script.AtTheEnd(async () =>
-            await _script.Cloud!.ServersAsync($"{_tenant.Name}/{id}", CancellationToken.None) is [var server, ..]
-                ? $"the deleted group {id} still has the server {server.Id}"
-            : (await _script.GetAsync(_tenant.Groups)).BodyText.Contains(id, StringComparison.Ordinal)
-                ? $"the deleted group {id} is still listed"
-            : null);
+        _script.AtTheEnd(() => _tenant.RemainsAsync(id));
     }
 }

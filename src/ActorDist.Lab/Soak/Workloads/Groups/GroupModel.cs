@@ -23,10 +23,11 @@ internal sealed class GroupModel(double clocksAgreeUntil, Func<double, double> d
         Read read => (read.Size, read.IsPaused, read.Name ?? group.Settings.Name) == (group.Size, group.IsPaused, group.Settings.Name)
             ? Done(group)
             : [],
+        Show show => (show with { OnNeighbour = false }) == GroupDefinition.Of(group) ? Done(group) : [],
         Scale scale => Resize(group, policy: null, group.Size + scale.Change, (call.Call, call.End), now),
         Configure settings => Done(group with { Settings = settings, Size = Math.Clamp(group.Size, settings.Min, settings.Max) }),
         Pause pause => Done(group with { IsPaused = pause.IsPaused }),
-        Launch => Done(group),
+        Launch launch => Done(group with { Port = launch.Port }),
         // Only the cloud's ledger shows whether a server was leaving, so ServerAudit checks those rejections.
         Protect or Remove { Replace: true } => [(Decisions.Done | Decisions.NoServer, group)],
         Remove when group.Size == group.Settings.Min => [(Decisions.BelowMin | Decisions.NoServer, group)],

@@ -27,6 +27,9 @@ internal abstract record GroupOperation
 
     public sealed record Protect(string Server, bool IsProtected) : GroupOperation;
 
+    /// <summary>A read of the definition, with its result. The neighbour has no port.</summary>
+    public sealed record Show(Configure Settings, int? Port, string Policies) : GroupOperation;
+
     /// <summary>A read with its result. Each route shows only some of the optional parts.</summary>
     public sealed record Read(int Size, bool IsPaused = false, string? Name = null, bool IsConverged = false) : GroupOperation
     {

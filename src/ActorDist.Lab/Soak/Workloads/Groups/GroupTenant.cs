@@ -8,7 +8,9 @@ namespace ActorDist.Lab.Soak.Workloads.Groups;
 /// <summary>A tenant with the modelled group and its neighbour, and the HTTP request for each operation on them.</summary>
 internal sealed class GroupTenant(Script script)
 {
-    public static readonly ModelGroup Group = new(new Configure("web", Min: 2, Max: 6, Cooldown: 0), Size: 2);
+    public static readonly ModelGroup Group =
+        new(new Configure("web", Min: 2, Max: 6, Cooldown: 0), Size: 2) { Port = CloudFacts.FirstPort };
+
     public static readonly ModelGroup Neighbour = new(new Configure("api", Min: 0, Max: 1000, Cooldown: 0), Size: 1);
 
     private readonly ConcurrentDictionary<string, string> _policyIds = new(StringComparer.Ordinal);
@@ -20,6 +22,9 @@ internal sealed class GroupTenant(Script script)
     public string Groups => $"v1.0/{Name}/groups";
 
     public double Now => script.Now.TotalSeconds;
+
+    /// <summary>A time before its first request, in nanoseconds.</summary>
+    public long Began { get; } = script.Place.Run.Now;
 
     /// <summary>The zero of the run's clock.</summary>
     public DateTimeOffset Origin { get; } = DateTimeOffset.UtcNow - script.Now;
@@ -52,6 +57,13 @@ internal sealed class GroupTenant(Script script)
 
     public Task<Reply> AddOneAsync(string id, string group) =>
         script.SendAsync(HttpMethod.Put, $"v1/requests/{Name}-{id}", Request(new Scale(1, group)), isKeyed: false);
+
+    /// <summary>Describes what is left of a deleted group, or returns null.</summary>
+    public async Task<string?> RemainsAsync(string id) =>
+        await script.Cloud!.ServersAsync($"{Name}/{id}", CancellationToken.None) is [var server, ..]
+            ? $"the deleted group {id} still has the server {server.Id}"
+        : (await script.GetAsync(Groups)).BodyText.Contains(id, StringComparison.Ordinal) ? $"the deleted group {id} is still listed"
+        : null;
 
     /// <summary>The body of <c>PUT /v1/requests/ID</c>.</summary>
     public object Request(Scale scale) => new { GroupId = $"{Name}/{Reference(scale)}", scale.Change };

@@ -11,16 +11,50 @@ internal sealed class GroupTraffic(WorkloadPlace place, GroupTenant tenant)
 {
     private const int Recent = 6, MostLookups = 8, MostLookupSeconds = 15;
 
-    private readonly long _created = place.Run.Now;
     private readonly Lock _gate = new();
     private readonly ConcurrentQueue<SentOperation> _sent = new();
     private readonly ConcurrentQueue<GroupCall> _reads = new();
 
     public IEnumerable<SentOperation> Unanswered => _sent.Where(each => !each.IsAnswered);
 
-    public double ClocksAgreeUntil => place.Faults.ClocksAgreeUntil(_created) / 1e9;
+    public double ClocksAgreeUntil => place.Faults.ClocksAgreeUntil(tenant.Began) / 1e9;
 
     public List<GroupCall> Calls() => [.. _sent.Select(each => each.ToCall(Renamed(each.Operation), place.Faults)), .. _reads];
+
+    /// <summary>A copy of the history up to a backup, to be continued on the restored cluster.</summary>
+    public GroupTraffic Rewind(double keptUntil, double lostFrom)
+    {
+        var rewound = new GroupTraffic(place, tenant);
+        foreach (var sent in _sent.Where(each => each.Began <= lostFrom))
+            rewound._sent.Enqueue(sent.Rewind(keptUntil, lostFrom));
+        foreach (var read in _reads.Where(each => each.End < keptUntil))
+            rewound._reads.Enqueue(read);
+        return rewound;
+    }
+
+    /// <summary>Resends each operation that was not rejected, in order and with its original key, until it is decided.</summary>
+    public async Task ResendAsync(Script client, bool onlyUnanswered = false)
+    {
+        foreach (var (sent, _) in _sent.Zip(Calls()).Where(each => !each.First.IsAnswered || (!onlyUnanswered && each.Second.MayApply)))
+        {
+            var problem = await WorkloadPlace.EventuallyAsync(
+                async () => await AttemptAsync(client, sent, sent.Route) == Outcome.Decided ? null : $"{sent.Id} stays undecided");
+            client.Require(problem is null, $"{problem}");
+        }
+    }
+
+    /// <summary>Reads the state and the definition of both groups, with retries.</summary>
+    public async Task ShowAsync(Script client)
+    {
+        foreach (var (id, onNeighbour) in new[] { (tenant.GroupId, false), (tenant.NeighbourId, true) })
+        {
+            var (call, reply) = (tenant.Now, await client.GetAsync($"{tenant.Groups}/{id}?webhooks=true"));
+            client.Expect($"the status of the group {id}", 200, reply.Status);
+            var (group, attempt) = (reply.Json["group"]!, new GroupAttempt(call, tenant.Now, Decisions.Done));
+            _reads.Enqueue(new GroupCall("a read", GroupDefinition.Of(group) with { OnNeighbour = onNeighbour }, attempt));
+            _reads.Enqueue(new GroupCall("a read", StateOf(group["state"]!) with { OnNeighbour = onNeighbour }, attempt));
+        }
+    }
 
     public async Task StepAsync(Script client)
     {

@@ -19,9 +19,20 @@ internal sealed class SentOperation(string id, GroupOperation operation, double 
     public bool IsAnswered =>
         _exchanges.Any(each => each.Reply.IsDone || each is { Route: not GroupRoute.Lookup, Reply.Outcome: Outcome.Decided });
 
+    public GroupRoute Route => _exchanges.Any(each => each.Route == GroupRoute.Request) ? GroupRoute.Request : GroupRoute.Command;
+
     public bool IsExecutedRequest => _exchanges.Any(each => each is { Route: GroupRoute.Request, Reply.IsDone: true });
 
     public void Add(GroupRoute route, double call, double end, Reply reply) => _exchanges.Enqueue(new(route, call, end, reply));
+
+    /// <summary>The operation as a backup knows it. Later attempts are dropped, and a concurrent one has an unknown outcome.</summary>
+    public SentOperation Rewind(double keptUntil, double lostFrom)
+    {
+        var rewound = new SentOperation(id, operation, began) { PolicyByName = PolicyByName };
+        foreach (var (route, call, end, reply) in _exchanges.Where(each => each.Call <= lostFrom))
+            rewound.Add(route, call, end, end < keptUntil ? reply : Reply.Without(new TimeoutException()));
+        return rewound;
+    }
 
     /// <summary>Interprets the replies so far.</summary>
     /// <param name="renamed">When a group first gave up the name that the operation uses, or infinity.</param>
@@ -67,7 +78,7 @@ internal sealed class SentOperation(string id, GroupOperation operation, double 
         (not GroupRoute.Command, 409) => Decisions.Paused | Decisions.Cooling | Decisions.NoGroup,
         (not GroupRoute.Command, _) => Decisions.None,
         (_, 202) when operation is GroupOperation.Execute { ByWebhook: true } => Decisions.Any,
-        (_, 202) when _exchanges.Any(each => each.Route == GroupRoute.Request) => Decisions.Executed,
+        (_, 202) when Route == GroupRoute.Request => Decisions.Executed,
         _ when reply.IsDone => Decisions.Done,
         _ => (reply.Status, $"{reply.Json["error"]?["type"]}") switch
         {

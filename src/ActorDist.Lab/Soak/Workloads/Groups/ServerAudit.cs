@@ -45,6 +45,10 @@ internal sealed class ServerAudit(IReadOnlyList<GroupCall> calls, CloudFacts clo
         ];
     }
 
+    /// <summary>Whether the history allows a server's protection to have this value at a time.</summary>
+    public bool AllowsProtection(string id, bool isProtected, double at) =>
+        _servers.Any(server => server.Is(id) && Protections(server, at, at).Contains(isProtected));
+
     private IEnumerable<Comparison> Departure(ServerLife server)
     {
         var (id, at, removals) = (server.Id, server.Left, Removals(server).ToList());

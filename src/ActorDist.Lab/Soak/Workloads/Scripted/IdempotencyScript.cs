@@ -17,7 +17,7 @@ internal static class IdempotencyScript
             foreach (var (key, _, _, answer) in kept)
             {
                 var reply = await script.SendAsync(HttpMethod.Post, path, new { Delta = 1 }, key);
-                var isRetained = script.Place.Run.Now < point.Lost + script.KeyLifetime.TotalNanoseconds;
+                var isRetained = script.Place.Run.Now < point.Restored + script.KeyLifetime.TotalNanoseconds;
                 if (isRetained && !answer.Equals(reply.BodyText, StringComparison.Ordinal))
                     return $"a resend of '{key}' got {reply.BodyText} instead of {answer}";
             }

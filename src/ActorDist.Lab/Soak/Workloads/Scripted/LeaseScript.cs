@@ -15,8 +15,9 @@ internal static class LeaseScript
         var grant = await script.PostAsync(path, new { Session = holder });
         script.Require(grant.Status == 200 || script.Now >= validUntil, $"a free lock was not granted: {grant.Error}");
         var token = (long?)grant.Json["token"] ?? 0;
-        script.AfterRestore(_ => new RestoredRecipe(script.Place, $"lock/{script.Name}")
-            .CheckGrantAsync([holder, rival], token, session => new { session }));
+        var (restored, granted) = (new RestoredRecipe(script.Place, $"lock/{script.Name}"), script.Place.Run.Now);
+        script.OnResume(point => restored.CheckKeptAsync(point, Lease));
+        script.AfterRestore(_ => restored.CheckGrantAsync([holder, rival], token, session => new { session }));
         script.AtTheEnd(async () => (await script.GetAsync($"v1/recipes/lock/{script.Name}")).BodyText.Contains($"\"{holder}\"", StringComparison.Ordinal)
             ? $"the session {holder} still holds the lock, long after its last renewal"
             : null);
@@ -31,6 +32,7 @@ internal static class LeaseScript
                     script.Require(script.Now >= validUntil, $"the session {holder} ended, although it is valid until {validUntil.TotalSeconds:0.000} s");
             }
 
+            restored.Held(holder, granted, (long)validUntil.TotalNanoseconds);
             var attempt = await script.PostAsync(path, new { Session = rival, NoWait = true });
             if (attempt.Status == 409)
                 continue;

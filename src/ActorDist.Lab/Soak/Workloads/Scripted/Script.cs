@@ -22,7 +22,7 @@ internal sealed class Script(
 
     private readonly long _began = place.Run.Now;
     private readonly Queue<Func<Task<string?>>> _finalChecks = new();
-    private readonly List<Func<RestorePoint, Task<string?>>> _restoreChecks = [];
+    private readonly List<Func<RestorePoint, Task<string?>>> _resumeChecks = [], _restoreChecks = [];
     private TrackedObject? _tracked;
     private int _requests;
 
@@ -50,6 +50,8 @@ internal sealed class Script(
     /// <summary>Whether the script's checker could not reach a verdict.</summary>
     public bool GaveUp { get; private set; }
 
+    public bool ChecksRestore => _restoreChecks.Count > 0;
+
     /// <summary>Another client, which works on the same objects at the same time.</summary>
     public Script Fork(int other) =>
         new(place, history, findings, other, new ClientRandom(random.Next(), isWary: other % 2 == 1, TimeProvider.System), name, stop);
@@ -76,13 +78,10 @@ internal sealed class Script(
         return true;
     }
 
-    /// <summary>Records the model's state after each step, to check a restore. Call it once, before the first write.</summary>
+    /// <summary>Records the model's state after each step, to check a restore. Call it before the object's first write.</summary>
     public void Track(TrackedObject tracked)
     {
         _tracked = tracked;
-        // The initial state also holds for a backup from before the script.
-        tracked.BeginStep(long.MinValue);
-        tracked.EndStep(long.MinValue);
         tracked.BeginStep(place.Run.Now);
         AfterRestore(point => tracked.CompareAsync(place, point));
     }
@@ -90,24 +89,14 @@ internal sealed class Script(
     /// <summary>Adds a check of a restored or recovered cluster. It returns the violation, or null.</summary>
     public void AfterRestore(Func<RestorePoint, Task<string?>> check) => _restoreChecks.Add(check);
 
-    /// <inheritdoc cref="ISoakWorkload.CheckRestoredAsync"/>
-    public async Task<string?> CheckRestoredAsync(RestorePoint point)
-    {
-        try
-        {
-            foreach (var check in _restoreChecks)
-            {
-                if (await check(point) is { } violation)
-                    return $"{name}: {violation}";
-            }
+    /// <summary>Adds a check for <see cref="ResumeAsync"/>.</summary>
+    public void OnResume(Func<RestorePoint, Task<string?>> check) => _resumeChecks.Add(check);
 
-            return null;
-        }
-        catch (ScriptEndedException)
-        {
-            return findings.HasFailed ? findings.Judge().Sentence : $"{name}: a request stayed undecided";
-        }
-    }
+    /// <inheritdoc cref="ISoakWorkload.ResumeAsync"/>
+    public Task<string?> ResumeAsync(RestorePoint point) => CheckAsync(_resumeChecks, point);
+
+    /// <inheritdoc cref="ISoakWorkload.CheckRestoredAsync"/>
+    public Task<string?> CheckRestoredAsync(RestorePoint point) => CheckAsync(_restoreChecks, point);
 
     public T Any<T>(params IReadOnlyList<T> choices) => choices[random.Next(choices.Count)];
 
@@ -170,7 +159,7 @@ internal sealed class Script(
     {
         while (_finalChecks.TryDequeue(out var check))
         {
-            var problem = await Polling.UntilNoProblemAsync(check, WorkloadPlace.Convergence, Interval, cancellation);
+            var problem = await WorkloadPlace.EventuallyAsync(check, cancellation);
             Require(problem is null, $"{problem}");
         }
     }
@@ -205,6 +194,18 @@ internal sealed class Script(
         findings.Add(name, (long?)(atSeconds * 1e9) ?? place.Run.Now, condition ? null : otherwise);
         if (!condition)
             throw new ScriptEndedException();
+    }
+
+    private async Task<string?> CheckAsync(List<Func<RestorePoint, Task<string?>>> checks, RestorePoint point)
+    {
+        try
+        {
+            return await checks.FirstViolationAsync(check => check(point)) is { } violation ? $"{name}: {violation}" : null;
+        }
+        catch (ScriptEndedException)
+        {
+            return findings.HasFailed ? findings.Judge().Sentence : $"{name}: a request stayed undecided";
+        }
     }
 
     private async Task<Reply> RecordAsync(HttpMethod method, Uri at, object? body, TimeSpan timeout, (string Name, string? Value) header)

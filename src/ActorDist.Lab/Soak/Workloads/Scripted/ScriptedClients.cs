@@ -33,6 +33,9 @@ internal sealed class ScriptedClients(WorkloadPlace place, int clients, params F
             await UntilEndedAsync(script.FinishAsync(cancellation));
     }
 
+    public async Task<string?> ResumeAsync(RestorePoint point) =>
+        (await Task.WhenAll(_played.Select(script => script.ResumeAsync(point)))).OfType<string>().FirstOrDefault();
+
     public async Task<string?> CheckRestoredAsync(RestorePoint point) =>
         (await Task.WhenAll(_played.Select(script => script.CheckRestoredAsync(point)))).OfType<string>().FirstOrDefault();
 
@@ -43,7 +46,14 @@ internal sealed class ScriptedClients(WorkloadPlace place, int clients, params F
         var number = Interlocked.Increment(ref _started);
         var script = new Script(place, History, Findings, client, random, $"{place.Prefix}-{number}", stop);
         _played.Enqueue(script);
-        return UntilEndedAsync(scripts[number % scripts.Length](script));
+        return UntilEndedAsync(RunScriptAsync());
+
+        async Task RunScriptAsync()
+        {
+            await scripts[number % scripts.Length](script);
+            if (!script.ChecksRestore)
+                script.Require(condition: false, "the script checks no restored data. Call Track or AfterRestore");
+        }
     }
 
     private static async Task UntilEndedAsync(Task script)

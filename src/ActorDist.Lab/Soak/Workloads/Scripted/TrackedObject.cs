@@ -11,11 +11,14 @@ namespace ActorDist.Lab.Soak.Workloads.Scripted;
 /// <param name="read">Describes the cluster's state in the same form.</param>
 internal sealed class TrackedObject(string what, Func<string> model, Func<Task<string>> read)
 {
-    private const string Check = "restored scripts", GrantCheck = "restored grants", AtBackup = "at the time of the backup";
+    public const string Check = "restored scripts", GrantCheck = "restored grants";
+
+    private const string AtBackup = "at the time of the backup";
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    private readonly List<Step> _steps = [];
+    /// <summary>The initial state also holds for a backup from before the script.</summary>
+    private readonly List<Step> _steps = [new(long.MinValue, long.MinValue, model(), model())];
 
     public static IEnumerable<string> Checks => [Check, GrantCheck];
 
@@ -53,7 +56,7 @@ internal sealed class TrackedObject(string what, Func<string> model, Func<Task<s
         var first = await read();
         if (Session is not var (opened, lease, _))
             return Differs(first, held, AtBackup);
-        var isLeased = point.Ended < (opened + lease).TotalNanoseconds && place.Run.Now < point.Lost + lease.TotalNanoseconds;
+        var isLeased = point.Ended < (opened + lease).TotalNanoseconds && place.Run.Now < point.Restored + lease.TotalNanoseconds;
         // After the lease, a lost grant looks like a released one.
         place.Checks.Add(GrantCheck, isWaived: !isLeased);
         return Differs(first, isLeased ? held : [.. held, .. released], AtBackup)

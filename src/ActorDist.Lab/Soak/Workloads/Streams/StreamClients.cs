@@ -91,6 +91,27 @@ internal sealed class StreamClients : ISoakWorkload
         _hasEnded = true;
     }
 
+    /// <summary>Checks the restored values. The old watchers must then resume on the new cluster, and see its writes.</summary>
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
+    {
+        var sent = History.Operations.Where(each => each.Outcome != OperationOutcome.Failed && each.Call <= point.Ended)
+            .ToLookup(each => each.Function, StringComparer.Ordinal);
+        var count = (await new RestoredRecipe(_place, Recipe).ReadAsync()).GetProperty("value").GetInt64();
+        var top = await _objects[0].CountAsync(Type, _place.Prefix, Level, CancellationToken.None) ?? 0;
+        var violation = RestorePoint.Outside(Recipe, count, Kept(Add, point.Began).Count(), sent[Add].Count())
+            ?? RestorePoint.Outside($"the {Type}", top, Top(Kept(Set, point.CrdtsUntil)), Top(sent[Set]));
+        if (violation is not null)
+            return violation;
+        await WriteAsync(0, _place.Chance(0));
+        await FinishAsync(CancellationToken.None);
+        return this.Violation(_place.Checks);
+
+        IEnumerable<ClientOperation> Kept(string function, long until) =>
+            sent[function].Where(each => each.Outcome == OperationOutcome.Ok && each.Return < until);
+
+        static long Top(IEnumerable<ClientOperation> writes) => writes.Max(each => (long?)each.Input) ?? 0;
+    }
+
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {

@@ -1,0 +1,36 @@
+using ActorDist.Cluster.Quorum.Storing;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum;
+using ActorDist.Lab.Soak.Workloads;
+
+namespace ActorDist.SimulationHost.Checks;
+
+/// <summary>Computes an object's primaries from the plan's replicas, and reads their disks.</summary>
+internal sealed class QuorumDisks(List<SimulatedNode> replicas) : IQuorumDisks
+{
+    public const int Copies = 3;
+
+    /// <summary>Only the names decide the placement, so the disk IDs can be indexes.</summary>
+    private readonly ReplicaRing _ring = new(replicas.Select((node, index) => new Member(new ReplicaId(1, (ulong)index), node.Name)));
+
+    public bool PrimariesAgree(string key) =>
+        Primaries(key, Copies).Select(node => Read(node, key)).Distinct(StringComparer.Ordinal).ToList() is [not null];
+
+    public Func<string[]> WatchPrimaries(string key, int n)
+    {
+        var before = Primaries(key, n).ToDictionary(node => node, node => (node.Starts, node.Machine.IsRunning));
+        return () => [.. before.Keys.Where(MayHold).Select(node => node.Name)];
+
+        // A disk that cannot be read counts as a copy, unless its node was down all the time.
+        bool MayHold(SimulatedNode node) => Read(node, key) is { } copy ? copy.Length > 0 : before[node] != (node.Starts, false);
+    }
+
+    /// <summary>The encoded object. Empty if the disk has none, and null if the node is not serving.</summary>
+    private static string? Read(SimulatedNode node, string key) =>
+        node.Storage is not { } storage ? null
+        : storage.OpenColumnFamily("quorum").Get(QuorumKeys.Encode(hintFor: null, new QuorumKey(key))) is not { } record ? ""
+        : Convert.ToBase64String(VersionedObjectEncoding.Encode(QuorumRecordEncoding.Decode(record).Object));
+
+    private IEnumerable<SimulatedNode> Primaries(string key, int n) =>
+        _ring.PreferenceList(new QuorumKey(key)).Take(n).Select(member => replicas[(int)member.Id.Low]);
+}
