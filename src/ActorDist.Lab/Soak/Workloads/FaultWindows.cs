@@ -84,6 +84,16 @@ internal sealed class FaultWindows(Func<long> now)
             || (exemption.Reach == Exemption.Scope.Peer && faulty.Intersect(peers, StringComparer.Ordinal).Any());
     }
 
+    /// <summary>When a fault of this kind last affected a node, or 0.</summary>
+    public long Latest(string kind, string node)
+    {
+        lock (_gate)
+        {
+            return _faults.GetValueOrDefault(kind, []).Where(fault => fault.Nodes.Contains(node, StringComparer.Ordinal))
+                .Max(fault => (long?)Math.Min(fault.Window.To, now())) ?? 0;
+        }
+    }
+
     /// <summary>Whether one partition separated two nodes during the whole time.</summary>
     public bool Separates(int one, int other, long from, long to)
     {

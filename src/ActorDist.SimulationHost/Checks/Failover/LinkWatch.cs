@@ -14,8 +14,7 @@ internal sealed class LinkWatch(IReadOnlyList<SimulatedNode> nodes, FailoverTime
         foreach (var (a, b) in nodes.SelectMany(a => nodes.Where(b => a != b), (a, b) => (a, b)))
         {
             var wasBroken = IsBroken(a, b);
-            var isSilent = a.Machine.IsPaused || b.Machine.IsPaused || !Between(a, b).IsUp || !Between(b, a).IsUp;
-            _silences[(a, b)] = isSilent ? _silences.GetValueOrDefault((a, b)) + elapsed : 0;
+            _silences[(a, b)] = IsSilent(a, b) ? _silences.GetValueOrDefault((a, b)) + elapsed : 0;
             hasChanged |= wasBroken != IsBroken(a, b);
         }
 
@@ -38,6 +37,9 @@ internal sealed class LinkWatch(IReadOnlyList<SimulatedNode> nodes, FailoverTime
     /// <summary>Whether the link has too much latency for a shard to move in time.</summary>
     public static bool IsLagging(Incarnation a, Incarnation b) =>
         Between(a.Node, b.Node) is { Delay.TotalSeconds: > 0.2 } or { Shaper: not null };
+
+    public static bool IsSilent(SimulatedNode a, SimulatedNode b) =>
+        a.Machine.IsPaused || b.Machine.IsPaused || !Between(a, b).IsUp || !Between(b, a).IsUp;
 
     private static Link Between(SimulatedNode from, SimulatedNode to) => Network.Between(from.Machine, to.Machine);
 

@@ -13,7 +13,7 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
     private readonly Dictionary<string, double> _lastSeen = new(StringComparer.Ordinal);
     private readonly Dictionary<Incarnation, double> _lastPaused = [];
     private List<Incarnation> _survivors = [];
-    private double _due;
+    private double _due, _lastSilent;
 
     public bool IsSuspended { get; set; }
 
@@ -28,6 +28,8 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
         monitor.Checks.Add("shards", isWaived: Now <= _due);
         foreach (var paused in running.Where(each => each.Node.Machine.IsPaused && !survivors.Contains(each)))
             _lastPaused[paused] = Now;
+        if (survivors.Exists(a => survivors.Exists(b => a != b && LinkWatch.IsSilent(a.Node, b.Node))))
+            _lastSilent = Now;
         var owners = running.SelectMany(each => each.RunningShards, (owner, shard) => (owner, shard))
             .ToLookup(each => each.shard, each => each.owner, StringComparer.Ordinal);
         foreach (var shard in survivors.Take(1).SelectMany(each => each.ExpectedShards))
@@ -39,7 +41,7 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
                 if (owners[shard].FirstOrDefault(other => other != owner && MustHaveYielded(other)) is { } second)
                     monitor.Report("shards", second.Name, $"and {owner.Name} both run the shard {shard}");
             }
-            else if (Now > _due && Now - _lastSeen[shard] > FailoverTimes.ShardMove)
+            else if (Now > _due && Now > MoveDeadline(_lastSeen[shard]))
             {
                 monitor.Report("shards", $"the shard {shard}", $"has not run in the connected majority for {Now - _lastSeen[shard]:0.0} s");
             }
@@ -71,5 +73,14 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
         bool MustServe() => !IsSuspended && run.CurrentPhase is "faults" or "outage"
             && _survivors.Exists(each => each.Node == node && each.IsUp)
             && !_survivors.Exists(each => monitor.Faults.Waives(Exemption.StalledDisk, each.Name));
+    }
+
+    /// <summary>
+    /// A move needs messages between the survivors, so its time counts from their last interruption. The limit for a partition bounds it.
+    /// </summary>
+    private double MoveDeadline(double lastSeen)
+    {
+        var interrupted = Math.Max(_lastSilent, _survivors.Max(each => monitor.Faults.Latest("reset", each.Name)) / 1e9);
+        return Math.Min(Math.Max(lastSeen, interrupted) + FailoverTimes.ShardMove, lastSeen + times.Recovery - times.Silence);
     }
 }
