@@ -16,6 +16,9 @@ public sealed class EventPosition
 
     private readonly SortedDictionary<string, (long Incarnation, long Sequence)> _nodes = new(StringComparer.Ordinal);
 
+    /// <summary>The highest ID read from each node whose IDs have since gone backwards. It keeps those events from repeating.</summary>
+    private readonly SortedDictionary<string, EventId> _highest = new(StringComparer.Ordinal);
+
     /// <summary>The last event of each node, in the order of their names.</summary>
     public IEnumerable<EventId> Last => _nodes.Select(node => new EventId(node.Key, node.Value.Incarnation, node.Value.Sequence));
 
@@ -31,17 +34,17 @@ public sealed class EventPosition
         lost = 0;
         if (_nodes.TryGetValue(id.Node, out var last))
         {
-            if (id.Incarnation < last.Incarnation || (id.Incarnation == last.Incarnation && id.Sequence <= last.Sequence))
+            if (id.Incarnation == last.Incarnation ? id.Sequence <= last.Sequence : id.Incarnation <= HighestOf(id.Node).Incarnation)
                 return false;
             lost = id.Incarnation == last.Incarnation ? id.Sequence - last.Sequence - 1 : id.Sequence - 1;
         }
 
-        _nodes[id.Node] = (id.Incarnation, id.Sequence);
+        MoveTo(id);
         return true;
     }
 
     /// <summary>Lists the last event of each node, like <c>n1.3.345,n2.1.20</c>.</summary>
-    public override string ToString() => string.Join(',', Last);
+    public override string ToString() => string.Join(',', _highest.Values.Concat(Last));
 
     /// <summary>Parses the format of <see cref="ToString"/>. An empty string is the initial position.</summary>
     /// <exception cref="FormatException">The text is malformed or too long.</exception>
@@ -54,9 +57,22 @@ public sealed class EventPosition
         {
             if (!EventId.TryParse(part, out var id))
                 throw new FormatException($"'{part}' is not valid in a position; a position looks like n1.3.345,n2.1.20");
-            position._nodes[id.Node] = (id.Incarnation, id.Sequence);
+            position.MoveTo(id);
         }
 
         return position;
+    }
+
+    internal EventId HighestOf(string node) => _highest.TryGetValue(node, out var highest) ? highest : LastOf(node);
+
+    /// <summary>Makes an event the last one of its node, even if its incarnation is lower.</summary>
+    internal void MoveTo(in EventId id)
+    {
+        var highest = HighestOf(id.Node);
+        if (id.Incarnation < highest.Incarnation)
+            _highest[id.Node] = highest;
+        else
+            _highest.Remove(id.Node);
+        _nodes[id.Node] = (id.Incarnation, id.Sequence);
     }
 }

@@ -103,6 +103,35 @@ public sealed class GatheredEventsSpec
         Assert.Equal([3L], (await resumed.ReadAsync(Long, Cancel)).Events.Select(e => e.Id.Sequence));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(-1)]
+    public async Task Should_report_a_gap_and_follow_a_node_whose_incarnation_fell(int hoursAhead)
+    {
+        var (gathered, now) = (new GatheredEvents(Settings), DateTimeOffset.UtcNow);
+        var lostDisk = Events(1, 2, start: now.AddHours(hoursAhead).ToUnixTimeMilliseconds());
+        var newDisk = Array.ConvertAll(Events(1, 3, start: now.AddHours(-2).ToUnixTimeMilliseconds()), e => e with { Time = now });
+        gathered.Append([.. lostDisk, newDisk[0]]);
+        using var reader = gathered.TryOpen(EventPosition.Parse($"{lostDisk[1].Id}"))!;
+        gathered.Append([newDisk[1]]);
+        var read = await reader.ReadAsync(TimeSpan.Zero, Cancel);
+        Assert.Equal([new EventGap(lostDisk[1].Id, newDisk[1].Id, 1)], read.Gaps);
+        Assert.Equal([newDisk[1]], read.Events);
+
+        gathered.Append([newDisk[2]]);
+        using var resumed = gathered.TryOpen(EventPosition.Parse($"{reader.Position}"))!;
+        Assert.Equal([newDisk[2]], (await resumed.ReadAsync(TimeSpan.Zero, Cancel)).Events);
+    }
+
+    [Fact]
+    public async Task Should_skip_a_late_event_of_an_earlier_incarnation()
+    {
+        var gathered = new GatheredEvents(Settings);
+        using var reader = gathered.TryOpen(EventPosition.Parse("n1.2.1"))!;
+        gathered.Append([.. Events(7, 1), .. Events(2, 1, start: 2)]);
+        Assert.Equal(Events(2, 1, start: 2), (await reader.ReadAsync(TimeSpan.Zero, Cancel)).Events);
+    }
+
     [Fact]
     public void Should_have_no_more_readers_than_allowed()
     {

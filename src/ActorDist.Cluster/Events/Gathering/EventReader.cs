@@ -6,6 +6,7 @@ public sealed class EventReader : IDisposable
     private readonly GatheredEvents _events;
     private readonly NodeEvent[] _buffer = new NodeEvent[64];
     private readonly bool _isResumed;
+    private readonly long _firstLive;
     private HashSet<EventId>? _ended;
     private long _place;
     private long _lost;
@@ -13,7 +14,7 @@ public sealed class EventReader : IDisposable
 
     internal EventReader(GatheredEvents events, EventPosition position)
     {
-        (_events, Position) = (events, position);
+        (_events, Position, _firstLive) = (events, position, events.Next);
         _isResumed = position.Last.Any();
         _ended = _isResumed ? [] : null;
     }
@@ -56,11 +57,19 @@ public sealed class EventReader : IDisposable
     private EventsRead Taken(int count)
     {
         var (events, gaps) = (new List<NodeEvent>(count), new List<EventGap>());
-        foreach (ref readonly var e in _buffer.AsSpan(0, count))
+        for (var i = 0; i < count; i++)
         {
+            ref readonly var e = ref _buffer[i];
             var last = Position.LastOf(e.Id.Node);
             if (!Position.Take(e.Id, out var missing))
-                continue;
+            {
+                // An event that was already buffered does not show which incarnation runs now.
+                if (_place - count + i < _firstLive || !HasGoneBackwards(e, last))
+                    continue;
+                Position.MoveTo(e.Id);
+                missing = e.Id.Sequence - 1;
+            }
+
             // On the first event from a node, a resumed reader counts all of that node's earlier events as missed. A new reader does not.
             if (last.IsNone && _isResumed)
                 missing = e.Id.Sequence - 1;
@@ -72,6 +81,17 @@ public sealed class EventReader : IDisposable
         var lost = gaps.Sum(gap => gap.Lost);
         _lost += lost;
         return new EventsRead(events, lost) { Gaps = gaps };
+    }
+
+    /// <summary>
+    /// An incarnation is the node's start time, so it falls if a node starts with its clock ahead and later loses its disk. An event
+    /// that is merely late happened before the higher incarnation began, and that time is in the past.
+    /// </summary>
+    private bool HasGoneBackwards(in NodeEvent e, EventId last)
+    {
+        var highest = Position.HighestOf(e.Id.Node).Incarnation;
+        return e.Id.Incarnation != last.Incarnation && e.Id.Incarnation < highest
+            && (highest > DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() || e.Time.ToUnixTimeMilliseconds() > highest);
     }
 
     /// <summary>Reports a possible gap for each newly removed member, whose last events can no longer be fetched.</summary>

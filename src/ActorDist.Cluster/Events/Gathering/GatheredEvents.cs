@@ -23,6 +23,9 @@ public class GatheredEvents(EventSettings settings)
     /// <summary>The names of the current members, or null until they are known.</summary>
     internal IReadOnlySet<string>? Members => Volatile.Read(ref _members);
 
+    /// <summary>The offset of the next event to arrive.</summary>
+    internal long Next => Volatile.Read(ref _next);
+
     /// <summary>Opens a reader, which the caller must dispose.</summary>
     /// <param name="position">The position to resume after.</param>
     /// <returns>Null if the reader limit is reached.</returns>

@@ -80,7 +80,7 @@ public static class EventRoutes
 
         foreach (var e in read.Events)
         {
-            told.Take(e.Id, out _);
+            told.MoveTo(e.Id);
             if (e.Time >= since && kinds.Contains(e.Kind))
             {
                 // Every event carries the position, because the connection can drop at any point.

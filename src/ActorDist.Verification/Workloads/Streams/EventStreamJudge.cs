@@ -23,17 +23,17 @@ public sealed class EventStreamJudge
         foreach (var stream in streams)
         {
             var (first, last, seen) = (new Dictionary<string, StreamPlace>(StringComparer.Ordinal), new Dictionary<string, ToldEvent>(StringComparer.Ordinal), new HashSet<StreamPlace>());
+            var said = stream.Told.OfType<ToldGap>().ToArray();
             foreach (var told in stream.Told.OfType<ToldEvent>())
             {
                 if (!seen.Add(told.Place))
                     return Violated("repeated", $"{stream.Watcher} received {told.Place} twice", [told], size);
-                if (last.TryGetValue(told.Place.Source, out var before) && before.Place.IsAfter(told.Place))
+                if (last.TryGetValue(told.Place.Source, out var before) && IsOutOfOrder(before.Place, told.Place, said))
                     return Violated("out-of-order", $"{stream.Watcher} received {told.Place} after {before.Place}", [before, told], size);
                 first.TryAdd(told.Place.Source, told.Place);
                 last[told.Place.Source] = told;
             }
 
-            var said = stream.Told.OfType<ToldGap>().ToArray();
             gaps += said.Length;
             foreach (var place in happened)
             {
@@ -56,13 +56,17 @@ public sealed class EventStreamJudge
                 size);
     }
 
+    /// <summary>A source may restart with a lower incarnation, if a gap says so.</summary>
+    private static bool IsOutOfOrder(StreamPlace last, StreamPlace next, ToldGap[] gaps) =>
+        last.IsAfter(next) && (last.Start == next.Start || !gaps.Any(gap => gap.After == last && gap.Before == next));
+
     private static Judgement Violated(string anomaly, string sentence, ToldEvent[] told, HistorySize size) => Judgement.Violated(
         Property, anomaly, sentence + ".", [.. told.Select(each => new WitnessOperation(0, each.Time, each.Time, $"told {each.Place}"))], size);
 }
 
 /// <summary>An event's position in its source's stream.</summary>
 /// <param name="Source">The event's source.</param>
-/// <param name="Start">The source's incarnation, which rises with each restart.</param>
+/// <param name="Start">The source's incarnation, which changes with each restart.</param>
 /// <param name="Number">The sequence number within that incarnation, from 1.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct StreamPlace(string Source, long Start, long Number)
@@ -92,6 +96,8 @@ public sealed record ToldGap(long Time, StreamPlace? After, StreamPlace? Before)
     /// <summary>Whether a position lies in the gap.</summary>
     public bool Covers(StreamPlace place) =>
         string.Equals((After ?? Before)?.Source, place.Source, StringComparison.Ordinal)
-        && (After is not { } after || place.IsAfter(after))
-        && (Before is { } before ? before.IsAfter(place) : place.Start == After?.Start);
+        && (After is not { } after || place.IsAfter(after) || (place.Start == Before?.Start && place.Start < after.Start))
+        && (Before is { } before
+            ? before.IsAfter(place) || (place.Start == After?.Start && place.Start > before.Start)
+            : place.Start == After?.Start);
 }

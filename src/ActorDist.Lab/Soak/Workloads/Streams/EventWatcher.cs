@@ -42,7 +42,14 @@ internal sealed class EventWatcher
     public bool HasCome(IEnumerable<StreamPlace> places)
     {
         lock (_lock)
-            return places.All(place => _last.TryGetValue(place.Source, out var last) && !place.IsAfter(last));
+            return places.All(place => _last.TryGetValue(place.Source, out var last) && last.Start == place.Start && !place.IsAfter(last));
+    }
+
+    /// <summary>The last event received from a node, or the default.</summary>
+    public StreamPlace LastOf(string node)
+    {
+        lock (_lock)
+            return _last.GetValueOrDefault(node);
     }
 
     private void Take(SseItem<string> item)

@@ -88,6 +88,13 @@ internal sealed class StreamClients : ISoakWorkload
             cancellation);
         await end.CancelAsync();
         await following;
+        // The checker orders incarnations by number, so it would take such a watcher to be ahead.
+        foreach (var current in await EndsAsync(cancellation))
+        {
+            if (_events.Any(each => each.LastOf(current.Source).Start > current.Start))
+                throw new HttpRequestException($"a watcher still follows a lost disk's events, and never received {current}");
+        }
+
         _hasEnded = true;
     }
 
