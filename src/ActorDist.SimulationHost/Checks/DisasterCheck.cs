@@ -21,7 +21,7 @@ internal sealed class DisasterCheck(
     {
         disks.Writes.Clear();
         disks.Writes.AddRange(backups.Required);
-        var problem = backups.Violation ?? await RunAsync(survivor: null, async () =>
+        var problem = backups.Violation ?? await RunAsync(survivor: null, isLast: true, async () =>
         {
             foreach (var node in nodes.Where(node => !node.IsSpare))
                 (node.AwaitsRestore, node.IsInService) = (true, true);
@@ -37,19 +37,21 @@ internal sealed class DisasterCheck(
     /// <summary>Runs <c>actordist recover</c> on the only remaining disk. Returns the violation, or null.</summary>
     public async Task<string?> RecoverAsync(SimulatedNode survivor)
     {
-        // Do not expect quorum objects to survive if there were more replicas than copies, because one disk has only some of them.
-        disks.Writes.RemoveAll(write => write.Store == DiskAudit.Store.Quorum && place.Faults.Replicas > 3);
+        // With more replicas than copies, one disk has only some quorum objects. The models cannot know which, so read the disk.
+        var hasAllObjects = place.Faults.Replicas <= QuorumDisks.Copies;
+        disks.Writes.RemoveAll(write =>
+            write.Store == DiskAudit.Store.Quorum && !hasAllObjects && DiskAudit.Holds(survivor, write) is false);
 
         // The replicas have converged, so the one disk has everything else.
         var lost = place.Run.Now;
-        var problem = await RunAsync(survivor, async () =>
+        var problem = await RunAsync(survivor, isLast: nodes.All(node => place.Faults.Latest("backup", node.Name) == 0), async () =>
         {
             survivor.IsInService = await survivor.RecoverAsync();
             if (!survivor.IsInService || await @operator.RepairAsync(Operator.RecoveryTimeout, addReplicas: false) is not null)
                 return null;
             return new RestorePoint(lost, place.Run.Now)
             {
-                ObjectsUntil = place.Faults.Replicas > 3 ? 0 : lost,
+                ObjectsUntil = hasAllObjects ? lost : 0,
                 Missing = [.. nodes.Where(node => node != survivor).Select(node => node.Name)],
                 Restored = lost,
             };
@@ -80,9 +82,10 @@ internal sealed class DisasterCheck(
             ?? run.Stuck ?? run.Trouble ?? await ReplicaCheck.RunAsync([.. nodes.Where(node => !node.IsSpare)]);
     }
 
-    private async Task<string?> RunAsync(SimulatedNode? survivor, Func<Task<RestorePoint?>> runbook)
+    private async Task<string?> RunAsync(SimulatedNode? survivor, bool isLast, Func<Task<RestorePoint?>> runbook)
     {
         var oldToken = await LockAsync();
+        var lostObject = survivor is null ? null : new QuorumDisks([.. nodes.Where(node => !node.IsSpare)]).WatchObjects(survivor);
         var change = place.Faults.BeginReplicaChange();
         foreach (var node in nodes)
         {
@@ -107,9 +110,12 @@ internal sealed class DisasterCheck(
         await writing;
         if (await locking is var newToken && newToken <= oldToken)
             return $"the lost cluster issued the fencing token {oldToken}, and the new one {newToken}";
-        problem ??= await disks.CheckRestoredAsync(point);
+        problem ??= await disks.CheckRestoredAsync(point)
+            ?? await WorkloadPlace.EventuallyAsync(() => Task.FromResult(lostObject?.Invoke()));
         change.Dispose();
-        return problem ?? await groups.RunAsync(() => CheckAllAsync(workload => workload.CheckRestoredAsync(point)));
+        problem ??= await groups.RunAsync(() => CheckAllAsync(workload => workload.CheckRestoredAsync(point)));
+        // A restore may follow a recovery, and its models would not know the added servers.
+        return problem ?? (isLast ? await groups.GrowAsync() : null);
     }
 
     private async Task<long> LockAsync()

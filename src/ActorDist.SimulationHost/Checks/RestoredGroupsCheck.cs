@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
+using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Testbed.Cloud;
 
 namespace ActorDist.SimulationHost.Checks;
@@ -19,17 +20,19 @@ internal sealed class RestoredGroupsCheck(SimulatedNode node, CloudClient cloud,
 
         // Not every request is resent, so groups may differ from the cloud in either direction.
         var steady = await SteadyGroupsAsync();
+        var held = await Task.WhenAll((await ListAsync()).Select(async group => (Group: group, State: await ReadAsync(group))));
         await node.CallAsync(async (IBackups backups) =>
         {
             await ((BackupClient)backups).FinishRestoreAsync(adopts: true, report: null, CancellationToken.None);
             return true;
         });
-        if (await checkWorkloads() is { } problem)
+        var problem = await held.FirstViolationAsync(each => CompareAsync(each.Group, each.State)) ?? await checkWorkloads();
+        if (problem is not null)
             return problem;
 
         foreach (var group in steady)
         {
-            var (state, servers) = (await ReadAsync(group), (await cloud.ServersAsync(group, CancellationToken.None)).Count);
+            var (state, servers) = (await ReadAsync(group), await CountAsync(group));
             if (state is null || (state.Desired != servers && state.Servers.Items.Count(server => server.IsProtected) <= state.Desired))
                 return $"{group} requires {state?.Desired} servers after adopting {servers}";
         }
@@ -38,6 +41,39 @@ internal sealed class RestoredGroupsCheck(SimulatedNode node, CloudClient cloud,
             ? $"{late.Group} {late.Action} the server {late.Server}, although the operator adopted the running servers"
             : null;
     }
+
+    /// <summary>A group that stayed on hold matches the cloud too, so each must show that it starts a server.</summary>
+    public async Task<string?> GrowAsync() => (await Task.WhenAll((await SteadyGroupsAsync()).Select(async group =>
+    {
+        if (await ReadAsync(group) is not { IsPaused: false })
+            return null;
+        var size = await CountAsync(group) + 1;
+        await node.CallAsync((ScalingGroups groups) => groups.DecideAsync(group, key: null, stamp => new GroupCommand.Adopt(stamp, size)));
+        return await WorkloadPlace.EventuallyAsync(
+            async () => await CountAsync(group) == size ? null : $"{group} does not grow to {size} servers after 'backup finish'");
+    }))).OfType<string>().FirstOrDefault();
+
+    /// <summary>The parts of a group that neither an adoption nor a schedule changes.</summary>
+    private static string Describe(GroupState group) =>
+        $"{group.Configuration.Name}{(group.IsPaused ? ", paused," : "")} with the policies "
+        + $"[{string.Join(", ", group.Policies.Where(each => each.Draft.Schedule is null).Select(each => each.Draft.Name))}]";
+
+    /// <summary>The models have checked the group on hold. Its adoption must keep that definition and the protections.</summary>
+    private async Task<string?> CompareAsync(string group, GroupState? held)
+    {
+        if (held is null or { Status: GroupStatus.Deleting })
+            return null;
+        if (await ReadAsync(group) is not { } adopted)
+            return $"{group} disappeared during the adoption";
+        if (held.Servers.Items.Any(server => server.IsProtected && adopted.Servers.Find(server.Id) is { IsProtected: false }))
+            return $"the adoption removed the protection of a server of {group}";
+        var (expected, actual) = (Describe(held), Describe(adopted));
+        return expected.Equals(actual, StringComparison.Ordinal) ? null : $"the adoption changed {group} from {expected} to {actual}";
+    }
+
+    private async Task<IEnumerable<string>> ListAsync() => await node.CallAsync((ScalingGroups groups) => groups.ListAllAsync());
+
+    private async Task<int> CountAsync(string group) => (await cloud.ServersAsync(group, CancellationToken.None)).Count;
 
     private async Task<IEnumerable<LedgerEntry>> ChangesAsync() =>
         (await cloud.LedgerAsync(group: null, CancellationToken.None)).Skip(before.Count)
@@ -49,7 +85,7 @@ internal sealed class RestoredGroupsCheck(SimulatedNode node, CloudClient cloud,
     private async Task<SortedSet<string>> SteadyGroupsAsync()
     {
         var steady = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var group in await node.CallAsync((ScalingGroups groups) => groups.ListAllAsync()))
+        foreach (var group in await ListAsync())
         {
             if (await ReadAsync(group) is { Status: not GroupStatus.Deleting } state
                 && state.Policies.All(policy => policy.Draft.Schedule is null)

@@ -21,6 +21,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Clients).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly Lock _lock = new();
     private readonly List<LockHold> _holds = [];
+    private readonly StandingHolder _standing = new(place, $"lock/{place.Prefix}-standing");
     private readonly RestoredRecipe _restored = new(place, $"lock/{place.Prefix}");
 
     /// <inheritdoc/>
@@ -30,10 +31,11 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
     public IReadOnlyList<string> Kinds { get; } = ["acquire", "put", "release"];
 
     /// <inheritdoc/>
-    public Task RunAsync(CancellationToken stop) => place.EachAsync(Clients, Think, HoldAsync, stop);
+    public Task RunAsync(CancellationToken stop) =>
+        Task.WhenAll(place.EachAsync(Clients, Think, HoldAsync, stop), _standing.RunAsync(session => new { session }, stop));
 
     /// <inheritdoc/>
-    public Task<string?> ResumeAsync(RestorePoint point) => _restored.CheckKeptAsync(point, Lease);
+    public Task<string?> ResumeAsync(RestorePoint point) => _standing.CheckKeptAsync(point);
 
     /// <summary>The resource must have the highest token that it had accepted at the backup, and the lock's tokens must rise.</summary>
     public async Task<string?> CheckRestoredAsync(RestorePoint point)
@@ -80,7 +82,6 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
         await WriteAsync(client, random, granted);
         await Task.Delay(HoldTime, CancellationToken.None);
         until = Math.Min(until, place.Run.Now);
-        _restored.Held(session.Id!, from, until);
         lock (_lock)
         {
             if (from < until)

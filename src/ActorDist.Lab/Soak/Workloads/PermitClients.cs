@@ -23,6 +23,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     private readonly Lock _lock = new();
     private readonly List<PermitHold> _holds = [];
     private readonly long[] _tokens = new long[Clients];
+    private readonly StandingHolder _standing = new(place, $"{kind}/{place.Prefix}-standing");
     private readonly RestoredRecipe _restored = new(place, $"{kind}/{place.Prefix}");
 
     /// <inheritdoc/>
@@ -34,10 +35,11 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     private string Key => $"{kind}/{place.Prefix}";
 
     /// <inheritdoc/>
-    public Task RunAsync(CancellationToken stop) => place.EachAsync(Clients, Think, HoldAsync, stop);
+    public Task RunAsync(CancellationToken stop) =>
+        Task.WhenAll(place.EachAsync(Clients, Think, HoldAsync, stop), _standing.RunAsync(session => Request(session, _limit), stop));
 
     /// <inheritdoc/>
-    public Task<string?> ResumeAsync(RestorePoint point) => _restored.CheckKeptAsync(point, Lease);
+    public Task<string?> ResumeAsync(RestorePoint point) => _standing.CheckKeptAsync(point);
 
     /// <inheritdoc/>
     public Task<string?> CheckRestoredAsync(RestorePoint point) =>
@@ -88,7 +90,6 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
         var (from, until) = (place.Run.Now, session.ValidUntil);
         await Task.Delay(HoldTime, CancellationToken.None);
         until = Math.Min(until, place.Run.Now);
-        _restored.Held(session.Id!, from, until);
         lock (_lock)
         {
             if (from < until)
