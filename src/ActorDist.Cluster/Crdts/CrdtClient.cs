@@ -98,7 +98,7 @@ internal sealed class CrdtClient(
         var context = new ChangeContext(_cluster.SelfUniqueAddress, Next, _cluster.Find, settings.MaxState)
         {
             SendsCounterDeltas = _version.Allows(NodeDescription.WireOfAddedFields),
-            MayCompactText = _version.Allows(NodeDescription.WireOfAddedFields),
+            MayFreezeText = _version.Allows(NodeDescription.WireOfTextOverlays),
         };
         return await (type.Name is CounterRights.TypeName ? rights.SpendAsync(type, name.Name, ChangeOnceAsync, cancellation) : ChangeOnceAsync());
 

@@ -49,6 +49,9 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     /// </summary>
     internal const int WireOfAddedFields = 8;
 
+    /// <summary>From this version on, a node reads the overlay of a text.</summary>
+    internal const int WireOfTextOverlays = 9;
+
     /// <summary>
     /// The newest wire version that the node supports. Raise it for a change that an older node would misinterpret. New messages and fields
     /// do not need that, because older nodes ignore them.

@@ -14,7 +14,7 @@ public sealed class TextTypeTests
 {
     private static readonly TextType Type = new();
     private static readonly UniqueAddress Self = new(Address.Parse("akka.tcp://crdts@127.0.0.1:1"), -7);
-    private static readonly ChangeContext Here = new(Self, () => default, _ => null, 1024) { MayCompactText = true };
+    private static readonly ChangeContext Here = new(Self, () => default, _ => null, 1024) { MayFreezeText = true };
     private static readonly ChangeContext Restarted = Here with { Node = new UniqueAddress(Self.Address, 8) };
 
     [Fact]
@@ -34,21 +34,55 @@ public sealed class TextTypeTests
         Assert.InRange(text.State.Known.ToDocument(default).Operations, 0, 300_000);
     }
 
-    [Fact]
-    public void DeltasThatWaitForTheirCheckpoint_DoNotFillAText()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void AFullText_AcceptsSmallDeletions(bool isFinalized)
     {
-        var text = Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, "a");
-        var elsewhere = Edit(text, Restarted, 0, 0, "resent", IdOf(0)).State;
-        for (var editor = 1U; editor <= 20; editor++)
-            text = text.Merge(new Replicated<ReplicatedText>(elsewhere.Edit(IdOf(editor).Origin, 0, 0, "x"), []));
+        var text = Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, "abcde");
+        var full = Here with { MaxBytes = text.EncodedLength, MayFreezeText = isFinalized };
 
-        Assert.Equal("abc", Edit(text, Here, 1, 0, "bc").State.Value);
+        Assert.Equal("ace", Edit(Edit(text, full, 1, 1, ""), full, 2, 1, "").State.Value);
+        Assert.Equal(CrdtRefusal.TooLarge, Assert.Throws<CrdtRefusedException>(() => Edit(text, full, 1, 0, "x")).Reason);
+    }
+
+    [Fact]
+    public void ATextThatItsHistoryFilled_HasFreeSpaceOnceTheUpgradeIsFinalized()
+    {
+        var (text, random) = (Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, new string('.', 30)), new Random(1));
+        Assert.Throws<CrdtRefusedException>(() => Replace(Here with { MayFreezeText = false }, 2000));
+        Replace(Here, 100);
+        Assert.InRange(text.EncodedLength, Here.MaxBytes, Here.MaxBytes * 3 / 2);
+
+        void Replace(ChangeContext context, int times)
+        {
+            for (var i = 0; i < times; i++)
+                text = Edit(text, context, random.Next(26), 5, "words");
+        }
+    }
+
+    [Fact]
+    public void OneEditorTooMany_IsToldToFinalizeTheUpgrade()
+    {
+        var all = new TextDocument(default);
+        for (var editor = (uint)TextType.MaxEditors; editor > 0; editor--)
+        {
+            var own = new TextDocument(IdOf(editor).Origin);
+            own.Insert(0, "x");
+            all.Apply(own.Encode());
+        }
+
+        var text = new Replicated<ReplicatedText>(ReplicatedText.Delta(all.Encode()), [], encodedLength: 0);
+        var before = Here with { MaxBytes = 128 * 1024, MayFreezeText = false };
+        var refused = Assert.Throws<CrdtRefusedException>(() => Edit(text, before, 0, 0, "y", IdOf(0)));
+        Assert.Contains("finalize-upgrade", refused.Message, StringComparison.Ordinal);
+        Assert.Equal('y', Edit(text, before with { MayFreezeText = true }, 0, 0, "y", IdOf(0)).State.Value[0]);
     }
 
     [Fact]
     public void BeforeTheUpgradeIsFinalized_ATextKeepsTheReleasedFormat()
     {
-        var here = Here with { MayCompactText = false };
+        var here = Here with { MayFreezeText = false };
         var text = Edit(Edit(Replicated<ReplicatedText>.Empty, here, 0, 0, new string('x', 150_000), IdOf(1)), here, 1, 149_999, "");
 
         var released = new CrdtReader(text.Encoded.AsSpan(2));

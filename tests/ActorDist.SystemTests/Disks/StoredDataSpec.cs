@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using System.Numerics;
 using ActorDist.SystemTests.Doors;
 using Xunit;
 
@@ -106,26 +107,20 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
         using var http = new KeyedDoor([node]);
 
         Assert.Contains("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
-        Assert.Equal(200, await ScaleByFormerNameAsync("mail"));
+        Assert.Equal(200, await ScaleByFormerNameAsync(http, "mail"));
 
         await Cluster.PbmAsync(node, "cluster", "finalize-upgrade");
         await node.StopAsync(RealCluster.Deadline, Cancellation);
         await Cluster.ResetAsync(Cancellation);
 
         Assert.DoesNotContain("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
-        Assert.Equal(409, await ScaleByFormerNameAsync("shop"));
-
-        async Task<int> ScaleByFormerNameAsync(string name)
-        {
-            await http.OnceAsync(
-                "PUT", $"v1.0/acme/groups/{name}/config",
-                $$"""{"metadata":{},"name":"old-{{name}}","cooldown":0,"minEntities":0,"maxEntities":50}""");
-            return (await http.SendAsync("PUT", $"v1/requests/former-{name}", $$"""{"groupId":"acme/{{name}}","change":1}""")).Status;
-        }
+        Assert.Equal(409, await ScaleByFormerNameAsync(http, "shop"));
     }
 
-    [Fact]
-    public async Task Should_restore_new_formats_only_after_the_upgrade_is_finalized()
+    [Theory]
+    [InlineData(null, "autoscale-")]
+    [InlineData((byte)8, "crdt/text/")]
+    public async Task Should_restore_new_formats_only_after_the_upgrade_is_finalized(byte? clusterVersion, string prefix)
     {
         using var files = new TemporaryDirectory();
         await using (var finalized = new RealCluster(RealCluster.Of(1)))
@@ -135,30 +130,68 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
             using var http = new KeyedDoor(finalized.Nodes);
             await http.OnceAsync(
                 "PUT", "v1.0/other/groups/web/config", """{"metadata":{},"name":"www","cooldown":0,"minEntities":0,"maxEntities":5}""");
-            await http.OnceAsync("POST", "v1/crdts/text/note", $$"""{"act":"edit","insert":"{{new string('x', 150_000)}}"}""");
-            await http.OnceAsync("POST", "v1/crdts/text/note", """{"act":"edit","delete":149999}""");
+            await WriteLongHistoryAsync(http);
             await finalized.PbmAsync(finalized.Nodes[0], "backup", "create", "-f", files["all"]);
         }
 
-        await StartAsync("fd468a0a");
-        string[] restore = ["backup", "restore", "-f", files["all"], "--prefix"];
+        await StartAsync("fd468a0a", clusterVersion);
+        string[] restore = ["backup", "restore", "-f", files["all"], "--prefix", prefix];
         using var pbm = await PbmSocket.ConnectAsync(Home.Nodes[0].Spec.PbmPort, Cancellation);
-        foreach (var prefix in (string[])["autoscale-", "crdt/text/"])
-        {
-            var reply = await pbm.RunAsync([.. restore, prefix], isStreaming: false, Cancellation);
-            Assert.Matches("Nothing was restored.*finalize-upgrade", reply.Text);
-        }
+        Assert.Matches("Nothing was restored.*finalize-upgrade", (await pbm.RunAsync(restore, isStreaming: false, Cancellation)).Text);
 
         await Cluster.PbmAsync(Home.Nodes[0], "cluster", "finalize-upgrade");
-        await Cluster.PbmAsync(Home.Nodes[0], [.. restore, "autoscale-", "--prefix", "crdt/text/"]);
+        await Cluster.PbmAsync(Home.Nodes[0], restore);
     }
 
-    private async Task StartAsync(string release)
+    [Fact]
+    public async Task Should_keep_the_formats_of_version_8_until_the_upgrade_is_finalized()
+    {
+        await StartAsync("fd468a0a", clusterVersion: 8);
+        using var http = new KeyedDoor(Home.Nodes);
+        Assert.Contains("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
+        Assert.Equal(409, await ScaleByFormerNameAsync(http, "shop"));
+
+        // A restore accepts only the formats that the cluster may write.
+        using var files = new TemporaryDirectory();
+        await WriteLongHistoryAsync(http);
+        await Cluster.PbmAsync(Home.Nodes[0], "backup", "create", "-f", files["all"]);
+        await Cluster.PbmAsync(Home.Nodes[0], "backup", "restore", "-f", files["all"], "--prefix", "crdt/text/");
+
+        await Cluster.PbmAsync(Home.Nodes[0], "cluster", "finalize-upgrade");
+        Assert.DoesNotContain("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
+    }
+
+    private static async Task<int> ScaleByFormerNameAsync(KeyedDoor http, string name)
+    {
+        await http.OnceAsync(
+            "PUT", $"v1.0/acme/groups/{name}/config",
+            $$"""{"metadata":{},"name":"old-{{name}}","cooldown":0,"minEntities":0,"maxEntities":50}""");
+        return (await http.SendAsync("PUT", $"v1/requests/former-{name}", $$"""{"groupId":"acme/{{name}}","change":1}""")).Status;
+    }
+
+    private static async Task WriteLongHistoryAsync(KeyedDoor http)
+    {
+        await http.OnceAsync("POST", "v1/crdts/text/note", $$"""{"act":"edit","insert":"{{new string('x', 150_000)}}"}""");
+        await http.OnceAsync("POST", "v1/crdts/text/note", """{"act":"edit","delete":149999}""");
+    }
+
+    /// <summary>Does what finalizing did in the release with that cluster version.</summary>
+    private static async Task SetClusterVersionAsync(string path, byte version)
+    {
+        var bytes = await File.ReadAllBytesAsync(path, Cancellation);
+        bytes[4] = version;
+        BitConverter.GetBytes(~bytes.Take(16).Aggregate(uint.MaxValue, BitOperations.Crc32C)).CopyTo(bytes, 16);
+        await File.WriteAllBytesAsync(path, bytes, Cancellation);
+    }
+
+    private async Task StartAsync(string release, byte? clusterVersion = null)
     {
         var data = Directory.CreateDirectory(Path.Combine(Home.Folder, "n1", "data")).FullName;
         await using var stored = typeof(StoredDataSpec).Assembly.GetManifestResourceStream($"stored-by-{release}.tgz")!;
         await using var unpacked = new GZipStream(stored, CompressionMode.Decompress);
         await TarFile.ExtractToDirectoryAsync(unpacked, data, overwriteFiles: false, Cancellation);
+        if (clusterVersion is { } version)
+            await SetClusterVersionAsync(Path.Combine(data, "storage.synced"), version);
         await Cluster.ResetAsync(Cancellation);
     }
 

@@ -38,8 +38,11 @@ function seeded(seed) {
 class Node {
   editors = [];
   isStalled = false;
+  /** The insertions that a restart lost and whose resend was refused. They get new IDs. */
+  renamed = '';
   #epoch = 0;
   #number = 0;
+  #fullAt = '';
   /** Every character, with `inserted` and `deleted` each 'disk', 'memory', 'peer' or undefined. */
   #all = [];
 
@@ -51,10 +54,22 @@ class Node {
 
   static #isHere(place) { return place === 'disk' || place === 'memory'; }
 
+  get stored() { return this.#all.filter(each => each.inserted === 'disk' && each.deleted !== 'disk').map(each => each.unit); }
+
+  #nextId(author) { return this.#all.filter(each => each.id.startsWith(`${author}:`) && Node.#isHere(each.inserted)).length + 1; }
+
   edit(edit) {
-    if (!this.#all.some(each => each.id === edit.id && Node.#isHere(each.inserted))) {
+    const [author, first] = edit.id?.split(':') ?? [];
+    // Every third incarnation acts as before a finalized upgrade. A node asks its peers before it refuses an earlier incarnation's ID.
+    const isForeign = edit.insert && !author.startsWith(`${this.#epoch}.`);
+    const refusal = isForeign && this.#epoch % 3 === 0 ? 409 : edit.insert && this.#fullAt === this.#revision && 413;
+    if (refusal && isForeign && this.#all.some(each => each.inserted === 'peer')) this.gossip();
+    if (edit.delete || edit.insert && +first + edit.insert.length > this.#nextId(author)) {
       if (edit.revision !== this.#revision) return reply(409, { outcome: 'stale' });
-      const [visible, [author, first]] = [this.#visible, edit.id?.split(':') ?? []];
+      if (refusal && this.#all.some(each => each.id === edit.id)) this.renamed += edit.insert;
+      if (refusal) return reply(refusal, { error: 'refused' });
+      if (edit.id) assert.equal(+first, this.#nextId(author), 'the next ID');
+      const visible = this.#visible;
       const added = edit.insert.split('').map((unit, i) => {
         const id = `${author}:${+first + i}`;
         return { ...this.#all.find(each => each.id === id), id, unit, inserted: 'memory' };
@@ -81,6 +96,9 @@ class Node {
     this.#move('peer', 'memory');
     this.#publish(visible);
   }
+
+  /** Rejects insertions until the next revision. */
+  fill() { this.#fullAt = this.#revision; }
 
   #move(from, to) {
     for (const each of this.#all) for (const fact of ['inserted', 'deleted']) if (each[fact] === from) each[fact] = to;
@@ -111,16 +129,19 @@ async function simulate(seed, losesWrites) {
       if (fault) network.push(reject);
       if (fault !== 'lost') network.push(() => network.push(resolve.bind(null, node.edit(edit))));
     }));
-    return { draft, outbox };
+    return { draft, outbox, erased: new Set() };
   });
   node.restart('disk');
   for (const { draft, stream } of editors) stream.shift()(draft);
 
-  function type({ draft }) {
+  function type({ draft, erased }) {
     const characters = [...draft.text];
     const added = Array.from({ length: random(4) }, (_, i) => String.fromCodePoint([0x4E00, 0x20000][random(2)] + typed.length + i));
     typed.push(...added);
-    for (const gone of characters.splice(random(characters.length + 1), random(2) * random(5), ...added)) deleted.add(gone);
+    for (const gone of characters.splice(random(characters.length + 1), random(2) * random(5), ...added)) {
+      deleted.add(gone);
+      erased.add(gone);
+    }
     draft.type(difference(draft.text, characters.join('')));
   }
 
@@ -132,7 +153,9 @@ async function simulate(seed, losesWrites) {
     if (isFaulty && random(5) === 0) type(editor);
     if (isFaulty && random(80) === 0) node.restart(losesWrites ? [undefined, 'peer'][random(2)] : 'disk');
     node.isStalled = isFaulty && node.isStalled !== (random(40) === 0);
+    if (isFaulty && random(30) === 0) node.fill();
     if (step === 250 || isFaulty && random(40) === 0) node.gossip();
+    if (!losesWrites && editor.draft.isSaved) assert.ok(!node.stored.some(unit => editor.erased.has(unit)), 'a deletion is not saved');
     screens.add(editor.draft.text);
     if (isOffline) continue;
     if (editor.stream.length > 0) assert.equal(apply(editor.draft.text, editor.stream.shift()(editor.draft)), editor.draft.text);
@@ -142,6 +165,8 @@ async function simulate(seed, losesWrites) {
   }
 
   for (const { draft } of editors) assert.equal(draft.text, node.text);
+  // A colleague's deletion that was lost in the same restart knows only the old IDs.
+  for (const each of node.renamed) if (node.text.includes(each)) deleted.delete(each);
   assert.deepEqual([...node.text].sort(), typed.filter(each => !deleted.has(each)).sort());
   // Two editors whose lost insertions were adjacent can resend them in either order.
   for (const screen of losesWrites ? [] : screens) {
@@ -209,6 +234,43 @@ test("undo and redo leave another editor's text alone", () => {
   draft.takeChange(change(at(4, 0, 'and ')));
   const texts = ['undo', 'undo', 'undo', 'redo', 'redo'].map(action => draft[action]() && draft.text);
   assert.deepEqual(texts, ['1 and two', 'one and two', null, '1 and two', '1 and two 34']);
+});
+
+test('redo follows a remote edit that came after the undo', () => {
+  const draft = opened('ac', at(1, 0, 'b'));
+  draft.undo();
+  draft.takeChange(change(at(0, 0, '<<')));
+  draft.redo();
+  assert.equal(draft.text, '<<abc');
+});
+
+test('a rejected resend of an insertion that the node has keeps its ID', async () => {
+  const [draft, posted] = [opened('ac', at(1, 0, 'b')), []];
+  draft.next();
+  draft.takeChange(change(at(1, 0, 'b'), 'me'));
+  const outbox = outboxOf(draft, async edit => posted.push(edit.id) && reply(409, { error: 'refused' }));
+  await outbox.send();
+  await outbox.send();
+  assert.deepEqual([posted, draft.isSaved], [['me:1', 'me:1'], false]);
+});
+
+test('a rejected deletion can be undone', async () => {
+  const draft = opened('abc', at(1, 1));
+  await outboxOf(draft, async () => reply(400, { error: 'refused' })).send();
+  draft.undo();
+  assert.deepEqual([draft.text, draft.isSaved], ['abc', true]);
+});
+
+test('a deletion is saved only once the node confirms that it is on disk', async () => {
+  const [draft, posted] = [opened('abc', at(1, 1)), []];
+  const replies = [reply(503, { outcome: 'unknown' }), reply(200, { outcome: 'accepted', revision: '0.1' })];
+  const outbox = outboxOf(draft, async edit => posted.push(edit) && replies.shift());
+  const deletion = outbox.send();
+  draft.takeChange(change(at(1, 1)));
+  await Promise.all([outbox.send(), deletion]);
+  assert.deepEqual([posted.length, draft.isSaved], [1, false]);
+  await outbox.send();
+  assert.deepEqual([posted[1], draft.isSaved], [{ revision: '0.1', ...at(0, 0), id: 'me:1' }, true]);
 });
 
 test('a rejected paste is reported, deletes nothing and can be undone', async () => {

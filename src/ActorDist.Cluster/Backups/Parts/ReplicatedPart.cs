@@ -62,8 +62,8 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
     /// <inheritdoc/>
     public void Check(Schema.Entry entry)
     {
-        if (Decode(entry.Replicated) is Replicated<ReplicatedText> { State.HasAddedFields: true }
-            && !ClusterVersion.Get(system).Allows(NodeDescription.WireOfAddedFields))
+        if (Decode(entry.Replicated) is Replicated<ReplicatedText> { State.IsFrozen: true }
+            && !ClusterVersion.Get(system).Allows(NodeDescription.WireOfTextOverlays))
         {
             throw new BackupException($"Nothing was restored: {entry.Replicated.Key} has a format that older versions cannot read. "
                 + "Run 'cluster finalize-upgrade' first.");

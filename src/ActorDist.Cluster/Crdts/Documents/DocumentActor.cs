@@ -186,9 +186,9 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         var edit = write.Edit;
         if (!_presence.Has(edit.Session))
             write.Asker.Tell(Unknown(edit.Session));
-        else if (edit.Delete == 0 && edit.Insert.Length == 0)
+        else if (edit is { Delete: 0, Insert: "", FirstId: null })
             write.Asker.Tell(DocumentProtocol.Refused.For(CrdtRefusal.Malformed, "an edit must delete or insert text"));
-        else if (edit.Revision != _document.Revision && !edit.IsIn(_document.State.Version))
+        else if (edit.Revision != _document.Revision && !edit.IsIn(_document.State))
             write.Asker.Tell(Stale(edit));
         else
             Update(write);
@@ -196,7 +196,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
 
     private void Update(Waiting write)
     {
-        var context = _context with { MayCompactText = ClusterVersion.Get(Context.System).Allows(NodeDescription.WireOfAddedFields) };
+        var context = _context with { MayFreezeText = ClusterVersion.Get(Context.System).Allows(NodeDescription.WireOfTextOverlays) };
         var update = new DocumentUpdate(_type, write.Edit, _document.State, context);
         _underWay = new UnderWay(write, update);
         _replicator.Tell(new Update(_key, WriteLocal.Instance, Modify, request: update));
@@ -254,6 +254,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     private void TakeOwn(DocumentEdit edit, DocumentUpdate update)
     {
         var state = update.State!;
+        _catalogue.Add(_name);
         if (update.IsRepeat)
         {
             Take(state);
@@ -264,7 +265,6 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         Publish(state.State, edit.Session, [_node]);
         if (edit.Cursor is { } cursor)
             Announce(_presence.Move(edit.Session, cursor));
-        _catalogue.Add(_name);
     }
 
     private void TakeElsewhere(Replicated<ReplicatedText> state)

@@ -1,5 +1,6 @@
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Documents;
+using ActorDist.Core.Crdts.Text;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
@@ -15,5 +16,5 @@ public sealed record DocumentEdit(DocumentRevision Revision, int Index, int Dele
     /// <summary>The ID of the first inserted character. An insertion with an ID applies once, even if it is resent.</summary>
     internal Dot? FirstId { get; init; }
 
-    internal bool IsIn(VectorClock version) => FirstId is { } id && version.Contains(id);
+    internal bool IsIn(ReplicatedText text) => FirstId is { } id && text.Has(new TextSpan(id, Insert.AsMemory()));
 }

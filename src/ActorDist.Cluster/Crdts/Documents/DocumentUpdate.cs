@@ -23,10 +23,10 @@ internal sealed class DocumentUpdate(ReplicatedDataType type, DocumentEdit edit,
     public IReplicatedData Apply(IReplicatedData? state)
     {
         var before = (Replicated<ReplicatedText>?)state ?? Replicated<ReplicatedText>.Empty;
-        IsRepeat = edit.IsIn(before.State.Version);
+        IsRepeat = edit.IsIn(before.State);
         if (IsRepeat)
             return State = before;
-        if (before.State.Version != seen.Version || before.State.Checkpoint.Id != seen.Checkpoint.Id)
+        if (before.State.Version != seen.Version || (before.State.IsFrozen && !before.State.Visible.HasSameIds(seen.Visible)))
         {
             State = before;
             throw new StaleTextException();

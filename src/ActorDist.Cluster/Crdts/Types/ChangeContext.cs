@@ -13,6 +13,6 @@ public sealed record ChangeContext(UniqueAddress Node, Func<HybridTimestamp> Clo
     /// <summary>Whether every node can merge the delta of a counter in a map.</summary>
     internal bool SendsCounterDeltas { get; init; }
 
-    /// <summary>Whether every node can read the checkpoint of a text.</summary>
-    internal bool MayCompactText { get; init; }
+    /// <summary>Whether every node can read the overlay of a text.</summary>
+    internal bool MayFreezeText { get; init; }
 }

@@ -56,7 +56,7 @@ internal class StateType<T>(
         }
 
         if (next.MaxEncodedLength > context.MaxBytes)
-            RequireSize(CountedBytes(next), context.MaxBytes, () => CountedBytes((Replicated<T>)part));
+            RequireSize(next.EncodedLength, context.MaxBytes, () => ((Replicated<T>)part).EncodedLength);
         return next;
     }
 
@@ -82,9 +82,6 @@ internal class StateType<T>(
         var clock = progress(data.State);
         return data.ChangedBy.ToDictionary(node => node, node => clock[NodeOrigin.Of(node)]);
     }
-
-    /// <summary>The bytes that count against the size limit.</summary>
-    protected virtual int CountedBytes(Replicated<T> part) => part.EncodedLength;
 
     private static T StateOf(IReplicatedData data) => ((Replicated<T>)data).State;
 }

@@ -17,14 +17,14 @@ public sealed class SharedDocument(ulong epoch)
     public const int MaxKeptUnits = 256 * 1024;
 
     private readonly Queue<DocumentChange> _kept = [];
-    private TextDocument _document = new(default);
+    private readonly TextDocument _document = new(default);
     private int _keptUnits;
 
     /// <summary>The revision of the text now.</summary>
     public DocumentRevision Revision { get; private set; } = new(epoch, 0);
 
     /// <summary>The text now.</summary>
-    public string Text => _document.ToString();
+    public string Text => State.IsFrozen ? State.Value : _document.ToString();
 
     /// <summary>The operations that the text is made of.</summary>
     public VectorClock Version => _document.Version;
@@ -32,7 +32,7 @@ public sealed class SharedDocument(ulong epoch)
     /// <summary>The newest state that was taken.</summary>
     internal ReplicatedText State { get; private set; } = ReplicatedText.Empty;
 
-    internal VisibleText Visible => State.Checkpoint.Translate(_document);
+    internal VisibleText Visible => State.IsFrozen ? State.Visible : new([.. _document.Spans(piece => !piece.IsDeleted)]);
 
     /// <summary>Applies the new operations from a replica's state.</summary>
     /// <param name="state">The replica's state.</param>
@@ -57,23 +57,21 @@ public sealed class SharedDocument(ulong epoch)
         return [.. _kept.Where(change => change.Revision.Number > seen.Number)];
     }
 
-    /// <summary>Takes a state that may start from another checkpoint, and reports the IDs of the new characters.</summary>
+    /// <summary>Takes a state that may have an overlay, and reports the IDs of the new characters.</summary>
     internal DocumentChange? Follow(ReplicatedText state, string? session, IReadOnlyList<string> by)
     {
         var before = State;
         State = state.Merge(before);
         List<TextSplice> splices = [];
         IEnumerable<TextSpan> inserted;
-        if (State.Checkpoint.Id == before.Checkpoint.Id)
+        if (!State.IsFrozen)
         {
             State.Known.ApplyTo(_document, splices);
             inserted = splices.Count == 0 ? [] : Visible.After(before.Version);
         }
         else
         {
-            var shown = before.Checkpoint.Translate(_document);
-            _document = State.Known.ToDocument(default);
-            inserted = shown.SplicesTo(Visible, splices);
+            inserted = before.Visible.SplicesTo(Visible, splices);
         }
 
         return Keep(new DocumentChange(Revision.Next, splices, session, by) { Inserted = [.. inserted.Select(span => span.Ids)] });

@@ -30,6 +30,9 @@ internal sealed class AgentLog(Origin origin)
     /// <summary>A part of the text that it has inserted.</summary>
     public ReadOnlySpan<char> Text(int start, int length) => _text.AsSpan(start, length);
 
+    /// <summary>The characters of one of its pieces. Later edits do not change them.</summary>
+    public TextSpan SpanOf(Piece piece) => new(new Dot(Origin, (ulong)piece.Seq + 1), _text.AsMemory(piece.Text, piece.Length));
+
     /// <summary>Records inserted text.</summary>
     public void Append(ReadOnlySpan<char> text)
     {

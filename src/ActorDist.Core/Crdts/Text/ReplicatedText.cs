@@ -9,8 +9,9 @@ namespace ActorDist.Core.Crdts.Text;
 /// state, so a replica never loses a delta that it acknowledged.
 /// </summary>
 /// <remarks>
-/// It is never pruned, because a character's ID permanently includes its origin. Instead, a node replaces a long history with a checkpoint.
-/// At most <see cref="TextDocument.MaxOrigins"/> origins can edit a text between two checkpoints.
+/// It is never pruned, because a character's ID permanently includes its origin. At most <see cref="TextDocument.MaxOrigins"/> origins can
+/// edit a history. A node freezes a long history and puts later edits into an overlay, which drops deleted text. History and overlay
+/// merge independently, so replicas need not agree on when to freeze.
 /// </remarks>
 public sealed class ReplicatedText : ICrdt<ReplicatedText>, IHasAddedFields<ReplicatedText>
 {
@@ -19,140 +20,128 @@ public sealed class ReplicatedText : ICrdt<ReplicatedText>, IHasAddedFields<Repl
 
     // Each edit replays the history, so these bound its time and memory.
     private const int ManyOperations = 256 * 1024;
-    private const int ManyRuns = 4096;
-    private const int ManyOrigins = 256;
+    private const int RunsPerOrigin = 16;
 
-    private readonly ImmutableSortedSet<WaitingEdit> _waiting;
+    private static readonly Comparer<byte[]> ByBytes = Comparer<byte[]>.Create((left, right) => left.AsSpan().SequenceCompareTo(right));
 
-    private ReplicatedText(TextCheckpoint checkpoint, TextState known, ImmutableSortedSet<WaitingEdit> waiting) =>
-        (Checkpoint, Known, _waiting, Version) = (checkpoint, known, waiting, checkpoint.Translate(known.Version));
+    private readonly TextOverlay _overlay;
+
+    private ReplicatedText(TextState known, ImmutableSortedSet<byte[]> waiting, TextOverlay overlay) =>
+        (Known, Waiting, _overlay) = (known, waiting, overlay);
 
     /// <inheritdoc/>
     public static CrdtKind Kind => CrdtKind.Text;
 
     /// <inheritdoc/>
-    public static ReplicatedText Empty { get; } =
-        new(TextCheckpoint.None, TextState.Empty, ImmutableSortedSet.Create<WaitingEdit>(WaitingEdit.Order));
+    public static ReplicatedText Empty { get; } = new(TextState.Empty, ImmutableSortedSet.Create<byte[]>(ByBytes), TextOverlay.Empty);
 
-    /// <summary>The applied operations, since the last checkpoint if there is one.</summary>
+    /// <summary>The applied operations of the history. If a node has frozen it, only <see cref="Value"/> has the text.</summary>
     public TextState Known { get; }
 
     /// <summary>Encoded edits that are waiting for a dependency.</summary>
-    public ImmutableSortedSet<byte[]> Waiting => _waiting.Select(edit => edit.Encoded).ToImmutableSortedSet(WaitingEdit.ByBytes);
+    public ImmutableSortedSet<byte[]> Waiting { get; }
 
     /// <summary>The text.</summary>
-    public string Value => Known.ToDocument(default).ToString();
+    public string Value => IsFrozen ? Visible.Text : Known.ToDocument(default).ToString();
 
-    internal TextCheckpoint Checkpoint { get; }
+    /// <summary>Whether the text has an overlay. Releases before cluster version 9 reject it.</summary>
+    internal bool IsFrozen => !_overlay.IsEmpty;
 
-    /// <summary>All applied operations, including those before the checkpoint.</summary>
-    internal VectorClock Version { get; }
+    /// <summary>The highest ID of each origin. An overlay can still lack lower ones.</summary>
+    internal VectorClock Version => Known.Version.Merge(_overlay.Seen.Highest);
 
-    internal VisibleText Visible => Checkpoint.Translate(Known.ToDocument(default));
+    internal VisibleText Visible => new([.. _overlay.Over(Known.Layout).Select(each => each.Span)]);
 
-    internal bool HasAddedFields => Checkpoint != TextCheckpoint.None || _waiting.Any(edit => edit.Checkpoint != default);
+    /// <summary>The bytes of the history that no deletion frees.</summary>
+    internal int HistoryBytes => EncodeHistory(IdSet.Of(Known.Layout.Visible)).Length;
 
-    AddedFields IHasAddedFields<ReplicatedText>.Added => !HasAddedFields ? default : default(AddedFields)
-        .With(AddedField.TextCheckpoint, Checkpoint == TextCheckpoint.None ? default : Checkpoint.Encode())
-        .With(AddedField.WaitingEdits, WaitingEdit.Encode(_waiting));
+    AddedFields IHasAddedFields<ReplicatedText>.Added =>
+        IsFrozen ? default(AddedFields).With(AddedField.TextOverlay, OverlayEncoding.Encode(_overlay)) : default;
 
     /// <summary>Replaces a range of the text. The index and the delete count are in UTF-16 units.</summary>
     /// <returns>The delta.</returns>
     /// <exception cref="ArgumentException">The range is out of bounds or splits a surrogate pair, or the new text has a lone
     /// surrogate.</exception>
-    public ReplicatedText Edit(Origin origin, int index, int delete, string insert) => Edit(origin, index, delete, insert, out _);
+    public ReplicatedText Edit(Origin origin, int index, int delete, string insert) => Edit(origin, index, delete, insert, maxRuns: null);
 
     /// <summary>An edit that a document has encoded, as a delta.</summary>
     /// <exception cref="FormatException">It is malformed or of a newer format.</exception>
-    public static ReplicatedText Delta(byte[] encoded) => Empty.Apply([new WaitingEdit(encoded)]);
+    public static ReplicatedText Delta(byte[] encoded) => Joined(TextState.Empty, Empty.Waiting.Add(encoded), TextOverlay.Empty);
 
     /// <inheritdoc/>
     public ReplicatedText Merge(ReplicatedText other)
     {
         ArgumentNullException.ThrowIfNull(other);
-        if (Checkpoint.Id == other.Checkpoint.Id)
-            return new ReplicatedText(Checkpoint, Known.Merge(other.Known), _waiting).Apply(other._waiting);
-
-        // Replicas converge because a merge either raises the version, or keeps it and picks the higher checkpoint.
-        var (higher, lower) = Checkpoint.Id > other.Checkpoint.Id ? (this, other) : (other, this);
-        var merged = higher.Version.Descends(lower.Version) ? higher
-            : lower.Version.Descends(higher.Version) ? lower
-            : StartFrom(higher.Visible.Merge(lower.Visible));
-        return merged.Apply(_waiting.Union(other._waiting));
+        return Joined(Known.Merge(other.Known), Waiting.Union(other.Waiting), _overlay.Merge(other._overlay));
     }
 
     /// <inheritdoc/>
     public void Write(CrdtWriter writer)
     {
-        writer.Bytes(Known.ToDocument(default).EncodeCompact());
-        var waiting = HasAddedFields ? Empty._waiting : _waiting;
-        writer.Unsigned((ulong)waiting.Count);
-        foreach (var edit in waiting)
-            writer.Bytes(edit.Encoded);
+        writer.Bytes(EncodeHistory(_overlay.Deleted));
+        writer.Unsigned((ulong)Waiting.Count);
+        foreach (var edit in Waiting)
+            writer.Bytes(edit);
     }
 
     /// <inheritdoc/>
     public static ReplicatedText Read(ref CrdtReader reader)
     {
         var known = TextState.Decode(reader.Bytes("text", MaxBytes));
-        var waiting = new WaitingEdit[reader.Count("waiting edits")];
-        for (var i = 0; i < waiting.Length; i++)
-            waiting[i] = new WaitingEdit(reader.Bytes("waiting edit", MaxBytes).ToArray());
-        return new ReplicatedText(TextCheckpoint.None, known, Empty._waiting).Apply(waiting);
+        var count = reader.Count("waiting edits");
+        var waiting = Empty.Waiting.ToBuilder();
+        for (var i = 0; i < count; i++)
+            waiting.Add(reader.Bytes("waiting edit", MaxBytes).ToArray());
+        return Joined(known, waiting.ToImmutable(), TextOverlay.Empty);
     }
 
-    ReplicatedText IHasAddedFields<ReplicatedText>.With(AddedFields fields)
+    ReplicatedText IHasAddedFields<ReplicatedText>.With(AddedFields fields) => fields.Count == 1 && fields.Has(AddedField.TextOverlay)
+        ? new(Known, Waiting, OverlayEncoding.Decode(fields[AddedField.TextOverlay].Span))
+        : throw new FormatException("text: its added fields are not known here");
+
+    /// <summary>Returns an edit's delta, which freezes a long history. A limit of 0 always freezes it, and null never does.</summary>
+    internal ReplicatedText Edit(Origin origin, int index, int delete, string insert, int? maxRuns)
     {
-        if (fields.Count != 2 || !fields.Has(AddedField.TextCheckpoint))
-            throw new FormatException("text: its added fields are not known here");
-        var encoded = fields[AddedField.TextCheckpoint].Span;
-        var checkpoint = encoded.IsEmpty ? TextCheckpoint.None : TextCheckpoint.Decode(encoded);
-        if (!encoded.IsEmpty && Known.Version[checkpoint.Id] != (ulong)checkpoint.Length)
-            throw new FormatException("text: its history does not start with its checkpoint");
-        return new ReplicatedText(checkpoint, Known, _waiting).Apply(WaitingEdit.Decode(fields[AddedField.WaitingEdits].Span));
+        if (!IsFrozen && (maxRuns is null || Known.Version.Count * RunsPerOrigin < maxRuns))
+        {
+            var document = Known.ToDocument(origin);
+            document.Delete(index, delete);
+            document.Insert(index, insert);
+            if (maxRuns is null || (document.Runs <= maxRuns && document.Operations <= ManyOperations + (2L * document.Length)))
+                return Delta(document.Encode(Known.Version));
+        }
+
+        var next = new Dot(origin, Version[origin] + 1);
+        return new(TextState.Empty, Empty.Waiting, new OverlayEditor(_overlay, Known.Layout).Edit(next, index, delete, insert));
     }
 
-    internal ReplicatedText Edit(Origin origin, int index, int delete, string insert, out bool isHistoryLong)
+    /// <summary>Whether all of an insertion was applied. Its characters may have been deleted since.</summary>
+    internal bool Has(TextSpan insertion) => insertion.Text.IsEmpty || (Version.Contains(insertion.First)
+        && _overlay.Seen.Outside(insertion).All(part => part.End.Counter <= Known.Version[part.First.Origin] + 1)
+        && !Visible.Contradicts(insertion));
+
+    private byte[] EncodeHistory(IdSet hidden)
     {
-        var document = Known.ToDocument(origin);
-        document.Delete(index, delete);
-        document.Insert(index, insert);
-        isHistoryLong = document.Operations > ManyOperations + (2L * document.Length)
-            || document.Runs > ManyRuns + (document.Length / Piece.MaxLength) || document.Version.Count > ManyOrigins;
-        var encoded = document.Encode(Known.Version);
-        if (Checkpoint == TextCheckpoint.None || document.Version == Known.Version)
-            return Delta(encoded);
-        var last = Checkpoint.Translate(new Dot(origin, document.Version[origin]));
-        return Empty.Apply([new WaitingEdit(encoded, Checkpoint.Id, VectorClock.Of(last))]);
+        var document = Known.ToDocument(default);
+        if (hidden.Bounds.Length > 0)
+            document.Hide(hidden);
+        return document.EncodeCompact();
     }
 
-    /// <summary>Drops the history. It requires no agreement with other replicas, but releases before cluster version 8 reject it.</summary>
-    internal ReplicatedText Compact() => StartFrom(Visible);
-
-    internal ReplicatedText WithoutWaiting() => new(Checkpoint, Known, Empty._waiting);
-
-    private ReplicatedText StartFrom(VisibleText visible)
+    /// <summary>Applies buffered edits until none is ready.</summary>
+    private static ReplicatedText Joined(TextState known, ImmutableSortedSet<byte[]> waiting, TextOverlay overlay)
     {
-        var (checkpoint, history) = TextCheckpoint.Of(visible);
-        return new ReplicatedText(checkpoint, history, _waiting);
-    }
-
-    /// <summary>Applies edits until none is ready. An edit of another checkpoint waits for that checkpoint or a later state.</summary>
-    private ReplicatedText Apply(IEnumerable<WaitingEdit> edits)
-    {
-        var (known, waiting) = (Known, _waiting.Union(edits));
         for (var before = -1; waiting.Count > 0 && before != waiting.Count;)
         {
             before = waiting.Count;
-            foreach (var edit in waiting.Where(edit => edit.Checkpoint == Checkpoint.Id))
+            foreach (var edit in waiting)
             {
-                known = known.Apply(edit.Encoded, out var missing);
+                known = known.Apply(edit, out var missing);
                 if (missing is null)
                     waiting = waiting.Remove(edit);
             }
         }
 
-        var version = Checkpoint.Translate(known.Version);
-        return new(Checkpoint, known, waiting.Except(waiting.Where(edit => edit.Checkpoint != Checkpoint.Id && edit.IsIn(version))));
+        return new ReplicatedText(known, waiting, overlay);
     }
 }

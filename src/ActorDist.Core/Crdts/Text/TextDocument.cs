@@ -145,15 +145,16 @@ public sealed class TextDocument
     /// <summary>Like <see cref="EncodeInOrder"/>, but without the content of deleted text.</summary>
     internal byte[] EncodeCompact() => TextEncoding.Encode(new SequenceOperations(_sequence) { BlanksDeleted = true }.InOrder());
 
-    /// <summary>The text with the IDs of its characters.</summary>
-    internal IEnumerable<TextSpan> Spans()
+    /// <summary>The characters of the matching pieces, in text order.</summary>
+    internal IEnumerable<TextSpan> Spans(Func<Piece, bool> matches) =>
+        _sequence.InOrder().Where(matches).Select(piece => _sequence.Agents[piece.Agent].SpanOf(piece));
+
+    /// <summary>Hides characters without an operation, so that <see cref="EncodeCompact"/> omits their content.</summary>
+    internal void Hide(IdSet ids)
     {
-        var rest = ToString().AsMemory();
-        foreach (var piece in _sequence.VisiblePieces())
-        {
-            yield return new TextSpan(new Dot(_sequence.Agents[piece.Agent].Origin, (ulong)piece.Seq + 1), rest[..piece.Length]);
-            rest = rest[piece.Length..];
-        }
+        var spans = Spans(piece => !piece.IsDeleted).SelectMany(span => span.Split(ids.Bounds)).Where(span => ids.Contains(span.First));
+        foreach (var (first, text) in spans.ToList())
+            _sequence.MarkDeleted(new CharId(_sequence.FindAgent(first.Origin), (int)first.Counter - 1), text.Length, splices: null);
     }
 
     /// <summary>The operations that a peer at the given version lacks.</summary>

@@ -66,7 +66,10 @@ internal static class TextEncoding
 
     /// <summary>Reads a batch.</summary>
     /// <exception cref="FormatException">It is malformed or of a newer format.</exception>
-    public static TextBatch Decode(ReadOnlySpan<byte> encoded)
+    public static TextBatch Decode(ReadOnlySpan<byte> encoded) => Read(Unframed(encoded));
+
+    /// <summary>Checks the header and returns the body.</summary>
+    internal static ReadOnlySpan<byte> Unframed(ReadOnlySpan<byte> encoded)
     {
         var reader = new SpanReader(encoded);
         var format = reader.Byte("text format");
@@ -79,7 +82,7 @@ internal static class TextEncoding
         var rest = encoded[HeaderLength..];
         if (Checksum(flags, rest) != checksum)
             throw new FormatException("text: the checksum is wrong");
-        return flags == 0 ? Read(rest) : Read(Decompress(rest));
+        return flags == 0 ? rest : Decompress(rest);
     }
 
     private static byte[] Framed(byte flags, int length, ReadOnlySpan<byte> content)

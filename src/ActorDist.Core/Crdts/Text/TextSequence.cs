@@ -56,16 +56,13 @@ internal sealed class TextSequence
         }
     }
 
-    /// <summary>The visible pieces in document order.</summary>
-    public IEnumerable<Piece> VisiblePieces()
+    /// <summary>The pieces in document order.</summary>
+    public IEnumerable<Piece> InOrder()
     {
         for (var leaf = _tree.First; leaf is not null; leaf = leaf.Next)
         {
             for (var slot = 0; slot < leaf.Count; slot++)
-            {
-                if (leaf.Lengths[slot] > 0)
-                    yield return _pieces[leaf.Handles[slot]];
-            }
+                yield return _pieces[leaf.Handles[slot]];
         }
     }
 
@@ -170,16 +167,22 @@ internal sealed class TextSequence
     /// <summary>Applies a remote deletion. Its characters must exist, and it must be the origin's next operation.</summary>
     public void Integrate(int agent, DeletedRun deletion, ICollection<TextSplice>? splices)
     {
-        _typing = -1;
-        _tree.LiftCursor();
         var log = _agents[agent];
         log.Append(deletion);
         Count(agent, log, deletion.Length);
-        var seq = deletion.Target.Seq;
-        var end = seq + deletion.Length;
+        MarkDeleted(deletion.Target, deletion.Length, splices);
+    }
+
+    /// <summary>Hides existing characters without recording an operation.</summary>
+    public void MarkDeleted(CharId first, int count, ICollection<TextSplice>? splices)
+    {
+        _typing = -1;
+        _tree.LiftCursor();
+        var seq = first.Seq;
+        var end = seq + count;
         while (seq < end)
         {
-            var handle = _pieces.PieceAt(deletion.Target with { Seq = seq });
+            var handle = _pieces.PieceAt(first with { Seq = seq });
             ref readonly var piece = ref _pieces[handle];
             var offset = seq - piece.Seq;
             var length = Math.Min(end - seq, piece.Length - offset);

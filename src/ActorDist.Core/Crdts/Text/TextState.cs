@@ -18,6 +18,7 @@ public sealed class TextState
     public const int MaxParts = 64;
 
     private readonly ImmutableList<Part> _parts;
+    private TextLayout? _layout;
 
     private TextState(ImmutableList<Part> parts, VectorClock version) => (_parts, Version) = (parts, version);
 
@@ -29,6 +30,9 @@ public sealed class TextState
 
     /// <summary>Bytes that it holds.</summary>
     public long Size => _parts.Sum(part => (long)part.Encoded.Length);
+
+    /// <summary>It is cached, because every edit of an overlay reads it.</summary>
+    internal TextLayout Layout => _layout ??= new TextLayout(ToDocument(default));
 
     /// <summary>Takes a snapshot of a document.</summary>
     public static TextState Of(TextDocument document)

@@ -9,9 +9,6 @@ internal enum AddedField
     /// <summary>In a command that configures a group: present if a rename must record the old name. Since cluster version 8.</summary>
     KeepsFormerName = 2,
 
-    /// <summary>In a text: the checkpoint that its history starts with. Since cluster version 8.</summary>
-    TextCheckpoint = 3,
-
-    /// <summary>In a text: the buffered edits, each with the ID of its checkpoint. Since cluster version 8.</summary>
-    WaitingEdits = 4,
+    /// <summary>In a text: the edits after its history was frozen. Since cluster version 9.</summary>
+    TextOverlay = 3,
 }

@@ -19,7 +19,7 @@ public static class DocumentJson
     {
         /// <summary>
         /// Makes an insertion safe to resend, even after a restart: <c>author:number</c> of its first character. An author's UTF-16 units
-        /// are numbered from 1, without gaps.
+        /// are numbered from 1, without gaps. An empty insertion with an ID only confirms that the text is on the node's disk.
         /// </summary>
         public string? Id { get; init; }
     }

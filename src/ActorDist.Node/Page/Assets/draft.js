@@ -5,7 +5,16 @@ import { UndoStack } from './undo.js';
 /** @import { Changes, Splice } from './changes.js' */
 /** @import { Character } from './characters.js' */
 /** @typedef {{ author: { name: string, next: number }, characters: Character[], index: number, isOnNode: boolean }} Insertion */
-/** @typedef {{ revision: string, splice: Splice, insertion?: Insertion, deleted: Character[], storedAt?: string }} Edit */
+/**
+ * @typedef {object} Edit
+ * @property {string} revision
+ * @property {Splice} splice
+ * @property {Character[]} deleted
+ * @property {string} [id]
+ * @property {Insertion} [insertion]
+ * @property {Character[]} [confirms] Set if the edit is empty, and only asks the node to store these deletions.
+ * @property {string} [storedAt]
+ */
 
 /** @type {(revision: string, earlier?: string) => boolean} */
 const hasReached = (revision, earlier = '') => {
@@ -32,6 +41,8 @@ export class Draft {
   #insertion = null;
   /** @type {Set<string>} */
   #deleted = new Set();
+  /** @type {Map<string, Character>} The deleted characters that may still be on the node's disk. */
+  #unstored = new Map();
   /** @type {Character[]} The node's text with that insertion and without those IDs. */
   #base = [];
   #unsent = changesOf('');
@@ -42,7 +53,7 @@ export class Draft {
   #undo = new UndoStack();
   #redo = new UndoStack();
 
-  get isSaved() { return this.#isConfirmed && this.#unsent.empty; }
+  get isSaved() { return this.#isApplied && this.#unsent.empty && this.#unstored.size === 0; }
 
   /** A copy without undo history, to follow another node. */
   fork() {
@@ -70,8 +81,8 @@ export class Draft {
   /** The edit to send. It is a new object whenever it must be sent again for a new revision. */
   next() {
     if (this.isSaved) return null;
-    if (this.#isConfirmed) this.#takeUnsent();
-    return this.#sending ??= this.#firstUnconfirmed();
+    if (this.#isApplied && !this.#unsent.empty) this.#takeUnsent();
+    return this.#sending ??= this.#isApplied ? this.#confirmation() : this.#firstUnconfirmed();
   }
 
   /** @param {Edit} edit */
@@ -90,7 +101,7 @@ export class Draft {
   /** Returns the edit that the node rejected to the unsent changes. */
   withdraw() {
     if (this.#insertion?.isOnNode) return;
-    for (const { id } of this.#sending?.deleted ?? []) this.#deleted.delete(id);
+    for (const { id } of this.#sending?.deleted ?? []) this.#forgetDeletion(id);
     this.#insertion = this.#sending = null;
     const base = this.#withUnconfirmed();
     this.#unsent = changesBetween(base, this.#base).compose(this.#unsent);
@@ -119,7 +130,7 @@ export class Draft {
     for (const edit of this.#accepted) if (hasReached(this.revision, edit.storedAt)) this.#forget(edit);
     // Text can vanish and come back, if a node lost it in a crash and gets it again from a peer. The user's deletion must outlast that.
     const vanished = new Set(deletedBy(this.#base, changesBetween(this.#base, this.#withUnconfirmed())));
-    for (const each of deletedBy(this.#base, this.#unsent)) if (vanished.has(each)) this.#deleted.add(each.id);
+    for (const each of deletedBy(this.#base, this.#unsent)) if (vanished.has(each)) this.#delete(each);
 
     const base = this.#withUnconfirmed();
     const remote = changesBetween(this.#base, base);
@@ -133,7 +144,7 @@ export class Draft {
     return visible;
   }
 
-  get #isConfirmed() { return !this.#insertion && this.#base.length === this.#node.length; }
+  get #isApplied() { return !this.#insertion && this.#base.length === this.#node.length; }
 
   /**
    * @param {string} revision
@@ -148,6 +159,7 @@ export class Draft {
       insertion.index = found >= 0 ? found : changesBetween(this.#node, node).mapPos(insertion.index, -1);
     }
     if (!insertion?.isOnNode) this.#sending = null;
+    for (const each of node) if (this.#deleted.has(each.id)) this.#delete(each);
     [this.revision, this.#node] = [revision, node];
     return this.refresh();
   }
@@ -166,7 +178,8 @@ export class Draft {
     const author = this.#author;
     const characters = identify(first.insert, [`${author.name}:${author.next}:${first.insert.length}`]);
     if (first.insert) this.#insertion = { author, characters, index: first.index, isOnNode: false };
-    for (const { id } of deletedBy(this.#base, taken)) this.#deleted.add(id);
+    for (const each of deletedBy(this.#base, taken)) this.#delete(each);
+    this.#sending = null;
     this.#base = this.#withUnconfirmed();
   }
 
@@ -176,13 +189,35 @@ export class Draft {
     const splice = insertion
       ? { index: insertion.index, delete: 0, insert: textOf(insertion.characters) }
       : splicesOf(changesBetween(this.#node, this.#base))[0];
-    return { revision, splice, insertion, deleted: this.#node.slice(splice.index, splice.index + splice.delete) };
+    const deleted = this.#node.slice(splice.index, splice.index + splice.delete);
+    return { revision, splice, insertion, id: insertion?.characters[0].id, deleted };
+  }
+
+  /** @returns {Edit} A deletion that the stream has shown cannot be resent, because its characters have no position any more. */
+  #confirmation() {
+    const [splice, id] = [{ index: 0, delete: 0, insert: '' }, `${this.#author.name}:${this.#author.next}`];
+    return { revision: this.revision, splice, id, deleted: [], confirms: [...this.#unstored.values()] };
+  }
+
+  /** @param {Character} character */
+  #delete(character) {
+    this.#deleted.add(character.id);
+    this.#unstored.set(character.id, character);
+  }
+
+  /** @param {string} id */
+  #forgetDeletion(id) {
+    this.#deleted.delete(id);
+    this.#unstored.delete(id);
   }
 
   /** @param {Edit} edit */
   #forget(edit) {
     this.#accepted.delete(edit);
-    for (const { id } of edit.deleted) this.#deleted.delete(id);
+    for (const { id } of edit.deleted) this.#forgetDeletion(id);
+    // A character that has come back since then is another object.
+    for (const each of edit.confirms ?? []) if (this.#unstored.get(each.id) === each) this.#unstored.delete(each.id);
+    if (edit === this.#sending) this.#sending = null;
     if (!edit.insertion || edit.insertion !== this.#insertion) return;
     edit.insertion.author.next += edit.insertion.characters.length;
     this.#insertion = this.#sending = null;
@@ -198,7 +233,7 @@ export class Draft {
     this.text = apply(this.text, changes);
     this.#unsent = this.#unsent.compose(changes);
     // Undoing a rejected replacement must leave nothing to send.
-    if (this.#isConfirmed && this.text === textOf(this.#base)) this.#unsent = changesOf(this.#base);
+    if (this.#isApplied && this.text === textOf(this.#base)) this.#unsent = changesOf(this.#base);
     return changes;
   }
 }

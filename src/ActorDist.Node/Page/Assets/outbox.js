@@ -10,6 +10,7 @@ export class Outbox {
   /** @type {string | null} The draft's text when the node rejected it. */
   #rejected = null;
   #failure = { revision: '', message: '' };
+  #unanswered = 0;
   #draft;
   #post;
   #accepted;
@@ -32,6 +33,8 @@ export class Outbox {
     if (this.error && this.#rejected === this.#draft.text) return;
     const edit = this.#draft.next();
     if (!edit || edit === this.#posting || edit.storedAt) return;
+    // The deletion's own reply usually confirms it.
+    if (edit.confirms && this.#unanswered > 0) return;
     [this.#posting, this.#rejected] = [edit, null];
     const text = this.#draft.text;
     const { status, outcome, revision, error = `The node answered with status ${status}` } = await this.#replyTo(edit);
@@ -57,15 +60,18 @@ export class Outbox {
    * @param {Edit} edit
    * @returns {Promise<{ status: number, outcome?: string, revision?: string, error?: string }>}
    */
-  async #replyTo({ revision, splice, insertion }) {
+  async #replyTo({ revision, splice, id }) {
     let status = 0;
+    this.#unanswered++;
     try {
-      const reply = await this.#post({ revision, ...splice, id: insertion?.characters[0].id });
+      const reply = await this.#post({ revision, ...splice, id });
       status = reply.status;
       return { ...await reply.json(), status };
     } catch {
       // A proxy's error page has a status, but is not JSON.
       return status ? { status } : { status, error: 'The node does not answer. The edit will be sent again.' };
+    } finally {
+      this.#unanswered--;
     }
   }
 }

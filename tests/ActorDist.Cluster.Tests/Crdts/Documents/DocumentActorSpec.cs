@@ -62,6 +62,24 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     }
 
     [Fact]
+    public async Task A_resend_with_other_text_is_a_conflict_and_an_empty_one_changes_nothing()
+    {
+        using var ada = await OpenAsync("n1", New(), "ada");
+        await ada.TextBecomesAsync("");
+        await ada.InsertAsync(ada.FirstId, "ab");
+        await ada.TextBecomesAsync("ab");
+
+        foreach (var other in (string[])["abc", "ax"])
+        {
+            var refused = await Assert.ThrowsAsync<CrdtRefusedException>(() => ada.InsertAsync(ada.FirstId, other));
+            Assert.Equal(CrdtRefusal.Conflict, refused.Reason);
+        }
+
+        var confirmed = await ada.InsertAsync(ada.FirstId with { Counter = 3 }, "");
+        Assert.Equal((DocumentOutcomeKind.Accepted, ada.Revision), (confirmed.Kind, confirmed.Revision));
+    }
+
+    [Fact]
     public async Task Should_take_one_of_many_edits_of_the_same_text()
     {
         var name = New();

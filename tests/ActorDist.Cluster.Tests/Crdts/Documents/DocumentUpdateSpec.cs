@@ -34,6 +34,15 @@ public sealed class DocumentUpdateSpec
         Assert.Same(Text, update.State);
     }
 
+    [Fact]
+    public void A_late_delta_of_an_overlay_makes_an_edit_stale()
+    {
+        var freezing = new CrdtChange("edit") { Insert = "<", WasTooLarge = true };
+        var late = ((Replicated<ReplicatedText>)new TextType().Change(Text, freezing, Context with { MayFreezeText = true })).State;
+        var seen = Text.State.Merge(Text.State.Merge(late).Edit(NodeOrigin.Of(Self), 3, 0, ">"));
+        Assert.Throws<DocumentUpdate.StaleTextException>(() => Update(seen).Apply(new Replicated<ReplicatedText>(seen.Merge(late), [])));
+    }
+
     private static DocumentUpdate Update(ReplicatedText seen) => new(
         (ReplicatedDataType)CrdtTypes.Named("text"), new DocumentEdit(new DocumentRevision(1, 1), 1, 0, "x", "ada", Cursor: null), seen, Context);
 }
