@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Measures the cluster simulator's power. Builds one copy of the source with every bug of tests/seeded-bugs.txt behind a switch, and
-# counts the seeds until each is caught.
+# reports the CPU time until each is caught. A first pass without a bug finds the seeds that reach each switch.
 #   seeded-bugs.sh [NAME...]      all bugs, or the named ones
 #   --seed N    the first seed (1)
-#   --count N   the most seeds for one bug (100)
+#   --count N   the number of seeds (100)
+#   --tries N   the most of them to try on one bug (10)
 #   --check     only checks that every edit still applies
 # Exit code 0: at least 90% were caught, 1: fewer, 2: bad options or a stale edit, 3: a seed does not hold without a bug either.
 set -euo pipefail
@@ -14,12 +15,12 @@ fail() {
   exit 2
 }
 
-first=1 count=100 check='' chosen=()
+first=1 count=100 tries=10 check='' chosen=()
 while (($#)); do
   case $1 in
-    --seed | --count)
+    --seed | --count | --tries)
       [[ ${2:-} =~ ^[1-9][0-9]{0,8}$ ]] || fail "$1 requires a positive number."
-      if [[ $1 == --seed ]]; then first=$2; else count=$2; fi
+      case $1 in --seed) first=$2 ;; --count) count=$2 ;; *) tries=$2 ;; esac
       shift
       ;;
     --check) check=1 ;;
@@ -32,18 +33,20 @@ while (($#)); do
   shift
 done
 
-declare -A edited
+declare -A edited tests
 bugs=()
 while IFS= read -r line; do
   case $line in
     'bug '*) name=${line#bug } name=${name%%:*} bugs+=("$name") ;;
+    'by '*Tests) tests[$name]=${line#by } ;;
     'in '*) file=src/ActorDist.${line#in } ;;
     '- '*) old=${line#- } ;;
     '+ '*)
       [[ -f $file ]] || fail "$name: $file does not exist. Update tests/seeded-bugs.txt."
       text=${edited[$file]:-$(<"$file")} new=${line#+ }
       [[ $text == *"$old"* && $text != *"$old"*"$old"* ]] || fail "$name: '$old' must occur once in $file. Update tests/seeded-bugs.txt."
-      switch="(System.Environment.GetEnvironmentVariable(\"ACTORDIST_SIMULATION_BUG\") is \"$name\")"
+      switch="(((System.Func<string, bool>?)System.AppContext.GetData(\"SeededBug\"))?.Invoke(\"$name\") is true)"
+      [[ -z ${tests[$name]:-} ]] || switch="(System.Environment.GetEnvironmentVariable(\"ACTORDIST_SIMULATION_BUG\") is \"$name\")"
       edited[$file]=${text/"$old"/"${new//BUG/"$switch"}"}
       ;;
   esac
@@ -58,38 +61,45 @@ done
 copy=$PWD/artifacts/seeded-bugs
 mkdir -p "$copy/artifacts" artifacts/{precompiled,simulation-runtime}
 ln -sfn "$PWD"/artifacts/{precompiled,simulation-runtime} "$copy/artifacts/"
-rm -rf "${copy:?}"/{src,runs}
-cp -a src hocon build scripts Directory.* global.json ActorDist.sln .editorconfig "$copy"
+rm -rf "${copy:?}"/{src,tests}
+cp -a src tests hocon build scripts Directory.* global.json ActorDist.sln .editorconfig "$copy"
+mkdir -p "$copy/edited"
 for file in "${!edited[@]}"; do
-  printf '%s\n' "${edited[$file]}" >"$copy/$file"
-  if [[ $file -nt tests/seeded-bugs.txt ]]; then times=$file; else times=tests/seeded-bugs.txt; fi
-  touch -r "$times" "$copy/$file"
+  kept=$copy/edited/${file//\//:}
+  cmp -s "$kept" <<<"${edited[$file]}" || printf '%s\n' "${edited[$file]}" >"$kept"
+  cp -p "$kept" "$copy/$file"
 done
-"$copy/scripts/build-lab.sh"
-mkdir "$copy/runs"
+cd "$copy"
+scripts/build-lab.sh
+. scripts/short-lived.env
+[[ runs -nt artifacts/build-lab.stamp ]] || rm -rf runs
+mkdir -p runs
+: >runs/results.log
 
-# Succeeds if one of so many seeds is violated.
-search() {
-  local status=0
-  ACTORDIST_SIMULATION_BUG=$1 "$copy/scripts/lab.sh" simulate cluster --seed "$first" --count "$2" --jobs 1 --batch 10 --minimize false \
-    --report "$copy/runs/$1" >"$copy/runs/$1.log" || status=$?
-  ((status == 1)) && grep -q '^violated' "$copy/runs/$1.log"
+simulated=() tested=()
+for name in "${chosen[@]}"; do
+  if [[ -n ${tests[$name]:-} ]]; then tested+=("$name"); else simulated+=("$name"); fi
+done
+
+# Runs the tests of the bug $1 while the bug $2 is on.
+run_tests() {
+  ACTORDIST_SIMULATION_BUG=$2 artifacts/bin/ActorDist.Core.Tests/release/ActorDist.Core.Tests \
+    --filter-class "*.${tests[$1]}" --filter-not-trait tier=full >"runs/$2.log" 2>&1
 }
 
-caught=0 most=1
-for name in "${chosen[@]}"; do
-  if search "$name" "$count"; then
-    seeds=$(grep -c '^\[' "$copy/runs/$name.log")
-    caught=$((caught + 1)) most=$((seeds > most ? seeds : most))
-    printf '%-36s %3d seeds  %.110s\n' "$name" "$seeds" "$(sed -n 's/^violated: //p' "$copy/runs/$name.log")"
-  else
-    printf '%-36s missed     %s\n' "$name" "$(grep 'seeds held' "$copy/runs/$name.log" || echo 'The simulator did not run.')"
-  fi
+((${#tested[@]} == 0)) || scripts/build-lab.sh --check tests/ActorDist.Core.Tests
+TIMEFORMAT=%1U
+for name in "${tested[@]}"; do
+  run_tests "$name" none || { echo "${tests[$name]} fails without a bug. See $copy/runs/none.log." && exit 3; }
+  if seconds=$({ time run_tests "$name" "$name"; } 2>&1); then result=missed; else result=caught; fi
+  printf '%s %-45s %6s s  %s\n' "$result" "$name" "$seconds" "${tests[$name]}" | tee -a runs/results.log
 done
-echo "Caught $caught of ${#chosen[@]} bugs. The logs are in $copy/runs. Running the first $most seeds without a bug ..."
-if search none "$most" || ! grep -q '^held' "$copy/runs/none.log"; then
-  echo "The count is not reliable. Without a bug, the result is $(tail -n 1 "$copy/runs/none.log")"
-  exit 3
+
+if ((${#simulated[@]})); then
+  simulator=artifacts/bin/ActorDist.SimulationHost/release/actordist-sim.dll
+  dotnet "$simulator" --compile
+  dotnet "$simulator" --bugs tests/seeded-bugs.txt "$copy/runs" "$first" "$count" "$tries" "${simulated[@]}" | tee -a runs/results.log
 fi
-echo "They held."
+caught=$(grep -c '^caught' runs/results.log || true)
+echo "Caught $caught of ${#chosen[@]} bugs. The logs are in $copy/runs."
 ((caught * 10 >= ${#chosen[@]} * 9))

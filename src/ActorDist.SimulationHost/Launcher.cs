@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using ActorDist.Lab.Demo;
@@ -16,6 +17,12 @@ internal static class Launcher
 
     private static async Task<int> Main(string[] args)
     {
+        if (args is ["--bugs", var list, var folder, var first, var count, var tries, .. var names])
+        {
+            var bugs = SeededBug.Parse(await File.ReadAllTextAsync(list)).IntersectBy(names, bug => bug.Name, StringComparer.Ordinal);
+            return await new BugSearch(folder).RunAsync([.. bugs], [.. Enumerable.Range(Number(first), Number(count))], Number(tries));
+        }
+
         if (args is not [var argument and not "--help"])
             return Reject("Usage: actordist-sim FOLDER | --prepare | --compile. Use it through: lab.sh simulate cluster");
         if (Hooks.AreAvailable)
@@ -32,6 +39,8 @@ internal static class Launcher
             return Reject(e.Message);
         }
     }
+
+    private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
     private static int Reject(string reason)
     {

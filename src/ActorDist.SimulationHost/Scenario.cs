@@ -26,6 +26,7 @@ internal sealed class Scenario
 {
     private const string Claim = "No acknowledged operation is lost, repeated or reordered, and the cluster serves again after the faults end.";
 
+    private static readonly string[] OwnChecks = ["copies", "health", "exit", "failover", "shards", "evidence", "minority"];
     private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan ObserveInterval = TimeSpan.FromSeconds(2);
@@ -34,7 +35,7 @@ internal sealed class Scenario
     private readonly ClusterHome _home = new(Machine.Current.Disk.Root);
     private readonly DateTimeOffset _began = DateTimeOffset.UtcNow;
     private readonly CheckCounts _checks =
-        new([.. SoakWorkloads.Names, .. GroupLifecycle.Checks, .. TrackedObject.Checks, "copies", "health", "exit", "failover", "shards"]);
+        new([.. SoakWorkloads.Names, .. GroupLifecycle.Checks, .. TrackedObject.Checks, .. OwnChecks]);
     private readonly ClusterPlan _plan;
     private readonly string _folder;
     private readonly List<SimulatedNode> _nodes;
@@ -77,7 +78,7 @@ internal sealed class Scenario
             KeepsGroups = !plan.ShortRetention && (plan.RecoverFrom is not null || plan.Faults.Any(each => each.Nemesis.Name is "backup")),
             RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
         };
-        _disks = new DiskAudit(_place, _nodes);
+        _disks = new DiskAudit(_place, _nodes) { ReadsObjects = !plan.HasAntiEntropy };
         _backups = new BackupOperator(_place, _nodes, _disks);
         _faults = new FaultInjector(plan, _nodes, _operator, _backups, _place);
         _workloads = [.. SoakWorkloads.Create(plan.Workloads, _place), (DiskAudit.Name, _disks)];
@@ -107,9 +108,10 @@ internal sealed class Scenario
         var results = _results ?? _runner.Judge();
         var timeline = new FailureTimeline(_nodes, _run.Faults, results);
         reason = reason is null ? null : timeline.InSeconds(reason);
-        if (reportIfHeld || verdict != Verdict.Held)
+        var reports = reportIfHeld || (verdict != Verdict.Held && _plan.Bug is null);
+        if (reports)
             await File.WriteAllLinesAsync(Path.Combine(_folder, FailureTimeline.FileName), timeline.All);
-        ReleaseDisks(keep: verdict != Verdict.Held);
+        ReleaseDisks(keep: reports && verdict != Verdict.Held);
         return new ClusterOutcome(_plan.Seed, verdict, reason)
         {
             TraceHash = traceHash,
@@ -119,7 +121,7 @@ internal sealed class Scenario
             Faults = _run.Faults.Count(fault => fault.Evidence.Count > 0),
             Probes = _probes.ToDictionary(each => JsonNamingPolicy.KebabCaseLower.ConvertName($"{each.Key}"), each => each.Value, StringComparer.Ordinal),
             Timeline = verdict == Verdict.Held ? [] : [.. timeline.Around(_worst)],
-            Report = reportIfHeld || verdict != Verdict.Held ? WriteReport(results, verdict, reason) : null,
+            Report = reports ? WriteReport(results, verdict, reason) : null,
         };
     }
 
@@ -234,7 +236,8 @@ internal sealed class Scenario
         var disaster = new DisasterCheck(_nodes, _operator, _disks, _place, _workloads);
         (string Phase, bool Applies, Func<Task<string?>> Run)[] checks =
         [
-            ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run).RunAsync(_faults)),
+            ("hints", !_plan.HasAntiEntropy, () => HintCheck.RunAsync(replicas, _disks, _faults)),
+            ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run, _checks).RunAsync(_faults)),
             ("replicas", true, () => ReplicaCheck.RunAsync(replicas)),
             ("retention", _plan.ShortRetention, async () => await new LeakCheck(replicas, _faults).RunAsync() is { } leak ? $"leak: {leak}" : null),
             ("recover", _plan.RecoverFrom is not null, () => disaster.RecoverAsync(_nodes[NodeSpec.NumberOf(_plan.RecoverFrom!) - 1])),

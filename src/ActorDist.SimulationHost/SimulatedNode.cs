@@ -42,6 +42,7 @@ internal sealed class SimulatedNode
         (Spec, _tinyLimit, _replicas) = (spec, plan.TinyLimit, plan.Replicas);
         IsInService = !IsSpare;
         _exited = code => monitor.Exited(this, code, log.LastLineOf(Name));
+        _exited += code => monitor.Failover.CheckExitCode(this, code);
         _hasRequests = plan.SendsRequests;
         Client = new NodeClient(spec.Http);
         Machine = new Machine(spec.Name) { Crashed = exception => monitor.Crashed(this, exception) };
@@ -131,8 +132,7 @@ internal sealed class SimulatedNode
                 DurableFile.Replace(permit, []);
             options = options with { Data = DataFolder, Overrides = [$"actordist.node.bootstrap-permit=\"{permit}\"", .. options.Overrides] };
             var code = await Node.Hosting.NodeProcess.RunAsync(options, Configure, _terminate.Token);
-            // All simulated processes share Environment.ExitCode.
-            (Environment.ExitCode, Refusals) = (0, Refusals + (code == CannotStart ? 1 : 0));
+            Refusals += code == CannotStart ? 1 : 0;
             _exited(code);
         });
     }

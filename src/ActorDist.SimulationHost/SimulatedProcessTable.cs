@@ -28,9 +28,8 @@ internal sealed class SimulatedProcessTable : ProcessTable
         var (identity, entry) = (new ProcessIdentity(int.MaxValue, _processes.Count), new Entry(machine));
         _processes[identity] = entry;
         var command = NodeCommand.Create((options, _) => Node.Hosting.NodeProcess.RunAsync(options with { Data = machine.Disk.Root }, entry.Terminate.Token));
-        // All simulated processes share Environment.ExitCode.
         machine.Start(async () =>
-            (entry.ExitCode, Environment.ExitCode) = (await NodeCommand.InvokeAsync(command, [.. arguments, "--set", SimulatedNode.NoTelemetry]), 0));
+            entry.ExitCode = await NodeCommand.InvokeAsync(command, [.. arguments, "--set", SimulatedNode.NoTelemetry]));
         Directory.CreateSymbolicLink(data, machine.Disk.Root);
         return (identity, () => entry.ExitCode!.Value);
 

@@ -28,7 +28,16 @@ internal static class Scheduler
 
     public static long Steps { get; private set; }
 
-    public static SimulatedProcess Current { get => Ownership.Current ?? field; private set; } = null!;
+    public static SimulatedProcess Current
+    {
+        get => Ownership.Current ?? field;
+        private set
+        {
+            // The exit code is native state, so a hook cannot give each process its own.
+            field?.ExitCode = Environment.ExitCode;
+            (field, Environment.ExitCode) = (value, value.ExitCode);
+        }
+    } = null!;
 
     /// <summary>Decides the order of steps and the latencies of the hardware.</summary>
     public static SplitMix Random { get; set; } = null!;

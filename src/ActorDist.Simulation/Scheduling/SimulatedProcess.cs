@@ -28,6 +28,9 @@ internal sealed class SimulatedProcess(Machine machine)
 
     public List<SafeHandle> NativeHandles { get; } = [];
 
+    /// <summary>Its <see cref="Environment.ExitCode"/> while another process runs.</summary>
+    public int ExitCode { get; set; }
+
     public bool HasEnded { get; set; }
 
     /// <summary>The number of overlapping pauses.</summary>

@@ -39,6 +39,9 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
     /// <summary>The acknowledged writes that the cluster must keep.</summary>
     public List<Write> Writes { get; } = [];
 
+    /// <summary>Without anti-entropy, the audit reads each incomplete quorum object once, and read repair must complete it.</summary>
+    public bool ReadsObjects { get; init; }
+
     public bool HasFailed => Findings.HasFailed;
 
     private ModelFindings Findings => field ??= new ModelFindings(History);
@@ -106,6 +109,10 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
     public async Task<Write?> AwaitCopiesAsync()
     {
         var left = Writes.ToList();
+        var reads = left.Where(write => ReadsObjects && write.Store == Store.Quorum && !IsEverywhere(write))
+            .SelectMany(write => (string[])[$"v1/quorum/siblings/{write.Key}?r=all", $"v1/quorum/lww/{write.Key}?r=all"]);
+        foreach (var path in reads)
+            await NodeHttp.SendAsync(HttpMethod.Get, new Uri(nodes[0].Spec.Http, path), body: null, Timeout, CancellationToken.None);
         await Polling.UntilAsync(_ => Task.FromResult((left = [.. left.SkipWhile(IsEverywhere)]).Count == 0), RepairTimeout, Interval, CancellationToken.None);
         return left.FirstOrDefault();
     }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.Lab.Soak.Workloads;
 using ActorDist.SimulationHost.Faults;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
@@ -11,7 +12,8 @@ namespace ActorDist.SimulationHost.Checks;
 /// Takes a minority of a healthy cluster's replicas away and keeps it away. The majority must stay up and serve every store, and the health
 /// reports must agree with what operations do and with what the disks hold.
 /// </summary>
-internal sealed class OutageCheck(ScheduledFault outage, IReadOnlyList<SimulatedNode> nodes, DiskAudit disks, RunRecorder run)
+internal sealed class OutageCheck(
+    ScheduledFault outage, IReadOnlyList<SimulatedNode> nodes, DiskAudit disks, RunRecorder run, CheckCounts counts)
 {
     private const int Requests = 6;
 
@@ -52,12 +54,14 @@ internal sealed class OutageCheck(ScheduledFault outage, IReadOnlyList<Simulated
         // Also write through the last node, which is the spare if there is one. A bug could make it count itself and one replica as a
         // majority.
         var (node, last) = (nodes[NodeSpec.NumberOf(outage.Nodes[0]) - 1], nodes[NodeSpec.NumberOf(outage.Nodes[^1]) - 1]);
+        counts.Add("minority");
+        var stores = node.IsSpare ? Task.FromResult<string?>(null) : new MinorityCheck(node, _majority[0]).RunAsync();
         var wrong = await disks.WriteAsync(last, DiskAudit.Store.StateCrdt) ? last
             : await disks.WriteAsync(node, DiskAudit.Store.Registers) || await disks.WriteAsync(node, DiskAudit.Store.StateCrdt) ? node
             : null;
         return wrong is not null ? $"minority: {wrong.Name} acknowledged a write while it was partitioned from the majority"
             : await node.Client.IsReadyAsync(CancellationToken.None) ? $"health: {node.Name} reports that it is ready, but it cannot reach a majority"
-            : null;
+            : await stores;
     }
 
     private async Task<string?> CheckProgressAsync()

@@ -80,6 +80,18 @@ public sealed class PartitionViewTests
     public void The_other_members_stop_if_the_replica_may_count_on_its_own_side() => Assert.All(
         Enum.GetValues<MemberPhase>(), phase => Assert.Equal([0, 1], View(3, 0b100, [(0, 2), (1, 2)], self: 0, phase).Losers(self: 0)));
 
+    [Fact]
+    public void A_downed_member_counts_against_a_group() =>
+        Assert.Empty(View(3, replicas: 0, [(0, 1), (0, 2)], self: 0, MemberPhase.Departing).Survivors());
+
+    [Fact]
+    public void The_lowest_address_breaks_a_tie_without_a_replica_majority() =>
+        Assert.Equal([0], View(2, 0b11, [(0, 1)], self: 0).Survivors());
+
+    [Fact]
+    public void A_link_is_named_once_both_ends_report_it() =>
+        Assert.Equal([(1, 2)], View(3, 0b111, [(0, 1), (1, 2), (2, 1)], self: 0).ConfirmedLinks);
+
     private static PartitionView View(int count, int replicas, HashSet<(int, int)> reports, int self, MemberPhase youngest = MemberPhase.Up)
     {
         var members = Enumerable.Range(0, count).Select(node => new PartitionMember(

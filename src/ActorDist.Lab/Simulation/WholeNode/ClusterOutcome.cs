@@ -46,7 +46,13 @@ internal sealed record ClusterOutcome(int Seed, Verdict Verdict, string? Reason)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public MessageCounts? Messages { get; init; }
 
+    /// <summary>How often the run reached the switch of each seeded bug. Null in an ordinary build.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, int>? Switches { get; init; }
+
     internal string? Check => Reason?.Split(':')[0];
+
+    public bool Catches(string bug) => Verdict == Verdict.Violated && Switches?.ContainsKey(bug) is true;
 
     public bool FailsLike(ClusterOutcome other) => (Seed, Verdict, Check) == (other.Seed, other.Verdict, other.Check);
 

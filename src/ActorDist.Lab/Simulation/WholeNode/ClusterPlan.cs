@@ -29,6 +29,12 @@ internal sealed record ClusterPlan(
 
     public const string NoJournal = "actordist.storage.journal=off";
 
+    /// <summary>Leaves the repair of quorum objects to hints and reads.</summary>
+    public const string NoAntiEntropy = "actordist.quorum.exchange-every=24h";
+
+    /// <summary>Leaves the convergence of groups to their wake-ups.</summary>
+    public const string NoReconciliation = "actordist.autoscale.convergence.heal-interval=24h";
+
     public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web)
     {
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower, allowIntegerValues: false) },
@@ -70,6 +76,12 @@ internal sealed record ClusterPlan(
 
     /// <summary>Counts the messages of scaling requests before the workloads start.</summary>
     public bool CountsMessages { get; init; }
+
+    /// <summary>The seeded bug to switch on. Only the build of <c>scripts/seeded-bugs.sh</c> has any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Bug { get; init; }
+
+    internal bool HasAntiEntropy => !Settings.Contains(NoAntiEntropy, StringComparer.Ordinal);
 
     internal int Replicas => Nodes - Spares;
 

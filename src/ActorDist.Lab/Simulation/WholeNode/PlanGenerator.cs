@@ -5,7 +5,7 @@ namespace ActorDist.Lab.Simulation.WholeNode;
 
 /// <summary>
 /// Draws the plan of a seed. A mixed plan has a few bursts of load, each with many short faults and the start of one or two long ones.
-/// A subject plan has the same shape, but only the workloads of one part of the node.
+/// A subject plan is shorter, and has only the workloads of one <see cref="Subject"/>.
 /// A failover plan has few clients, and a fault that outlasts the resolver.
 /// </summary>
 internal sealed class PlanGenerator(int seed)
@@ -24,21 +24,10 @@ internal sealed class PlanGenerator(int seed)
         ["group-lifecycle", "group-lifecycle", "group-lifecycle", "groups"],
     ];
 
-    /// <summary>A subject plan runs the first workload of one row, and up to two of its others.</summary>
-    private static readonly string[][] Subjects =
-    [
-        ["group-lifecycle", "requests"],
-        ["group-lifecycle", "requests"],
-        ["requests", "groups"],
-        ["registers", "register-queries", "keyed-registers", "client"],
-        ["quorum-siblings", "quorum-sessions", "quorum-set", "quorum-objects", "single-writer"],
-        ["txn-lists", "txn-registers", "bank", "duty", "register-queries"],
-        ["recipes", "long-locks", "lock", "semaphore", "rwlock", "election", "work-queue", "barrier", "partition"],
-        ["state-crdts", "akka-crdts", "single-writer", "pncounter", "aw-set", "streams"],
-        ["op-crdts", "op-counter", "op-set"],
-    ];
-
     private const double BurstSeconds = 1.5;
+
+    /// <summary>The last digits of the seeds that have a subject.</summary>
+    private static readonly int[] SubjectDigits = [0, 4, 5, 7, 9];
 
     private static readonly string[] ShortFaults = ["cut", "one-way", "cut-link", "delay", "pause", "slow-disk"];
     private static readonly string[] Outages =
@@ -56,13 +45,12 @@ internal sealed class PlanGenerator(int seed)
         "actordist.registers.collect-after=12s",
         "actordist.registers.max-waiting=4",
         "actordist.recipes.max-waits=2",
-        "actordist.quorum.exchange-every=2s",
         "actordist.quorum.max-hints=4",
     ];
 
     /// <summary>
-    /// Pairs of a usual setting and an alternative that sends many Akka.Remote messages. Few seeds draw the alternative, because those
-    /// messages take most of a run's CPU time.
+    /// Pairs of a usual setting and an alternative that takes more messages or a longer wait. Few seeds draw the alternative, because
+    /// of its CPU time.
     /// </summary>
     private static readonly (string Usual, string Costly)[] Costs =
     [
@@ -70,6 +58,7 @@ internal sealed class PlanGenerator(int seed)
         ("actordist.requests.shards=4", "actordist.requests.shards=50"),
         ("actordist.autoscale.convergence.shards=2", "actordist.autoscale.convergence.shards=50"),
         ("actordist.recipes.sweep-interval=2s", "actordist.recipes.sweep-interval=500ms"),
+        ("actordist.quorum.exchange-every=2s", "actordist.quorum.exchange-every=15s"),
     ];
 
     // System.Random gives correlated numbers for consecutive seeds.
@@ -79,32 +68,44 @@ internal sealed class PlanGenerator(int seed)
 
     private ClusterPlan DrawSubject()
     {
-        var subject = Any(Subjects);
-        string[] workloads = [subject[0], .. Some(subject.Skip(1), 2), .. OneIn(3) ? (string[])["requests"] : []];
-        var plan = WithEnding(WithFaults(DrawCluster() with { Workloads = workloads })) with { RegisterClients = Any(4, 8, 32) };
-        // Cooldowns, schedules and builds take seconds, so a group's clients also work between the bursts.
-        return subject[0] is "group-lifecycle" ? plan with { Think = 0.5 } : plan;
+        var turn = (seed / 10 * SubjectDigits.Length) + Array.IndexOf(SubjectDigits, seed % 10);
+        var subject = Subject.All[turn % Subject.All.Count];
+        var plan = DrawCluster() with { Workloads = [.. subject.Always, .. Some(subject.Others, 1)] };
+        // Every second plan is minimal. The number of subjects is odd, so each gets both sizes.
+        plan = turn % 2 == 0
+            ? WithEnding(WithFaults(plan, subject.Faults, burstCount: 2), rarity: 2)
+            : WithFaults(plan with { Nodes = 3, Spares = 0, Think = 3, HotKeys = OneIn(2) }, subject.Faults, burstCount: 1);
+        return subject.Shape(plan with { RegisterClients = Any(8, 16, 32) });
     }
 
     private ClusterPlan DrawFailover()
     {
-        var (replicas, spares) = Any((3, 0), (3, 0), (3, 0), (3, 1), (3, 2), (4, 0), (5, 0));
+        var (replicas, spares) = OneIn(4) ? Any((3, 1), (3, 2), (3, 2), (4, 0), (5, 0)) : (3, 0);
         var (profile, resolver) = OneIn(4) ? ("demo", 9.0) : ("production", 15.0);
-        string[] settings = [$"actordist.requests.shards={Any(6, 6, 12, 50)}", "actordist.autoscale.convergence.shards=2"];
+        string[] settings = [.. Costs.Select(choice => choice.Usual), $"actordist.requests.shards={(OneIn(6) ? 50 : 6)}"];
         var plan = new ClusterPlan(seed, replicas + spares, GrowsFromOne: false, profile, settings, ["requests", "registers"], [])
         {
+            Settings = OneIn(2) ? settings : [.. settings, ClusterPlan.NoReconciliation],
             Spares = spares,
             Think = 3,
             RegisterClients = 3,
         };
-        var outage = Fault(Outages, LogUniform(1, 8), resolver * LogUniform(2.5, 4));
+        var outage = Fault(Outages, LogUniform(1, 12), resolver * LogUniform(2.25, 2.5));
+        // Most members, but a minority of the replicas.
+        if (spares == 2 && !OneIn(4))
+            outage = outage with { Kind = "cut", Nodes = plan.Names[2..], Aim = null };
         // The second fault ends just before or after a timeout. If it is repeated, a link flaps or a node crashes in a loop.
         var second = Fault(
-            OneIn(2) ? ["kill", "kill", "restart", "stop"] : Outages, LogUniform(1, outage.For), resolver * LogUniform(0.3, 1.2));
+            OneIn(4) ? Outages : ["kill", "kill", "restart", "stop"], LogUniform(1, outage.For * 0.75), resolver * LogUniform(0.3, 1.2));
         var period = second.For + LogUniform(1, 8);
-        var repeats = Enumerable.Range(0, Any(0, 1, 1, 3))
+        var repeats = Enumerable.Range(0, Any(0, 1, 1, 1, 3))
             .Select(number => second with { At = Math.Round(second.At + (number * period), 3) });
-        return plan with { Faults = [.. repeats.Append(outage).OrderBy(fault => fault.At)], Bursts = [new(outage.At - 0.25, 0.5)] };
+        // The timeouts must not depend on the wall clock.
+        ScheduledFault[] clocks = OneIn(6) ? [new("jump", outage.At, resolver / 2, plan.Names, Amount: 6)] : [];
+        // Only a crash in a healthy cluster has the short deadline of crash evidence.
+        ScheduledFault[] crash = outage.At > 6 ? [new("kill", At: 0, For: 7, Some(plan.Names, 1))] : [];
+        ScheduledFault[] faults = [outage, .. repeats, .. clocks, .. crash];
+        return plan with { Faults = [.. faults.OrderBy(fault => fault.At)], Bursts = [new(outage.At - 0.25, 0.5)] };
 
         ScheduledFault Fault(string[] kinds, double at, double duration)
         {
@@ -113,15 +114,19 @@ internal sealed class PlanGenerator(int seed)
         }
     }
 
-    private ClusterPlan DrawMixed() => WithEnding(WithFaults(OneIn(16)
-        ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], [])
-        : DrawCluster()));
+    private ClusterPlan DrawMixed()
+    {
+        var plan = OneIn(16)
+            ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], [])
+            : DrawCluster();
+        return WithEnding(WithFaults(plan, kinds: [], burstCount: 3), rarity: 1);
+    }
 
-    private ClusterPlan WithEnding(ClusterPlan plan)
+    private ClusterPlan WithEnding(ClusterPlan plan, int rarity)
     {
         // Do not shorten the retention in a plan with backups, because resending requests after a restore needs their idempotency records.
         var backsUp = plan.Faults.Any(fault => fault.Kind is "backup" or "restore");
-        var shortRetention = !backsUp && plan.Profile is "production" && OneIn(8);
+        var shortRetention = !backsUp && plan.Profile is "production" && OneIn(8 * rarity);
         var away = Some(plan.Names.Take(plan.Replicas), plan.Replicas / 2);
         return plan with
         {
@@ -130,8 +135,10 @@ internal sealed class PlanGenerator(int seed)
             Think = _random.Next(3, 7),
             RegisterClients = Any(32, 64, 96),
             HotKeys = plan.Faults.Any(fault => fault.Kind is "stutter") || OneIn(4),
-            Outage = plan.Spares > 0 || OneIn(3) ? new(Any("cut", "cut", "cut", "kill", "pause", "power-loss"), 0, 20, [.. away, .. plan.Names.Skip(plan.Replicas)]) : null,
-            RecoverFrom = !backsUp && OneIn(10) ? away[0] : null,
+            Outage = plan.Spares > 0 || OneIn(3 * rarity)
+                ? new(Any("cut", "cut", "cut", "kill", "pause", "power-loss"), 0, 20, [.. away, .. plan.Names.Skip(plan.Replicas)])
+                : null,
+            RecoverFrom = !backsUp && OneIn(10 * rarity) ? away[0] : null,
         };
 
         // The workload that notices if such an action goes wrong.
@@ -161,20 +168,21 @@ internal sealed class PlanGenerator(int seed)
         };
     }
 
-    private ClusterPlan WithFaults(ClusterPlan plan)
+    private ClusterPlan WithFaults(ClusterPlan plan, string[] kinds, int burstCount)
     {
         // A few kinds per run make each of them frequent enough to interact (swarm testing; Groce and others, 2012).
         var (brief, lasting) = (Some(ShortFaults, _random.Next(2, 6)), Some(KnownNemeses.Catalogue.Select(each => each.Name), 3));
         List<ScheduledFault> faults = [];
         List<Burst> bursts = [];
-        for (var (at, crashIn) = (0.0, _random.Next(3)); bursts.Count < 3; at = Math.Round(at + BurstSeconds + LogUniform(1, 12), 1))
+        var crashIn = _random.Next(burstCount);
+        for (var at = 0.0; bursts.Count < burstCount; at = Math.Round(at + BurstSeconds + LogUniform(1, 8), 1))
         {
             for (var left = _random.Next(20, 48); left > 0; left--)
                 Add(OneIn(60) ? "reset" : Any(brief), at + (_random.NextDouble() * BurstSeconds), isShort: true);
             if (bursts.Count == crashIn)
                 Add(Any(Crashes), at + LogUniform(0.8, BurstSeconds - 0.2), isShort: false);
-            // Favour backups and replica changes, because these few fault kinds cover much code.
-            Add(OneIn(12) ? Any("backup", "backup", "replace") : Any(lasting), at + LogUniform(0.6, BurstSeconds - 0.2), isShort: false);
+            if (bursts.Count > 0 || (burstCount == 1 && kinds.Length > 0))
+                Add(Any(kinds.Length > 0 ? kinds : lasting), at + LogUniform(0.6, BurstSeconds - 0.2), isShort: false);
             bursts.Add(new Burst(at, BurstSeconds));
         }
 

@@ -55,6 +55,13 @@ internal sealed class FailoverMonitor
     public bool MayStop(SimulatedNode node) => node.IsTerminating
         || (_latest.GetValueOrDefault(node) is { } last && last.Start == node.Starts && last.Excluded >= _times.Tolerance);
 
+    /// <summary>A supervisor may not restart a node that reports success.</summary>
+    public void CheckExitCode(SimulatedNode node, int code)
+    {
+        if (!node.IsTerminating && (byte)code is not (byte.MaxValue or SimulatedNode.Failed or SimulatedNode.CannotStart))
+            _monitor.Report("exit", node.Name, $"was downed, but exited with code {code} instead of 255");
+    }
+
     /// <summary>A quarantine breaks a link until one of its ends restarts. <paramref name="line"/> has the other end's address.</summary>
     public void Quarantined(string node, string line)
     {
@@ -87,10 +94,12 @@ internal sealed class FailoverMonitor
             // change.
             var known = each.Replicas.Epoch == replicas.Epoch ? survivors : ExpectedSurvivors.Of(groups, each.Replicas);
             bool[] survives = [survivors.Contains(each), fastSurvivors.Contains(each), known.Contains(each)];
-            CheckStays(each, survives.Contains(false), survivors, elapsed);
+
+            // Akka ignores gossip from unknown members. If a node dies just after admitting a replica, the others may never learn of it.
+            var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;
+            CheckStays(each, survives.Contains(false) || (each.Replicas.Epoch > 0 && !knowsMajority), survivors, elapsed);
 
             // A node whose known members include no replica majority may keep running if it is connected to half of its members.
-            var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;
             var connected = groups.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max();
             CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);
         }

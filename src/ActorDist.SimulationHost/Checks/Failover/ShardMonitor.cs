@@ -14,6 +14,8 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
     private readonly Dictionary<Incarnation, double> _lastPaused = [];
     private List<Incarnation> _survivors = [];
     private double _due, _lastSilent;
+    private double? _lostAt;
+    private int _remaining;
 
     public bool IsSuspended { get; set; }
 
@@ -24,6 +26,11 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
 
     public void Sample(List<Incarnation> running, List<Incarnation> survivors, Configuration replicas)
     {
+        if (_survivors.Except(survivors).Any())
+            (_lostAt, _remaining) = (Now, survivors.Count);
+        // Only crash evidence can meet a deadline this soon after the loss of a node that is still away.
+        if (Now > _due && survivors.Count == _remaining && Now - _lostAt - FailoverTimes.ShardMove is > 0 and < 1)
+            monitor.Checks.Add("evidence");
         _survivors = survivors;
         monitor.Checks.Add("shards", isWaived: Now <= _due);
         foreach (var paused in running.Where(each => each.Node.Machine.IsPaused && !survivors.Contains(each)))

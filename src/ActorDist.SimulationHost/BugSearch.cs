@@ -1,0 +1,73 @@
+using System.Text.Json;
+using ActorDist.Lab.Demo;
+using ActorDist.Lab.Simulation.WholeNode;
+
+namespace ActorDist.SimulationHost;
+
+/// <summary>The search of <c>scripts/seeded-bugs.sh</c>. It runs each seed without a bug, then each bug on seeds that reach it.</summary>
+/// <param name="folder">Keeps the outcomes without a bug for later searches on the same build.</param>
+internal sealed class BugSearch(string folder)
+{
+    private const int Unreliable = 3;
+
+    /// <summary>Prints a line for each bug, and returns the exit code.</summary>
+    public async Task<int> RunAsync(IReadOnlyList<SeededBug> bugs, IReadOnlyList<int> seeds, int tries)
+    {
+        var clean = await RunWithoutBugsAsync(seeds);
+        var spent = await SearchAsync(bugs, clean.FindAll(run => run.Verdict == Verdict.Held), tries);
+        Console.WriteLine($"CPU time: {spent:0} s with bugs, and {clean.Sum(run => run.CpuSeconds):0} s for {clean.Count} seeds without. "
+            + $"Their median is {clean.Select(run => run.CpuSeconds).Order().ElementAt(clean.Count / 2):0.0} s.");
+        var violated = clean.FindAll(run => run.Verdict == Verdict.Violated);
+        violated.ForEach(run => Console.WriteLine($"The result is not reliable. Seed {run.Seed} fails without a bug: {run.Reason}"));
+        return violated.Count > 0 ? Unreliable : 0;
+    }
+
+    private static void Print(string bug, List<ClusterOutcome> runs)
+    {
+        var cost = $"{bug,-36} {runs.Count,2} seeds {runs.Sum(run => run.CpuSeconds),6:0.0} s";
+        Console.WriteLine(runs.Find(run => run.Catches(bug)) is { } caught
+            ? $"caught {cost}  seed {caught.Seed}, {caught.Reason!.ReplaceLineEndings(" ")}"
+            : $"missed {cost}  {string.Join(", ", runs.Select(run => $"{run.Seed} {run.Reason ?? "held"}"))}");
+    }
+
+    private async Task<List<ClusterOutcome>> RunWithoutBugsAsync(IReadOnlyList<int> seeds)
+    {
+        var sweep = new ClusterSweep(folder, Console.Out) { BatchSize = ClusterPlan.MostPerProcess };
+        foreach (var batch in seeds.Where(seed => !File.Exists(FileOf(seed))).Select(ClusterPlan.Of).Chunk(sweep.BatchSize))
+        {
+            foreach (var run in await sweep.RunAsync(batch, batch.Length, jobs: 1, keepGoing: true, CancellationToken.None))
+                await File.WriteAllTextAsync(FileOf(run.Seed), JsonSerializer.Serialize(run, ClusterPlan.Json));
+        }
+
+        return [.. seeds.Select(seed => JsonSerializer.Deserialize<ClusterOutcome>(File.ReadAllText(FileOf(seed)), ClusterPlan.Json)!)];
+
+        string FileOf(int seed) => Path.Combine(folder, $"seed-{seed}.json");
+    }
+
+    /// <summary>Returns the CPU seconds of all attempts.</summary>
+    private async Task<double> SearchAsync(IReadOnlyList<SeededBug> bugs, List<ClusterOutcome> clean, int tries)
+    {
+        var runs = bugs.ToDictionary(bug => bug.Name, _ => new List<ClusterOutcome>(), StringComparer.Ordinal);
+        // Every bug gets its first seed before any gets a second, so that few places in a batch go to a bug that is caught already.
+        var left = bugs
+            .SelectMany(bug => bug.SeedsToTry(clean).Take(tries).Select(seed => ClusterPlan.Of(seed) with { Bug = bug.Name }).Index())
+            .OrderBy(each => each.Index).Select(each => each.Item).ToList();
+        while (left.Take(ClusterPlan.MostPerProcess).ToList() is [_, ..] batch)
+        {
+            var last = await SimulationHostProcess.RunAsync(ClusterPlan.Batch(batch), Path.Combine(folder, "bugs"), CancellationToken.None);
+            foreach (var (plan, run) in batch.Zip([.. last.Earlier ?? [], last]).Where(each => left.Contains(each.First)))
+            {
+                runs[plan.Bug!].Add(run);
+                left.Remove(plan);
+                if (!run.Catches(plan.Bug!))
+                    continue;
+                Print(plan.Bug!, runs[plan.Bug!]);
+                left.RemoveAll(other => string.Equals(other.Bug, plan.Bug, StringComparison.Ordinal));
+            }
+        }
+
+        foreach (var (bug, missed) in runs.Where(each => !each.Value.Exists(run => run.Catches(each.Key))))
+            Print(bug, missed);
+        return runs.Values.SelectMany(each => each).Sum(run => run.CpuSeconds);
+    }
+}

@@ -1,0 +1,35 @@
+using System.Text.RegularExpressions;
+using ActorDist.Corpora;
+using ActorDist.Lab.Simulation.WholeNode;
+using Xunit;
+
+namespace ActorDist.Lab.Tests.Simulation;
+
+public sealed partial class SeededBugTests
+{
+    private static readonly string List = Read("tests/seeded-bugs.txt");
+    private static readonly string Pages = $"{Read("docs/guarantees.md")}\n{Read("docs/takeover.md")}";
+
+    /// <summary>Code blocks, headings and the heads of tables.</summary>
+    [GeneratedRegex(@"^```[^`]*```|^#.*|^\|.*\n\|---.*", RegexOptions.Multiline, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Layout { get; }
+
+    [GeneratedRegex(@"\n(?=\n|\| |- |\d\. )", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex PassageEnd { get; }
+
+    [Fact]
+    public void Each_paragraph_item_and_row_of_the_guarantees_has_a_bug_or_promises_nothing()
+    {
+        var passages = PassageEnd.Split(Layout.Replace(Pages, "")).Select(each => each.Trim().Replace('\n', ' '))
+            .Where(each => each.Length > 0).ToList();
+        string[] quotes = [.. SeededBug.Parse(List).SelectMany(bug => bug.Promises), .. SeededBug.Values(List, "no-promise ")];
+
+        Assert.All(quotes, quote => Assert.Single(passages, passage => passage.Contains(quote, StringComparison.Ordinal)));
+        Assert.All(passages, passage => Assert.Contains(quotes, quote => passage.Contains(quote, StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void Each_bug_names_a_check() => Assert.All(SeededBug.Parse(List), bug => Assert.NotEmpty(bug.Checks));
+
+    private static string Read(string file) => File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), file)).ReplaceLineEndings("\n");
+}
