@@ -17,7 +17,6 @@ if [[ ${1:-} == --stage ]]; then
   command=stage
   shift
 else
-  # The demo ends before a second compilation of hot methods could pay off, so postpone that by 30 s (7530 in hexadecimal).
-  export DOTNET_TC_CallCountingDelayMs=${DOTNET_TC_CallCountingDelayMs:-7530}
+  . "$root/scripts/demo.env"
 fi
 exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "$command" "$@"

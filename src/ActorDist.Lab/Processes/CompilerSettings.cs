@@ -10,15 +10,25 @@ internal static partial class CompilerSettings
 
     public static void Export(string command)
     {
-        // Benchmarks and upgrades run nodes as they are deployed.
-        if (command is "upgrade" || command.StartsWith("bench", StringComparison.Ordinal))
-            return;
-        var file = command is "cluster" ? "local-cluster.env" : "short-lived.env";
-        using var reader = new StreamReader(typeof(CompilerSettings).Assembly.GetManifestResourceStream(file)!);
-        foreach (var setting in Default.Matches(reader.ReadToEnd()).Select(match => match.Groups))
+        foreach (var (name, value) in Of(command))
         {
-            if (string.IsNullOrEmpty(Environment.GetEnvironmentVariable(setting["name"].Value)))
-                Environment.SetEnvironmentVariable(setting["name"].Value, setting["value"].Value);
+            if (string.IsNullOrEmpty(Environment.GetEnvironmentVariable(name)))
+                Environment.SetEnvironmentVariable(name, value);
         }
+    }
+
+    public static IEnumerable<(string Name, string Value)> Of(string command) => command switch
+    {
+        // Benchmarks and upgrades run nodes as they are deployed.
+        _ when command is "upgrade" || command.StartsWith("bench", StringComparison.Ordinal) => [],
+        "cluster" => Read("local-cluster.env"),
+        "demo" => [.. Read("short-lived.env"), .. Read("demo.env")],
+        _ => Read("short-lived.env"),
+    };
+
+    private static IEnumerable<(string Name, string Value)> Read(string file)
+    {
+        using var reader = new StreamReader(typeof(CompilerSettings).Assembly.GetManifestResourceStream(file)!);
+        return Default.Matches(reader.ReadToEnd()).Select(match => (match.Groups["name"].Value, match.Groups["value"].Value));
     }
 }

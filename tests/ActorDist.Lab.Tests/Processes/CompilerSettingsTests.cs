@@ -1,0 +1,27 @@
+using System.Text.RegularExpressions;
+using ActorDist.Corpora;
+using ActorDist.Lab.Processes;
+using Xunit;
+
+namespace ActorDist.Lab.Tests.Processes;
+
+public sealed class CompilerSettingsTests
+{
+    [Theory]
+    [InlineData("demo", "demo.sh")]
+    [InlineData("cluster", "cluster.sh")]
+    [InlineData("soak", "lab.sh")]
+    public void An_installed_command_has_the_settings_of_its_script(string command, string script)
+    {
+        var text = Read(script) + string.Concat(Find(Read(script), @"[\w-]+\.env").Select(Read));
+        var exported = Find(text, @"DOTNET_\w+:-\w+").ToHashSet(StringComparer.Ordinal);
+
+        Assert.NotEmpty(exported);
+        Assert.Equal(exported, CompilerSettings.Of(command).Select(each => $"{each.Name}:-{each.Value}").ToHashSet(StringComparer.Ordinal));
+    }
+
+    private static string Read(string script) => File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "scripts", script));
+
+    private static IEnumerable<string> Find(string text, string pattern) =>
+        Regex.Matches(text, pattern, RegexOptions.None, TimeSpan.FromSeconds(10)).Select(match => match.Value);
+}
