@@ -95,11 +95,13 @@ internal sealed class FailoverMonitor
             var known = each.Replicas.Epoch == replicas.Epoch ? survivors : ExpectedSurvivors.Of(groups, each.Replicas);
             bool[] survives = [survivors.Contains(each), fastSurvivors.Contains(each), known.Contains(each)];
 
-            // Akka ignores gossip from unknown members. If a node dies just after admitting a replica, the others may never learn of it.
-            var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;
-            CheckStays(each, survives.Contains(false) || (each.Replicas.Epoch > 0 && !knowsMajority), survivors, elapsed);
+            // A replica counts once this node has heard of its join, and at the latest when it is Up.
+            var joined = survivors.FindAll(other => other.IsUp || each.HasMet(other));
+            var awaitsJoin = joined.Count < survivors.Count && ExpectedSurvivors.Of([joined], each.Replicas).Count == 0;
+            CheckStays(each, survives.Contains(false) || awaitsJoin, survivors, elapsed);
 
             // A node whose known members include no replica majority may keep running if it is connected to half of its members.
+            var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;
             var connected = groups.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max();
             CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);
         }
