@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorDist.Bench.Autoscale.Scaling;
+using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Output;
 using ActorDist.Lab.Experiments.Overload;
 
@@ -16,13 +18,17 @@ internal static class BenchmarkTables
     public static IReadOnlyList<BenchmarkTable> All { get; } =
     [
         new("contended", ["bench.sh", "scaling"], [.. AgainstEtcd, "Private MiB per node (etcd)"], result =>
-            [Scaling("10 groups, with the cloud", result, row: 0)]) { NeedsEtcd = true },
+            [Scaling("10 groups, with the cloud", result, SystemNames.Ours)]) { NeedsEtcd = true },
         new(
             "uncontended",
-            ["bench.sh", "scaling", "--groups", "1000", "--no-cloud", "--members", "6"],
-            [.. AgainstEtcd, "Private MiB per node (etcd)", "CPU µs per request on the busiest node"],
-            result => ((string[])["1,000 groups, no cloud", "The same on six members, three of them replicas"]).Select((title, row) =>
-                (string[])[.. Scaling(title, result, row), Number(result["rows"]![row]!["busiestCpuMicros"])])) { NeedsEtcd = true },
+            ["bench.sh", "scaling", "--groups", "1000", "--no-cloud", "--members", "6", "--to-owners"],
+            [.. AgainstEtcd, "Private MiB per node (etcd)", "CPU µs per request (etcd)", "On the busiest node"],
+            result =>
+            [
+                ScalingWithCpu("1,000 groups, no cloud", result, SystemNames.Ours),
+                ScalingWithCpu("The same, sent to the shard's owner", result, BenchScalingCommand.Routed),
+                ScalingWithCpu("Sent to any of six members, three of them replicas", result, BenchScalingCommand.Larger),
+            ]) { NeedsEtcd = true },
         new("first-load", ["bench.sh", "scaling", "--first-load", "scripts/pbm", "--rounds", "3"], ["Workload", Rate], result =>
             [["The first 1,000 requests on five new nodes", RateOf(result["rows"]![0]!["median"]!)]]),
         new("overload", ["lab.sh", "run", "cascade", "--world", "processes"], [.. CascadeVerdict.Figures.Select(Capitalized)], result =>
@@ -61,9 +67,19 @@ internal static class BenchmarkTables
         ]),
     ];
 
-    private static string[] Scaling(string title, JsonNode result, int row)
+    private static JsonNode RowOf(JsonNode result, string system) =>
+        Each(result["rows"]).Single(row => string.Equals((string?)row["system"], system, StringComparison.Ordinal));
+
+    private static string[] ScalingWithCpu(string title, JsonNode result, string system)
     {
-        var (ours, etcd) = (result["rows"]![row]!, Each(result["rows"]).Single(each => (string?)each["system"] is "etcd"));
+        return [.. Scaling(title, result, system), $"{Cpu(system)} ({Cpu(SystemNames.Etcd)})", Number(RowOf(result, system)["busiestCpuMicros"])];
+
+        string Cpu(string name) => Number(RowOf(result, name)["median"]!["serverCpuMicrosPerOp"]);
+    }
+
+    private static string[] Scaling(string title, JsonNode result, string system)
+    {
+        var (ours, etcd) = (RowOf(result, system), RowOf(result, SystemNames.Etcd));
         var memory = $"{Cells.Mebibytes((double)ours["privateBytes"]!)} ({Cells.Mebibytes((double)etcd["privateBytes"]!)})";
         return [.. Compared(title, ours["median"]!, etcd["median"]!), memory];
     }

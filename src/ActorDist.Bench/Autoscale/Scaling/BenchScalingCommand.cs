@@ -14,7 +14,8 @@ namespace ActorDist.Bench.Autoscale.Scaling;
 /// <summary><c>lab bench-scaling</c>.</summary>
 internal static class BenchScalingCommand
 {
-    private const string Other = "beside", Larger = "more members", Routed = "to owners";
+    public const string Larger = "more members", Routed = "to owners";
+    private const string Other = "beside";
 
     private static readonly Option<int> Clients = Number("--clients", "Concurrent clients.", 64, 1, 256);
     private static readonly Option<int> Groups = Number("--groups", "Scaling groups.", 10, 1, 100_000);
