@@ -12,18 +12,20 @@ namespace ActorDist.Cluster.Recipes;
 internal sealed class WaitEnds(NamedEffects effects)
 {
     /// <summary>Returns the stored result, or null if there is none or it cannot be read.</summary>
-    public Task<RecipeResult?> FindAsync(RegisterKey recipe, string key) => ChooseAsync(recipe, key, []);
+    public async Task<RecipeResult?> FindAsync(RegisterKey recipe, string key) => ResultOf(await effects.RecallAsync(ScopeOf(recipe), key));
 
     /// <summary>Stores a result unless one exists, and returns the stored one. Returns null if the write fails.</summary>
-    public Task<RecipeResult?> SettleAsync(RegisterKey recipe, string key, RecipeResult end)
+    public async Task<RecipeResult?> SettleAsync(RegisterKey recipe, string key, RecipeResult end)
     {
         byte[] written = [.. new byte[sizeof(long)], .. end.Reply.Encode()];
         BinaryPrimitives.WriteInt64LittleEndian(written, end.Version);
-        return ChooseAsync(recipe, key, written);
+        return ResultOf(await effects.ChooseAsync(ScopeOf(recipe), key, request: default, () => Task.FromResult(written)));
     }
 
-    private async Task<RecipeResult?> ChooseAsync(RegisterKey recipe, string key, byte[] end) =>
-        await effects.ChooseAsync($"end of a wait at {recipe.Text}", key, request: default, () => Task.FromResult(end)) is { Answer: { IsEmpty: false } stands }
+    private static string ScopeOf(RegisterKey recipe) => $"end of a wait at {recipe.Text}";
+
+    private static RecipeResult? ResultOf(EffectClaim choice) =>
+        choice is { Answer: { IsEmpty: false } stands }
             ? new RecipeResult(OutcomeKind.Done, RecipeReply.Decode(stands[sizeof(long)..]), BinaryPrimitives.ReadInt64LittleEndian(stands.Span))
             : null;
 }

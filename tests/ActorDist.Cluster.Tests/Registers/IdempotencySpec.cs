@@ -48,6 +48,21 @@ public sealed class IdempotencySpec
     }
 
     [Fact]
+    public async Task An_attempt_that_finds_nothing_gets_the_choice_of_the_attempt_that_overtook_it()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
+        var effects = nodes["n1"].Part<NamedEffects>();
+
+        var slower = await effects.ChooseAsync("policy", "delete-1", request: default, async () =>
+        {
+            await effects.ChooseAsync("policy", "delete-1", request: default, () => Task.FromResult<byte[]>([7]));
+            return [];
+        });
+
+        Assert.Equal([7], slower.Answer.ToArray());
+    }
+
+    [Fact]
     public async Task Claims_with_and_without_a_canonical_form_recognise_each_other()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel);

@@ -37,7 +37,7 @@ internal sealed class AddresseeFinder(GroupFinder groups, GroupReads reads, Name
             return null;
         var isBare = !group.Contains('/', StringComparison.Ordinal);
         var scope = ScopeOf(isBare ? $"{tenant}/{group}" : group, policy: null, webhook: null);
-        var choice = await effects.ChooseAsync(scope, key, request: default, () => Task.FromResult<byte[]>([]));
+        var choice = await effects.RecallAsync(scope, key);
         if (choice.Standing != ClaimStanding.Answered)
             throw new QuorumUnavailableException(choice.Reason);
 

@@ -56,7 +56,10 @@ public sealed class NamedEffects
         var attempt = new Attempt(scope, name, request.Span);
         if (await FindAsync(attempt) is { } known)
             return known;
-        return await choose() is { Length: > 0 } choice ? await WriteAsync(attempt, [Ended, .. choice]) : new EffectClaim(ClaimStanding.Answered);
+        // Look again after an empty choice. A concurrent attempt may have caused it, for example by deleting the target.
+        return await choose() is { Length: > 0 } choice
+            ? await WriteAsync(attempt, [Ended, .. choice])
+            : await RecallAsync(scope, name, request);
     }
 
     /// <summary>Stores the reply of a completed operation.</summary>
@@ -74,6 +77,10 @@ public sealed class NamedEffects
         if (claim.Claimed is ({ } id, { } begun))
             await ExecuteAsync(id, ReceiptStateMachine.Withdraw(begun));
     }
+
+    /// <summary>Reads the value that <see cref="ChooseAsync"/> stored. The answer is empty if there is none.</summary>
+    internal async Task<EffectClaim> RecallAsync(string scope, string name, ReadOnlyMemory<byte> request = default) =>
+        await FindAsync(new Attempt(scope, name, request.Span)) ?? new EffectClaim(ClaimStanding.Answered);
 
     /// <summary>True for every record of a completed quorum store or CRDT request, whose answers are kept as JSON.</summary>
     internal static bool HasJsonAnswer(in Receipt receipt) => receipt.Reply.Span is [Ended, (byte)'{', ..];
