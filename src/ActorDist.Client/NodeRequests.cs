@@ -20,9 +20,6 @@ internal sealed class NodeRequests : IDisposable
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LookFor = TimeSpan.FromSeconds(1);
 
-    /// <summary>Limits the cost of a hint that leads to a silent node.</summary>
-    private static readonly TimeSpan HintTimeout = TimeSpan.FromSeconds(1);
-
     private readonly ShardOwners _owners;
     private readonly SingleRequests _http;
     private readonly ClientOptions _options;
@@ -114,9 +111,10 @@ internal sealed class NodeRequests : IDisposable
                 request.Headers.TryAddWithoutValidation(header, value);
 
             var followsHint = owner is not null && retries is null;
-            var reply = await _http.SendAsync(request, followsHint ? HintTimeout : _options.Timeout, cancellation);
-            if (requestId is not null && reply.Status != 400)
-                _owners.Learn(node, requestId, reply.Headers.GetValueOrDefault(ShardOwners.Header), Environment.TickCount64);
+            var reply = await _http.SendAsync(request, _options.Timeout, cancellation);
+            var hint = reply.Headers.GetValueOrDefault(ShardOwners.Header);
+            if (requestId is not null)
+                _owners.Learn(node, requestId, hint, Environment.TickCount64, reply.RetryAfter);
             if (repetition == Repetition.Named)
                 _keys.Learn(reply, began);
 
@@ -124,7 +122,9 @@ internal sealed class NodeRequests : IDisposable
             // request.
             var isMisread = mayBeDone && epoch is not null && reply.Status == 422 && !reply.Headers.ContainsKey(GeneratedKeys.EpochHeader);
             var isTooOld = repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
-            if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld)
+            // An address that gives no hint may be wrong, so the preferred node must confirm its rejection.
+            var isUnconfirmed = followsHint && hint is null && !reply.IsDone;
+            if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld && !isUnconfirmed)
             {
                 // Other operations stay on their node, because local CRDT reads depend on it.
                 if (!followsHint)
@@ -200,9 +200,9 @@ internal sealed class NodeRequests : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Null if the preferred node is as good, or if the timeouts leave no room for a wrong hint.</summary>
+    /// <summary>Null if the preferred node is as good, or if a silent owner would leave no time for a second attempt.</summary>
     private Uri? OwnerToTry(string requestId) =>
-        _options.Timeout >= HintTimeout && _options.Patience > 2 * HintTimeout
+        _options.Timeout > TimeSpan.Zero && _options.Patience / 2 >= _options.Timeout
         && _owners.Choose(requestId, Environment.TickCount64) is { } owner && owner != InPreferredOrder()[0] ? owner : null;
 
     private void Prefer(Uri node) => Volatile.Write(ref _preferred, Math.Max(Volatile.Read(ref _nodes).ToList().IndexOf(node), 0));

@@ -31,7 +31,7 @@ internal sealed class ShardOwners(IReadOnlyList<Uri> nodes)
     }
 
     /// <summary>Records an attempt. A node that gave no hint is down, overloaded or an older release, and is avoided for a while.</summary>
-    public void Learn(Uri node, string requestId, string? hint, long nowMs)
+    public void Learn(Uri node, string requestId, string? hint, long nowMs, TimeSpan? retryAfter = null)
     {
         lock (_lock)
         {
@@ -39,10 +39,11 @@ internal sealed class ShardOwners(IReadOnlyList<Uri> nodes)
                 && int.TryParse(count, CultureInfo.InvariantCulture, out var shards) && shards > 0)
             {
                 (_shards, _names[node], _owners[RequestShard.Of(requestId, shards)]) = (shards, name, owner);
+                _avoidedUntil.Remove(node);
             }
             else
             {
-                _avoidedUntil[node] = nowMs + AvoidMs;
+                _avoidedUntil[node] = nowMs + ((long?)retryAfter?.TotalMilliseconds ?? AvoidMs);
             }
         }
     }

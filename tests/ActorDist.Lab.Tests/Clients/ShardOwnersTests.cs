@@ -28,6 +28,17 @@ public sealed class ShardOwnersTests
         Assert.Null(_owners.Choose("x", 0));
     }
 
+    [Fact]
+    public void It_returns_to_a_busy_node_after_its_retry_time_or_its_next_answer()
+    {
+        _owners.Learn(A, "x", "50 n2 n1", 0);
+        _owners.Learn(B, "x", hint: null, 0, TimeSpan.FromSeconds(1));
+        Assert.Equal((null, B), (_owners.Choose("x", 999), _owners.Choose("x", 1000)));
+
+        _owners.Learn(B, "x", "50 n2 n2", 1);
+        Assert.Equal(B, _owners.Choose("x", 1));
+    }
+
     [Theory]
     [InlineData(null)]
     [InlineData("0 n2 n2")]

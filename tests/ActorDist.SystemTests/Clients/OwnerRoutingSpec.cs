@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorDist.Client;
 using Xunit;
 
@@ -19,12 +20,10 @@ public sealed class OwnerRoutingSpec() : ClusterTest(RealCluster.Of(3, Downing.O
         using var http = new HttpClient { BaseAddress = owner.Spec.Http };
         var sent = 0;
 
-        // The owner is last in the list, so only a hint leads to it.
-        await Eventually.HoldsAsync(async () =>
-        {
+        // The owner is last in the list, so each of the others gets one request.
+        while (sent < 20)
             await SubmitAsync();
-            return (await http.GetStringAsync("metrics", Cancellation)).Contains("http_request_method=\"PUT\"", StringComparison.Ordinal);
-        });
+        await Eventually.HoldsAsync(async () => PutsIn(await http.GetStringAsync("metrics", Cancellation)) == sent - 2);
         await owner.KillAsync(Cancellation);
         await SubmitAsync();
 
@@ -36,4 +35,9 @@ public sealed class OwnerRoutingSpec() : ClusterTest(RealCluster.Of(3, Downing.O
             return client.Groups.SubmitAsync(unused.Dequeue(), "acme/web", 1, Cancellation);
         }
     }
+
+    private static int PutsIn(string metrics) => metrics.Split('\n')
+        .Where(line => line.StartsWith("http_server_request_duration_seconds_count", StringComparison.Ordinal)
+            && line.Contains("http_request_method=\"PUT\"", StringComparison.Ordinal))
+        .Sum(line => int.Parse(line[(line.LastIndexOf('}') + 2)..].Split(' ')[0], CultureInfo.InvariantCulture));
 }
