@@ -21,8 +21,7 @@ catch (InvalidOperationException wrong)
 }
 
 Installation.Current.Home = ClusterCommand.TypedHome(parsed);
-if (args is [var verb, ..])
-    CompilerSettings.Export(verb);
+CompilerSettings.Export(args);
 
 // Ctrl+C: a command ends the processes that it started before it returns.
 var exitCode = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(60) });

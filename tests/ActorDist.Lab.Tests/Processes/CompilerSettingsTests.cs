@@ -11,13 +11,16 @@ public sealed class CompilerSettingsTests
     [InlineData("demo", "demo.sh")]
     [InlineData("cluster", "cluster.sh")]
     [InlineData("soak", "lab.sh")]
+    [InlineData("bench-curves", "short-lived.env")]
+    [InlineData("bench-scaling --first-load pbm", "local-cluster.env")]
     public void An_installed_command_has_the_settings_of_its_script(string command, string script)
     {
         var text = Read(script) + string.Concat(Find(Read(script), @"[\w-]+\.env").Select(Read));
         var exported = Find(text, @"DOTNET_\w+:-\w+").ToHashSet(StringComparer.Ordinal);
+        var installed = CompilerSettings.Of(command.Split(' '));
 
         Assert.NotEmpty(exported);
-        Assert.Equal(exported, CompilerSettings.Of(command).Select(each => $"{each.Name}:-{each.Value}").ToHashSet(StringComparer.Ordinal));
+        Assert.Equal(exported, installed.Select(each => $"{each.Name}:-{each.Value}").ToHashSet(StringComparer.Ordinal));
     }
 
     private static string Read(string script) => File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "scripts", script));
