@@ -237,6 +237,9 @@ internal sealed class Scenario
         (string Phase, bool Applies, Func<Task<string?>> Run)[] checks =
         [
             ("hints", !_plan.HasAntiEntropy, () => HintCheck.RunAsync(replicas, _disks, _faults)),
+            ("anti-entropy", _plan.HasAntiEntropy && _plan.Runs("quorum-siblings"), () => AntiEntropyCheck.RunAsync(replicas[0], _disks)),
+            ("causality", _plan.Runs("op-crdts"), () => CausalityCheck.RunAsync(replicas, _faults)),
+            ("blackout", _plan.EndsWithBlackout, () => BlackoutCheck.RunAsync(_nodes, _disks, _faults)),
             ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run, _checks).RunAsync(_faults)),
             ("replicas", true, () => ReplicaCheck.RunAsync(replicas)),
             ("retention", _plan.ShortRetention, async () => await new LeakCheck(replicas, _faults).RunAsync() is { } leak ? $"leak: {leak}" : null),

@@ -1,6 +1,4 @@
 using ActorDist.Lab.Soak.Workloads;
-using ActorDist.Lab.Soak.Workloads.Crdts;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost.Checks;
@@ -11,7 +9,6 @@ namespace ActorDist.SimulationHost.Checks;
 /// </summary>
 internal sealed class ConflictCheck(SimulatedNode one, SimulatedNode other)
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
     private static readonly object Add = new { Act = "add", Element = "x" }, Remove = new { Act = "remove", Element = "x" };
     private static readonly object Enable = new { Act = "enable" }, Disable = new { Act = "disable" };
@@ -35,10 +32,11 @@ internal sealed class ConflictCheck(SimulatedNode one, SimulatedNode other)
         ("resettable-counter", new { Act = "inc", By = 2 }, new { Act = "reset" }, "count2"),
     ];
 
-    public Task PrepareAsync() => Task.WhenAll(Conflicts.Select(each => UpdateAsync(one, each.Type, each.First, "all")));
+    public Task PrepareAsync() => Task.WhenAll(Conflicts.Select(each => Crdt(each.Type).UpdateAsync(one, each.First, "all")));
 
     public Task DivergeAsync() => Task.WhenAll(Conflicts.SelectMany(each =>
-        new[] { one, other }.Shuffle().Zip([each.First, each.Second], (node, update) => UpdateAsync(node, each.Type, update, "local"))));
+        new[] { one, other }.Shuffle()
+            .Zip([each.First, each.Second], (node, update) => Crdt(each.Type).UpdateAsync(node, update, "local"))));
 
     /// <summary>Call it after the partition has healed. Returns the violation, or null.</summary>
     public async Task<string?> CompareAsync()
@@ -47,7 +45,8 @@ internal sealed class ConflictCheck(SimulatedNode one, SimulatedNode other)
         {
             string? shown = null;
             if (!await Polling.UntilAsync(
-                async _ => result.Equals(shown = await ReadAsync(node, type), StringComparison.Ordinal), WorkloadPlace.Convergence, Interval, CancellationToken.None))
+                async _ => result.Equals(shown = await Crdt(type).ReadAsync(node), StringComparison.Ordinal),
+                WorkloadPlace.Convergence, Interval, CancellationToken.None))
             {
                 return $"conflicts: after concurrent updates on {one.Name} and {other.Name}, {type}/conflict-{type} is '{shown}' on {node.Name} instead of '{result}'";
             }
@@ -56,19 +55,5 @@ internal sealed class ConflictCheck(SimulatedNode one, SimulatedNode other)
         return null;
     }
 
-    private static Uri At(SimulatedNode node, string type, string query) => new(node.Spec.Http, $"v1/crdts/{type}/conflict-{type}?{query}");
-
-    private static async Task UpdateAsync(SimulatedNode node, string type, object update, string level)
-    {
-        if (await NodeHttp.SendAsync(HttpMethod.Post, At(node, type, $"w={level}"), NodeHttp.Json(update), Timeout, CancellationToken.None) is { IsDone: false } reply)
-            throw new ClusterException($"{node.Name} did not confirm an update of a {type} at the level {level}: {reply.Error}");
-    }
-
-    private static async Task<string> ReadAsync(SimulatedNode node, string type)
-    {
-        var reply = await NodeHttp.SendAsync(HttpMethod.Get, At(node, type, "r=local"), body: null, Timeout, CancellationToken.None);
-        return reply.IsDone
-            ? string.Join(' ', CrdtDefinition.Flatten(reply.Json["value"]!, "").Select(each => $"{each.Fact}{each.Count}").Order(StringComparer.Ordinal))
-            : reply.Error;
-    }
+    private static CrdtProbe Crdt(string type) => new(type, $"conflict-{type}");
 }

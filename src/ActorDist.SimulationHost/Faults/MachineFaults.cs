@@ -21,7 +21,10 @@ internal sealed class MachineFaults(IReadOnlyList<SimulatedNode> nodes, FaultWin
 
     public static Task SleepAsync(double seconds) => Task.Delay(TimeSpan.FromSeconds(seconds), CancellationToken.None);
 
-    public static Task<bool> UntilAsync(Func<bool> condition) => Polling.UntilAsync(_ => Task.FromResult(condition()), Grace, Interval, CancellationToken.None);
+    public static Task<bool> UntilAsync(Func<bool> condition) => UntilAsync(() => Task.FromResult(condition()));
+
+    public static Task<bool> UntilAsync(Func<Task<bool>> condition) =>
+        Polling.UntilAsync(_ => condition(), Grace, Interval, CancellationToken.None);
 
     public static Task<string?> HoldDownAsync(Func<Task> during, List<SimulatedNode> targets, Action<SimulatedNode> end) => HoldAsync(
         during, targets, end + (node => node.HeldDown++), node => node.HeldDown--, node => node.Machine.IsRunning ? 0 : 1, "processes ended");

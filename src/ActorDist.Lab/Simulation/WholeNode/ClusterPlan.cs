@@ -71,6 +71,9 @@ internal sealed record ClusterPlan(
     /// <summary>A fault after the final reads. It lasts until the remaining majority has shown that it works.</summary>
     public ScheduledFault? Outage { get; init; }
 
+    /// <summary>After the final reads, all nodes lose power at once.</summary>
+    public bool EndsWithBlackout { get; init; }
+
     /// <summary>At the end, only this node's disk survives, and the operator recovers the cluster from it.</summary>
     public string? RecoverFrom { get; init; }
 
@@ -86,7 +89,7 @@ internal sealed record ClusterPlan(
     internal int Replicas => Nodes - Spares;
 
     /// <summary>Whether there are scaling requests at which faults can be aimed.</summary>
-    internal bool SendsRequests => Workloads.Any(name => name is "requests" or "group-lifecycle");
+    internal bool SendsRequests => Runs("requests") || Runs("group-lifecycle");
 
     internal string[] Names => [.. Enumerable.Range(1, Nodes).Select(number => $"n{number}")];
 
@@ -105,6 +108,8 @@ internal sealed record ClusterPlan(
 
     public static string ReplayCommand(string planFile) =>
         $"./scripts/lab.sh simulate cluster --plan '{planFile.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+
+    public bool Runs(string workload) => Workloads.Contains(workload, StringComparer.Ordinal);
 
     /// <summary>Why a plan that was read from a file cannot run, or null.</summary>
     public string? Problem() =>

@@ -22,7 +22,7 @@ internal sealed record Subject(string[] Always, string[] Others, params string[]
                 Bursts = [.. plan.Bursts, new(At: 10, For: 1.5)],
             },
         },
-        new(["state-crdts", "akka-crdts"], ["pncounter", "aw-set", "streams"]),
+        new(["state-crdts", "akka-crdts"], ["pncounter", "aw-set", "streams"]) { Shape = plan => plan with { EndsWithBlackout = true } },
         new(["txn-lists"], ["txn-registers", "bank", "duty"], "stutter", "stutter", "pause", "cut"),
         new(["recipes", "long-locks"], ["lock", "semaphore", "rwlock", "election", "work-queue", "barrier", "partition"])
         {
@@ -46,7 +46,7 @@ internal sealed record Subject(string[] Always, string[] Others, params string[]
         {
             Shape = plan => plan with { Profile = "production", ShortRetention = true },
         },
-        new(["requests", "groups"], []),
+        new(["requests", "groups"], []) { Shape = plan => plan with { EndsWithBlackout = true } },
     ];
 
     /// <summary>Overrides what the seed drew.</summary>
