@@ -1,5 +1,7 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
+using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Workloads.Streams;
 
 namespace ActorDist.Testbed.Clients;
@@ -80,8 +82,15 @@ internal sealed class NodeClient(Uri node)
     /// <summary>
     /// Whether the owner of a request ID answers a status query. The query executes nothing, so it cannot mask a lost request.
     /// </summary>
-    public async Task<bool> OwnerAnswersAsync(string requestId, TimeSpan timeout, CancellationToken cancellation) =>
-        (await AskAsync($"v1/requests/{Uri.EscapeDataString(requestId)}", timeout, cancellation)).Status is 200 or 404;
+    public async Task<bool> OwnerAnswersAsync(string requestId, TimeSpan timeout, CancellationToken cancellation)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, At($"v1/requests/{Uri.EscapeDataString(requestId)}"));
+        // With HTTP/1.1, each timeout closes a connection, and the TLS handshakes of the retries would overload the nodes.
+        if (node.Scheme is "https")
+            request.Version = HttpVersion.Version20;
+        var reply = await NodeHttp.Shared.SendAsync(LabCredentials.Authorize(RequestTrail.Note(request)), timeout, cancellation);
+        return reply.Status is 200 or 404;
+    }
 
     /// <summary>The node that owns a request ID, or null if it did not answer. Nothing is executed.</summary>
     public async Task<string?> OwnerAsync(string requestId, TimeSpan timeout, CancellationToken cancellation) =>
