@@ -119,6 +119,7 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
 
     [Theory]
     [InlineData(null, "autoscale-")]
+    [InlineData(null, "crdt/text/")]
     [InlineData((byte)8, "crdt/text/")]
     public async Task Should_restore_new_formats_only_after_the_upgrade_is_finalized(byte? clusterVersion, string prefix)
     {
