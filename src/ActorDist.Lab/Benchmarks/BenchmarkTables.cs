@@ -26,7 +26,7 @@ internal static class BenchmarkTables
             result =>
             [
                 ScalingWithCpu("1,000 groups, no cloud", result, SystemNames.Ours),
-                ScalingWithCpu("The same, sent to the shard's owner", result, BenchScalingCommand.Routed),
+                ScalingWithCpu("The same, sent to the owner by `ActorDist.Client`", result, BenchScalingCommand.Routed),
                 ScalingWithCpu("Sent to any of six members, three of them replicas", result, BenchScalingCommand.Larger),
             ]) { NeedsEtcd = true },
         new("first-load", ["bench.sh", "scaling", "--first-load", "scripts/pbm", "--rounds", "3"], ["Workload", Rate], result =>

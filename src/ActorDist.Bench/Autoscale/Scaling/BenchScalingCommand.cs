@@ -27,7 +27,7 @@ internal static class BenchScalingCommand
     private static readonly Option<bool> NoEtcd = new("--no-etcd") { Description = "Do not compare with etcd." };
     private static readonly Option<bool> ToOwners = new("--to-owners")
     {
-        Description = "Also measure clients that send each request to its shard's owner, as ActorDist.Client does.",
+        Description = "Also measure ActorDist.Client, which sends each request to its shard's owner. --beside then uses it too.",
     };
 
     private static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object instead of a table." };
@@ -95,7 +95,9 @@ internal static class BenchScalingCommand
             (system, progress) => runs[system.Name] = system is NodeSystem nodes
                 ? new NodeScalingRun(nodes, load with { WarmUp = load.WarmUp * nodes.Members.Count / NodeSystem.Size }, progress)
                 {
-                    Owners = system.Name is Routed ? new([.. nodes.Members.Select(member => member.Address)]) : null,
+                    Client = parsed.GetValue(ToOwners) && system.Name is Routed or Other
+                        ? new(LabCredentials.Secure(new([.. nodes.Members.Select(nodes.HttpOf)])))
+                        : null,
                     Busiest = spares > 0 ? new BusiestMember(nodes.Members) : null,
                 }
                 : new EtcdScalingRun(system, load with { WarmUp = times.WorkloadWarmUp }, progress),

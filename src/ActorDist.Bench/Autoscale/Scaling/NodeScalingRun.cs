@@ -19,25 +19,27 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
     private readonly Uri _http = nodes.HttpOf(nodes.Members[0]);
     private readonly GroupHandle[] _groups = new GroupHandle[load.Groups + 1];
 
-    /// <summary>The routing of <see cref="ClusterClient"/>. Without it, each client stays with one node.</summary>
-    public ShardOwners? Owners { get; init; }
+    /// <summary>Sends the requests, and is disposed with this run. Without it, each client stays with one node.</summary>
+    public ClusterClient? Client { get; init; }
 
-    public void Dispose() => Array.ForEach(_connections, connection => connection.Dispose());
+    public void Dispose()
+    {
+        Client?.Dispose();
+        Array.ForEach(_connections, connection => connection.Dispose());
+    }
 
     protected override async ValueTask CreateAsync(int group, CancellationToken cancellation) =>
         _groups[group] = await ClientOf(group).CreateAsync($"group-{group}", MaxServers, [], $"create-{group}", cancellation);
 
     protected override Task<EndpointReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation)
     {
-        var owner = Owners?.Choose(id, Environment.TickCount64);
-        var node = Array.Find(_connections, each => each.Address == owner) ?? _connections[client % _connections.Length];
-        var body = string.Create(
-            CultureInfo.InvariantCulture, $$"""{"groupId":"{{_groups[group].Tenant}}/{{_groups[group].Name}}","change":{{change}}}""");
+        var name = $"{_groups[group].Tenant}/{_groups[group].Name}";
+        if (Client is not null)
+            return ReplyOfAsync(Client.Groups.SubmitAsync(id, name, change, cancellation));
+        var node = _connections[client % _connections.Length];
+        var body = string.Create(CultureInfo.InvariantCulture, $$"""{"groupId":"{{name}}","change":{{change}}}""");
         var request = node.Request(HttpMethod.Put, $"v1/requests/{id}", new StringContent(body, Encoding.UTF8, "application/json"));
-        return node.ChangeAsync(request, Learn, cancellation);
-
-        void Learn(HttpResponseMessage response) =>
-            Owners?.Learn(node.Address, id, response.Headers.GetValues(ShardOwners.Header).Single(), Environment.TickCount64);
+        return node.ChangeAsync(request, null, cancellation);
     }
 
     protected override async Task<int> SizeAsync(int group, CancellationToken cancellation) =>
@@ -51,6 +53,19 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
             .SelectMany(page => Encoding.UTF8.GetString(page.Value!.Value.Span).Split('\n'))
             .Where(line => line.StartsWith(OperationsMetric, StringComparison.Ordinal))
             .Sum(line => double.Parse(line[(line.LastIndexOf('}') + 2)..].Split(' ')[0], CultureInfo.InvariantCulture));
+    }
+
+    private static async Task<EndpointReply> ReplyOfAsync(Task submitted)
+    {
+        try
+        {
+            await submitted;
+            return EndpointReply.Done;
+        }
+        catch (Exception e) when (e is NotDoneException or RefusedException)
+        {
+            return e is NotDoneException { MayBeDone: true } ? EndpointReply.Unknown(e.Message) : EndpointReply.Failed(e.Message);
+        }
     }
 
     private GroupClient ClientOf(int group) => new(_http, $"bench-{group % (((_groups.Length - 1) / GroupsPerTenant) + 1)}");

@@ -11,8 +11,6 @@ internal sealed class NodeConnection(Uri node) : IDisposable
 {
     private readonly HttpMessageInvoker _http = new(EndpointConnection.Handler());
 
-    public Uri Address => node;
-
     /// <summary>A request for a path below the node's base.</summary>
     public HttpRequestMessage Request(HttpMethod method, string path, HttpContent? content = null) => new(method, new Uri(node, path))
     {

@@ -59,7 +59,7 @@ internal sealed class NodeSystem : ISystemUnderTest
     /// <inheritdoc/>
     public IReadOnlyList<IRegisterEndpoint> Endpoints => [.. _members.Select(member => member.Endpoint)];
 
-    /// <summary>A member's base URL for requests that are not measured.</summary>
+    /// <summary>A member's base URL on its main HTTP port.</summary>
     public Uri HttpOf(ISystemMember member) => _home.Node(member.Name).Spec.Http;
 
     /// <inheritdoc/>
