@@ -57,9 +57,10 @@ internal static class Launcher
     private static async Task<int> RestartAsync(PrivateRuntime runtime, string folder)
     {
         var (plan, mutants) = (ReadPlan(folder), Mutant.All.Select(mutant => mutant.Name).ToList());
-        if (plan.Mutant is not null && !mutants.Contains(plan.Mutant, StringComparer.Ordinal))
+        var named = plan.Then.Prepend(plan).Select(each => each.Mutant).OfType<string>();
+        if (named.Except(mutants, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
         {
-            Save(folder, ClusterOutcome.Invalid(plan.Seed, $"'{plan.Mutant}' is not a mutant. Choose one of: {string.Join(", ", mutants)}"));
+            Save(folder, ClusterOutcome.Invalid(plan.Seed, $"'{unknown}' is not a mutant. Choose one of: {string.Join(", ", mutants)}"));
             return 0;
         }
 

@@ -35,7 +35,7 @@ internal sealed class Scenario
     private readonly ClusterHome _home = new(Machine.Current.Disk.Root);
     private readonly DateTimeOffset _began = DateTimeOffset.UtcNow;
     private readonly CheckCounts _checks =
-        new([.. SoakWorkloads.Names, .. GroupLifecycle.Checks, .. TrackedObject.Checks, .. OwnChecks]);
+        new([.. SoakWorkloads.Names, .. GroupLifecycle.Checks, .. TrackedObject.Checks, RestoredWorkload.Check, .. OwnChecks]);
     private readonly ClusterPlan _plan;
     private readonly string _folder;
     private readonly List<SimulatedNode> _nodes;
@@ -205,6 +205,7 @@ internal sealed class Scenario
             return _worst.Verdict == Checked.Violated ? (Verdict.Violated, _worst.Sentence)
                 : (_runner.Stuck ?? _runner.Trouble ?? UnfinishedScaling()) is { } stuck ? (Verdict.Violated, $"liveness: {stuck}")
                 : await CheckClusterAsync() is { } violation ? (Verdict.Violated, violation)
+                : _checks.All[RestoredWorkload.Check].Waived > 0 ? (Verdict.Unknown, "restore: a checker could not decide")
                 : _worst.Verdict == Checked.Held ? (Verdict.Held, null) : (Verdict.Unknown, _worst.Sentence);
         }
         catch (Exception e) when (e is HttpRequestException or ClusterException)

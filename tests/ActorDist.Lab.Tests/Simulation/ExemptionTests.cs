@@ -100,5 +100,6 @@ public sealed class ExemptionTests
         var summary = new CheckSummary([.. Enumerable.Repeat(new ClusterOutcome(1, Verdict.Held, null) { Checks = counts.All }, seeds)]);
 
         Assert.Equal((holds, isWaived ? seeds : 0L), (summary.Conclude().Verdict == Verdict.Held, summary.Totals["shards"].Waived));
+        Assert.Equal("quarantine", summary.Exemptions);
     }
 }

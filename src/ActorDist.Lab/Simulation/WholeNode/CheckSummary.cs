@@ -18,6 +18,11 @@ internal sealed class CheckSummary(IReadOnlyList<ClusterOutcome> runs)
         $"checks that never ran: {string.Join(", ", NeverRan.DefaultIfEmpty("none"))}",
     ];
 
+    /// <summary>The names of the exemptions that applied, on one line.</summary>
+    public string Exemptions => string.Join(
+        ", ",
+        Totals.Keys.Where(key => key.StartsWith(Exemption.Prefix, StringComparison.Ordinal)).Select(key => key[Exemption.Prefix.Length..]));
+
     private IEnumerable<string> NeverRan =>
         Totals.Where(each => each.Value.Ran == 0 && !each.Key.StartsWith(Exemption.Prefix, StringComparison.Ordinal))
             .Select(each => each.Key);

@@ -129,6 +129,10 @@ internal sealed class SimulateClusterCommand
                 Console.WriteLine($"{runs.Sum(run => run.Operations) / cpu:0} operations and {runs.Sum(run => run.Faults) / cpu:0.0} faults per CPU second");
                 Console.WriteLine($"rare branches that no seed reached: {string.Join(", ", unreached.DefaultIfEmpty("none"))}");
             }
+            else if (new CheckSummary(runs).Exemptions is { Length: > 0 } exemptions)
+            {
+                Console.WriteLine($"exemptions that applied: {exemptions}");
+            }
 
             foreach (var line in worst.Timeline)
                 Console.WriteLine(line);

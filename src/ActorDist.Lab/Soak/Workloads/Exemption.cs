@@ -4,7 +4,7 @@ namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>An allowed error or a waived check. This file lists them all. <see cref="FaultWindows"/> applies and counts them.</summary>
 /// <param name="Name">Its name in a sweep's counts.</param>
-/// <param name="Faults">The kinds of fault that explain it. If there are none, it covers one request that was resent.</param>
+/// <param name="Faults">The kinds of fault that explain it. If there are none, it covers one request or object.</param>
 /// <param name="Seconds">How long they do so after their end.</param>
 /// <param name="Reach">The nodes for which they do so.</param>
 internal sealed record Exemption(string Name, string[] Faults, double Seconds, Exemption.Scope Reach)
@@ -67,6 +67,15 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
 
     /// <summary>A backup leaves out a node that is unreachable, downed or restarting.</summary>
     public static Exemption PartialBackup { get; } = new("partial backup", Disturbing, 60, Scope.Peer);
+
+    /// <summary>The model has no state for a group whose creation or deletion overlaps the backup.</summary>
+    public static Exemption ChangingGroup { get; } = new("changing group", [], 0, Scope.Node);
+
+    /// <summary>Nor has it one for an object whose last step before the backup got no answer.</summary>
+    public static Exemption UndecidedStep { get; } = new("undecided step", [], 0, Scope.Node);
+
+    /// <summary>If a restored grant is read after its lease, a lost one looks like a released one.</summary>
+    public static Exemption ExpiredGrant { get; } = new("expired grant", [], 0, Scope.Node);
 
     /// <summary>The documented failover times assume a profile's own timeouts, and a cluster that is not being replaced.</summary>
     public static Exemption NoDeadlines { get; } = new("no deadlines", [OtherTimeouts, Disaster], 0, Scope.Cluster);

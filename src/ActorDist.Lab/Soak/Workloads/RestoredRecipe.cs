@@ -28,9 +28,8 @@ internal sealed class RestoredRecipe(WorkloadPlace place, string key, string lis
         if (required.Count == 0)
             return null;
         var listed = (await ReadAsync()).GetProperty(list).EnumerateArray().Select(each => $"{each.GetProperty("session")}");
-        // After the lease, a lost grant looks like a released one.
         var isLeased = place.Run.Now < point.Restored + lease.TotalNanoseconds;
-        place.Checks.Add(TrackedObject.GrantCheck, isWaived: !isLeased);
+        place.Checks.Add(TrackedObject.GrantCheck, isWaived: !isLeased && place.Faults.Waives(Exemption.ExpiredGrant));
         return isLeased && required.Except(listed, StringComparer.Ordinal).FirstOrDefault() is { } lost
             ? $"{key} lacks the session {lost}, which was among its {list} at the time of the backup"
             : null;

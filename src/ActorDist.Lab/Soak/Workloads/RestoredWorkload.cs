@@ -5,6 +5,9 @@ namespace ActorDist.Lab.Soak.Workloads;
 /// <summary>Applies a workload's own checkers to a restored cluster.</summary>
 internal static class RestoredWorkload
 {
+    /// <summary>If this check is waived, the verdict of the run is unknown.</summary>
+    public const string Check = "restored histories";
+
     /// <summary>Rewinds the history to the backup and repeats the final reads. Returns the violation, or null.</summary>
     public static async Task<string?> RecheckAsync(this ISoakWorkload workload, CheckCounts checks, long keptUntil, long lostFrom)
     {
@@ -29,7 +32,7 @@ internal static class RestoredWorkload
     public static string? Violation(this ISoakWorkload workload, CheckCounts checks)
     {
         var judgements = workload.Judge().ToList();
-        checks.Add("restored histories", isWaived: judgements.Exists(each => each.Verdict == Verdict.Unknown));
+        checks.Add(Check, isWaived: judgements.Exists(each => each.Verdict == Verdict.Unknown));
         return judgements.Find(each => each.Verdict == Verdict.Violated)?.Sentence;
     }
 }

@@ -31,9 +31,8 @@ internal sealed class RestoredGroup(Script script, GroupTenant tenant, GroupTraf
             return (await script.GetAsync(tenant.Groups)).Json["groups"] is JsonArray { Count: 0 } ? null : "a later group was restored";
         if (Deleted < point.Began)
             return null;
-        if (!IsAlive(point))
+        if (!IsAlive(point) && script.Place.Faults.Waives(Exemption.ChangingGroup))
         {
-            // The model does not cover a creation or deletion that is under way.
             script.Place.Checks.Add(Check, isWaived: true);
             return null;
         }
@@ -59,6 +58,7 @@ internal sealed class RestoredGroup(Script script, GroupTenant tenant, GroupTraf
         var search = new GroupSearch(model, traffic.Calls());
         var violation = search.Run(GroupTenant.Group, tenant.NewNeighbour);
         script.Place.Checks.Add(Check, isWaived: search.GaveUp);
+        script.Place.Checks.Add(RestoredWorkload.Check, isWaived: search.GaveUp);
         return violation?.Problem;
     }
 

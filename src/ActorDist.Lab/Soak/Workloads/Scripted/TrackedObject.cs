@@ -44,8 +44,7 @@ internal sealed class TrackedObject(string what, Func<string> model, Func<Task<s
     {
         var kept = KeptUntil(point);
         var steps = _steps.Skip(_steps.FindLastIndex(step => step.Ended < kept)).TakeWhile(step => step.Began <= point.Ended).ToList();
-        // The model has no state for a step that stayed undecided.
-        var isUnknown = kept is null || steps.Exists(step => step.State is null);
+        var isUnknown = kept is null || (steps.Exists(step => step.State is null) && place.Faults.Waives(Exemption.UndecidedStep));
         place.Checks.Add(Check, isWaived: isUnknown);
         if (isUnknown)
             return null;
@@ -57,8 +56,7 @@ internal sealed class TrackedObject(string what, Func<string> model, Func<Task<s
         if (Session is not var (opened, lease, _))
             return Differs(first, held, AtBackup);
         var isLeased = point.Ended < (opened + lease).TotalNanoseconds && place.Run.Now < point.Restored + lease.TotalNanoseconds;
-        // After the lease, a lost grant looks like a released one.
-        place.Checks.Add(GrantCheck, isWaived: !isLeased);
+        place.Checks.Add(GrantCheck, isWaived: !isLeased && place.Faults.Waives(Exemption.ExpiredGrant));
         return Differs(first, isLeased ? held : [.. held, .. released], AtBackup)
             ?? await AwaitAsync(released, "after its session has ended", lease * 2);
     }
