@@ -3,7 +3,7 @@
 #   check-release.sh old-tests [CLASS...]   runs the last release's HTTP and pbm system tests, unchanged, against this node and pbm
 #   check-release.sh seeds [COUNT]          simulates new seeds (default: 300), and keeps the minimized plan of a violation
 # tests/release-differences.txt lists the old tests that are expected to fail, each with its upgrade note.
-# Exit code 0: passed. 1: failed. 2: bad options, or the clone lacks the release. 3: the verdict of a seed is unknown.
+# Exit code 0: passed. 1: failed. 2: bad options, or the clone lacks the release. 3: an old test was skipped, or a seed is unknown.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 release=fd468a0a
@@ -33,18 +33,19 @@ replace_programs() {
   done
 }
 
-# Each failed test must be listed, with a subject that has a row in the upgrade notes.
+# Each failed test must be listed, with a subject that has a row in the upgrade notes and a pattern that matches its message.
 explain_failures() {
-  local name subject status=0
-  while IFS= read -r name; do
-    subject=$(awk -F ' [|] ' -v name="${name%%(*}" '$1 == name { print $2 }' tests/release-differences.txt)
+  local name message subject status=0
+  while IFS=$'\t' read -r name message; do
+    subject=$(message=${message:0:20000} awk -F ' [|] ' -v name="${name%%(*}" \
+      '$1 == name && $3 != "" && ENVIRON["message"] ~ $3 { print $2 }' tests/release-differences.txt)
     if [[ -n $subject ]] && grep -qF "| $subject |" docs/compatibility.md; then
       echo "expected: $name ($subject)"
     else
       echo "BREAK: $name. Fix the product, or give the difference an upgrade note and a line in tests/release-differences.txt."
       status=1
     fi
-  done < <(awk -F '\t' '$2 == "Fail" { print $3 }' "$1")
+  done < <(awk -F '\t' '$2 == "Fail" { print $3 "\t" $4 }' "$1")
   grep -q $'\tPass\t' "$1" && return "$status"
 }
 
@@ -53,7 +54,8 @@ run_old_tests() {
   old_tests=$old/artifacts/bin/ActorDist.SystemTests/release
   local results=$PWD/artifacts/test-results/release-$release status=0 name classes=()
   [[ $# -gt 0 ]] || set -- Autoscaling.Otter Clients. Crdts. Documents.DocumentSpec Doors. MainJob. Quorum. Recipes. Registers. \
-    Transactions. DoctorSpec Health.OpenAccessSpec Health.PbmFailoverSpec Machines.ThreeMachinesSpec ReleasedBehaviourSpec
+    Transactions. DoctorSpec Health.OpenAccessSpec Health.PbmFailoverSpec Machines.ThreeMachinesSpec ReleasedBehaviourSpec \
+    Disks.BackupSpec Disks.RestoreUnderLoadSpec Faults.FaultSwitchSpec OpenApi.SecuredHttpSpec
   for name; do classes+=("ActorDist.SystemTests.$name*"); done
   scripts/build-lab.sh
   [[ -e $old/built ]] || build_release
@@ -70,6 +72,10 @@ run_old_tests() {
     --filter-class "${classes[@]}" 2>&1 | tee "$results/ActorDist.SystemTests.log" | sed -nE '/^(passed|failed|skipped) /p' || status=$?
   echo "$status" >"$results/ActorDist.SystemTests.status"
   scripts/test-report.sh "$results" || explain_failures "$results/timings.tsv"
+  if grep -q $'\tSkip\t' "$results/timings.tsv"; then
+    echo "The check is incomplete. Provide what the skipped tests require, and run their classes again." >&2
+    exit 3
+  fi
 }
 
 case ${1:-} in

@@ -6,7 +6,8 @@
 #   --count N   the number of seeds (100)
 #   --tries N   the most of them to try on one bug (10)
 #   --check     only checks that every edit still applies
-# Exit code 0: at least 90% were caught, 1: fewer, 2: bad options or a stale edit, 3: a seed does not hold without a bug either.
+# Exit code 0: at least 90% were caught, including all that break a promise. 1: fewer. 2: bad options or a stale edit.
+# 3: a seed or test fails without a bug too.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -33,12 +34,13 @@ while (($#)); do
   shift
 done
 
-declare -A edited tests
+declare -A edited tests promises
 bugs=()
 while IFS= read -r line; do
   case $line in
     'bug '*) name=${line#bug } name=${name%%:*} bugs+=("$name") ;;
     'by '*Tests) tests[$name]=${line#by } ;;
+    'breaks '*) promises[$name]=${line#breaks } ;;
     'in '*) file=src/ActorDist.${line#in } ;;
     '- '*) old=${line#- } ;;
     '+ '*)
@@ -91,7 +93,10 @@ run_tests() {
 TIMEFORMAT=%1U
 for name in "${tested[@]}"; do
   run_tests "$name" none || { echo "${tests[$name]} fails without a bug. See $copy/runs/none.log." && exit 3; }
-  if seconds=$({ time run_tests "$name" "$name"; } 2>&1); then result=missed; else result=caught; fi
+  status=0
+  seconds=$({ time run_tests "$name" "$name"; } 2>&1) || status=$?
+  # Only the exit code 2 means that a test failed.
+  if ((status == 2)); then result=caught; else result=missed; fi
   printf '%s %-45s %6s s  %s\n' "$result" "$name" "$seconds" "${tests[$name]}" | tee -a runs/results.log
 done
 
@@ -102,4 +107,11 @@ if ((${#simulated[@]})); then
 fi
 caught=$(grep -c '^caught' runs/results.log || true)
 echo "Caught $caught of ${#chosen[@]} bugs. The logs are in $copy/runs."
-((caught * 10 >= ${#chosen[@]} * 9))
+status=$((caught * 10 < ${#chosen[@]} * 9))
+for name in "${chosen[@]}"; do
+  if [[ -n ${promises[$name]:-} ]] && ! grep -q "^caught $name " runs/results.log; then
+    echo "$name was missed, and breaks a promise: ${promises[$name]}"
+    status=1
+  fi
+done
+exit "$status"

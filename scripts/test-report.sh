@@ -10,7 +10,7 @@ if [[ ! -d $results ]]; then
   [[ $results == --help ]] && exit 0 || exit 2
 fi
 
-# Prints a line for each test in xunit's XML report: seconds, result, name, and the reason for a skip.
+# Prints a line for each test in xunit's XML report: seconds, result, name, and the reason for a skip or failure.
 tests_of() {
   tr '\r\n\t' '   ' <"$1" | sed $'s/<test /\\\n&/g' | awk -v OFS='\t' '
     function attribute(key) {
@@ -18,6 +18,7 @@ tests_of() {
     }
     /^<test / {
       reason = match($0, /<reason>.*<\/reason>/) ? substr($0, RSTART + 8, RLENGTH - 17) : ""
+      if (match($0, /<message>.*<\/message>/)) reason = substr($0, RSTART + 9, RLENGTH - 19)
       gsub(/^<!\[CDATA\[|\]\]>$/, "", reason)
       print sprintf("%.2f", attribute("time")), attribute("result"), attribute("name"), reason
     }' | sed 's/&quot;/"/g; s/&lt;/</g; s/&gt;/>/g; s/&amp;/\&/g'
@@ -30,8 +31,8 @@ for log in "$results"/ActorDist.*.log; do
   [[ ! -e $project.xml ]] || tests=$(tests_of "$project.xml")
   [[ ! -e $project.status ]] || status=$(<"$project.status")
   [[ -z $tests ]] || echo "$tests"
-  # The runner crashed or timed out, or the cleanup of a fixture failed.
-  if [[ $tests != *$'\tFail\t'* ]] && { [[ $status != 0 ]] || grep -qsE '<assembly [^>]*errors="[1-9]' "$project.xml"; }; then
+  # The runner crashed or timed out, or the cleanup of a fixture failed. A failed test explains only the exit code 2.
+  if [[ $status != 0 && ($status != 2 || $tests != *$'\tFail\t'*) ]] || grep -qsE '<assembly [^>]*errors="[1-9]' "$project.xml"; then
     printf '0.00\tFail\t%s: the test runner failed (exit code %s)\t\n' "${project##*/}" "$status"
     tail -n 20 "$log" >&2
   fi

@@ -19,6 +19,7 @@ public sealed class TestScriptSpec : IDisposable
     [InlineData("", 0, 1, "0 passed, 0 failed, 0 skipped", "no test matches")]
     [InlineData(Pass + Fail, 2, 1, "1 passed, 1 failed, 0 skipped", "failed: A.Fails")]
     [InlineData(Pass, 134, 1, "1 passed, 1 failed, 0 skipped", "the test runner failed (exit code 134)")]
+    [InlineData(Pass + Fail, 124, 1, "1 passed, 2 failed, 0 skipped", "the test runner failed (exit code 124)")]
     public async Task The_report_decides_the_exit_code(string tests, int runnerExitCode, int exitCode, string totals, string explanation)
     {
         var cancellation = TestContext.Current.CancellationToken;
