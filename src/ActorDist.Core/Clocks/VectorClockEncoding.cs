@@ -50,11 +50,16 @@ public static class VectorClockEncoding
 
     /// <summary>Reads a clock.</summary>
     /// <exception cref="FormatException">The bytes are not a clock.</exception>
-    public static VectorClock Read(ref SpanReader reader)
+    public static VectorClock Read(ref SpanReader reader) => Read(ref reader, MaxEntries);
+
+    /// <summary>Reads a quorum object's clock. Only the input's length limits it, because a replica never rejects a merge.</summary>
+    internal static VectorClock ReadMerged(ref SpanReader reader) => Read(ref reader, int.MaxValue);
+
+    private static VectorClock Read(ref SpanReader reader, uint limit)
     {
         var count = reader.Unsigned("clock");
-        if (count > MaxEntries)
-            throw new FormatException($"clock: {count} entries, the limit is {MaxEntries}");
+        if (count > limit)
+            throw new FormatException($"clock: {count} entries, the limit is {limit}");
         List<Dot> entries = [];
         for (var i = 0UL; i < count; i++)
         {

@@ -130,6 +130,27 @@ public sealed class QuorumLimitTests
         AssertRejected(cluster.Put(1, "x", context), "4097 clock entries");
     }
 
+    [Theory]
+    [InlineData(BucketMode.Siblings)]
+    [InlineData(BucketMode.PlainVectorClock)]
+    public void AMerge_PastTheClockLimit_CanBeReadBack(BucketMode mode)
+    {
+        var merged = VersionedObject.Merge(WrittenBy(1), WrittenBy(2))!;
+
+        var read = VersionedObjectEncoding.Decode(VersionedObjectEncoding.Encode(merged));
+        var token = ContextToken.Issue(QuorumCluster.Name, QuorumCluster.Key, mode, read.Context);
+
+        Assert.Equal((2, 4202), (read.SiblingCount, token.Read(QuorumCluster.Name, QuorumCluster.Key, mode).Clock.Count));
+
+        VersionedObject WrittenBy(byte node)
+        {
+            var id = QuorumCluster.Id(node);
+            var invented = VectorClock.Of([.. Enumerable.Range(2, 2100).Select(epoch => new Dot(new Origin(id, (ulong)epoch), 1))]);
+            var content = new Content(new[] { node }, IsDeleted: false);
+            return VersionedObject.Write(mode, null, new CausalContext(invented, default), content, new Origin(id, 1), default);
+        }
+    }
+
     [Fact]
     public void AHintThatNeverArrives_IsKept_AndDoesNotHoldUpTheOthers()
     {

@@ -175,7 +175,7 @@ internal static class QuorumCodec
         if (encoded.IsEmpty)
             return VectorClock.Empty;
         var reader = new SpanReader(encoded.Span);
-        var clock = VectorClockEncoding.Read(ref reader);
+        var clock = VectorClockEncoding.ReadMerged(ref reader);
         reader.End("clock");
         return clock;
     }

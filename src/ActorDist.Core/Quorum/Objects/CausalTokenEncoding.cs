@@ -56,7 +56,7 @@ internal static class CausalTokenEncoding
             throw new FormatException($"{name}: given for a bucket of mode {issued}, but this one is of mode {mode}");
         var context = mode == BucketMode.LastWriteWins
             ? new CausalContext(VectorClock.Empty, new HybridTimestamp(reader.Fixed64(name))) { WrittenBy = VectorClockEncoding.ReadOrigin(ref reader, name) }
-            : new CausalContext(VectorClockEncoding.Read(ref reader), default);
+            : new CausalContext(VectorClockEncoding.ReadMerged(ref reader), default);
         reader.End(name);
         return context;
     }

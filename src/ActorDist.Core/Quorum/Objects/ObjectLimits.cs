@@ -8,8 +8,8 @@ namespace ActorDist.Core.Quorum;
 internal static class ObjectLimits
 {
     /// <summary>
-    /// The limit on an object's clock entries. A clock past the encoding's limit could not be read back, so this leaves a margin for
-    /// merging concurrent writes.
+    /// The limit on an object's clock entries. Older releases cannot read a clock past the encoding's limit, so this leaves a margin
+    /// for merging concurrent writes.
     /// </summary>
     private const int MaxClockEntries = VectorClockEncoding.MaxEntries * 3 / 4;
 

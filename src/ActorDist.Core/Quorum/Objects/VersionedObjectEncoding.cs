@@ -66,7 +66,7 @@ public static class VersionedObjectEncoding
         {
             BucketMode.Siblings => ReadDotted(ref reader, bytes),
             BucketMode.LastWriteWins => ReadLatest(ref reader, bytes),
-            BucketMode.PlainVectorClock => new PlainObject(VectorClockEncoding.Read(ref reader), ReadContents(ref reader, bytes)),
+            BucketMode.PlainVectorClock => new PlainObject(VectorClockEncoding.ReadMerged(ref reader), ReadContents(ref reader, bytes)),
             _ => throw new FormatException($"object: unknown mode {(int)mode}"),
         };
         reader.End("object");
@@ -76,8 +76,6 @@ public static class VersionedObjectEncoding
     private static DottedObject ReadDotted(ref SpanReader reader, ReadOnlyMemory<byte> bytes)
     {
         var count = reader.Unsigned("entries");
-        if (count > VectorClockEncoding.MaxEntries)
-            throw new FormatException($"object: {count} entries, the limit is {VectorClockEncoding.MaxEntries}");
         List<DottedEntry<Content>> entries = [];
         for (var i = 0UL; i < count; i++)
         {
