@@ -100,13 +100,13 @@ public sealed class HttpCloud : ICloud, IDisposable
 
     /// <inheritdoc/>
     public Task<CloudListing> ListAsync(string group, CancellationToken cancellation) =>
-        ListAsync($"v1/servers?limit={Page}&group={Uri.EscapeDataString(group)}", $"group {group}", MostPages, cancellation);
+        ListAsync($"v1/servers?limit={Page}&group={Uri.EscapeDataString(group)}", $"group {group}", MostPages, isOptional: false, cancellation);
 
     /// <inheritdoc/>
     Task<CloudListing> ICloud.ListAllAsync(CancellationToken cancellation) =>
-        ListAsync($"v1/inventory?limit={Page}", "all groups", MostInventoryPages, cancellation);
+        ListAsync($"v1/inventory?limit={Page}", "all groups", MostInventoryPages, isOptional: true, cancellation);
 
-    private async Task<CloudListing> ListAsync(string route, string owner, int mostPages, CancellationToken cancellation)
+    private async Task<CloudListing> ListAsync(string route, string owner, int mostPages, bool isOptional, CancellationToken cancellation)
     {
         var servers = new List<CloudServer>();
         string? marker = null;
@@ -119,6 +119,11 @@ public sealed class HttpCloud : ICloud, IDisposable
                 using var reply = await _http.GetAsync(
                     $"{route}{(marker is null ? "" : $"&marker={Uri.EscapeDataString(marker)}")}",
                     bound.Token);
+                if (isOptional && page == 0 && reply.StatusCode == HttpStatusCode.NotFound)
+                {
+                    return new CloudListing([]);
+                }
+
                 if (!reply.IsSuccessStatusCode)
                 {
                     return new CloudListing([], await ErrorOfAsync(reply, bound.Token)) { RetryAfter = RetryAfter.Of(reply) };

@@ -26,8 +26,8 @@ public interface ICloud
     }
 
     /// <summary>Lists the servers of all groups, including groups that this cluster does not know.</summary>
-    internal Task<CloudListing> ListAllAsync(CancellationToken cancellation) =>
-        Task.FromResult(new CloudListing([], $"{GetType().Name} cannot list the servers of all groups."));
+    /// <remarks>A provider that was written without this call lists none.</remarks>
+    internal Task<CloudListing> ListAllAsync(CancellationToken cancellation) => Task.FromResult(new CloudListing([]));
 
     /// <summary>Makes another group's server a member of this group. The server keeps running.</summary>
     internal Task<CloudAnswer> AdoptAsync(string group, long epoch, string server, CancellationToken cancellation) =>

@@ -38,7 +38,26 @@ public sealed class HttpCloudSpec
         await answering;
     }
 
-    private static async Task AnswerAsync(TcpListener cloud, string date, string body = """{"servers":[]}""")
+    [Theory]
+    [InlineData(404, true, false)]
+    [InlineData(503, true, true)]
+    [InlineData(404, false, true)]
+    public async Task Only_the_inventory_route_is_optional(int status, bool isInventory, bool fails)
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        using var cloud = new TcpListener(IPAddress.Loopback, 0);
+        cloud.Start();
+        var answering = AnswerAsync(cloud, "Fri, 18 Dec 2026 00:58:05 GMT", "", status);
+        using var client = new HttpCloud(
+            new CloudSettings(new Uri($"http://{cloud.LocalEndpoint}/"), Eventually.Patience, MaxConnections: 1), new CloudTraffic());
+
+        var listing = await (isInventory ? ((ICloud)client).ListAllAsync(cancellation) : client.ListAsync("demo/web", cancellation));
+
+        Assert.Equal(fails, listing.Error is not null);
+        await answering;
+    }
+
+    private static async Task AnswerAsync(TcpListener cloud, string date, string body = """{"servers":[]}""", int status = 200)
     {
         using var connection = await cloud.AcceptTcpClientAsync(TestContext.Current.CancellationToken);
         await using var stream = connection.GetStream();
@@ -49,7 +68,7 @@ public sealed class HttpCloudSpec
         }
 
         await stream.WriteAsync(
-            Encoding.ASCII.GetBytes($"HTTP/1.1 200 OK\r\nDate: {date}\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}"),
+            Encoding.ASCII.GetBytes($"HTTP/1.1 {status} \r\nDate: {date}\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}"),
             TestContext.Current.CancellationToken);
     }
 }
