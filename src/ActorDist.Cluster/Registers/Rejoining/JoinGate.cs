@@ -21,8 +21,10 @@ internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory direc
     public Here WithMembers(Here here)
     {
         var replicas = ReplicaMembership.Get(cluster.System);
+        // A replica serves while it is still joining, so it can complete the majority.
         var heard = cluster.State.Members
-            .Where(member => member.Status is MemberStatus.Up && cluster.FailureDetector.IsAvailable(member.Address))
+            .Where(member => member.Status is MemberStatus.Up or MemberStatus.WeaklyUp or MemberStatus.Joining)
+            .Where(member => cluster.FailureDetector.IsAvailable(member.Address))
             .Where(member => cluster.IsParticipant(member, directory)).Select(member => member.UniqueAddress).ToList();
         return replicas.ResolvesPartitions && replicas.Current?.IsMajority(heard) == true
             ? here with { MustReach = heard.ConvertAll(member => member.Address) }

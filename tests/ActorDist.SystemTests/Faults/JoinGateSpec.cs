@@ -1,0 +1,31 @@
+using ActorDist.Testbed.Links;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Faults;
+
+/// <summary>Three replicas and a paused member, which is never downed. It keeps each joining member from becoming Up.</summary>
+[FullTier]
+public sealed class JoinGateSpec() : ClusterTest(RealCluster.Of(
+    3, Downing.OnCrashOrTimeout, "akka.cluster.split-brain-resolver.stable-after=1h", "actordist.takeover.early-minority.enabled=off"))
+{
+    [SimulatedFact]
+    public async Task A_broken_link_keeps_a_node_out_if_a_joining_replica_completes_the_majority()
+    {
+        var (joining, cutOff) = (Home.Node("n1"), Home.Node("n2"));
+        await Cluster.JoinAsync("n4", Cancellation);
+        await joining.StopAsync(ClusterControl.LeaveTimeout, Cancellation);
+        await cutOff.StopAsync(ClusterControl.LeaveTimeout, Cancellation);
+        await Cluster.MembersBecomeAsync(Home.Alive, Home.Alive, Cancellation);
+        await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(new LinkFault.Partition(["n2"], ["n3"]), Cancellation);
+        await Home.Node("n4").PauseAsync(Cancellation);
+        joining.Start(Home.Spec, Home.Spec.Nodes);
+        await Eventually.HoldsAsync(async () => (await Home.Node("n3").Client.ReplicasAsync(Cancellation)).Reports.Count > 1);
+
+        cutOff.Start(Home.Spec, Home.Spec.Nodes);
+
+        await Eventually.HoldsAsync(() => cutOff.LogTail(50).Any(line => line.Contains("must reach every", StringComparison.Ordinal)));
+        var members = (await joining.Client.MembersAsync(Cancellation)).Members;
+        Assert.Equal([("n1", false), ("n3", true), ("n4", true)], members.Select(member => (member.Name, member.IsUp)).Order());
+    }
+}
