@@ -67,9 +67,11 @@ run_old_tests() {
   rm -rf "$results"
   mkdir -p "$results"
   . scripts/short-lived.env
+  # The excluded method is a benchmark.
   ACTORDIST_TEST_RESULTS=$results timeout 2h "$old_tests/ActorDist.SystemTests" --progress off --no-ansi --output Detailed \
     --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename ActorDist.SystemTests.xml \
-    --filter-class "${classes[@]}" 2>&1 | tee "$results/ActorDist.SystemTests.log" | sed -nE '/^(passed|failed|skipped) /p' || status=$?
+    --filter-not-method '*Should_restore_about_as_fast*' --filter-class "${classes[@]}" 2>&1 |
+    tee "$results/ActorDist.SystemTests.log" | sed -nE '/^(passed|failed|skipped) /p' || status=$?
   echo "$status" >"$results/ActorDist.SystemTests.status"
   scripts/test-report.sh "$results" || explain_failures "$results/timings.tsv"
   if grep -q $'\tSkip\t' "$results/timings.tsv"; then

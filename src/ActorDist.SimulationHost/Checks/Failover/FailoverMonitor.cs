@@ -12,6 +12,12 @@ internal sealed class FailoverMonitor
 {
     private const double Interval = 0.1;
 
+    private static readonly string[] TimeoutSettings =
+    [
+        "akka.cluster.failure-detector", "akka.cluster.split-brain-resolver", "akka.cluster.down-removal-margin",
+        "akka.cluster.downing-provider-class", "akka.cluster.gossip-interval", "akka.cluster.leader-actions-interval", "actordist.takeover",
+    ];
+
     private readonly Dictionary<SimulatedNode, Incarnation> _latest = [];
     private readonly IReadOnlyList<SimulatedNode> _nodes;
     private readonly RunRecorder _run;
@@ -25,9 +31,8 @@ internal sealed class FailoverMonitor
     {
         (_nodes, _run, _monitor, _times) = (nodes, run, monitor, FailoverTimes.Of(plan.Profile));
         (_links, _shards) = (new LinkWatch(nodes, _times), new ShardMonitor(run, monitor, _times));
-        var hasOtherTimeouts = plan.Profile is "stage" || plan.Settings.Any(setting =>
-            setting.StartsWith("akka.cluster.", StringComparison.Ordinal)
-            || setting.StartsWith("actordist.takeover.", StringComparison.Ordinal));
+        var hasOtherTimeouts = plan.Profile is "stage"
+            || plan.Settings.Any(setting => TimeoutSettings.Any(prefix => setting.StartsWith(prefix, StringComparison.Ordinal)));
         if (hasOtherTimeouts)
             _ = monitor.Faults.Begin(Exemption.OtherTimeouts);
     }
