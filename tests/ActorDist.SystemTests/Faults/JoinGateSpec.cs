@@ -24,7 +24,8 @@ public sealed class JoinGateSpec() : ClusterTest(RealCluster.Of(
 
         cutOff.Start(Home.Spec, Home.Spec.Nodes);
 
-        await Eventually.HoldsAsync(() => cutOff.LogTail(50).Any(line => line.Contains("must reach every", StringComparison.Ordinal)));
+        await Eventually.HoldsAsync(async () => (await cutOff.Client.ReasonsAsync(Cancellation))
+            .Any(reason => reason.Contains("must reach every member", StringComparison.Ordinal)));
         var members = (await joining.Client.MembersAsync(Cancellation)).Members;
         Assert.Equal([("n1", false), ("n3", true), ("n4", true)], members.Select(member => (member.Name, member.IsUp)).Order());
     }
