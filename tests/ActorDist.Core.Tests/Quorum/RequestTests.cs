@@ -139,6 +139,20 @@ public sealed class RequestTests
         Assert.Equal(QuorumCluster.Id(order[1]), outcome.Dot!.Value.Origin.Replica);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void PrimariesThatAreSilentWhileMinting_GetOneFallbackEach(int silent)
+    {
+        var order = _cluster.Order(Key);
+        _cluster.Drop = QuorumCluster.Isolated(order[..silent]);
+
+        Assert.Equal(OutcomeKind.Done, _cluster.Put(order[3], "a").Kind);
+
+        _cluster.Pass(2000);
+        Assert.Equal(silent, _cluster.Nodes.Sum(node => node.Store.Hints.Count));
+    }
+
     [Fact]
     public void ACoordinatorThatHasTakenTheWriteIn_DoesNotGiveItToAnother_WhileItsDiskIsSlow()
     {

@@ -103,8 +103,9 @@ internal sealed class PutRequest(
         // Do not replace this node's own replica. Its message cannot be lost, so it is only waiting for the disk.
         if (target.Replica.Id == _self)
             return;
-        var next = Targets.All.FirstOrDefault(each => each.IsWaiting && !each.IsAskedToMint)
-            ?? Targets.AddFallback(target);
+        var next = Targets.All.FirstOrDefault(each => each.IsWaiting && !each.IsAskedToMint);
+        target.IsReplaced = next is null;
+        next ??= Targets.AddFallback(target);
         if (next is not null)
             AskToMint(next);
     }
@@ -120,8 +121,14 @@ internal sealed class PutRequest(
     private void Spread(Minted minted)
     {
         (_phase, _written, _dot) = (Phase.Replicating, minted.Object, minted.Dot);
-        foreach (var target in Targets.All.Where(target => target.IsWaiting))
+        foreach (var target in Targets.All.Where(target => target.IsWaiting).ToArray())
+        {
             Send(target, MessageTo(target));
+
+            // Another primary took over the minting from this silent replica, but its copy still needs a fallback.
+            if (target is { ReplacedAt: long.MaxValue, IsReplaced: false } && target.Replica.Id != _self)
+                Replace(target);
+        }
     }
 
     private void Decide()
