@@ -81,6 +81,8 @@ internal sealed class FailoverMonitor
         {
             if (_latest.GetValueOrDefault(node) is not { IsAlive: true })
                 _latest[node] = new Incarnation(node, node.Services!);
+            if (!_latest[node].HasJoined && _survivors.Count == 0)
+                _latest[node].LastNeeded = Now;
             _latest[node].NoteMembers();
         }
 
@@ -107,7 +109,8 @@ internal sealed class FailoverMonitor
 
             // A node whose known members include no replica majority may keep running if it is connected to half of its members.
             var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;
-            var connected = groups.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max();
+            var connected = groups.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max()
+                + _latest.Values.Count(other => other.IsLeaving && _links.AreConnected(each, other));
             CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);
         }
 
@@ -147,7 +150,8 @@ internal sealed class FailoverMonitor
             && (!HasDeadlines || (member.Node.Machine.IsPaused && _monitor.Faults.Waives(Exemption.PausedNode, member.Name)));
         if (!mayRun)
             _monitor.Checks.Add("failover", isWaived);
-        member.Overdue = mayRun || isWaived ? 0 : member.Overdue + elapsed;
+        // For a node that was admitted behind a broken link, the fault begins with its join.
+        member.Overdue = mayRun || isWaived || Now < member.LastNeeded + _times.Silence ? 0 : member.Overdue + elapsed;
         var limit = _times.Stop + (member.IsUp ? 0 : FailoverTimes.JoiningGrace);
         if (member.Overdue > limit - _times.Silence)
             _monitor.Report("failover", member.Name, $"still runs {limit} s after it lost its place in a fully connected majority");

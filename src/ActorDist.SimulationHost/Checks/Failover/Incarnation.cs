@@ -29,6 +29,9 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 
     public bool IsAlive => node.Services == services;
 
+    /// <summary>It has stopped serving after SIGTERM, but still answers heartbeats.</summary>
+    public bool IsLeaving => !IsAlive && Start == node.Starts && node.Machine.IsRunning && !_cluster.IsTerminated;
+
     public bool HasJoined => _met.Count > 0;
 
     public Member Member => _cluster.SelfMember;
@@ -47,6 +50,9 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 
     /// <summary>The seconds for which it has kept running although the failover rule requires it to stop.</summary>
     public double Overdue { get; set; }
+
+    /// <summary>When it was last waiting to join a cluster without a majority. Such a cluster admits it despite a broken link.</summary>
+    public double LastNeeded { get; set; } = double.MinValue;
 
     public HashSet<Incarnation> Quarantined { get; } = [];
 

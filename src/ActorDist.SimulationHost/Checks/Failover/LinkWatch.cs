@@ -22,7 +22,7 @@ internal sealed class LinkWatch(IReadOnlyList<SimulatedNode> nodes, FailoverTime
     }
 
     public bool AreConnected(Incarnation a, Incarnation b) =>
-        (a.HasMet(b) || b.HasMet(a)) && !IsBroken(a.Node, b.Node) && !a.Quarantined.Contains(b) && !b.Quarantined.Contains(a);
+        (a.HasMet(b) || b.HasMet(a)) && !IsBroken(a.Node, b.Node) && !Rejects(a, b) && !Rejects(b, a);
 
     /// <summary>Whether the link is slow enough that a failure detector might consider it broken.</summary>
     public bool IsSlow(Incarnation a, Incarnation b)
@@ -42,6 +42,10 @@ internal sealed class LinkWatch(IReadOnlyList<SimulatedNode> nodes, FailoverTime
         a.Machine.IsPaused || b.Machine.IsPaused || !Between(a, b).IsUp || !Between(b, a).IsUp;
 
     private static Link Between(SimulatedNode from, SimulatedNode to) => Network.Between(from.Machine, to.Machine);
+
+    /// <summary>A node that was downed after a long enough absence stays disconnected when its link heals.</summary>
+    private bool Rejects(Incarnation a, Incarnation b) =>
+        a.Quarantined.Contains(b) || (a != b && b.Excluded >= times.Tolerance && a.HasDowned(b));
 
     private bool IsBroken(SimulatedNode a, SimulatedNode b) => _silences.GetValueOrDefault((a, b)) >= times.Silence;
 }
