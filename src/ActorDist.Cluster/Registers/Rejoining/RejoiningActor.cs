@@ -6,6 +6,7 @@ using ActorDist.Core.Consensus;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
+using Akka.Remote;
 using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;
 
 namespace ActorDist.Cluster.Registers.Rejoining;
@@ -54,6 +55,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         Receive<Here>(Hear);
         Receive<ActorIdentity>(identity => identity.Subject?.Tell(_gate.WithMembers(new Here(Look(Together()).Says, WantsAnswer: true))));
         Receive<ClusterEvent.IClusterDomainEvent>(_ => Note([], static _ => true));
+        Receive<ThisActorSystemQuarantinedEvent>(quarantine => QuarantinedBy(quarantine.RemoteAddress));
         Receive<Tick>(_ => Ask());
     }
 
@@ -85,11 +87,16 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         if (_cluster.SelectsByRole())
             _cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.MemberUp));
+        Context.System.EventStream.Subscribe<ThisActorSystemQuarantinedEvent>(Self);
         Timers.StartSingleTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero);
     }
 
     /// <inheritdoc />
-    protected override void PostStop() => _cluster.Unsubscribe(Self);
+    protected override void PostStop()
+    {
+        _cluster.Unsubscribe(Self);
+        Context.System.EventStream.Unsubscribe(Self);
+    }
 
     private RejoiningStep Look(IReadOnlyCollection<ReplicaId> together) => _rejoining.Look(
         new Standing(_parts.Self, _parts.Engine.Cluster, _parts.Engine.Replica?.Configuration ?? Configuration.None), IsMember, together, Environment.TickCount64);
@@ -181,6 +188,14 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Moment);
         else
             Do(step);
+    }
+
+    /// <summary>A side that has removed this node exchanges no messages with it, so it cannot report that it has the majority.</summary>
+    private void QuarantinedBy(Address peer)
+    {
+        var isOutside = _missing.Contains(peer) && !_cluster.State.Members.Any(member => member.Address.Equals(peer));
+        if (isOutside && _cluster.SelfMember.Status is MemberStatus.Up && Look(Together()) is { Says.HasMajority: false } step)
+            Do(step with { StartAgain = $"{peer.Host}:{peer.Port} has removed it, and its own side has no majority of the replicas" });
     }
 
     private void Do(RejoiningStep step)
