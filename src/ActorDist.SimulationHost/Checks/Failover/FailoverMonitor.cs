@@ -89,6 +89,8 @@ internal sealed class FailoverMonitor
         if (_links.Sample(elapsed))
             _shards.Allow(_times.Recovery - _times.Silence);
         var running = _latest.Values.Where(each => each is { IsAlive: true, HasJoined: true }).ToList();
+        // A downing is forgotten if all nodes that knew of it end before the downed one hears of it.
+        running.ForEach(each => each.IsDowned = each.IsDowned && running.Exists(other => other.HasDowned(each)));
         var members = running.FindAll(each => !each.IsDowned);
         var groups = ExpectedSurvivors.Groups(members, _links.AreConnected);
         var fastGroups = ExpectedSurvivors.Groups(members, (a, b) => _links.AreConnected(a, b) && !_links.IsSlow(a, b));
