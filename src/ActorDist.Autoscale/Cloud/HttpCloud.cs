@@ -100,7 +100,8 @@ public sealed class HttpCloud : ICloud, IDisposable
 
     /// <inheritdoc/>
     public Task<CloudListing> ListAsync(string group, CancellationToken cancellation) =>
-        ListAsync($"v1/servers?limit={Page}&group={Uri.EscapeDataString(group)}", $"group {group}", MostPages, isOptional: false, cancellation);
+        ListAsync(
+            $"v1/servers?limit={Page}&group={Uri.EscapeDataString(group)}", $"group {group}", MostPages, isOptional: false, cancellation);
 
     /// <inheritdoc/>
     Task<CloudListing> ICloud.ListAllAsync(CancellationToken cancellation) =>
