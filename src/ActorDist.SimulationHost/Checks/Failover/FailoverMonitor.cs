@@ -93,6 +93,8 @@ internal sealed class FailoverMonitor
         running.ForEach(each => each.IsDowned = each.IsDowned && running.Exists(other => other.HasDowned(each)));
         var members = running.FindAll(each => !each.IsDowned);
         var groups = ExpectedSurvivors.Groups(members, _links.AreConnected);
+        // Nodes that another side has downed may not know it, and still count each other.
+        var sides = members.Count == running.Count ? groups : ExpectedSurvivors.Groups(running, _links.AreConnected);
         var fastGroups = ExpectedSurvivors.Groups(members, (a, b) => _links.AreConnected(a, b) && !_links.IsSlow(a, b));
         var replicas = members.Select(each => each.Replicas).MaxBy(each => each.Epoch) ?? Configuration.None;
         var survivors = ExpectedSurvivors.Of(groups, replicas);
@@ -111,7 +113,7 @@ internal sealed class FailoverMonitor
 
             // A node whose known members include no replica majority may keep running if it is connected to half of its members.
             var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;
-            var connected = groups.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max()
+            var connected = sides.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max()
                 + _latest.Values.Count(other => other.IsLeaving && _links.AreConnected(each, other));
             CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);
         }
