@@ -7,7 +7,7 @@ using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Bench.Autoscale.Scaling;
 
-/// <summary>Sends <c>PUT /v1/requests/ID</c> over HTTP/2 to all nodes. Requests refer to groups by name.</summary>
+/// <summary>Sends <c>PUT /v1/requests/ID</c> over HTTP/2, or through <see cref="Client"/>. Requests name their groups.</summary>
 internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgress<string> progress)
     : ScalingRun(nodes, load, progress), IDisposable
 {

@@ -190,7 +190,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             Do(step);
     }
 
-    /// <summary>A side that has removed this node exchanges no messages with it, so it cannot report that it has the majority.</summary>
+    /// <summary>Restarts a node without a majority, because the quarantine blocks the reports that would make it rejoin.</summary>
     private void QuarantinedBy(Address peer)
     {
         var isOutside = _missing.Contains(peer) && !_cluster.State.Members.Any(member => member.Address.Equals(peer));

@@ -71,7 +71,7 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     /// <summary>The model has no state for a group whose creation or deletion overlaps the backup.</summary>
     public static Exemption ChangingGroup { get; } = new("changing group", [], 0, Scope.Node);
 
-    /// <summary>Nor has it one for an object whose last step before the backup got no answer.</summary>
+    /// <summary>The model has no state for an object whose last step before the backup got no answer.</summary>
     public static Exemption UndecidedStep { get; } = new("undecided step", [], 0, Scope.Node);
 
     /// <summary>If a restored grant is read after its lease, a lost one looks like a released one.</summary>
