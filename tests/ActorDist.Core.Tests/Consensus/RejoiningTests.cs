@@ -43,6 +43,17 @@ public sealed class RejoiningTests
         Assert.False(rejoining.Look(Knows(1), isMember: false, [], Rejoining.Fresh + 1).Begin);
     }
 
+    [Theory]
+    [InlineData(false, true, true, true)]
+    [InlineData(true, true, true, false)]
+    [InlineData(false, false, true, false)]
+    [InlineData(false, true, false, false)]
+    public void QuarantineFromOutside_RestartsOnlyAMemberWithoutAMajority(bool hasMajority, bool isUp, bool isOutside, bool restarts)
+    {
+        var self = new Whereabouts(Knows(1), IsMember: true, hasMajority, Follows: null);
+        Assert.Equal(restarts, Rejoining.AfterQuarantine(self, isUp, "n2", isOutside).StartAgain is not null);
+    }
+
     [Fact]
     public void ThoseOfAnOldSet_BeginNothing()
     {

@@ -190,12 +190,11 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             Do(step);
     }
 
-    /// <summary>Restarts a node without a majority, because the quarantine blocks the reports that would make it rejoin.</summary>
     private void QuarantinedBy(Address peer)
     {
         var isOutside = _missing.Contains(peer) && !_cluster.State.Members.Any(member => member.Address.Equals(peer));
-        if (isOutside && _cluster.SelfMember.Status is MemberStatus.Up && Look(Together()) is { Says.HasMajority: false } step)
-            Do(step with { StartAgain = $"{peer.Host}:{peer.Port} has removed it, and its own side has no majority of the replicas" });
+        var isUp = _cluster.SelfMember.Status is MemberStatus.Up;
+        Do(Core.Consensus.Rejoining.AfterQuarantine(Look(Together()).Says, isUp, $"{peer.Host}:{peer.Port}", isOutside));
     }
 
     private void Do(RejoiningStep step)

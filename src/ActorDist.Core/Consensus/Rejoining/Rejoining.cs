@@ -60,6 +60,18 @@ public sealed class Rejoining
             : new RejoiningStep(new Whereabouts(self, IsMember: false, HasMajority: false, Follows: null));
     }
 
+    /// <summary>Restarts a node without a majority, because the quarantine blocks the reports that would make it rejoin.</summary>
+    /// <param name="self">This node's report.</param>
+    /// <param name="isUp">Whether this node is a full member, and neither joining nor leaving.</param>
+    /// <param name="peer">The node that has quarantined this one.</param>
+    /// <param name="isOutside">Whether that is a known peer outside this node's Akka cluster.</param>
+    internal static RejoiningStep AfterQuarantine(Whereabouts self, bool isUp, string peer, bool isOutside) => new(self)
+    {
+        StartAgain = isUp && isOutside && !self.HasMajority
+            ? $"{peer} has removed it, and its own side has no majority of the replicas"
+            : null,
+    };
+
     /// <summary>Finds a node of an existing cluster that this empty disk belongs to. It needs no majority to forbid a bootstrap.</summary>
     internal Standing? FindExisting(Standing self, long now) => _heard.Values
         .Where(heard => now - heard.At <= ConflictExpiry)
