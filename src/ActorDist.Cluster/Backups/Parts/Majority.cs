@@ -6,6 +6,7 @@ namespace ActorDist.Cluster.Backups.Parts;
 internal static class Majority
 {
     private const int Attempts = 5;
+    private static readonly TimeSpan Backoff = TimeSpan.FromMilliseconds(100);
 
     /// <param name="ask">Makes one attempt.</param>
     /// <param name="failure">The start of the error message if all attempts fail.</param>
@@ -19,6 +20,9 @@ internal static class Majority
                 return outcome;
             if (attempt == Attempts)
                 throw new BackupException($"{failure}: {outcome.Reason}. Try again when a majority of the replicas answers.");
+
+            // A register with a full queue rejects at once. The random part keeps the rejected callers from returning together.
+            await Task.Delay(Backoff * attempt * (1 + Random.Shared.NextDouble()));
         }
     }
 }
