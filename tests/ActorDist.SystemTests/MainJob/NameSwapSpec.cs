@@ -16,6 +16,8 @@ public sealed class NameSwapSpec(ThreeNodes cluster) : ClusterTest(cluster)
 
         Assert.Equal(204, await RenameAsync("live", "previous"));
         Assert.Equal((409, 409), (await RequestAsync("between-1", "swap/live", 1), await RequestAsync("between-2", "swap/live", 1)));
+        Assert.Equal((202, 202), (await ScaleAsync("key-first"), await ScaleAsync("request-first")));
+        Assert.Equal((404, 404), (await ScaleAsync("unused"), await ScaleAsync("fill-next")));
         Assert.Equal(204, await RenameAsync("next", "live"));
         Assert.Equal((200, 202), (await RequestAsync("key-first", "swap/live", -2), await ScaleAsync("request-first")));
 

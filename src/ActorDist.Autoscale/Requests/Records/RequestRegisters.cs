@@ -23,6 +23,13 @@ internal sealed class RequestRegisters(IConsensus consensus)
 
     public Task<RequestRecord> ReadAsync(string id) => RequestRecord.OfAsync(id, ReadEffectAsync(id), ReadTargetAsync(id));
 
+    /// <summary>The group that a request addressed by this name, or null if there was no such request.</summary>
+    public async Task<string?> FindGroupAsync(string id, string tenant, string name) =>
+        ScalingRequest.ValidateId(nameof(id), id) is null
+        && (await ReadAsync(id)).Target is { IsKeyMarker: false } target && (target.Tenant, target.Name) == (tenant, name)
+            ? target.Group
+            : null;
+
     public Task<(ReadOnlyMemory<byte> Content, long? Version)> ClaimAsync(RequestClaim claim) =>
         ProposeAsync(RequestTargetStateMachine.KeyOf(claim.Id), RequestTargetStateMachine.Claim(claim), read: null);
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
@@ -20,6 +21,9 @@ public static class AutoscaleRoutes
 
     /// <summary>One group.</summary>
     internal const string Group = Groups + "/{groupId}";
+
+    /// <summary>The command whose idempotency key can be the ID of a scaling request.</summary>
+    internal const string Scale = Group + "/scale";
 
     /// <summary>The name of this API in the OpenAPI documents.</summary>
     private const string Capability = "autoscale";
@@ -140,14 +144,14 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
     public void Map(string method, string path, Func<HttpContext, ScalingGroups, Task> serve) => routes.MapMethods(
         path,
         [method],
-        RefusedRequestException.Answered<ScalingGroups>(routes.ServiceProvider, (http, groups) => ServeAsync(http, groups, serve)));
+        RefusedRequestException.Answered<ScalingGroups>(routes.ServiceProvider, (http, groups) => ServeAsync(http, groups, path, serve)));
 
-    private static async Task ServeAsync(HttpContext http, ScalingGroups groups, Func<HttpContext, ScalingGroups, Task> serve)
+    private static async Task ServeAsync(HttpContext http, ScalingGroups groups, string path, Func<HttpContext, ScalingGroups, Task> serve)
     {
         http.Response.Headers["X-Response-Id"] = $"{Guid.CreateVersion7()}";
         try
         {
-            await ResolveAsync(http.Request, groups);
+            await ResolveAsync(http.Request, groups, repeatsRequests: path is AutoscaleRoutes.Scale);
             await serve(http, groups);
         }
         catch (AmbiguousNameException ambiguous)
@@ -180,14 +184,23 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
     }
 
     /// <summary>Replaces group, policy and webhook names in the route values with their IDs.</summary>
-    private static async Task ResolveAsync(HttpRequest request, ScalingGroups groups)
+    private static async Task ResolveAsync(HttpRequest request, ScalingGroups groups, bool repeatsRequests)
     {
         var path = request.RouteValues;
         var (group, policy, webhook) = (Text("groupId"), Text("policyId"), Text("webhookId"));
         if (IsId(group) && IsId(policy) && IsId(webhook))
             return;
         var key = TokenGuard.IsRead(request.Method) ? null : RegisterHeaders.IdempotencyKey(request);
-        var meant = await groups.AddresseeAsync($"{TenantStateMachine.Checked((string)path["tenant"]!)}/{group}", policy, webhook, key);
+        var tenant = TenantStateMachine.Checked((string)path["tenant"]!);
+        var meant = await groups.AddresseeAsync($"{tenant}/{group}", policy, webhook, key);
+        if (repeatsRequests && key is not null && meant.Outcome == GroupOutcome.NoSuchGroup)
+        {
+            // A request with this ID may have been executed before its group gave up the name.
+            var requests = new RequestRegisters(request.HttpContext.RequestServices.GetRequiredService<IConsensus>());
+            if (await requests.FindGroupAsync(key, tenant, group!) is { } bound)
+                meant = new Addressee(GroupOutcome.Done, bound);
+        }
+
         request.HttpContext.Items[GroupName] = IsId(group) ? null : group;
         if (meant.Group.Length > 0)
             path["groupId"] = meant.Group[(meant.Group.IndexOf('/', StringComparison.Ordinal) + 1)..];

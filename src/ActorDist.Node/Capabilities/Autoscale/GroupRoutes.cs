@@ -38,7 +38,7 @@ internal static class GroupRoutes
         routes.Map("POST", Group + "/pause", (http, groups) => ChangeAsync(http, groups, stamp => new GroupCommand.Pause(stamp)));
         routes.Map("POST", Group + "/resume", (http, groups) => ChangeAsync(http, groups, stamp => new GroupCommand.Resume(stamp)));
         routes.Map("POST", Group + "/converge", (http, groups) => ChangeAsync(http, groups, stamp => new GroupCommand.Converge(stamp)));
-        routes.Map("POST", Group + "/scale", async (http, groups) =>
+        routes.Map("POST", Scale, async (http, groups) =>
         {
             var change = DefinitionReader.Scale(await DefinitionReader.BodyAsync(http.Request));
             var checksName = http.RequestServices.GetService<NodeDirectory>()?.AllSpeak(NodeDescription.WireOfGroupNames) == true;
