@@ -205,7 +205,7 @@ internal sealed class Scenario
             return _worst.Verdict == Checked.Violated ? (Verdict.Violated, _worst.Sentence)
                 : (_runner.Stuck ?? _runner.Trouble ?? UnfinishedScaling()) is { } stuck ? (Verdict.Violated, $"liveness: {stuck}")
                 : await CheckClusterAsync() is { } violation ? (Verdict.Violated, violation)
-                : _checks.All[RestoredWorkload.Check].Waived > 0 ? (Verdict.Unknown, "restore: a checker could not decide")
+                : _checks.All[RestoredWorkload.Check].Waived > 0 ? (Verdict.Unknown, "restore: a checker could not decide. See nodes.log.")
                 : _worst.Verdict == Checked.Held ? (Verdict.Held, null) : (Verdict.Unknown, _worst.Sentence);
         }
         catch (Exception e) when (e is HttpRequestException or ClusterException)

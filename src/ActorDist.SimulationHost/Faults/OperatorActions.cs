@@ -92,7 +92,7 @@ internal sealed class OperatorActions(IReadOnlyList<SimulatedNode> nodes, Operat
         List<SimulatedNode> replaced = [];
         foreach (var node in targets)
         {
-            if (await @operator.RepairAsync(RepairTimeout) is not null || !await @operator.RetireAsync(node))
+            if (!await Polling.UntilAsync(_ => RetireAsync(node), RepairTimeout, TimeSpan.FromSeconds(1), CancellationToken.None))
                 continue;
             node.Terminate();
             await MachineFaults.UntilAsync(() => !node.Machine.IsRunning);
@@ -105,5 +105,8 @@ internal sealed class OperatorActions(IReadOnlyList<SimulatedNode> nodes, Operat
         replaced.ForEach(node => machines.ShiftClock(node.Machine, -clockError));
         return replaced.Count == 0 ? null
             : $"{replaced.Count} machines were replaced, and {targets.Count - replaced.Count} removals were not confirmed";
+
+        async Task<bool> RetireAsync(SimulatedNode node) =>
+            await @operator.RepairAsync(RepairTimeout) is null && await @operator.RetireAsync(node);
     }
 }

@@ -32,7 +32,10 @@ internal static class RestoredWorkload
     public static string? Violation(this ISoakWorkload workload, CheckCounts checks)
     {
         var judgements = workload.Judge().ToList();
-        checks.Add(Check, isWaived: judgements.Exists(each => each.Verdict == Verdict.Unknown));
+        var undecided = judgements.Find(each => each.Verdict == Verdict.Unknown);
+        checks.Add(Check, isWaived: undecided is not null);
+        if (undecided is not null)
+            Console.WriteLine($"undecided after the restore: {undecided.Property}: {undecided.Sentence}");
         return judgements.Find(each => each.Verdict == Verdict.Violated)?.Sentence;
     }
 }
