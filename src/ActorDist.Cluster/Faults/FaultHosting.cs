@@ -4,6 +4,7 @@ using ActorDist.Cluster.Faults.Processes;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Cluster.Faults.Transport;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Remoting;
 using ActorDist.Cluster.Tls;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -43,6 +44,8 @@ public static class FaultHosting
         ? builder
         : FaultTransport.Install(builder, new FaultSetup(faults)
         {
-            Below = (system, config) => system.Settings.Setup.Get<TlsSetup>().HasValue ? new TlsTransport(system, config) : null,
+            Below = (system, config) => system.Settings.Setup.Get<TlsSetup>().HasValue
+                ? new TlsTransport(system, config)
+                : new PlainTransport(system, config),
         });
 }

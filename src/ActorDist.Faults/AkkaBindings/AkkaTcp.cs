@@ -12,7 +12,7 @@ internal static class AkkaTcp
     public static AkkaTransport Create(ActorSystem system, Config config)
     {
         var type = Type.GetType(TypeName) ?? throw new ConfigurationException(
-            $"Fault injection uses '{TypeName}', which this version of Akka.NET does not have. Upgrade ActorDist.");
+            $"ActorDist uses '{TypeName}', which this version of Akka.NET does not have. Upgrade ActorDist.");
         return (AkkaTransport)Activator.CreateInstance(type, system, config)!;
     }
 }

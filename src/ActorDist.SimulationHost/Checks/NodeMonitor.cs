@@ -57,8 +57,6 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterHome home, FaultWindow
         var (node, line) = (Machine.Current.Name, text.ToString().TrimEnd());
         var source = logEvent.Properties.GetValueOrDefault(Constants.SourceContextPropertyName) as ScalarValue;
         var error = new LoggedError(source?.Value as string, logEvent.Exception);
-        if (error.IsQuarantine)
-            Failover.Quarantined(node, line);
 
         // An error that has no peer's address may be about any peer.
         var others = home.Spec.Nodes.Where(each => !each.Name.Equals(node, StringComparison.Ordinal)).ToList();

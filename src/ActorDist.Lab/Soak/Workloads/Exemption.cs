@@ -107,8 +107,6 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
         (new("association timeout", Disconnecting, 60, Scope.Peer), error => error is ("Akka.Remote.Transport.ProtocolStateActor", null)),
         // Cluster.Sharding retries until a majority of the members answers. The shards check limits the delay.
         (new("coordinator retry", Disconnecting, 60, Scope.Peer), error => error is ("Akka.Cluster.Sharding.DDataShardCoordinator", null)),
-        // Without TLS, Akka.Remote takes a TCP reset for the peer's shutdown, forgets its sequence numbers, and is then quarantined.
-        (new("quarantine", ["reset"], 60, Scope.Peer), error => error.IsQuarantine),
         // The .NET host reports a start that SIGTERM cancelled.
         (new("cancelled start", ["stop"], 1, Scope.Node), error => error
             is ("Microsoft.Extensions.Hosting.Internal.Host", OperationCanceledException)),

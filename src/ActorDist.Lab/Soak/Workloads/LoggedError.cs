@@ -15,8 +15,6 @@ internal sealed record LoggedError(string? Source, Exception? Exception)
         }
     }
 
-    public bool IsQuarantine => Has("Akka.Remote.ResendUnfulfillableException");
-
     /// <summary>Takes the name of an exception type, because Akka's types are internal.</summary>
     public bool Has(string type) => Causes.Any(cause => type.Equals(cause.GetType().FullName, StringComparison.Ordinal));
 }

@@ -67,14 +67,6 @@ internal sealed class FailoverMonitor
             _monitor.Report("exit", node.Name, $"was downed, but exited with code {code} instead of 255");
     }
 
-    /// <summary>A quarantine breaks a link until one of its ends restarts. <paramref name="line"/> has the other end's address.</summary>
-    public void Quarantined(string node, string line)
-    {
-        _latest.Values.FirstOrDefault(each => string.Equals(each.Name, node, StringComparison.Ordinal))?.Quarantined
-            .UnionWith(_latest.Values.Where(other => line.Contains($"@{other.Node.Spec.Address}]", StringComparison.Ordinal)));
-        _shards.Allow(_times.Recovery);
-    }
-
     private void Sample(double elapsed)
     {
         foreach (var node in _nodes.Where(node => node.Services is not null))

@@ -54,8 +54,6 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     /// <summary>When it was last waiting to join a cluster without a majority. Such a cluster admits it despite a broken link.</summary>
     public double LastNeeded { get; set; } = double.MinValue;
 
-    public HashSet<Incarnation> Quarantined { get; } = [];
-
     /// <summary>A node without a cloud has no converger region.</summary>
     public IEnumerable<string> ExpectedShards =>
         from region in Regions

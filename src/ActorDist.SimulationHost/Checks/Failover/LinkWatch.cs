@@ -45,7 +45,7 @@ internal sealed class LinkWatch(IReadOnlyList<SimulatedNode> nodes, FailoverTime
 
     /// <summary>A node that was downed after a long enough absence stays disconnected when its link heals.</summary>
     private bool Rejects(Incarnation a, Incarnation b) =>
-        a.Quarantined.Contains(b) || (a != b && b.Excluded >= times.Tolerance && a.HasDowned(b));
+        a != b && b.Excluded >= times.Tolerance && a.HasDowned(b);
 
     private bool IsBroken(SimulatedNode a, SimulatedNode b) => _silences.GetValueOrDefault((a, b)) >= times.Silence;
 }

@@ -1,0 +1,73 @@
+using ActorDist.Faults.AkkaBindings;
+using Akka.Actor;
+using Akka.Configuration;
+using Akka.Event;
+using Akka.Remote.Transport;
+using Google.Protobuf;
+
+namespace ActorDist.Cluster.Remoting;
+
+/// <summary>Akka's TCP transport, except that a connection reset counts as a lost connection and not as the peer's shutdown.</summary>
+/// <remarks>
+/// After a shutdown, Akka.Remote answers each undelivered <c>Watch</c> with <c>Terminated</c>. The shard coordinator would then give
+/// the shards of a running node a second owner. A peer that really shuts down says so in a message, which passes unchanged.
+/// </remarks>
+internal sealed class PlainTransport : Transport
+{
+    private readonly Transport _tcp;
+
+    /// <summary>Called by Akka.</summary>
+    public PlainTransport(ActorSystem system, Config config)
+    {
+        _tcp = AkkaTcp.Create(system, config);
+        (System, Config, SchemeIdentifier, MaximumPayloadBytes) = (system, config, _tcp.SchemeIdentifier, _tcp.MaximumPayloadBytes);
+    }
+
+    public override async Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen()
+    {
+        var (address, inner) = await _tcp.Listen();
+        var listener = new TaskCompletionSource<IAssociationEventListener>();
+        _ = ForwardAsync();
+        return (address, listener);
+
+        async Task ForwardAsync() => inner.SetResult(new Inbound(await listener.Task));
+    }
+
+    public override async Task<AssociationHandle> Associate(Address remoteAddress) => new Connection(await _tcp.Associate(remoteAddress));
+
+    public override bool IsResponsibleFor(Address remote) => _tcp.IsResponsibleFor(remote);
+
+    public override Task<bool> Shutdown() => _tcp.Shutdown();
+
+    public override Task<bool> ManagementCommand(object message) => _tcp.ManagementCommand(message);
+
+    private sealed class Inbound(IAssociationEventListener listener) : IAssociationEventListener
+    {
+        public void Notify(IAssociationEvent ev) =>
+            listener.Notify(ev is InboundAssociation { Association: var tcp } ? new InboundAssociation(new Connection(tcp)) : ev);
+    }
+
+    private sealed class Reader(IHandleEventListener listener) : IHandleEventListener
+    {
+        public void Notify(IHandleEvent ev) => listener.Notify(ev is Disassociated ? new Disassociated(DisassociateInfo.Unknown) : ev);
+    }
+
+    private sealed class Connection : AssociationHandle
+    {
+        private readonly AssociationHandle _tcp;
+
+        public Connection(AssociationHandle tcp)
+            : base(tcp.LocalAddress, tcp.RemoteAddress)
+        {
+            _tcp = tcp;
+            _ = ForwardAsync();
+
+            async Task ForwardAsync() => tcp.ReadHandlerSource.TrySetResult(new Reader(await ReadHandlerSource.Task));
+        }
+
+        public override bool Write(ByteString payload) => _tcp.Write(payload);
+
+        [Obsolete("Use the overload that takes a reason.")]
+        public override void Disassociate() => _tcp.Disassociate("closed by Akka.Remote", NoLogger.Instance);
+    }
+}
