@@ -73,7 +73,7 @@ internal sealed class FailoverMonitor
         {
             if (_latest.GetValueOrDefault(node) is not { IsAlive: true })
                 _latest[node] = new Incarnation(node, node.Services!);
-            if (!_latest[node].HasJoined && _survivors.Count == 0)
+            if (!_latest[node].HasJoined && (_survivors.Count == 0 || ReachesMinority(_latest[node])))
                 _latest[node].LastNeeded = Now;
             _latest[node].NoteMembers();
         }
@@ -89,13 +89,13 @@ internal sealed class FailoverMonitor
         var sides = members.Count == running.Count ? groups : ExpectedSurvivors.Groups(running, _links.AreConnected);
         var fastGroups = ExpectedSurvivors.Groups(members, (a, b) => _links.AreConnected(a, b) && !_links.IsSlow(a, b));
         var replicas = members.Select(each => each.Replicas).MaxBy(each => each.Epoch) ?? Configuration.None;
-        var survivors = ExpectedSurvivors.Of(groups, replicas);
-        var fastSurvivors = ExpectedSurvivors.Of(fastGroups, replicas);
+        var survivors = Choose(groups, replicas);
+        var fastSurvivors = Choose(fastGroups, replicas);
         foreach (var each in running)
         {
             // Also compute the survivors for the replica set that this node knows, which is outdated if it was cut off during a replica
             // change.
-            var known = each.Replicas.Epoch == replicas.Epoch ? survivors : ExpectedSurvivors.Of(groups, each.Replicas);
+            var known = each.Replicas.Epoch == replicas.Epoch ? survivors : Choose(groups, each.Replicas);
             bool[] survives = [survivors.Contains(each), fastSurvivors.Contains(each), known.Contains(each)];
 
             // A replica counts once this node has heard of its join, and at the latest when it is Up.
@@ -121,6 +121,17 @@ internal sealed class FailoverMonitor
             Console.WriteLine($"must keep running: {(survivors.Count == 0 ? "no node" : Names.Of(survivors.Select(each => each.Name)))}");
         _shards.Sample(running, _survivors = survivors, replicas);
     }
+
+    /// <summary>Prefers the groups that have a majority without the nodes whose join some of their members have not heard of.</summary>
+    private static List<Incarnation> Choose(List<List<Incarnation>> groups, Configuration replicas)
+    {
+        var aware = groups.FindAll(group =>
+            ExpectedSurvivors.Of([group.FindAll(member => group.TrueForAll(other => other.HasMet(member)))], replicas).Count > 0);
+        return ExpectedSurvivors.Of(aware.Count > 0 ? aware : groups, replicas);
+    }
+
+    private bool ReachesMinority(Incarnation newcomer) => _latest.Values.Except(_survivors)
+        .Any(member => member is { IsAlive: true, HasJoined: true } && _links.AreConnected(member, newcomer));
 
     private void CheckStays(Incarnation member, bool isExcluded, List<Incarnation> survivors, double elapsed)
     {
