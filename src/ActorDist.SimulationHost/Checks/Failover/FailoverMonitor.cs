@@ -122,7 +122,7 @@ internal sealed class FailoverMonitor
         _shards.Sample(running, _survivors = survivors, replicas);
     }
 
-    /// <summary>Prefers the groups that have a majority without the nodes whose join some of their members have not heard of.</summary>
+    /// <summary>Picks the survivors. It prefers a group in which every member has heard of the joins that give it a majority.</summary>
     private static List<Incarnation> Choose(List<List<Incarnation>> groups, Configuration replicas)
     {
         var aware = groups.FindAll(group =>
