@@ -239,7 +239,8 @@ internal sealed class Scenario
         [
             ("hints", !_plan.HasAntiEntropy, () => HintCheck.RunAsync(replicas, _disks, _faults)),
             ("anti-entropy", _plan.HasAntiEntropy && _plan.Runs("quorum-siblings"), () => AntiEntropyCheck.RunAsync(replicas[0], _disks)),
-            ("causality", _plan.Runs("op-crdts"), () => CausalityCheck.RunAsync(replicas, _faults)),
+            ("causality", _plan.Runs("op-crdts"), () => new CausalityCheck("op-set").RunAsync(replicas, _faults)),
+            ("causality", _plan.Runs("akka-crdts"), () => new CausalityCheck("orset").RunAsync(replicas, _faults)),
             ("blackout", _plan.EndsWithBlackout, () => BlackoutCheck.RunAsync(_nodes, _disks, _faults)),
             ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run, _checks).RunAsync(_faults)),
             ("replicas", true, () => ReplicaCheck.RunAsync(replicas)),

@@ -74,13 +74,11 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
             Store.StateCrdt => (HttpMethod.Post, $"v1/crdts/map/markers?w={level}", NodeHttp.Json(new { Act = "add", Path = "all", Element = marker })),
             _ => (HttpMethod.Post, $"v1/crdts/op-set/op-markers?w={level}", NodeHttp.Json(new { Act = "add", Element = marker })),
         };
+        await Task.WhenAll(nodes.Select(node => CheckReadinessAsync(node, marker)));
         var outcome = await History.DoAsync(client, "write", marker, input: marker, async () =>
             ((await NodeHttp.SendAsync(method, new Uri(via.Spec.Http, path), body, Timeout, CancellationToken.None)).Known(), null));
         if (outcome != OperationOutcome.Ok)
-        {
-            await CheckReadinessAsync(via, marker);
             return false;
-        }
 
         var write = new Write(store, marker, place.Run.Now);
         Writes.Add(write);

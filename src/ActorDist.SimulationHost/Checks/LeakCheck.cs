@@ -29,8 +29,8 @@ internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, FaultInjecto
     public async Task<string?> RunAsync()
     {
         // First check expiry with one node down, because it needs only a majority. Then heal and check tombstone collection, which needs
-        // every replica.
-        var down = nodes.Shuffle().First();
+        // every replica. Prefer the first node, which is the most likely to have a duty of its own.
+        var down = Random.Shared.Next(2) == 0 ? nodes[0] : nodes.Shuffle().First();
         string? unexpired = null;
         await faults.ApplyAsync(
             new ScheduledFault("kill", At: 0, For: 0, [down.Name]),

@@ -24,6 +24,16 @@ public sealed class ClusterPlanTests
     }
 
     [Fact]
+    public void Each_fault_of_a_subject_comes_in_the_first_cycle_and_in_both_sizes_of_plan() => Assert.All(Subject.All, subject =>
+    {
+        var rounds = Enumerable.Range(0, subject.Faults.Length * 6).ToList();
+
+        Assert.Equal(subject.Faults, rounds.Take(subject.Faults.Length).Select(subject.FaultOf));
+        Assert.All(rounds.GroupBy(round => round % 2), size =>
+            Assert.Empty(subject.Faults.Except(size.Select(subject.FaultOf), StringComparer.Ordinal)));
+    });
+
+    [Fact]
     public void A_third_of_the_seeds_silence_a_node_for_longer_than_a_failover_under_scaling_requests() => Assert.InRange(
         Enumerable.Range(1, 300).Select(ClusterPlan.Of).Count(plan => plan.Workloads.Contains("requests", StringComparer.Ordinal)
             && plan.Faults.Any(fault => fault.For > (plan.Profile is "demo" ? 20 : 30) && fault.Kind is not "kill")),

@@ -71,11 +71,12 @@ internal sealed class PlanGenerator(int seed)
         var turn = (seed / 10 * SubjectDigits.Length) + Array.IndexOf(SubjectDigits, seed % 10);
         var subject = Subject.All[turn % Subject.All.Count];
         var plan = DrawCluster() with { Workloads = [.. subject.Always, .. Some(subject.Others, 1)] };
+        var fault = subject.FaultOf(round: turn / Subject.All.Count);
         // Every second plan is minimal. The number of subjects is odd, so each gets both sizes.
-        plan = turn % 2 == 0
-            ? WithEnding(WithFaults(plan, subject.Faults, burstCount: 2), rarity: 2)
-            : WithFaults(plan with { Nodes = 3, Spares = 0, Think = 3, HotKeys = OneIn(2) }, subject.Faults, burstCount: 1);
-        return subject.Shape(plan with { RegisterClients = Any(8, 16, 32) });
+        if (turn % 2 == 0)
+            return subject.Shape(WithEnding(WithFaults(plan, fault, burstCount: 2), rarity: 2));
+        plan = plan with { Nodes = 3, Spares = 0, Think = 3, HotKeys = fault is "stutter" || OneIn(2), RegisterClients = Any(8, 16, 32) };
+        return subject.Shape(WithFaults(plan, fault, burstCount: 1));
     }
 
     private ClusterPlan DrawFailover()
@@ -119,7 +120,7 @@ internal sealed class PlanGenerator(int seed)
         var plan = OneIn(16)
             ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], [])
             : DrawCluster();
-        return WithEnding(WithFaults(plan, kinds: [], burstCount: 3), rarity: 1);
+        return WithEnding(WithFaults(plan, lastingKind: null, burstCount: 3), rarity: 1);
     }
 
     private ClusterPlan WithEnding(ClusterPlan plan, int rarity)
@@ -168,7 +169,7 @@ internal sealed class PlanGenerator(int seed)
         };
     }
 
-    private ClusterPlan WithFaults(ClusterPlan plan, string[] kinds, int burstCount)
+    private ClusterPlan WithFaults(ClusterPlan plan, string? lastingKind, int burstCount)
     {
         // A few kinds per run make each of them frequent enough to interact (swarm testing; Groce and others, 2012).
         var (brief, lasting) = (Some(ShortFaults, _random.Next(2, 6)), Some(KnownNemeses.Catalogue.Select(each => each.Name), 3));
@@ -181,8 +182,8 @@ internal sealed class PlanGenerator(int seed)
                 Add(OneIn(60) ? "reset" : Any(brief), at + (_random.NextDouble() * BurstSeconds), isShort: true);
             if (bursts.Count == crashIn)
                 Add(Any(Crashes), at + LogUniform(0.8, BurstSeconds - 0.2), isShort: false);
-            if (bursts.Count > 0 || (burstCount == 1 && kinds.Length > 0))
-                Add(Any(kinds.Length > 0 ? kinds : lasting), at + LogUniform(0.6, BurstSeconds - 0.2), isShort: false);
+            if (bursts.Count > 0 || (burstCount == 1 && lastingKind is not null))
+                Add(lastingKind ?? Any(lasting), at + LogUniform(0.6, BurstSeconds - 0.2), isShort: false);
             bursts.Add(new Burst(at, BurstSeconds));
         }
 

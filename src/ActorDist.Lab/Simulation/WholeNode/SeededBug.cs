@@ -12,11 +12,18 @@ internal sealed record SeededBug(string Name, string[] Checks, string[] Promises
     public static IEnumerable<string> Values(string text, string keyword) =>
         text.Split('\n').Where(line => line.StartsWith(keyword, StringComparison.Ordinal)).Select(line => line[keyword.Length..].Trim());
 
-    /// <summary>The seeds that reached the switch and ran one of the checks. Cheap seeds with many hits come first.</summary>
-    public IEnumerable<int> SeedsToTry(IEnumerable<ClusterOutcome> runs) =>
-        from run in runs
-        let hits = run.Switches?.GetValueOrDefault(Name) ?? 0
-        where hits > 0 && Checks.Any(check => run.Checks.GetValueOrDefault(check)?.Ran > 0)
-        orderby Math.Log(1 + hits) / run.CpuSeconds descending
-        select run.Seed;
+    /// <summary>
+    /// The seeds that reached the switch and ran one of the checks. The first is cheap, because most bugs show at once. The others have the
+    /// most hits per CPU second, because a race needs many attempts.
+    /// </summary>
+    public IEnumerable<int> SeedsToTry(IEnumerable<ClusterOutcome> runs)
+    {
+        var able = runs.Where(run => Hits(run) > 0 && Checks.Any(check => run.Checks.GetValueOrDefault(check)?.Ran > 0)).ToList();
+        return Best(hits => Math.Log(1 + hits)).Take(1).Union(Best(hits => hits));
+
+        IEnumerable<int> Best(Func<int, double> worth) =>
+            able.OrderByDescending(run => worth(Hits(run)) / run.CpuSeconds).Select(run => run.Seed);
+
+        int Hits(ClusterOutcome run) => run.Switches?.GetValueOrDefault(Name) ?? 0;
+    }
 }

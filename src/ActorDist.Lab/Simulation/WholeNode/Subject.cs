@@ -29,8 +29,18 @@ internal sealed record Subject(string[] Always, string[] Others, params string[]
             // Long enough for leases to be renewed and to expire.
             Shape = plan => plan with { Bursts = [.. plan.Bursts, new(At: 15, For: 0.5)] },
         },
-        new(["group-lifecycle"], []) { Shape = plan => plan with { Think = 0.2, Bursts = [.. plan.Bursts, new(At: 35, For: 0.5)] } },
-        new(["quorum-objects", "requests"], [], "replace", "replace", "remove-wrong-replica", "remove-wrong-replica", "wipe", "shrink"),
+        new(["group-lifecycle"], [], "kill", "cut", "restart")
+        {
+            Shape = plan => plan with { Think = 0.2, Bursts = [.. plan.Bursts, new(At: 35, For: 0.5)] },
+        },
+        new(["quorum-objects", "requests"], [], "replace", "replace", "remove-wrong-replica", "remove-wrong-replica", "wipe", "shrink")
+        {
+            // The new machines' clocks are behind, so the objects that they receive seem to come from the future.
+            Shape = plan => plan with
+            {
+                Faults = [.. plan.Faults.Select(each => each.Kind is "replace" ? each with { Amount = -Math.Abs(each.Amount) } : each)],
+            },
+        },
         new(["op-crdts"], ["op-counter", "op-set"]),
         new(["single-writer", "requests"], [], "cut", "pause", "full-disk")
         {
@@ -51,4 +61,7 @@ internal sealed record Subject(string[] Always, string[] Others, params string[]
 
     /// <summary>Overrides what the seed drew.</summary>
     public Func<ClusterPlan, ClusterPlan> Shape { get; init; } = static plan => plan;
+
+    /// <summary>Takes the faults in turn. Each cycle starts one later, so that every fault meets both sizes of plan.</summary>
+    public string? FaultOf(int round) => Faults is [] ? null : Faults[(round + (round / Faults.Length)) % Faults.Length];
 }
