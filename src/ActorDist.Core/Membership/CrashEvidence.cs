@@ -93,10 +93,13 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
     private void Change(IReadOnlyList<MemberStanding> members)
     {
         _counted = [.. members.Where(member => member.IsCounted)];
-        foreach (var gone in _cases.Keys.Where(key => !IsCounted(key)).ToArray())
-            _cases.Remove(gone);
-        foreach (var open in _cases.Values)
-            open.Forget((from, _) => !IsCounted(from));
+        foreach (var (member, open) in _cases)
+        {
+            open.Forget(vote => !IsCounted(vote.From));
+            if (!IsCounted(member))
+                _cases.Remove(member);
+        }
+
         foreach (var member in _counted.Where(member => member.IsUnreachable && _cases.GetValueOrDefault(member.Key)?.Reason is null))
             Suspect(member.Key, "reported unreachable by a failure detector");
     }
@@ -223,20 +226,20 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 
     private void Forget()
     {
-        foreach (var (member, open) in _cases.ToArray())
+        foreach (var (member, open) in _cases)
         {
-            open.Forget((_, vote) => _now - vote.At >= options.Fresh);
+            open.Forget(vote => _now - vote.At >= options.Fresh);
             var isQuiet = open.Reason is null || (!open.IsInRound && open.QuietRounds >= options.QuietRounds && !IsUnreachable(member));
-            if (isQuiet && !open.Votes.Any(vote => vote.Value.Finding == Finding.Refused || open.Reason is null))
+            if (isQuiet && !open.Votes.Any(vote => vote.Finding == Finding.Refused || open.Reason is null))
                 _cases.Remove(member);
         }
     }
 
     private void Decide(MemberKey member, EvidenceCase open)
     {
-        var refused = open.Votes.Where(vote => vote.Value.Finding == Finding.Refused).Select(vote => vote.Key).ToHashSet();
+        var refused = open.Votes.Where(vote => vote.Finding == Finding.Refused).Select(vote => vote.From).ToHashSet();
         var voters = Voters([.. _counted.Select(other => other.Key)], refused);
-        if (voters.Count(refused.Contains) <= voters.Count / 2 || open.Votes.Any(vote => !refused.Contains(vote.Key)) || !IsCounted(self))
+        if (voters.Count(refused.Contains) <= voters.Count / 2 || open.Votes.Any(vote => !refused.Contains(vote.From)) || !IsCounted(self))
         {
             open.MajoritySince = null;
             return;
@@ -261,7 +264,7 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
         open.DecidedBy = self;
         _outputs.Add(new TerminateAndDown(member));
 
-        bool HasVoted(MemberKey other) => open.Votes.Any(vote => vote.Key == other);
+        bool HasVoted(MemberKey other) => open.Votes.Any(vote => vote.From == other);
     }
 
     private EvidenceReport Report(MemberKey member, EvidenceCase open)
@@ -275,8 +278,8 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             : EvidenceState.Probing;
         return new EvidenceReport(member, state, open.Reason!, refusedBy, vetoedBy, open.DecidedBy);
 
-        IEnumerable<MemberKey> Voters(Finding finding) => _counted.Select(other => other.Key)
-            .Where(other => open.Votes.Any(vote => vote.Key == other && vote.Value.Finding == finding));
+        IEnumerable<MemberKey> Voters(Finding finding) => _counted
+            .Where(other => open.Votes.Any(vote => vote.From == other.Key && vote.Finding == finding)).Select(other => other.Key);
     }
 
     private EvidenceCase Case(MemberKey member)

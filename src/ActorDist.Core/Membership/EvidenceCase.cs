@@ -1,11 +1,9 @@
-using System.Runtime.InteropServices;
-
 namespace ActorDist.Core.Membership;
 
 /// <summary>The <see cref="CrashEvidence"/> on one member: the votes received and the state of this node's probes.</summary>
 internal sealed class EvidenceCase
 {
-    private readonly Dictionary<MemberKey, Vote> _votes = [];
+    private readonly List<Vote> _votes = [];
 
     /// <summary>Why this node is probing the member, or null if it has only received votes.</summary>
     public string? Reason { get; set; }
@@ -45,18 +43,19 @@ internal sealed class EvidenceCase
 
     public MemberKey? DecidedBy { get; set; }
 
-    public IEnumerable<KeyValuePair<MemberKey, Vote>> Votes => _votes;
+    public IEnumerable<Vote> Votes => _votes;
 
     /// <summary>Whether the last round found no sign of life. A suspect cannot be the decider.</summary>
     public bool IsSuspect => HasFinishedARound && Own != Finding.Alive;
 
-    public void Note(MemberKey from, Finding finding, TimeSpan now) => _votes[from] = new Vote(finding, now);
-
-    public void Forget(Func<MemberKey, Vote, bool> which)
+    /// <summary>Records a vote, which replaces that member's earlier one.</summary>
+    public void Note(MemberKey from, Finding finding, TimeSpan now)
     {
-        foreach (var (from, _) in _votes.Where(vote => which(vote.Key, vote.Value)).ToArray())
-            _votes.Remove(from);
+        Forget(vote => vote.From == from);
+        _votes.Add(new Vote(from, finding, now));
     }
+
+    public void Forget(Predicate<Vote> which) => _votes.RemoveAll(which);
 
     public void BeginRound()
     {
@@ -78,6 +77,6 @@ internal sealed class EvidenceCase
     /// <summary>Marks the member as alive without waiting for the round to end.</summary>
     public void Revive() => (Own, HasFinishedARound) = (Finding.Alive, true);
 
-    [StructLayout(LayoutKind.Auto)]
-    public readonly record struct Vote(Finding Finding, TimeSpan At);
+    /// <remarks>A class, because LINQ is precompiled only for reference types. For a struct, the first failover would wait for the JIT.</remarks>
+    public sealed record Vote(MemberKey From, Finding Finding, TimeSpan At);
 }

@@ -24,8 +24,12 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
             return;
         foreach (var report in reports)
             Update(report);
-        foreach (var (member, gone) in _open.Where(pair => reports.All(report => report.Member != pair.Key)).ToArray())
-            Close(member, gone);
+        foreach (var (member, open) in _open)
+        {
+            if (reports.All(report => report.Member != member))
+                Close(member, open);
+        }
+
         board.Rows = [.. _closed, .. _open.Values.Select(open => open.Row!)];
     }
 
