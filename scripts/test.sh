@@ -141,7 +141,7 @@ run_quietly() {
   step "$1 finished"
 }
 
-# Tests of actors mostly wait, so two such projects run at a time. Those that start whole clusters run alone afterwards, because their
+# Tests of actors mostly wait, so three such projects run at a time. Those that start whole clusters run alone afterwards, because their
 # nodes need the cores. The projects that only compute use the idle CPU time meanwhile, at a low priority.
 step "tests"
 computing=() with_timers=() alone=()
@@ -155,18 +155,18 @@ for name in ${projects[@]+"${projects[@]}"}; do
 done
 (
   for name in ${computing[@]+"${computing[@]}"}; do
-    niceness=10 run_quietly "$name"
+    niceness=19 run_quietly "$name"
   done
   [[ $tier == default ]] || exit 0
   # The report counts a failed format check as one failed test.
   status=0
-  nice -n 10 dotnet format whitespace . --folder --exclude artifacts --verify-no-changes >"$results/ActorDist.Format.log" 2>&1 || status=$?
+  nice -n 19 dotnet format whitespace . --folder --exclude artifacts --verify-no-changes >"$results/ActorDist.Format.log" 2>&1 || status=$?
   echo "$status" >"$results/ActorDist.Format.status"
   step "format check finished"
 ) &
 (
   for name in ${with_timers[@]+"${with_timers[@]}"}; do
-    while [[ $(jobs -rp | wc -l) -ge 2 ]]; do
+    while [[ $(jobs -rp | wc -l) -ge 3 ]]; do
       sleep 0.2
     done
     run_quietly "$name" &
