@@ -100,6 +100,7 @@ internal sealed class NodeRequests : IDisposable
         var owner = requestId is null ? null : OwnerToTry(requestId);
         var (mayBeDone, node) = (false, owner ?? InPreferredOrder()[0]);
         RetrySchedule? retries = null;
+        int? ownersRejection = null;
         while (true)
         {
             using var request = Request(method, new Uri(node, route));
@@ -124,8 +125,12 @@ internal sealed class NodeRequests : IDisposable
             var isTooOld = repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
             // An address that gives no hint may be wrong, so the preferred node must confirm its rejection.
             var isUnconfirmed = followsHint && hint is null && !reply.IsDone;
+            if (isUnconfirmed)
+                ownersRejection = reply.Status;
             if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld && !isUnconfirmed)
             {
+                if (reply.Status == ownersRejection)
+                    _owners.Restore(owner!);
                 // Other operations stay on their node, because local CRDT reads depend on it.
                 if (!followsHint)
                     Prefer(node);

@@ -9,12 +9,12 @@ internal sealed class ShardOwners(IReadOnlyList<Uri> nodes)
     /// <summary>The shard count, the owner's name and the answering node's name, as in <c>50 n2 n1</c>.</summary>
     public const string Header = "Shard-Hint";
 
-    private const long AvoidMs = 30_000;
+    private const long AvoidMs = 30_000, MaxAvoidMs = 600_000;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<int, string> _owners = [];
     private readonly Dictionary<Uri, string> _names = [];
-    private readonly Dictionary<Uri, long> _avoidedUntil = [];
+    private readonly Dictionary<Uri, (long UntilMs, long ForMs)> _avoided = [];
     private int _shards;
 
     /// <summary>Returns the owner's address, or else one that has not told its name and may be the owner, or null.</summary>
@@ -24,7 +24,7 @@ internal sealed class ShardOwners(IReadOnlyList<Uri> nodes)
         {
             if (_shards == 0 || !_owners.TryGetValue(RequestShard.Of(requestId, _shards), out var owner))
                 return null;
-            var usable = nodes.Where(node => _avoidedUntil.GetValueOrDefault(node) <= nowMs).ToList();
+            var usable = nodes.Where(node => _avoided.GetValueOrDefault(node).UntilMs <= nowMs).ToList();
             return usable.Find(node => string.Equals(_names.GetValueOrDefault(node), owner, StringComparison.Ordinal))
                 ?? usable.Find(node => !_names.ContainsKey(node));
         }
@@ -39,12 +39,26 @@ internal sealed class ShardOwners(IReadOnlyList<Uri> nodes)
                 && int.TryParse(count, CultureInfo.InvariantCulture, out var shards) && shards > 0)
             {
                 (_shards, _names[node], _owners[RequestShard.Of(requestId, shards)]) = (shards, name, owner);
-                _avoidedUntil.Remove(node);
+                _avoided.Remove(node);
+            }
+            else if (retryAfter is { } wait)
+            {
+                _avoided[node] = (nowMs + (long)wait.TotalMilliseconds, ForMs: 0);
             }
             else
             {
-                _avoidedUntil[node] = nowMs + ((long?)retryAfter?.TotalMilliseconds ?? AvoidMs);
+                // Trying a silent address costs a whole timeout, so back off. Concurrent attempts count as one failure.
+                var last = _avoided.GetValueOrDefault(node);
+                var pause = Math.Clamp(last.UntilMs > nowMs ? last.ForMs : last.ForMs * 2, AvoidMs, MaxAvoidMs);
+                _avoided[node] = (nowMs + pause, pause);
             }
         }
+    }
+
+    /// <summary>Stops avoiding a node whose reply lacked a hint only because the request was invalid.</summary>
+    public void Restore(Uri node)
+    {
+        lock (_lock)
+            _avoided.Remove(node);
     }
 }

@@ -39,6 +39,21 @@ public sealed class ShardOwnersTests
         Assert.Equal(B, _owners.Choose("x", 1));
     }
 
+    [Fact]
+    public void It_doubles_the_pause_for_a_silent_address_up_to_ten_minutes()
+    {
+        _owners.Learn(A, "x", "50 n2 n1", 0);
+        var now = 0L;
+        foreach (var seconds in (int[])[30, 60, 120, 240, 480, 600, 600])
+        {
+            // Two concurrent attempts fail.
+            _owners.Learn(B, "x", hint: null, now);
+            _owners.Learn(B, "x", hint: null, now);
+            now += seconds * 1000;
+            Assert.Equal((null, B), (_owners.Choose("x", now - 1), _owners.Choose("x", now)));
+        }
+    }
+
     [Theory]
     [InlineData(null)]
     [InlineData("0 n2 n2")]
