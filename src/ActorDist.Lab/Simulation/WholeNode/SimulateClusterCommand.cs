@@ -68,6 +68,12 @@ internal sealed class SimulateClusterCommand
         }
 
         var plans = saved?.Then.Prepend(saved) ?? Enumerable.Range(parsed.GetValue(_seed), parsed.GetValue(_count)).Select(ClusterPlan.Of);
+        if (saved is not null && plans.Select(plan => WithOptions(plan).Problem()).FirstOrDefault(each => each is not null) is { } conflict)
+        {
+            await Console.Error.WriteLineAsync($"error: with these options, {conflict}. Change the plan or the options.");
+            return CommandAction.BadUsage;
+        }
+
         var (count, keepGoing) = (saved?.Then.Count + 1 ?? parsed.GetValue(_count), parsed.GetValue(_keepGoing));
         var progress = parsed.GetValue(_json) ? Console.Error : Console.Out;
         await progress.WriteLineAsync("Preparing the simulator's private copy of the .NET runtime. The first time can take a minute.");
@@ -104,7 +110,9 @@ internal sealed class SimulateClusterCommand
         {
             Workloads = parsed.GetValue(_workloads) is { Length: > 0 } names ? [.. names.Distinct(StringComparer.Ordinal)] : drawn.Workloads,
             Settings = [.. drawn.Settings, .. parsed.GetValue(_settings) ?? []],
-            Faults = [.. drawn.Faults.Where(fault => fault.Problem(drawn with { Settings = parsed.GetValue(_settings) ?? [] }) is null)],
+            // A seed does not draw a fault that the settings rule out.
+            Faults = saved is not null ? drawn.Faults
+                : [.. drawn.Faults.Where(fault => fault.Problem(drawn with { Settings = parsed.GetValue(_settings) ?? [] }) is null)],
             Mutant = parsed.GetValue(_mutant) ?? drawn.Mutant,
         };
     }
