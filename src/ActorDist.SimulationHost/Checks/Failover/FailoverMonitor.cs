@@ -160,7 +160,8 @@ internal sealed class FailoverMonitor
         // For a node that was admitted behind a broken link, the fault begins with its join.
         member.Overdue = mayRun || isWaived || Now < member.LastNeeded + _times.Silence ? 0 : member.Overdue + elapsed;
         var limit = _times.Stop + (member.IsUp ? 0 : FailoverTimes.JoiningGrace);
-        if (member.Overdue > limit - _times.Silence)
+        // The silence and the overdue time each count their first sample in full.
+        if (member.Overdue > limit - _times.Silence + (2 * Interval))
             _monitor.Report("failover", member.Name, $"still runs {limit} s after it lost its place in a fully connected majority");
     }
 
