@@ -14,6 +14,7 @@ namespace ActorDist.Cluster.Remoting;
 /// </remarks>
 internal sealed class PlainTransport : Transport
 {
+    private readonly ConnectionAttempts _attempts = new();
     private readonly Transport _tcp;
 
     /// <summary>Called by Akka.</summary>
@@ -33,7 +34,8 @@ internal sealed class PlainTransport : Transport
         async Task ForwardAsync() => inner.SetResult(new Inbound(await listener.Task));
     }
 
-    public override async Task<AssociationHandle> Associate(Address remoteAddress) => new Connection(await _tcp.Associate(remoteAddress));
+    public override async Task<AssociationHandle> Associate(Address remoteAddress) =>
+        new Connection(await _attempts.ConnectAsync(remoteAddress, _tcp.Associate));
 
     public override bool IsResponsibleFor(Address remote) => _tcp.IsResponsibleFor(remote);
 

@@ -4,6 +4,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using ActorDist.Cluster.Hocon;
+using ActorDist.Cluster.Remoting;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
@@ -23,6 +24,7 @@ public sealed class TlsTransport : AkkaTransport
 
     private readonly ConcurrentDictionary<TlsAssociation, byte> _associations = new(ReferenceEqualityComparer.Instance);
     private readonly CancellationTokenSource _closing = new();
+    private readonly ConnectionAttempts _attempts = new();
     private readonly TlsSetup _tls;
     private readonly ILoggingAdapter _log;
     private readonly TimeSpan _patience;
@@ -68,7 +70,9 @@ public sealed class TlsTransport : AkkaTransport
     public override bool IsResponsibleFor(Address remote) => true;
 
     /// <summary>Opens an association. An error fails only this attempt.</summary>
-    public override async Task<AssociationHandle> Associate(Address remoteAddress)
+    public override Task<AssociationHandle> Associate(Address remoteAddress) => _attempts.ConnectAsync(remoteAddress, OpenAsync);
+
+    private async Task<AssociationHandle> OpenAsync(Address remoteAddress)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(_closing.Token);
         patience.CancelAfter(_patience);
