@@ -141,8 +141,10 @@ run_quietly() {
   step "$1 finished"
 }
 
-# Tests of actors mostly wait, so three such projects run at a time. Those that start whole clusters run alone afterwards, because their
-# nodes need the cores. The projects that only compute use the idle CPU time meanwhile, at a low priority.
+# Tests of actors mostly wait, so several such projects run at a time, but only two if the full tier's load tests are among them. Those that
+# start whole clusters run alone afterwards, because their nodes need the cores. The projects that only compute use the idle CPU time
+# meanwhile, at a low priority.
+if [[ $tier == default ]]; then lanes=3; else lanes=2; fi
 step "tests"
 computing=() with_timers=() alone=()
 for name in ${projects[@]+"${projects[@]}"}; do
@@ -166,7 +168,7 @@ done
 ) &
 (
   for name in ${with_timers[@]+"${with_timers[@]}"}; do
-    while [[ $(jobs -rp | wc -l) -ge 3 ]]; do
+    while [[ $(jobs -rp | wc -l) -ge $lanes ]]; do
       sleep 0.2
     done
     run_quietly "$name" &
