@@ -27,6 +27,9 @@ internal static class AkkaTicks
     /// </summary>
     public static object CoordinatorReady { get; } = InstanceOf("Akka.Cluster.Sharding.ShardCoordinator+StateInitialized, Akka.Cluster.Sharding");
 
+    /// <summary>The order to stop a shard that is being moved. Its sender waits for the reply until a <see cref="ReceiveTimeout"/>.</summary>
+    public static Type HandOff { get; } = Find("Akka.Cluster.Sharding.ShardCoordinator+HandOff, Akka.Cluster.Sharding");
+
     /// <summary>The cluster event that lists the members that have seen this node's gossip version.</summary>
     public static Type SeenChanged { get; } = Find("Akka.Cluster.ClusterEvent+SeenChanged, Akka.Cluster");
 

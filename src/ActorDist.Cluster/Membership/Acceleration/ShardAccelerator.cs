@@ -2,6 +2,7 @@ using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
+using Akka.Event;
 
 namespace ActorDist.Cluster.Membership.Hurry;
 
@@ -24,11 +25,18 @@ internal sealed class ShardAccelerator : UntypedActor, IWithTimers
     public static Props Props() => Akka.Actor.Props.Create<ShardAccelerator>().WithDeploy(Deploy.Local);
 
     /// <inheritdoc />
-    protected override void PreStart() =>
+    protected override void PreStart()
+    {
         _cluster.Subscribe(Self, ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents, typeof(ClusterEvent.MemberRemoved));
+        Context.System.EventStream.Subscribe<DeadLetter>(Self);
+    }
 
     /// <inheritdoc />
-    protected override void PostStop() => _cluster.Unsubscribe(Self);
+    protected override void PostStop()
+    {
+        _cluster.Unsubscribe(Self);
+        Context.System.EventStream.Unsubscribe(Self);
+    }
 
     /// <inheritdoc />
     protected override void OnReceive(object message)
@@ -37,6 +45,10 @@ internal sealed class ShardAccelerator : UntypedActor, IWithTimers
         {
             case ClusterEvent.MemberRemoved { Member.UniqueAddress: var member } when !member.Equals(_cluster.SelfUniqueAddress):
                 Schedule(0);
+                break;
+            case DeadLetter { Sender.Path.Address.HasLocalScope: true } lost when AkkaTicks.HandOff.IsInstanceOfType(lost.Message):
+                // If a shard's owner crashes as a rebalance begins, Akka still sends it this order, and the shard waits for handoff-timeout.
+                lost.Sender.Tell(ReceiveTimeout.Instance);
                 break;
             case RetryTick { Number: var number }:
                 // Request shard locations only every other time, because it costs one message per shard.
