@@ -13,12 +13,13 @@ internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory direc
 {
     private readonly Dictionary<Address, long> _answered = [];
     private readonly Dictionary<Address, IReadOnlyList<Address>> _required = [];
+    private long? _servingHeardAt;
 
     /// <summary>The members to ask. This node may not have known them before its restart.</summary>
     public IEnumerable<Address> Peers => cluster.State.Members.IsEmpty ? _required.Values.SelectMany(members => members) : [];
 
     /// <summary>Adds the members that a newcomer must reach. A cluster without a connected replica majority needs any newcomer.</summary>
-    public Here WithMembers(Here here)
+    public Here WithMembers(Here here, long now)
     {
         var replicas = ReplicaMembership.Get(cluster.System);
         // A replica serves while it is still joining, so it can complete the majority.
@@ -26,7 +27,9 @@ internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory direc
             .Where(member => member.Status is MemberStatus.Up or MemberStatus.WeaklyUp or MemberStatus.Joining)
             .Where(member => cluster.FailureDetector.IsAvailable(member.Address))
             .Where(member => cluster.IsParticipant(member, directory)).Select(member => member.UniqueAddress).ToList();
-        return replicas.ResolvesPartitions && replicas.Current?.IsMajority(heard) == true
+        // A node that has just joined cannot count the replicas yet, so it relies on the members that let it in.
+        var isServing = replicas.Current?.IsMajority(heard) == true || now - _servingHeardAt <= Core.Consensus.Rejoining.Fresh;
+        return replicas.ResolvesPartitions && isServing
             ? here with { MustReach = heard.ConvertAll(member => member.Address) }
             : here;
     }
@@ -35,6 +38,8 @@ internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory direc
     public void Hear(Address sender, Here here, long now)
     {
         _required[sender] = here.MustReach;
+        if (here.MustReach.Count > 0 && cluster.State.Members.IsEmpty)
+            _servingHeardAt = now;
         if (!here.WantsAnswer)
             _answered[sender] = now;
     }

@@ -53,7 +53,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         _parts = parts;
         _gate = new JoinGate(_cluster, parts.Directory);
         Receive<Here>(Hear);
-        Receive<ActorIdentity>(identity => identity.Subject?.Tell(_gate.WithMembers(new Here(Look(Together()).Says, WantsAnswer: true))));
+        Receive<ActorIdentity>(identity => identity.Subject?.Tell(
+            _gate.WithMembers(new Here(Look(Together()).Says, WantsAnswer: true), Environment.TickCount64)));
         Receive<ClusterEvent.IClusterDomainEvent>(_ => Note([], static _ => true));
         Receive<ThisActorSystemQuarantinedEvent>(quarantine => QuarantinedBy(quarantine.RemoteAddress));
         Receive<Tick>(_ => Ask());
@@ -139,7 +140,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var mayBeSecond = step.Says.Standing.Configuration.Epoch == 1;
         var missing = Known(isSettled && !mayBeSecond).Where(peer => !members.Contains(peer)).ToHashSet();
         var isKnown = missing.SetEquals(_missing);
-        var here = _gate.WithMembers(new Here(step.Says, WantsAnswer: true));
+        var here = _gate.WithMembers(new Here(step.Says, WantsAnswer: true), Environment.TickCount64);
         // Skip a peer that has only just left. If it accepts a connection while stopping and never answers, this node cannot reach its next
         // incarnation for 15 s.
         foreach (var peer in missing.Where(peer => !isSettled || _missing.Contains(peer)))
@@ -180,7 +181,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var step = Look(together);
         Report(step.Says.Standing, together, now);
         if (here.WantsAnswer)
-            Sender.Tell(_gate.WithMembers(new Here(step.Says, WantsAnswer: false)));
+            Sender.Tell(_gate.WithMembers(new Here(step.Says, WantsAnswer: false), now));
         if (together.Contains(other.Standing.Self.Id))
             return;
         _lastHeard = now;
