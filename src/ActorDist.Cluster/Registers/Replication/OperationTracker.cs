@@ -30,6 +30,8 @@ internal sealed class OperationTracker(
     /// </summary>
     private const int MaxForwards = 4;
 
+    private const int ForwardsPerIncarnationBits = 40;
+
     private readonly OperationIds _ids = new(options.Session);
     private readonly Action<ReplicaId, Schema.Changed> _sendChange = frames.Add;
     private readonly Affinity _affinity = new(options.Settings.SpreadsProposers);
@@ -42,7 +44,8 @@ internal sealed class OperationTracker(
     private readonly AnswerTimes _times = new(
         (long)options.Settings.HedgeAfter.TotalMilliseconds, PatienceWithLiving * (long)options.Settings.HedgeAfter.TotalMilliseconds);
 
-    private long _forwards;
+    /// <summary>The latest forward's number. Numbers never repeat after a restart, because a reply may arrive arbitrarily late.</summary>
+    private long _forwards = options.Incarnation << ForwardsPerIncarnationBits;
 
     /// <summary>The time at which <see cref="Tick"/> is due, or <see cref="long.MaxValue"/> if no hedge is scheduled.</summary>
     public long NextWake => _hedges.TryPeek(out _, out var due) ? due : long.MaxValue;

@@ -55,6 +55,23 @@ public sealed class OperationTrackerTests : IReplicaChannel
         Assert.False(_operation.IsHedged);
     }
 
+    [Fact]
+    public void A_reply_to_a_forward_from_before_a_restart_answers_no_later_operation()
+    {
+        var options = new EngineOptions(
+            Member(1), 2, new StateMachineSet(new RegisterStateMachine()), Settings, fatal => Assert.Fail(fatal.Message));
+        var restarted = new OperationTracker(
+            options, _frames, new NodeEventLog("n1", 2, EventSettings.Usual, TimeProvider.System), new ChosenFeed(), new ArchiveCandidates());
+        var later = Operations().First();
+        restarted.Take(later, _replica, 10, _outbox);
+
+        restarted.TakeReply(new Schema.ForwardReply { Number = _operation.ForwardNumber, Kind = (int)OutcomeKind.Done }, _replica, 20, _outbox);
+        Assert.False(later.IsAnswered);
+
+        restarted.TakeReply(new Schema.ForwardReply { Number = later.ForwardNumber, Kind = (int)OutcomeKind.Done }, _replica, 30, _outbox);
+        Assert.True(later.IsAnswered);
+    }
+
     [Theory]
     [InlineData(OutcomeKind.Done, 0L)]
     [InlineData(OutcomeKind.Unknown, null)]
