@@ -222,7 +222,9 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     {
         // Refresh the replica set now, because a request can arrive before the next tick does so.
         FollowReplicas();
-        return _view.Epoch > 0 && !_view.Members.Contains(_parts.Disk);
+        // After a restart, the stored replica set decides until the peers have confirmed this disk.
+        var view = _view.Epoch == 0 && _parts.Registers.Replica?.Configuration is { Epoch: > 0 } stored ? BroadcastView.Of(stored) : _view;
+        return view.Epoch > 0 && !view.Members.Contains(_parts.Disk);
     }
 
     private void OnTick()
