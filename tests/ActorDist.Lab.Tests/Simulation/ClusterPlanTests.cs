@@ -28,7 +28,7 @@ public sealed class ClusterPlanTests
     {
         var rounds = Enumerable.Range(0, subject.Faults.Length * 6).ToList();
 
-        Assert.Equal(subject.Faults, rounds.Take(subject.Faults.Length).Select(subject.FaultOf));
+        Assert.Equal(subject.Faults, rounds.Take(subject.Faults.Length).Select(subject.FaultOf), StringComparer.Ordinal);
         Assert.All(rounds.GroupBy(round => round % 2), size =>
             Assert.Empty(subject.Faults.Except(size.Select(subject.FaultOf), StringComparer.Ordinal)));
     });
