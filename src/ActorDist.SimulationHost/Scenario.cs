@@ -56,6 +56,8 @@ internal sealed class Scenario
     {
         var windows = new FaultWindows(() => _run.Now) { Replicas = plan.Replicas, HasExactClocks = true, Checks = _checks };
         (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run, _home, windows));
+        if (plan.Settings.Contains("actordist.storage.keep-free=0", StringComparer.Ordinal))
+            _ = windows.Begin(Exemption.NoReserve);
         log.Restart();
         NodeLog.ErrorSink = _monitor;
         BranchProbe.Listener = branch => _probes[branch]++;

@@ -125,7 +125,7 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
 
     private async Task CheckReadinessAsync(SimulatedNode node, string marker)
     {
-        if (!node.Machine.Disk.IsFull || !node.Machine.IsRunning)
+        if (!node.Machine.Disk.IsFull || !node.Machine.IsRunning || place.Faults.Waives(Exemption.UnwatchedDisk))
             return;
         // The node caches its free space for 10 ms.
         await Task.Delay(Think, CancellationToken.None);

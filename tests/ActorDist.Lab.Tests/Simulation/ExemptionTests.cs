@@ -83,7 +83,7 @@ public sealed class ExemptionTests
     public void Exemptions_name_known_faults() => Assert.Empty(All.SelectMany(each => each.Faults).Except(
         [
             .. KnownNemeses.Catalogue.Select(each => each.Name),
-            Exemption.Downed, Exemption.ClockError, Exemption.OtherReplicas, Exemption.OtherTimeouts, Exemption.Disaster,
+            Exemption.Downed, Exemption.ClockError, Exemption.OtherReplicas, Exemption.OtherTimeouts, Exemption.Disaster, Exemption.NoReserve,
         ],
         StringComparer.Ordinal));
 

@@ -14,7 +14,7 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
 
     /// <summary>Conditions that the lab causes or observes, and that count as faults.</summary>
     public const string Downed = "downed", ClockError = "clock-error", OtherReplicas = "other-replicas", OtherTimeouts = "other-timeouts",
-        Disaster = "disaster";
+        Disaster = "disaster", NoReserve = "no-reserve";
 
     /// <summary>The seconds after which a node may itself resend a scaling request, or forward a put to a second primary.</summary>
     public const double EarliestResend = 0.1, ForwardTimeout = 0.2;
@@ -94,6 +94,9 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
 
     /// <summary>A node cannot start on a full disk. If its storage fails later, it restarts itself unless it is asked to stop.</summary>
     public static Exemption FailedStorage { get; } = new("failed storage", ["full-disk"], 60, Scope.Node);
+
+    /// <summary>With <c>keep-free = 0</c>, a node notices a full disk only when a write fails, and is ready until then.</summary>
+    public static Exemption UnwatchedDisk { get; } = new("unwatched disk", [NoReserve], 0, Scope.Cluster);
 
     /// <summary>The errors that a node may log.</summary>
     public static IReadOnlyList<(Exemption Exemption, Func<LoggedError, bool> Matches)> Errors { get; } =
