@@ -77,9 +77,9 @@ internal sealed class RegisterNodes : IAsyncDisposable
         return _running[name] = node;
     }
 
-    /// <summary>Starts one that begins a membership of its own.</summary>
-    public async Task<RegisterNode> StartApartAsync(string name, CancellationToken cancel) =>
-        _running[name] = await RegisterNode.StartAsync(name, _data[name], _settings, _machines, _quorum, _more, seed: null, cancel);
+    /// <summary>Starts a node that forms its own cluster, or that has another seed.</summary>
+    public async Task<RegisterNode> StartApartAsync(string name, CancellationToken cancel, Address? seed = null) =>
+        _running[name] = await RegisterNode.StartAsync(name, _data[name], _settings, _machines, _quorum, _more, seed, cancel);
 
     public async Task StopAsync(string name)
     {

@@ -49,9 +49,12 @@ public sealed class SimulatedClusterSpec : SimulationTest
     {
         var plans = Directory.GetFiles(Path.Combine(Script.Root, "tests/simulation-plans")).Order(StringComparer.Ordinal).Select(ClusterPlan.Read).ToList();
 
-        var runs = (await SimulateAsync([], 0, "--plan", await SaveAsync(ClusterPlan.Batch(plans))))["runs"]!.AsArray();
-
-        Assert.Equal(plans.Count, runs.Count);
+        Assert.NotEmpty(plans);
+        foreach (var batch in plans.Chunk(ClusterPlan.MostPerProcess))
+        {
+            var runs = (await SimulateAsync([], 0, "--plan", await SaveAsync(ClusterPlan.Batch(batch))))["runs"]!.AsArray();
+            Assert.Equal(batch.Length, runs.Count);
+        }
     }
 
     [Fact]

@@ -17,6 +17,9 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "replica-rejoining";
 
+    /// <summary>Marks the <see cref="Identify"/> for a peer's user guardian, which every release answers.</summary>
+    private const string Ping = "ping";
+
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(500);
 
@@ -35,6 +38,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly JoinBoard _board = JoinBoard.Get(Context.System);
     private readonly Dictionary<ReplicaId, Address> _heard = [];
+    private readonly HashSet<Address> _reachable = [];
     private readonly HashSet<ReplicaId> _withMajority = [];
     private readonly Core.Consensus.Rejoining _rejoining = new();
     private readonly Parts _parts;
@@ -53,6 +57,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         _parts = parts;
         _gate = new JoinGate(_cluster, parts.Directory);
         Receive<Here>(Hear);
+        Receive<ActorIdentity>(identity => identity.MessageId is Ping, identity => NoteReachable(identity.Subject));
         Receive<ActorIdentity>(identity => identity.Subject?.Tell(
             _gate.WithMembers(new Here(Look(Together()).Says, WantsAnswer: true), Environment.TickCount64)));
         Receive<ClusterEvent.IClusterDomainEvent>(_ => Note([], static _ => true));
@@ -148,6 +153,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             // Send only Identify to a seed that may not run ActorDist, because it could not deserialize our message.
             var mayBePlain = _cluster.SelectsByRole() && !_parts.Book.Of(_cluster.SelfAddress).Contains(peer);
             Context.ActorSelection(new RootActorPath(peer) / "user" / Name).Tell(mayBePlain ? new Identify(Name) : here);
+            if (step.Waits is not null && !_heard.ContainsValue(peer))
+                Context.ActorSelection(new RootActorPath(peer) / "user").Tell(new Identify(Ping));
         }
 
         _missing = missing;
@@ -189,6 +196,13 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Moment);
         else
             Do(step);
+    }
+
+    private void NoteReachable(IActorRef? guardian)
+    {
+        // The pause lets a peer that has this protocol answer it.
+        if (guardian is not null && _reachable.Add(guardian.Path.Address))
+            Timers.StartSingleTimer(Ping, Tick.Instance, ShortestPause);
     }
 
     private void QuarantinedBy(Address peer)
@@ -251,10 +265,13 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
     }
 
-    /// <summary>Falls back to Akka's seed joining, because older releases do not answer this protocol.</summary>
+    /// <summary>
+    /// Falls back to Akka's seed joining for reachable peers that do not answer this protocol, such as older releases. Akka would keep
+    /// retrying an unreachable peer, and bypass the <see cref="JoinGate"/> when that link heals.
+    /// </summary>
     private void AskAsBefore(long now)
     {
-        var silent = Known(isSettled: false).Where(peer => !_heard.ContainsValue(peer)).ToList();
+        var silent = _reachable.Where(peer => !_heard.ContainsValue(peer)).ToList();
         if (silent.Count > 0)
             Attempt(now, "Trying to join through the known peers that have not answered", () => _cluster.JoinSeedNodes(silent));
     }
