@@ -95,10 +95,20 @@ public sealed class OperationLimitSpec
         Assert.Equal(CrdtRefusal.Conflict, deleted.Reason);
     }
 
+    [Fact]
+    public async Task A_new_node_does_not_deny_an_object_before_it_knows_the_replica_set()
+    {
+        using var folder = new TemporaryDirectory();
+        using var storage = NodeStorage.Open(folder["new"], new NodeStorageOptions(), _ => { });
+        await using var nodes = await RegisterNodes.StartAsync(2, Cancel);
+        var actor = Start(await nodes.StartApartAsync("new", Cancel), storage);
+
+        await Assert.ThrowsAsync<CrdtUnansweredException>(() => AskAsync<Shown>(actor, new Show(Name("visits"))));
+    }
+
     private static Task<T> AskAsync<T>(IActorRef to, object message) => to.Ask<T>(message, Eventually.Patience, Cancel);
 
-    private static ReplicaId DiskOf(RegisterNode node) =>
-        node.Replicas.View.Configuration.Members.Single(member => string.Equals(member.Name, node.Name, StringComparison.Ordinal)).Id;
+    private static ReplicaId DiskOf(RegisterNode node) => node.Part<EngineOptions>().Self;
 
     private static IActorRef Start(RegisterNode node, NodeStorage storage, string name = OperationActor.Name)
     {

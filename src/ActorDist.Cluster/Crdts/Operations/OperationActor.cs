@@ -60,7 +60,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
             NameOf,
             (crdt, commit, failure) => self.Tell(new Committed(crdt, commit, failure)));
         Receive<object>(order => order is Create or Change or Delete && IsOutside(), _ => Sender.Tell(new CrdtOutcome(OutcomeKind.Failed, NotAReplica)));
-        Receive<Show>(_ => IsOutside(), _ => Sender.Tell(new Status.Failure(new CrdtUnansweredException(NotAReplica))));
+        Receive<Show>(_ => IsOutside() || HasNoReplicaSet, _ => Sender.Tell(new Status.Failure(new CrdtUnansweredException(NotAReplica))));
         Receive<Create>(create => Answer(() =>
         {
             if (GetForClient(create.Name).IsDeleted)
@@ -108,6 +108,9 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
 
         Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Interval);
     }
+
+    /// <summary>A new node has received no operations, so it cannot tell whether an object exists.</summary>
+    private bool HasNoReplicaSet => _parts.Registers.Replica?.Configuration is not { Epoch: > 0 };
 
     private long Now => _parts.Time.GetTimestamp() / (_parts.Time.TimestampFrequency / 1000);
 
