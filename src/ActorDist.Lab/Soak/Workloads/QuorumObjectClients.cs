@@ -54,7 +54,8 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
         }
     });
 
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(place.Checks, point.ObjectsUntil, point.Ended);
+    public Task<string?> CheckRestoredAsync(RestorePoint point) =>
+        this.RecheckAsync(place.Checks, point.ObjectsUntil, point.Ended, () => AddAsync(client: 0, place.Chance(0)));
 
     public IEnumerable<Judgement> Judge() => [StoreChecking.Judge(Checker, History.Events())];
 

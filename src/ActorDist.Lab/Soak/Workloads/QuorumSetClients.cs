@@ -79,7 +79,8 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     }
 
     /// <inheritdoc/>
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(place.Checks, point.ObjectsUntil, point.Ended);
+    public Task<string?> CheckRestoredAsync(RestorePoint point) =>
+        this.RecheckAsync(place.Checks, point.ObjectsUntil, point.Ended, () => AddAsync(client: 0, place.Chance(0)));
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()

@@ -9,9 +9,15 @@ internal static class RestoredWorkload
     public const string Check = "restored histories";
 
     /// <summary>Rewinds the history to the backup and repeats the final reads. Returns the violation, or null.</summary>
-    public static async Task<string?> RecheckAsync(this ISoakWorkload workload, CheckCounts checks, long keptUntil, long lostFrom)
+    /// <remarks>
+    /// The reads follow one new <paramref name="write"/>, if given. A checker then has a write to look for even if the backup was early
+    /// or partial, and so did not have to contain any.
+    /// </remarks>
+    public static async Task<string?> RecheckAsync(
+        this ISoakWorkload workload, CheckCounts checks, long keptUntil, long lostFrom, Func<Task>? write = null)
     {
         workload.History.Rewind(keptUntil, lostFrom);
+        await (write?.Invoke() ?? Task.CompletedTask);
         await workload.FinishAsync(CancellationToken.None);
         return workload.Violation(checks);
     }

@@ -73,7 +73,8 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
     }
 
     /// <inheritdoc/>
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => this.RecheckAsync(place.Checks, point.CrdtsUntil, point.Ended);
+    public Task<string?> CheckRestoredAsync(RestorePoint point) =>
+        this.RecheckAsync(place.Checks, point.CrdtsUntil, point.Ended, () => AddAsync(client: 0, place.Chance(0)));
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() =>
