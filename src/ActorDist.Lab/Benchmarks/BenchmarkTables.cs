@@ -27,6 +27,7 @@ internal static class BenchmarkTables
             [
                 ScalingWithCpu("1,000 groups, no cloud", result, SystemNames.Ours),
                 ScalingWithCpu("The same, sent to the owner by `ActorDist.Client`", result, BenchScalingCommand.Routed),
+                ScalingWithCpu("The same client without routing, sent to one node", result, BenchScalingCommand.Unrouted),
                 ScalingWithCpu("Sent to any of six members, three of them replicas", result, BenchScalingCommand.Larger),
             ]) { NeedsEtcd = true },
         new("first-load", ["bench.sh", "scaling", "--first-load", "scripts/pbm", "--rounds", "3"], ["Workload", Rate], result =>

@@ -6,6 +6,7 @@ using ActorDist.Bench.Registers.Etcd;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Bench.Registers.Output;
+using ActorDist.Client;
 using ActorDist.Testbed.Processes;
 using static ActorDist.Bench.Commands.BoundedOption;
 
@@ -14,7 +15,7 @@ namespace ActorDist.Bench.Autoscale.Scaling;
 /// <summary><c>lab bench-scaling</c>.</summary>
 internal static class BenchScalingCommand
 {
-    public const string Larger = "more members", Routed = "to owners";
+    public const string Larger = "more members", Routed = "to owners", Unrouted = "to one node";
     private const string Other = "beside";
 
     private static readonly Option<int> Clients = Number("--clients", "Concurrent clients.", 64, 1, 256);
@@ -27,7 +28,7 @@ internal static class BenchScalingCommand
     private static readonly Option<bool> NoEtcd = new("--no-etcd") { Description = "Do not compare with etcd." };
     private static readonly Option<bool> ToOwners = new("--to-owners")
     {
-        Description = "Also measure ActorDist.Client, which sends each request to its shard's owner. --beside then uses it too.",
+        Description = "Also measure ActorDist.Client, sending to each shard's owner and to one node. --beside then uses it too.",
     };
 
     private static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object instead of a table." };
@@ -83,7 +84,7 @@ internal static class BenchScalingCommand
         if (spares > 0)
             names = [.. names, Larger];
         if (parsed.GetValue(ToOwners))
-            names = [.. names, Routed];
+            names = [.. names, Routed, Unrouted];
         var etcd = parsed.GetValue(NoEtcd) ? null : EtcdInstallation.Find();
         if (etcd is not null)
             names = [.. names, SystemNames.Etcd];
@@ -95,9 +96,7 @@ internal static class BenchScalingCommand
             (system, progress) => runs[system.Name] = system is NodeSystem nodes
                 ? new NodeScalingRun(nodes, load with { WarmUp = load.WarmUp * nodes.Members.Count / NodeSystem.Size }, progress)
                 {
-                    Client = parsed.GetValue(ToOwners) && system.Name is Routed or Other
-                        ? new(LabCredentials.Secure(new([.. nodes.Members.Select(nodes.HttpOf)])))
-                        : null,
+                    Client = parsed.GetValue(ToOwners) ? ClientOf(nodes) : null,
                     Busiest = spares > 0 ? new BusiestMember(nodes.Members) : null,
                 }
                 : new EtcdScalingRun(system, load with { WarmUp = times.WorkloadWarmUp }, progress),
@@ -114,6 +113,14 @@ internal static class BenchScalingCommand
                 Cloud = CloudOf(parsed),
             };
     }
+
+    /// <summary>The client routes only among the nodes that it was given, so a single address turns routing off.</summary>
+    private static ClusterClient? ClientOf(NodeSystem nodes) => nodes.Name switch
+    {
+        Routed or Other => new(LabCredentials.Secure(new([.. nodes.Members.Select(nodes.HttpOf)]))),
+        Unrouted => new(LabCredentials.Secure(new([nodes.HttpOf(nodes.Members[0])]))),
+        _ => null,
+    };
 
     private static async Task<Row[]> MeasureFirstLoadAsync(
         ParseResult parsed, string[] names, BenchTimeline timeline, CancellationToken cancellation)
