@@ -49,6 +49,8 @@ internal static class Batch
         // The watchdog bounds this wait.
         while (clients.IsRunning)
             await Task.Delay(Interval, CancellationToken.None);
+        if (bug is not null && outcome!.Verdict == Verdict.Held && !switches.ContainsKey(bug))
+            outcome = outcome with { Verdict = Verdict.Unknown, Reason = $"bug: the run never reached '{bug}'. Use scripts/seeded-bugs.sh." };
         return outcome! with
         {
             Switches = switches.Count > 0 ? switches : null,

@@ -26,7 +26,8 @@ internal sealed class Scenario
 {
     private const string Claim = "No acknowledged operation is lost, repeated or reordered, and the cluster serves again after the faults end.";
 
-    private static readonly string[] OwnChecks = ["copies", "health", "exit", "failover", "shards", "evidence", "minority"];
+    private static readonly string[] OwnChecks =
+        ["copies", "health", "exit", "failover", FailoverMonitor.EarlyStop, JoinMonitor.Check, "shards", "evidence", "minority"];
     private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan ObserveInterval = TimeSpan.FromSeconds(2);

@@ -8,7 +8,8 @@ namespace ActorDist.Cluster.Membership.Hurry;
 
 /// <summary>
 /// After a member's removal, makes local shard regions and coordinators retry with exponential backoff. Each learns of the removal
-/// independently, and a message that arrives too early would otherwise wait for the next <c>retry-interval</c>.
+/// independently, and a message that arrives too early would otherwise wait for the next <c>retry-interval</c>. It also ends a rebalance
+/// whose hand-off order cannot be delivered.
 /// </summary>
 internal sealed class ShardAccelerator : UntypedActor, IWithTimers
 {

@@ -10,6 +10,8 @@ namespace ActorDist.SimulationHost.Checks.Failover;
 /// <summary>Computes from the links, processes and replica set which nodes must keep running, which must stop, and by when.</summary>
 internal sealed class FailoverMonitor
 {
+    public const string EarlyStop = "early-stop";
+
     private const double Interval = 0.1;
 
     private static readonly string[] TimeoutSettings =
@@ -25,12 +27,14 @@ internal sealed class FailoverMonitor
     private readonly FailoverTimes _times;
     private readonly LinkWatch _links;
     private readonly ShardMonitor _shards;
+    private readonly JoinMonitor _joins;
     private List<Incarnation> _survivors = [];
 
     public FailoverMonitor(ClusterPlan plan, IReadOnlyList<SimulatedNode> nodes, RunRecorder run, NodeMonitor monitor)
     {
         (_nodes, _run, _monitor, _times) = (nodes, run, monitor, FailoverTimes.Of(plan.Profile));
         (_links, _shards) = (new LinkWatch(nodes, _times), new ShardMonitor(run, monitor, _times));
+        _joins = new JoinMonitor(monitor, _links, _times);
         var hasOtherTimeouts = plan.Profile is "stage"
             || plan.Settings.Any(setting => TimeoutSettings.Any(prefix => setting.StartsWith(prefix, StringComparison.Ordinal)));
         if (hasOtherTimeouts)
@@ -80,6 +84,7 @@ internal sealed class FailoverMonitor
 
         if (_links.Sample(elapsed))
             _shards.Allow(_times.Recovery - _times.Silence);
+        _joins.Sample(_latest.Values, HasDeadlines ? _survivors : [], elapsed);
         var running = _latest.Values.Where(each => each is { IsAlive: true, HasJoined: true }).ToList();
         // A downing is forgotten if all nodes that knew of it end before the downed one hears of it.
         running.ForEach(each => each.IsDowned = each.IsDowned && running.Exists(other => other.HasDowned(each)));
@@ -108,6 +113,7 @@ internal sealed class FailoverMonitor
             var connected = sides.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max()
                 + _latest.Values.Count(other => other.IsLeaving && _links.AreConnected(each, other));
             CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);
+            CheckStopsEarly(each, survivors, elapsed);
         }
 
         _shards.IsSuspended = !HasDeadlines || members.Exists(a => members.Exists(b =>
@@ -163,6 +169,18 @@ internal sealed class FailoverMonitor
         // The silence and the overdue time each count their first sample in full.
         if (member.Overdue > limit - _times.Silence + (2 * Interval))
             _monitor.Report("failover", member.Name, $"still runs {limit} s after it lost its place in a fully connected majority");
+    }
+
+    /// <summary>The resolver alone also meets the deadline for stopping, but leaves no margin before the shards start elsewhere.</summary>
+    private void CheckStopsEarly(Incarnation member, List<Incarnation> survivors, double elapsed)
+    {
+        var knowsItHasLost = member is { Overdue: > 0, IsUp: true } && survivors.Count > 0
+            && survivors.TrueForAll(each => !_links.AreConnected(member, each) && member.Suspects(each));
+        member.Isolated = knowsItHasLost ? member.Isolated + elapsed : 0;
+        if (knowsItHasLost)
+            _monitor.Checks.Add(EarlyStop);
+        if (member.Isolated > _times.EarlyStop)
+            _monitor.Report(EarlyStop, member.Name, $"is still Up {_times.EarlyStop} s after the whole majority became unreachable");
     }
 
     /// <summary>

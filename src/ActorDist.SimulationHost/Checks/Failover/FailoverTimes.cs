@@ -14,6 +14,9 @@ internal sealed record FailoverTimes(double Silence, double Tolerance, double St
 
     public const double JoiningGrace = 5;
 
+    /// <summary>Halfway between the minority's timeout and the earliest decision of the resolver, which waits twice as long.</summary>
+    public double EarlyStop => Tolerance * 1.5;
+
     public static FailoverTimes Of(string profile) => profile switch
     {
         "production" => new(Silence: 3, Tolerance: 5, Stop: 17, Recovery: 30),

@@ -51,6 +51,9 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     /// <summary>The seconds for which it has kept running although the failover rule requires it to stop.</summary>
     public double Overdue { get; set; }
 
+    /// <summary>The seconds for which it has stayed Up with all survivors marked as unreachable.</summary>
+    public double Isolated { get; set; }
+
     /// <summary>When it was last waiting to join a cluster without a majority. Such a cluster admits it despite a broken link.</summary>
     public double LastNeeded { get; set; } = double.MinValue;
 
@@ -68,6 +71,9 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     public void NoteMembers() => _met.UnionWith(_cluster.State.Members.Select(member => member.UniqueAddress));
 
     public bool HasMet(Incarnation other) => _met.Contains(other._cluster.SelfUniqueAddress);
+
+    public bool Suspects(Incarnation other) =>
+        _cluster.State.Unreachable.Any(member => member.UniqueAddress.Equals(other._cluster.SelfUniqueAddress));
 
     public bool HasDowned(Incarnation other) => HasMet(other) && !_cluster.State.Members.Any(member =>
         member.UniqueAddress.Equals(other._cluster.SelfUniqueAddress) && member.Status is not MemberStatus.Down);
