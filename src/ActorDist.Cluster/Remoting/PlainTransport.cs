@@ -1,9 +1,7 @@
 using ActorDist.Faults.AkkaBindings;
 using Akka.Actor;
 using Akka.Configuration;
-using Akka.Event;
 using Akka.Remote.Transport;
-using Google.Protobuf;
 
 namespace ActorDist.Cluster.Remoting;
 
@@ -31,11 +29,11 @@ internal sealed class PlainTransport : Transport
         _ = ForwardAsync();
         return (address, listener);
 
-        async Task ForwardAsync() => inner.SetResult(new Inbound(await listener.Task));
+        async Task ForwardAsync() => inner.SetResult(new Inbound(await listener.Task, _attempts));
     }
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress) =>
-        new Connection(await _attempts.ConnectAsync(remoteAddress, _tcp.Associate));
+        new ObservedConnection(await _attempts.ConnectAsync(remoteAddress, _tcp.Associate), reader => new Reader(reader));
 
     public override bool IsResponsibleFor(Address remote) => _tcp.IsResponsibleFor(remote);
 
@@ -43,33 +41,15 @@ internal sealed class PlainTransport : Transport
 
     public override Task<bool> ManagementCommand(object message) => _tcp.ManagementCommand(message);
 
-    private sealed class Inbound(IAssociationEventListener listener) : IAssociationEventListener
+    private sealed class Inbound(IAssociationEventListener listener, ConnectionAttempts attempts) : IAssociationEventListener
     {
-        public void Notify(IAssociationEvent ev) =>
-            listener.Notify(ev is InboundAssociation { Association: var tcp } ? new InboundAssociation(new Connection(tcp)) : ev);
+        public void Notify(IAssociationEvent ev) => listener.Notify(ev is InboundAssociation { Association: var tcp }
+            ? new InboundAssociation(new ObservedConnection(tcp, reader => new Reader(attempts.Watch(reader))))
+            : ev);
     }
 
     private sealed class Reader(IHandleEventListener listener) : IHandleEventListener
     {
         public void Notify(IHandleEvent ev) => listener.Notify(ev is Disassociated ? new Disassociated(DisassociateInfo.Unknown) : ev);
-    }
-
-    private sealed class Connection : AssociationHandle
-    {
-        private readonly AssociationHandle _tcp;
-
-        public Connection(AssociationHandle tcp)
-            : base(tcp.LocalAddress, tcp.RemoteAddress)
-        {
-            _tcp = tcp;
-            _ = ForwardAsync();
-
-            async Task ForwardAsync() => tcp.ReadHandlerSource.TrySetResult(new Reader(await ReadHandlerSource.Task));
-        }
-
-        public override bool Write(ByteString payload) => _tcp.Write(payload);
-
-        [Obsolete("Use the overload that takes a reason.")]
-        public override void Disassociate() => _tcp.Disassociate("closed by Akka.Remote", NoLogger.Instance);
     }
 }

@@ -199,7 +199,8 @@ public sealed class TlsTransport : AkkaTransport
                     },
                     patience.Token);
                 var address = new Address(SchemeIdentifier, System.Name, $"{Plain(remote.Address)}", remote.Port);
-                listener.Notify(new InboundAssociation(Watch(new TlsAssociation(_self, address, stream, MaximumPayloadBytes, Ended))));
+                var association = Watch(new TlsAssociation(_self, address, stream, MaximumPayloadBytes, Ended));
+                listener.Notify(new InboundAssociation(new ObservedConnection(association, _attempts.Watch)));
                 return;
             }
         }

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Remoting;
 using Akka.Actor;
 using Akka.Remote.Transport;
+using Google.Protobuf;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Membership;
@@ -39,9 +40,44 @@ public sealed class ConnectionAttemptsTests
         Assert.Equal([Other, Peer], _connected);
     }
 
+    [Theory]
+    [InlineData("connect message close", true)]
+    [InlineData("connect message", false)]
+    [InlineData("connect close", false)]
+    [InlineData("message connect message close", false)]
+    [InlineData("message close connect", false)]
+    public async Task An_attempt_fails_only_if_a_peer_came_and_went_during_it(string steps, bool fails)
+    {
+        var (inbound, outbound) = (_attempts.Watch(new ActorHandleEventListener(ActorRefs.Nobody)), new Connection());
+        var attempt = Task.CompletedTask;
+        foreach (var step in steps.Split(' '))
+        {
+            if (step is "connect")
+                attempt = _attempts.ConnectAsync(Peer, _ => _first.Task);
+            else
+                inbound.Notify(step is "message" ? new InboundPayload(ByteString.Empty) : new Disassociated(DisassociateInfo.Unknown));
+        }
+
+        _first.SetResult(outbound);
+
+        Assert.Equal(fails ? typeof(InvalidAssociationException) : null, (await Record.ExceptionAsync(() => attempt))?.GetType());
+        Assert.Equal(fails, outbound.IsClosed);
+        await _attempts.ConnectAsync(Peer, ConnectAsync);
+    }
+
     private Task<AssociationHandle> ConnectAsync(Address address)
     {
         _connected.Add(address);
         return Task.FromResult<AssociationHandle>(null!);
+    }
+
+    private sealed class Connection() : AssociationHandle(Other, Peer)
+    {
+        public bool IsClosed { get; private set; }
+
+        public override bool Write(ByteString payload) => !IsClosed;
+
+        [Obsolete("Use the overload that takes a reason.")]
+        public override void Disassociate() => IsClosed = true;
     }
 }
