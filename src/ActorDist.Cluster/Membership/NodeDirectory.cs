@@ -175,7 +175,8 @@ public sealed class NodeDirectory : INodeNames
 
         private void Introduce(Member member)
         {
-            if (_self is not null && !member.UniqueAddress.Equals(_cluster.SelfUniqueAddress) && _cluster.IsParticipant(member, _directory))
+            // Ignore the UID. A message to this node's previous process would arrive here, and start another round of introductions.
+            if (_self is not null && !member.Address.Equals(_cluster.SelfAddress) && _cluster.IsParticipant(member, _directory))
             {
                 Context.ActorSelection(new RootActorPath(member.Address) / "user" / Name).Tell(_self);
             }

@@ -29,7 +29,7 @@ public static class JoinRegistration
         return builder.WithActors((system, _) => system.ActorOf(JoinActor.Props(seeds, pause, asks: !seeds[0].Equals(self)), JoinActor.Name));
     }
 
-    /// <summary>Restarts the node if the others remove it before its join completes, or never learn of its join.</summary>
+    /// <summary>Restarts the node if the others remove it before its join completes, never learn of its join, or admit it twice.</summary>
     /// <param name="builder">The actor system's builder.</param>
     /// <param name="onFatal">Called with a <see cref="StartAgainException"/> to request the restart.</param>
     public static AkkaConfigurationBuilder AddStartAfterQuarantine(this AkkaConfigurationBuilder builder, Action<Exception> onFatal) =>
@@ -37,6 +37,7 @@ public static class JoinRegistration
         {
             system.ActorOf(QuarantineActor.Props(onFatal), QuarantineActor.Name);
             system.ActorOf(LostJoinActor.Props(onFatal), LostJoinActor.Name);
+            system.ActorOf(DoubleJoinActor.Props(onFatal), DoubleJoinActor.Name);
         });
 
     /// <summary>

@@ -1,0 +1,72 @@
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Joining;
+using Akka.Actor;
+using Akka.Actor.Dsl;
+using Akka.Cluster;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Membership;
+
+/// <summary>A node that learns of a member with its own address and another UID.</summary>
+public sealed class DoubleJoinSpec : IAsyncLifetime
+{
+    private Akka.Cluster.Cluster _cluster = null!;
+    private Member _previous = null!;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        var first = await StartAsync(port: 0);
+        _previous = first.SelfMember;
+        await first.System.Terminate();
+        _cluster = await StartAsync(_previous.Address.Port!.Value);
+    }
+
+    public async ValueTask DisposeAsync() => await _cluster.System.Terminate();
+
+    [Fact]
+    public async Task It_restarts_unless_that_member_is_down()
+    {
+        List<Exception> failures = [];
+        var actor = _cluster.System.ActorOf(DoubleJoinActor.Props(failures.Add));
+
+        await DeliverAsync(actor, new ClusterEvent.MemberUp(_cluster.SelfMember));
+        await DeliverAsync(actor, new ClusterEvent.MemberDowned(_previous.Copy(MemberStatus.Down)));
+        Assert.Empty(failures);
+
+        await DeliverAsync(actor, new ClusterEvent.MemberUp(_previous));
+        Assert.IsType<StartAgainException>(Assert.Single(failures));
+    }
+
+    [Fact]
+    public async Task It_does_not_introduce_itself_to_that_member()
+    {
+        List<object> received = [];
+        var recipient = _cluster.System.ActorOf(actor => actor.ReceiveAny((message, _) => received.Add(message)), NodeDirectory.Keeper.Name);
+        var keeper = _cluster.System.ActorOf(NodeDirectory.Keeper.Props(new NodeDirectory()));
+
+        await DeliverAsync(keeper, new NodeDescription("n1", $"{_cluster.SelfAddress}", "", "", "", "disk", 1));
+        await DeliverAsync(keeper, new ClusterEvent.MemberUp(_previous));
+        await DeliverAsync(recipient, "last");
+
+        Assert.Equal(["last"], received);
+    }
+
+    private static async Task DeliverAsync(IActorRef actor, object message)
+    {
+        actor.Tell(message);
+        await actor.Ask<ActorIdentity>(new Identify("processed"), Eventually.Patience, Cancel);
+    }
+
+    private static async Task<Akka.Cluster.Cluster> StartAsync(int port)
+    {
+        var cluster = Akka.Cluster.Cluster.Get(ActorSystem.Create("twice", $$"""
+            akka { loglevel = OFF, actor.provider = cluster, coordinated-shutdown.run-by-actor-system-terminate = off }
+            akka.remote.dot-netty.tcp { hostname = "127.0.0.1", port = {{port}} }
+            """));
+        cluster.Join(cluster.SelfAddress);
+        await Eventually.HoldsAsync(() => cluster.SelfMember.Status is MemberStatus.Up);
+        return cluster;
+    }
+}
