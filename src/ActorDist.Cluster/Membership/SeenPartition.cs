@@ -23,9 +23,10 @@ internal sealed class SeenPartition(List<Member> members, int self, PartitionVie
         if (gossip.Count == 0 && cluster.State.Members.All(member => detector.IsAvailable(member.Address)))
             return null;
 
+        // A leaving member counts as the youngest, so that no member that would stay loses a tie to it.
         var members = cluster.State.Members
             .Where(member => PhaseOf(member) != MemberPhase.Departing || !detector.IsAvailable(member.Address))
-            .Order(Member.AgeOrdering).ToList();
+            .OrderBy(member => member.Status is MemberStatus.Leaving).ThenBy(member => member, Member.AgeOrdering).ToList();
 
         // For this node's own links, prefer the local failure detector to the gossip, which lags by seconds. A heartbeat is a round trip,
         // so a reply shows that the link works in both directions.

@@ -70,6 +70,10 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
     private string? CheckLinks(bool isJoining, TimeSpan now)
     {
         var partition = SeenPartition.Of(_cluster);
+        // Akka announces a shutdown only after the shard hand-off, which a broken link stalls. The link's other end must know in time.
+        var isStopping = CoordinatedShutdown.Get(Context.System).ShutdownReason is not null;
+        if (isStopping && partition is { HasConfirmedLinks: true } && _cluster.SelfMember.Status is MemberStatus.Up)
+            _cluster.Leave(_cluster.SelfAddress);
         return _rule.HasLasted(partition is { ExcludesSelf: true }, isJoining, now) ? partition!.Describe() : null;
     }
 

@@ -96,6 +96,9 @@ internal sealed class FailoverMonitor
         var replicas = members.Select(each => each.Replicas).MaxBy(each => each.Epoch) ?? Configuration.None;
         var survivors = Choose(groups, replicas);
         var fastSurvivors = Choose(fastGroups, replicas);
+        // After SIGTERM, a node finishes its requests as an ordinary member, so the others may still choose it.
+        var stopping = _latest.Values.Where(each => each is { IsDraining: true, IsDowned: false });
+        var withStopping = Choose(ExpectedSurvivors.Groups(members.Concat(stopping), _links.AreConnected), replicas);
         foreach (var each in running)
         {
             // Also compute the survivors for the replica set that this node knows, which is outdated if it was cut off during a replica
@@ -106,7 +109,7 @@ internal sealed class FailoverMonitor
             // A replica counts once this node has heard of its join, and at the latest when it is Up.
             var joined = survivors.FindAll(other => other.IsUp || each.HasMet(other));
             var awaitsJoin = joined.Count < survivors.Count && ExpectedSurvivors.Of([joined], each.Replicas).Count == 0;
-            CheckStays(each, survives.Contains(false) || awaitsJoin, survivors, elapsed);
+            CheckStays(each, survives.Contains(false) || awaitsJoin || !withStopping.Contains(each), survivors, elapsed);
 
             // A node whose known members include no replica majority may keep running if it is connected to half of its members.
             var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;

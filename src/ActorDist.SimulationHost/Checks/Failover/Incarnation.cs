@@ -32,6 +32,8 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     /// <summary>It has stopped serving after SIGTERM, but still answers heartbeats.</summary>
     public bool IsLeaving => !IsAlive && Start == node.Starts && node.Machine.IsRunning && !_cluster.IsTerminated;
 
+    public bool IsDraining => IsLeaving && CoordinatedShutdown.Get(_cluster.System).ShutdownReason is null;
+
     public bool HasJoined => _met.Count > 0;
 
     public Member Member => _cluster.SelfMember;
