@@ -83,11 +83,12 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
     }
 
     /// <summary>
-    /// A move needs messages between the survivors, so its time counts from their last interruption. The limit for a partition bounds it.
+    /// A move needs messages between the survivors, so its time counts from their last interruption or loss of a member. The limit for a
+    /// partition bounds it.
     /// </summary>
     private double MoveDeadline(double lastSeen)
     {
         var interrupted = Math.Max(_lastSilent, _survivors.Max(each => monitor.Faults.Latest("reset", each.Name)) / 1e9);
-        return Math.Min(Math.Max(lastSeen, interrupted) + FailoverTimes.ShardMove, lastSeen + times.Recovery - times.Silence);
+        return Math.Min(Math.Max(Math.Max(lastSeen, _lostAt ?? 0), interrupted) + FailoverTimes.ShardMove, lastSeen + times.Recovery - times.Silence);
     }
 }

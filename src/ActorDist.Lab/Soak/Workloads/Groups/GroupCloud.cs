@@ -51,7 +51,7 @@ internal sealed class GroupCloud(WorkloadPlace place, GroupTenant tenant)
             Connections = [.. _connections],
             Strays =
             [
-                .. _faults.Where(each => each.Fault.Kind is "twice" or "listed-late" or "refused")
+                .. _faults.Where(each => each.Fault.Kind is "twice" or "listed-late" or "refused" or "half-deleted")
                     .SelectMany(each => Enumerable.Repeat(each.At, each.Fault.Times!.Value)),
             ],
         };
