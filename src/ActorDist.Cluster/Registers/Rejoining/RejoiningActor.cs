@@ -239,6 +239,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             // Report the wait only if it lasts, because on a healthy network the remaining members answer within moments.
             if (now - _began > Patience)
                 Say(connection);
+            AbandonAttempt(now);
         }
         else if (step.Join is { } disk)
         {
@@ -285,6 +286,15 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         if (!isSame)
             _log.Info("{What}", what);
         attempt();
+    }
+
+    /// <summary>Akka repeats a rejected join by itself, even if the gate has closed since. An empty seed list stops that.</summary>
+    private void AbandonAttempt(long now)
+    {
+        if (_attempted.What is null || now - _attempted.At < Patience)
+            return;
+        _attempted = default;
+        _cluster.JoinSeedNodes([]);
     }
 
     private void Report(Standing self, HashSet<ReplicaId> together, long now)
