@@ -43,7 +43,8 @@ internal sealed class SeenPartition(List<Member> members, int self, PartitionVie
         var quorum = ReplicaMembership.Get(cluster.System).ForDowning;
         var byAddress = members.OrderBy(member => member.Address, Member.AddressOrdering).ToList();
         var described = members.ConvertAll(member => new PartitionMember(
-            quorum?.LikelyDiskOf(member) ?? default, PhaseOf(member), byAddress.IndexOf(member), IsHeard(member.UniqueAddress)));
+            quorum?.LikelyDiskOf(member) ?? default, PhaseOf(member), byAddress.IndexOf(member), IsHeard(member.UniqueAddress),
+            IsLeaving: member.Status is MemberStatus.Leaving));
         return new SeenPartition(members, IndexOf(own), new PartitionView(described, quorum?.Replicas ?? Configuration.None, reports));
 
         int IndexOf(UniqueAddress address) => members.FindIndex(member => member.UniqueAddress.Equals(address));

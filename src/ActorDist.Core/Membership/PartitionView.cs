@@ -68,11 +68,11 @@ internal sealed class PartitionView(
     }
 
     /// <summary>
-    /// Ranks a candidate group of survivors. Only Up members are counted, so a joining member helps only if it completes a replica
-    /// majority.
+    /// Ranks a candidate group of survivors. Only Up members that will stay are counted, so a joining or leaving member helps only if
+    /// it completes a replica majority.
     /// </summary>
     private (bool HasMajority, int Replicas, int Members) Rank(int[] group) =>
-        (HasReplicaMajority(group), group.Count(index => IsUp(index) && ReplicaIndex(index) >= 0), group.Count(IsUp));
+        (HasReplicaMajority(group), group.Count(index => Stays(index) && ReplicaIndex(index) >= 0), group.Count(Stays));
 
     private bool IsQuorum(int[] group)
     {
@@ -92,6 +92,8 @@ internal sealed class PartitionView(
 
     private bool IsUp(int index) => members[index].Phase == MemberPhase.Up;
 
+    private bool Stays(int index) => IsUp(index) && !members[index].IsLeaving;
+
     private bool IsBroken(int a, int b) => reports.Contains((a, b)) || reports.Contains((b, a));
 
     private bool IsConfirmed((int Observer, int Subject) report) => reports.Contains((report.Subject, report.Observer));
@@ -102,7 +104,8 @@ internal sealed class PartitionView(
 /// <param name="Phase">Its status.</param>
 /// <param name="AddressOrder">Its place in the order of addresses.</param>
 /// <param name="IsHeard">Whether it is this node, or answers this node's heartbeats.</param>
-internal sealed record PartitionMember(ReplicaId Disk, MemberPhase Phase, int AddressOrder, bool IsHeard);
+/// <param name="IsLeaving">Whether it has announced its shutdown.</param>
+internal sealed record PartitionMember(ReplicaId Disk, MemberPhase Phase, int AddressOrder, bool IsHeard, bool IsLeaving = false);
 
 internal enum MemberPhase
 {
