@@ -70,6 +70,9 @@ internal sealed class Disk(string name)
         _unsynced.Clear();
     }
 
+    /// <summary>Makes all writes durable, as the kernel does after a while.</summary>
+    public void WriteBack() => _unsynced.Clear();
+
     public int LoseUnsyncedWrites()
     {
         // Each file has its own random sequence, so that the size of one, such as a log with stack traces, cannot affect the others.

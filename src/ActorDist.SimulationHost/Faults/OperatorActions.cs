@@ -79,6 +79,8 @@ internal sealed class OperatorActions(IReadOnlyList<SimulatedNode> nodes, Operat
             return null;
         node.Machine.Kill();
         journal!.Damage();
+        // This fault damages a disk at rest. A later power loss must not undo it, or make it look like a torn write.
+        node.Machine.Disk.WriteBack();
         (node.IsDamaged, var refusals) = (true, node.Refusals);
         await MachineFaults.UntilAsync(() => node.Refusals > refusals || node.Storage is not null);
         if (node.Storage is not null)
