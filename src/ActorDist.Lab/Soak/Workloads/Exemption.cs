@@ -89,6 +89,12 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     /// <summary>A paused process cannot shut down.</summary>
     public static Exemption PausedNode { get; } = new("paused node", ["pause", "stutter"], 0, Scope.Node);
 
+    /// <summary>After SIGTERM, a node finishes its requests as an ordinary member, so a peer may still yield to it.</summary>
+    public static Exemption DrainingPeer { get; } = new("draining peer", ["stop", "replace"], 0, Scope.Peer);
+
+    /// <summary>A shard's allocation is in the memory of a majority. If that crashes, the next coordinator may not know the owner.</summary>
+    public static Exemption LostAllocation { get; } = new("lost allocation", [], 0, Scope.Node);
+
     /// <summary>A node must refuse to start on a damaged journal.</summary>
     public static Exemption RefusedStart { get; } = new("refused start", ["damaged-log"], 0, Scope.Node);
 

@@ -96,7 +96,6 @@ internal sealed class FailoverMonitor
         var replicas = members.Select(each => each.Replicas).MaxBy(each => each.Epoch) ?? Configuration.None;
         var survivors = Choose(groups, replicas);
         var fastSurvivors = Choose(fastGroups, replicas);
-        // After SIGTERM, a node finishes its requests as an ordinary member, so the others may still choose it.
         var stopping = _latest.Values.Where(each => each is { IsDraining: true, IsDowned: false });
         var withStopping = Choose(ExpectedSurvivors.Groups(members.Concat(stopping), _links.AreConnected), replicas);
         foreach (var each in running)
@@ -109,14 +108,14 @@ internal sealed class FailoverMonitor
             // A replica counts once this node has heard of its join, and at the latest when it is Up.
             var joined = survivors.FindAll(other => other.IsUp || each.HasMet(other));
             var awaitsJoin = joined.Count < survivors.Count && ExpectedSurvivors.Of([joined], each.Replicas).Count == 0;
-            CheckStays(each, survives.Contains(false) || awaitsJoin || !withStopping.Contains(each), survivors, elapsed);
+            CheckStays(each, survives.Contains(false) || awaitsJoin || YieldsToStopping(each), survivors, elapsed);
 
             // A node whose known members include no replica majority may keep running if it is connected to half of its members.
             var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;
             var connected = sides.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max()
                 + _latest.Values.Count(other => other.IsLeaving && _links.AreConnected(each, other));
             CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);
-            CheckStopsEarly(each, survivors, elapsed);
+            CheckStopsEarly(each, members, survivors, elapsed);
         }
 
         _shards.IsSuspended = !HasDeadlines || members.Exists(a => members.Exists(b =>
@@ -129,6 +128,9 @@ internal sealed class FailoverMonitor
         if (!survivors.SequenceEqual(_survivors))
             Console.WriteLine($"must keep running: {(survivors.Count == 0 ? "no node" : Names.Of(survivors.Select(each => each.Name)))}");
         _shards.Sample(running, _survivors = survivors, replicas);
+
+        bool YieldsToStopping(Incarnation member) => !withStopping.Contains(member)
+            && _monitor.Faults.Waives(Exemption.DrainingPeer, member.Name, [.. stopping.Select(each => each.Name)]);
     }
 
     /// <summary>Picks the survivors. It prefers a group in which every member has heard of the joins that give it a majority.</summary>
@@ -175,15 +177,17 @@ internal sealed class FailoverMonitor
     }
 
     /// <summary>The resolver alone also meets the deadline for stopping, but leaves no margin before the shards start elsewhere.</summary>
-    private void CheckStopsEarly(Incarnation member, List<Incarnation> survivors, double elapsed)
+    private void CheckStopsEarly(Incarnation member, List<Incarnation> members, List<Incarnation> survivors, double elapsed)
     {
+        var broken = members.SelectMany(a => members.Where(b => !_links.AreConnected(a, b)), (a, b) => (a, b));
         var knowsItHasLost = member is { Overdue: > 0, IsUp: true } && survivors.Count > 0
-            && survivors.TrueForAll(each => !_links.AreConnected(member, each) && member.Suspects(each));
+            && (survivors.TrueForAll(each => !_links.AreConnected(member, each) && member.Suspects(each))
+                || (member.MemberCount == members.Count && member.KnowsExactly(broken)));
         member.Isolated = knowsItHasLost ? member.Isolated + elapsed : 0;
         if (knowsItHasLost)
             _monitor.Checks.Add(EarlyStop);
         if (member.Isolated > _times.EarlyStop)
-            _monitor.Report(EarlyStop, member.Name, $"is still Up {_times.EarlyStop} s after the whole majority became unreachable");
+            _monitor.Report(EarlyStop, member.Name, $"is still Up {_times.EarlyStop} s after it learned that it is on the losing side");
     }
 
     /// <summary>

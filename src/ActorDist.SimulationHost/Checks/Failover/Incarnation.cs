@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
@@ -53,7 +54,7 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     /// <summary>The seconds for which it has kept running although the failover rule requires it to stop.</summary>
     public double Overdue { get; set; }
 
-    /// <summary>The seconds for which it has stayed Up with all survivors marked as unreachable.</summary>
+    /// <summary>The seconds for which it has stayed Up although it knows that it is on the losing side.</summary>
     public double Isolated { get; set; }
 
     /// <summary>When it was last waiting to join a cluster without a majority. Such a cluster admits it despite a broken link.</summary>
@@ -76,6 +77,11 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 
     public bool Suspects(Incarnation other) =>
         _cluster.State.Unreachable.Any(member => member.UniqueAddress.Equals(other._cluster.SelfUniqueAddress));
+
+    /// <summary>Whether its gossip reports these broken links and no others.</summary>
+    public bool KnowsExactly(IEnumerable<(Incarnation From, Incarnation To)> links) => GossipReachability.Of(_cluster)
+        .Select(report => (report.Observer, report.Subject)).ToHashSet()
+        .SetEquals(links.Select(link => (link.From._cluster.SelfUniqueAddress, link.To._cluster.SelfUniqueAddress)));
 
     public bool HasDowned(Incarnation other) => HasMet(other) && !_cluster.State.Members.Any(member =>
         member.UniqueAddress.Equals(other._cluster.SelfUniqueAddress) && member.Status is not MemberStatus.Down);

@@ -9,7 +9,7 @@ internal sealed class JoinMonitor(NodeMonitor monitor, LinkWatch links, Failover
     private readonly Dictionary<Incarnation, List<Incarnation>> _unreached = [];
     private double _healthyFor;
 
-    public void Sample(IEnumerable<Incarnation> nodes, List<Incarnation> survivors, double elapsed)
+    public void Sample(IReadOnlyCollection<Incarnation> nodes, List<Incarnation> survivors, double elapsed)
     {
         var isHealthy = survivors.Count > 0 && survivors.TrueForAll(a => a.IsUp && survivors.TrueForAll(b => links.IsPerfect(a, b)));
         _healthyFor = isHealthy ? _healthyFor + elapsed : 0;
@@ -17,8 +17,9 @@ internal sealed class JoinMonitor(NodeMonitor monitor, LinkWatch links, Failover
         {
             _unreached.TryAdd(node, node.HasJoined ? [] : [.. survivors]);
             // Just after a fault, the survivors may still suspect each other. They then admit any node, to regain a majority.
-            _unreached[node].RemoveAll(member =>
-                _healthyFor < times.Tolerance || !member.IsAlive || !LinkWatch.IsSilent(member.Node, node.Node));
+            var mayBeNeeded = _healthyFor < times.Tolerance
+                && nodes.Any(other => other != node && !LinkWatch.IsSilent(other.Node, node.Node));
+            _unreached[node].RemoveAll(member => mayBeNeeded || !member.IsAlive || !LinkWatch.IsSilent(member.Node, node.Node));
             if (_unreached[node] is not [var silent, ..])
                 continue;
             monitor.Checks.Add(Check);

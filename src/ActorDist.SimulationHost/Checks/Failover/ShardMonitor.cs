@@ -12,6 +12,7 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
 
     private readonly Dictionary<string, double> _lastSeen = new(StringComparer.Ordinal);
     private readonly Dictionary<Incarnation, double> _lastPaused = [];
+    private readonly HashSet<(Incarnation Owner, string Shard)> _outlivedMajority = [];
     private List<Incarnation> _survivors = [];
     private double _due, _lastSilent;
     private double? _lostAt;
@@ -37,6 +38,8 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
             _lastPaused[paused] = Now;
         if (survivors.Exists(a => survivors.Exists(b => a != b && LinkWatch.IsSilent(a.Node, b.Node))))
             _lastSilent = Now;
+        if (replicas.Epoch > 0 && ExpectedSurvivors.Of([running], replicas).Count == 0)
+            _outlivedMajority.UnionWith(running.SelectMany(each => each.RunningShards, (owner, shard) => (owner, shard)));
         var owners = running.SelectMany(each => each.RunningShards, (owner, shard) => (owner, shard))
             .ToLookup(each => each.shard, each => each.owner, StringComparer.Ordinal);
         foreach (var shard in survivors.Take(1).SelectMany(each => each.ExpectedShards))
@@ -45,7 +48,8 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
             if (owners[shard].FirstOrDefault(survivors.Contains) is { } owner)
             {
                 _lastSeen[shard] = Now;
-                if (owners[shard].FirstOrDefault(other => other != owner && MustHaveYielded(other)) is { } second)
+                if (owners[shard].FirstOrDefault(other => other != owner && MustHaveYielded(other)) is { } second
+                    && !MayBeForgotten(owner, shard) && !MayBeForgotten(second, shard))
                     monitor.Report("shards", second.Name, $"and {owner.Name} both run the shard {shard}");
             }
             else if (Now > _due && Now > MoveDeadline(_lastSeen[shard]))
@@ -53,6 +57,9 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
                 monitor.Report("shards", $"the shard {shard}", $"has not run in the connected majority for {Now - _lastSeen[shard]:0.0} s");
             }
         }
+
+        bool MayBeForgotten(Incarnation owner, string shard) => survivors.Contains(owner) && _outlivedMajority.Contains((owner, shard))
+            && monitor.Faults.Waives(Exemption.LostAllocation, owner.Name);
 
         // Whether the other node must have stopped its shards by now. One that was paused or does not know of the majority cannot, and
         // fencing covers those cases.
