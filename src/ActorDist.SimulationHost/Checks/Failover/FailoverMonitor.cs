@@ -187,7 +187,7 @@ internal sealed class FailoverMonitor
         if (knowsItHasLost)
             _monitor.Checks.Add(EarlyStop);
         if (member.Isolated > _times.EarlyStop)
-            _monitor.Report(EarlyStop, member.Name, $"is still Up {_times.EarlyStop} s after it learned that it is on the losing side");
+            _monitor.Report("failover", member.Name, $"is still Up {_times.EarlyStop} s after it learned that it is on the losing side");
     }
 
     /// <summary>
