@@ -12,7 +12,7 @@ internal sealed class FailoverMonitor
 {
     public const string EarlyStop = "early-stop";
 
-    private const double Interval = 0.1;
+    private const double Interval = 0.1, GossipTime = 1;
 
     private static readonly string[] TimeoutSettings =
     [
@@ -80,6 +80,8 @@ internal sealed class FailoverMonitor
             if (!_latest[node].HasJoined && (_survivors.Count == 0 || ReachesMinority(_latest[node])))
                 _latest[node].LastNeeded = Now;
             _latest[node].NoteMembers();
+            if (_latest[node] is { HasJoined: true, JoinedAt: null } newcomer)
+                NoteJoin(newcomer);
         }
 
         if (_links.Sample(elapsed))
@@ -139,6 +141,14 @@ internal sealed class FailoverMonitor
         var aware = groups.FindAll(group =>
             ExpectedSurvivors.Of([group.FindAll(member => group.TrueForAll(other => other.HasMet(member)))], replicas).Count > 0);
         return ExpectedSurvivors.Of(aware.Count > 0 ? aware : groups, replicas);
+    }
+
+    /// <summary>Nodes that join at once are not yet members for each other's join gate, so a broken link keeps neither out.</summary>
+    private void NoteJoin(Incarnation newcomer)
+    {
+        foreach (var other in _latest.Values.Where(each => Now - each.JoinedAt < GossipTime && LinkWatch.IsSilent(each.Node, newcomer.Node)))
+            other.LastNeeded = newcomer.LastNeeded = Now;
+        newcomer.JoinedAt = Now;
     }
 
     private bool ReachesMinority(Incarnation newcomer) => _latest.Values.Except(_survivors)

@@ -37,6 +37,8 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 
     public bool HasJoined => _met.Count > 0;
 
+    public double? JoinedAt { get; set; }
+
     public Member Member => _cluster.SelfMember;
 
     public bool IsUp => Member.Status is MemberStatus.Up or MemberStatus.Leaving;
@@ -57,7 +59,7 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     /// <summary>The seconds for which it has stayed Up although it knows that it is on the losing side.</summary>
     public double Isolated { get; set; }
 
-    /// <summary>When it was last waiting to join a cluster without a majority. Such a cluster admits it despite a broken link.</summary>
+    /// <summary>When it could last be admitted despite a broken link: by a side without a majority, or with the other end.</summary>
     public double LastNeeded { get; set; } = double.MinValue;
 
     /// <summary>A node without a cloud has no converger region.</summary>

@@ -96,6 +96,7 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
     private double MoveDeadline(double lastSeen)
     {
         var interrupted = Math.Max(_lastSilent, _survivors.Max(each => monitor.Faults.Latest("reset", each.Name)) / 1e9);
-        return Math.Min(Math.Max(Math.Max(lastSeen, _lostAt ?? 0), interrupted) + FailoverTimes.ShardMove, lastSeen + times.Recovery - times.Silence);
+        var began = Math.Max(lastSeen, _lostAt ?? 0);
+        return Math.Min(Math.Max(began, interrupted) + FailoverTimes.ShardMove, lastSeen + times.Recovery - times.Silence);
     }
 }
