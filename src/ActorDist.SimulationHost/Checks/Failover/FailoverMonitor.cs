@@ -78,7 +78,7 @@ internal sealed class FailoverMonitor
             if (_latest.GetValueOrDefault(node) is not { IsAlive: true })
                 _latest[node] = new Incarnation(node, node.Services!);
             if (!_latest[node].HasJoined && (_survivors.Count == 0 || ReachesMinority(_latest[node])))
-                _latest[node].LastNeeded = Now;
+                _latest[node].GateLastOpen = Now;
             _latest[node].NoteMembers();
             if (_latest[node] is { HasJoined: true, JoinedAt: null } newcomer)
                 NoteJoin(newcomer);
@@ -147,7 +147,7 @@ internal sealed class FailoverMonitor
     private void NoteJoin(Incarnation newcomer)
     {
         foreach (var other in _latest.Values.Where(each => Now - each.JoinedAt < GossipTime && LinkWatch.IsSilent(each.Node, newcomer.Node)))
-            other.LastNeeded = newcomer.LastNeeded = Now;
+            other.GateLastOpen = newcomer.GateLastOpen = Now;
         newcomer.JoinedAt = Now;
     }
 
@@ -179,7 +179,7 @@ internal sealed class FailoverMonitor
         if (!mayRun)
             _monitor.Checks.Add("failover", isWaived);
         // For a node that was admitted behind a broken link, the fault begins with its join.
-        member.Overdue = mayRun || isWaived || Now < member.LastNeeded + _times.Silence ? 0 : member.Overdue + elapsed;
+        member.Overdue = mayRun || isWaived || Now < member.GateLastOpen + _times.Silence ? 0 : member.Overdue + elapsed;
         var limit = _times.Stop + (member.IsUp ? 0 : FailoverTimes.JoiningGrace);
         // The silence and the overdue time each count their first sample in full.
         if (member.Overdue > limit - _times.Silence + (2 * Interval))
@@ -193,10 +193,10 @@ internal sealed class FailoverMonitor
         var knowsItHasLost = member is { Overdue: > 0, IsUp: true } && survivors.Count > 0
             && (survivors.TrueForAll(each => !_links.AreConnected(member, each) && member.Suspects(each))
                 || (member.MemberCount == members.Count && member.KnowsExactly(broken)));
-        member.Isolated = knowsItHasLost ? member.Isolated + elapsed : 0;
+        member.KnownLosingFor = knowsItHasLost ? member.KnownLosingFor + elapsed : 0;
         if (knowsItHasLost)
             _monitor.Checks.Add(EarlyStop);
-        if (member.Isolated > _times.EarlyStop)
+        if (member.KnownLosingFor > _times.EarlyStop)
             _monitor.Report("failover", member.Name, $"is still Up {_times.EarlyStop} s after it learned that it is on the losing side");
     }
 

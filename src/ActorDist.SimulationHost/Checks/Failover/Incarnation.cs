@@ -57,10 +57,10 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     public double Overdue { get; set; }
 
     /// <summary>The seconds for which it has stayed Up although it knows that it is on the losing side.</summary>
-    public double Isolated { get; set; }
+    public double KnownLosingFor { get; set; }
 
-    /// <summary>When it could last be admitted despite a broken link: by a side without a majority, or with the other end.</summary>
-    public double LastNeeded { get; set; } = double.MinValue;
+    /// <summary>The last time that the join gate allowed it in despite a broken link. Its deadline counts from then.</summary>
+    public double GateLastOpen { get; set; } = double.MinValue;
 
     /// <summary>A node without a cloud has no converger region.</summary>
     public IEnumerable<string> ExpectedShards =>
