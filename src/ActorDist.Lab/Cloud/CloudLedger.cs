@@ -118,7 +118,7 @@ internal sealed partial class CloudLedger : IDisposable
         var number = Insert(group, name, token, epoch, label, launch, trouble);
         if (trouble.Twice)
         {
-            Insert(group, name, token + Twin, epoch, label, launch, trouble);
+            RecordFault(group, IdOf(Insert(group, name, token + Twin, epoch, label, launch, trouble)), "twice");
         }
 
         return new CloudReply(StatusCodes.Status201Created, One("WHERE number = $a", number));
@@ -137,6 +137,7 @@ internal sealed partial class CloudLedger : IDisposable
 
         if (trouble.HalfDeleted)
         {
+            RecordFault(group, id, "half-deleted");
             return SetStatus(id, "ERROR") is { StatusCode: StatusCodes.Status200OK } ? new CloudReply(StatusCodes.Status204NoContent, null) : NoServer(id);
         }
 
@@ -190,6 +191,13 @@ internal sealed partial class CloudLedger : IDisposable
     /// <summary>Simulates an operator deleting a server in the cloud's console, which bypasses fencing.</summary>
     public CloudReply DeleteByOperator(string id) =>
         One("WHERE number = $a", NumberOf(id)) is { } server ? Remove(server.Group, id, epoch: 0, "by the operator") : NoServer(id);
+
+    /// <summary>Records that an injected fault hit a server of the group, so that a checker can tell its effect from the owner's.</summary>
+    public void RecordFault(string group, string id, string kind)
+    {
+        if (One($"WHERE number = $a AND grp = $b AND {Living}", NumberOf(id), group) is not null)
+            Record(Now(), "faulted", id, group, "", epoch: 0, kind);
+    }
 
     /// <summary>Sets a server's status, to simulate a hardware failure.</summary>
     public CloudReply SetStatus(string id, string status)
@@ -338,6 +346,7 @@ internal sealed partial class CloudLedger : IDisposable
         if (trouble.ListedLate > TimeSpan.Zero)
         {
             _late[number] = new LateChange(group, now + (long)trouble.ListedLate.TotalMilliseconds, Before: null);
+            RecordFault(group, IdOf(number), "listed-late");
         }
 
         return number;

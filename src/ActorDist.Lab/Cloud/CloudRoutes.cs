@@ -181,7 +181,12 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
 
         if (trouble.Refused is { } status)
         {
-            await AnswerAsync(context, CloudReply.Error(status, "RefusedError", "Rejected by an injected fault. Nothing was done."));
+            await ExecuteAsync(context, ledger =>
+            {
+                if (context.Request.RouteValues["id"] is string id)
+                    ledger.RecordFault(group, id, "refused");
+                return CloudReply.Error(status, "RefusedError", "Rejected by an injected fault. Nothing was done.");
+            });
             return;
         }
 

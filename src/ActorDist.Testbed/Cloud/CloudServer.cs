@@ -28,7 +28,7 @@ internal sealed record CloudNode(string Balancer, string Server, int Port, strin
 /// <summary>The cloud's record of one performed or rejected call.</summary>
 /// <param name="Seq">Its number, from 1 without a gap.</param>
 /// <param name="At">When, UTC.</param>
-/// <param name="Action">created, deleted, disowned, attached, draining, detached, fenced, or refused.</param>
+/// <param name="Action">created, deleted, disowned, attached, draining, detached, fenced, refused, or faulted.</param>
 /// <param name="Server">The server, if any.</param>
 /// <param name="Group">The group.</param>
 /// <param name="Token">The client token of a creation.</param>

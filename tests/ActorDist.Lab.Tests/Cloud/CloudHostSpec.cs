@@ -131,6 +131,23 @@ public sealed class CloudHostSpec : IAsyncLifetime
         Assert.Single(await ListAsync());
     }
 
+    [Theory]
+    [InlineData("twice", "create", "srv-000002")]
+    [InlineData("listed-late", "create", "srv-000001")]
+    [InlineData("half-deleted", "delete", "srv-000001")]
+    [InlineData("refused", "delete", "srv-000001")]
+    public async Task Should_record_the_server_that_a_fault_hit(string kind, string operation, string server)
+    {
+        await FaultAsync(new { kind, operation, times = 1, delay = "1s" });
+
+        await DeleteAsync((await CreateAsync("t1")).Text("id"));
+        await DeleteAsync((await CreateAsync("t2")).Text("id"));
+
+        var entries = (await SendAsync(HttpMethod.Get, "v1/ledger")).Body!["entries"]!.AsArray();
+        var hit = Assert.Single(entries, entry => (string?)entry!["action"] is "faulted")!;
+        Assert.Equal((server, kind), ((string?)hit["server"], (string?)hit["detail"]));
+    }
+
     [Fact]
     public async Task Should_lose_a_reply_on_demand_after_doing_it()
     {

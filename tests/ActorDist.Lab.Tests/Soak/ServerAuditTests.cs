@@ -35,6 +35,19 @@ public sealed class ServerAuditTests
     }
 
     [Fact]
+    public void A_cloud_fault_excuses_only_the_server_that_it_hit_and_only_until_that_serves()
+    {
+        var twin = new ServerLife("twin", 3.5) { Deleted = 4 };
+        var (early, late) = (twin with { Id = "early" }, new ServerLife("late", 6) { Deleted = 7 });
+
+        Assert.Equal("stray server", Broken([Leaves(Old), Young, twin with { Faults = [3.5] }]));
+        Assert.Equal("surplus", Broken([Leaves(Old), Young, twin with { Faults = [3.8] }]));
+        Assert.Equal("surplus", Broken([Leaves(Old), Young, twin with { Faults = [3.5] }, early]));
+        Assert.Equal("stray server", Broken([Old with { Draining = 30 }, Young with { Faults = [5.9] }, late], until: 9));
+        Assert.Equal("surplus", Broken([Old with { Draining = 30 }, Young with { Faults = [3] }, late], until: 9));
+    }
+
+    [Fact]
     public void A_server_drains_until_its_connections_close()
     {
         Assert.Equal("draining", Broken([Old with { Detached = 10, Deleted = 11 }, Young]));
@@ -64,12 +77,14 @@ public sealed class ServerAuditTests
 
     private static ServerLife Leaves(ServerLife server) => server with { Draining = 8, Detached = 10, Deleted = 11 };
 
-    private static string Broken(ServerLife[] servers, params GroupCall[] calls)
+    private static string Broken(ServerLife[] servers, params GroupCall[] calls) => Broken(servers, double.MaxValue, calls);
+
+    private static string Broken(ServerLife[] servers, double until, params GroupCall[] calls)
     {
         var audit = new ServerAudit(
             [At(5, new Read(2, IsConverged: true)), At(20, new Read(1, IsConverged: true)), .. calls],
             new CloudFacts(servers) { Drains = true, Connections = [("old", 7, 9)] });
-        return string.Join(
-            ' ', audit.Run((_, _) => (1, 2)).Where(each => !each.Holds).Select(each => each.Rule).Distinct(StringComparer.Ordinal));
+        var broken = audit.Run((_, _) => (1, 2)).Where(each => !each.Holds && each.At < until);
+        return string.Join(' ', broken.Select(each => each.Exemption?.Name ?? each.Rule).Distinct(StringComparer.Ordinal));
     }
 }

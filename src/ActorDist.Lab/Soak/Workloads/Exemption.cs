@@ -95,6 +95,12 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     /// <summary>A shard's allocation is in the memory of a majority. If that crashes, the next coordinator may not know the owner.</summary>
     public static Exemption LostAllocation { get; } = new("lost allocation", [], 0, Scope.Node);
 
+    /// <summary>
+    /// A group may replace a server that a cloud fault has duplicated, hidden or left behind. This covers that server until it is
+    /// deleted, or serves a converged group.
+    /// </summary>
+    public static Exemption StrayServer { get; } = new("stray server", [], 0, Scope.Node);
+
     /// <summary>A node must refuse to start on a damaged journal.</summary>
     public static Exemption RefusedStart { get; } = new("refused start", ["damaged-log"], 0, Scope.Node);
 

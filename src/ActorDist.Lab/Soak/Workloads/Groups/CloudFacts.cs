@@ -14,7 +14,4 @@ internal sealed record CloudFacts(IReadOnlyList<ServerLife> Servers)
 
     /// <summary>When servers had open connections.</summary>
     public IReadOnlyList<(string Server, double From, double To)> Connections { get; init; } = [];
-
-    /// <summary>One time for each server that an injected fault may duplicate, hide or keep from being deleted.</summary>
-    public IReadOnlyList<double> Strays { get; init; } = [];
 }

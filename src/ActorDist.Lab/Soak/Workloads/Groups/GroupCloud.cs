@@ -12,8 +12,8 @@ internal sealed class GroupCloud(WorkloadPlace place, GroupTenant tenant)
 
     private readonly CloudClient _cloud = place.Cloud!.Client;
     private readonly ConcurrentQueue<(string Server, double From, double To)> _connections = new();
-    private readonly List<(double At, CloudFault Fault)> _faults = [];
     private Task _connected = Task.CompletedTask;
+    private bool _mayBeStuck;
 
     private string Key => $"{tenant.Name}/{tenant.GroupId}";
 
@@ -22,7 +22,7 @@ internal sealed class GroupCloud(WorkloadPlace place, GroupTenant tenant)
         var kind = Kinds[random.Next(Kinds.Length)];
         var operation = CloudFault.OperationOf(kind) ?? CloudFault.Operations[random.Next(CloudFault.Operations.Count)];
         var fault = new CloudFault(kind, operation, Key, random.Next(1, 3), $"{random.Next(100, 3000)}ms", Limit: random.Next(1, 3));
-        _faults.Add((tenant.Now, fault));
+        _mayBeStuck |= kind is "stuck";
         await _cloud.AddFaultAsync(fault, CancellationToken.None);
         return fault;
     }
@@ -49,11 +49,6 @@ internal sealed class GroupCloud(WorkloadPlace place, GroupTenant tenant)
             IsNewestFirst = tenant.Order is "newest-first",
             Owned = ledger is [var first, ..] ? (first.At - tenant.Origin).TotalSeconds : double.PositiveInfinity,
             Connections = [.. _connections],
-            Strays =
-            [
-                .. _faults.Where(each => each.Fault.Kind is "twice" or "listed-late" or "refused" or "half-deleted")
-                    .SelectMany(each => Enumerable.Repeat(each.At, each.Fault.Times!.Value)),
-            ],
         };
     }
 
@@ -63,8 +58,7 @@ internal sealed class GroupCloud(WorkloadPlace place, GroupTenant tenant)
         var idle = (await _cloud.ServersAsync(Key, CancellationToken.None))
             .FirstOrDefault(server => server is not { Status: "ACTIVE", Nodes: [{ Condition: "ENABLED" }] });
         // The build timeout is an hour, so the cloud's operator ends a build that a fault has stalled.
-        var mayBeStuck = _faults.Exists(each => each.Fault.Kind is "stuck");
-        if (idle is { Status: "BUILD" } && idle.Created < DateTimeOffset.UtcNow - LongestBuild && mayBeStuck)
+        if (idle is { Status: "BUILD" } && idle.Created < DateTimeOffset.UtcNow - LongestBuild && _mayBeStuck)
             await _cloud.FailBuildAsync(idle.Id, CancellationToken.None);
         return idle is null ? null : $"{idle.Id} is {idle.Status} and does not serve";
     }

@@ -106,8 +106,9 @@ internal sealed class GroupLifecycle
             _script.GiveUp();
         foreach (var comparison in audit.Run(search.Sizes))
         {
-            counts.Add($"group {comparison.Rule}");
-            _script.Require(comparison.Holds, comparison.Otherwise, comparison.At);
+            var isWaived = comparison is { Holds: false, Exemption: { } exemption } && _place.Faults.Waives(exemption);
+            counts.Add($"group {comparison.Rule}", isWaived);
+            _script.Require(comparison.Holds || isWaived, comparison.Otherwise, comparison.At);
         }
     }
 

@@ -107,9 +107,12 @@ internal sealed class ServerAudit(IReadOnlyList<GroupCall> calls, CloudFacts clo
         {
             var at = server.Created;
             // The replacement of a server that drains does not wait for it.
-            var count = _servers.Count(each => each.Created <= at && each.Gone > at && each.Draining > to + Rounding);
-            var isNeeded = count <= size.Most + cloud.Strays.Count(since => since <= at + Rounding);
-            yield return new("surplus", at, isNeeded, $"{server.Id} makes {count} servers, but the size was at most {size.Most}");
+            var counted = _servers.Where(each => each.Created <= at && each.Gone > at && each.Draining > to + Rounding).ToList();
+            var count = counted.Count;
+            yield return new("surplus", at, count <= size.Most, $"{server.Id} makes {count} servers, but the size was at most {size.Most}")
+            {
+                Exemption = counted.Count(each => !IsStray(each, at)) <= size.Most ? Exemption.StrayServer : null,
+            };
             var ports = Values(All<Launch>().Select(each => (each.Operation.Port, each.Call)), CloudFacts.FirstPort, from, at);
             if (server.Port is { } port)
                 yield return new("launch", at, ports.Contains(port), $"{server.Id} has the outdated launch configuration of port {port}");
@@ -128,6 +131,9 @@ internal sealed class ServerAudit(IReadOnlyList<GroupCall> calls, CloudFacts clo
 
         bool IsInside(double at) => at > first.End + Rounding && at < last.Call - Rounding;
     }
+
+    private bool IsStray(ServerLife server, double at) => server.Faults.Any(fault => fault <= at + Rounding && !All<Read>().Any(each =>
+        each.Operation.IsConverged && fault < each.Call.Call && each.Call.End < at && server.ServesThroughout(each.Call.Call, each.Call.End)));
 
     private IEnumerable<(T Operation, GroupCall Call)> All<T>()
         where T : GroupOperation =>
@@ -151,5 +157,9 @@ internal sealed class ServerAudit(IReadOnlyList<GroupCall> calls, CloudFacts clo
     }
 
     /// <summary>One application of a rule. <paramref name="Otherwise"/> describes the violation if it does not hold.</summary>
-    public sealed record Comparison(string Rule, double At, bool Holds, string Otherwise);
+    public sealed record Comparison(string Rule, double At, bool Holds, string Otherwise)
+    {
+        /// <summary>The exemption that covers it if it does not hold.</summary>
+        public Exemption? Exemption { get; init; }
+    }
 }

@@ -20,6 +20,9 @@ internal sealed record ServerLife(string Id, double Created)
 
     public int? Port { get; init; }
 
+    /// <summary>When a cloud fault duplicated it, hid it, or kept a call from changing it.</summary>
+    public IReadOnlyList<double> Faults { get; init; } = [];
+
     public double Gone => Math.Min(Deleted, Disowned);
 
     /// <summary>When it stopped serving the group.</summary>
@@ -48,6 +51,7 @@ internal sealed record ServerLife(string Id, double Created)
         "detached" => this with { Detached = at },
         "deleted" => this with { Deleted = at },
         "disowned" => this with { Disowned = at },
+        "faulted" => this with { Faults = [.. Faults, at] },
         _ => this,
     };
 }
