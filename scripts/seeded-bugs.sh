@@ -34,12 +34,13 @@ while (($#)); do
   shift
 done
 
-declare -A edited tests promises
+declare -A edited tests projects promises built
 bugs=()
 while IFS= read -r line; do
   case $line in
     'bug '*) name=${line#bug } name=${name%%:*} bugs+=("$name") ;;
-    'by '*Tests) tests[$name]=${line#by } ;;
+    'by '*Tests) tests[$name]=${line#by } projects[$name]=ActorDist.Core.Tests ;;
+    'by '*Spec) tests[$name]=${line#by } projects[$name]=ActorDist.Cluster.Tests ;;
     'breaks '*) promises[$name]=${line#breaks } ;;
     'in '*) file=src/ActorDist.${line#in } ;;
     '- '*) old=${line#- } ;;
@@ -85,13 +86,14 @@ done
 
 # Runs the tests of the bug $1 while the bug $2 is on.
 run_tests() {
-  ACTORDIST_SIMULATION_BUG=$2 artifacts/bin/ActorDist.Core.Tests/release/ActorDist.Core.Tests \
+  ACTORDIST_SIMULATION_BUG=$2 "artifacts/bin/${projects[$1]}/release/${projects[$1]}" \
     --filter-class "*.${tests[$1]}" --filter-not-trait tier=full >"runs/$2.log" 2>&1
 }
 
-((${#tested[@]} == 0)) || scripts/build-lab.sh --check tests/ActorDist.Core.Tests
 TIMEFORMAT=%1U
 for name in "${tested[@]}"; do
+  [[ -n ${built[${projects[$name]}]:-} ]] || scripts/build-lab.sh --check "tests/${projects[$name]}"
+  built[${projects[$name]}]=1
   run_tests "$name" none || { echo "${tests[$name]} fails without a bug. See $copy/runs/none.log." && exit 3; }
   status=0
   seconds=$({ time run_tests "$name" "$name"; } 2>&1) || status=$?

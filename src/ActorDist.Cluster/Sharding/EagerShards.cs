@@ -8,6 +8,7 @@ public static class EagerShards
 {
     /// <summary>
     /// Allocates every shard once the cluster has formed, and again after a member is removed. No entity is started.
+    /// After a removal, it also stops a shard on this node that the coordinator has allocated to another one.
     /// Call it once per type on every node, after starting the region. The region must not be restricted to a role.
     /// </summary>
     /// <param name="system">The node's actor system.</param>
@@ -18,6 +19,7 @@ public static class EagerShards
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
         string[] shards = [.. Enumerable.Range(0, count).Select(shard => shard.ToString(CultureInfo.InvariantCulture))];
         system.ActorOf(ShardAllocator.Props(typeName, shards), $"shard-allocator-{Uri.EscapeDataString(typeName)}");
+        system.ActorOf(StrayShardStopper.Props(typeName), $"stray-shard-stopper-{Uri.EscapeDataString(typeName)}");
         LocalRegions.Of(system).ShardIds[typeName] = shards;
     }
 }

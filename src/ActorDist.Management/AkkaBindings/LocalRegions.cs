@@ -39,6 +39,11 @@ internal sealed class LocalRegions(ExtendedActorSystem system) : IExtension
 
     public static LocalRegions Of(ActorSystem system) => system.WithExtension<LocalRegions, Provider>();
 
+    /// <summary>The IDs of the shards whose actors exist here, whatever the coordinator believes.</summary>
+    public IEnumerable<string> RunningShards(string type) =>
+        ((system.SystemGuardian.GetChild([GuardianName, Uri.EscapeDataString(type)]) as ActorRefWithCell)?.Children ?? [])
+            .Select(shard => Uri.UnescapeDataString(shard.Path.Name));
+
     /// <summary>The path of a region on any member.</summary>
     public string PathAt(Address member, string type) => $"{member}{GuardianPath}/{Uri.EscapeDataString(type)}";
 

@@ -34,6 +34,7 @@ public sealed class AkkaInternalsSpec
     [InlineData("GetShardHome")]
     [InlineData("get_DataEnvelope")]
     [InlineData("Reachable")]
+    [InlineData("BeginHandOff")]
     [InlineData("GossipTick")]
     [InlineData("DeltaPropagationTick")]
     [InlineData("WriteAck")]
@@ -50,6 +51,7 @@ public sealed class AkkaInternalsSpec
     {
         MonotonicDowningProvider.CheckAkka();
         ShardAllocator.Props("type", ["0"]);
+        StrayShardStopper.Props("type");
         new AkkaConfigurationBuilder(new ServiceCollection(), "system").AddNodeStorage(storage: null!).AddCrdts();
         return MembershipRegistration.CanHurry(NoLogger.Instance);
     }

@@ -14,7 +14,7 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
 
     /// <summary>Conditions that the lab causes or observes, and that count as faults.</summary>
     public const string Downed = "downed", ClockError = "clock-error", OtherReplicas = "other-replicas", OtherTimeouts = "other-timeouts",
-        Disaster = "disaster", NoReserve = "no-reserve";
+        Disaster = "disaster", NoReserve = "no-reserve", OutlivedMajority = "outlived-majority";
 
     /// <summary>The seconds after which a node may itself resend a scaling request, or forward a put to a second primary.</summary>
     public const double EarliestResend = 0.1, ForwardTimeout = 0.2;
@@ -92,8 +92,11 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     /// <summary>After SIGTERM, a node finishes its requests as an ordinary member, so a peer may still yield to it.</summary>
     public static Exemption DrainingPeer { get; } = new("draining peer", ["stop", "replace"], 0, Scope.Peer);
 
-    /// <summary>A shard's allocation is in the memory of a majority. If that crashes, the next coordinator may not know the owner.</summary>
-    public static Exemption LostAllocation { get; } = new("lost allocation", [], 0, Scope.Node);
+    /// <summary>
+    /// A shard's allocation is in the memory of a majority. If that crashes, the next coordinator may start the shards of a remaining
+    /// node elsewhere. That node must stop them by the failover's deadline.
+    /// </summary>
+    public static Exemption LostAllocation { get; } = new("lost allocation", [OutlivedMajority], 60, Scope.Node);
 
     /// <summary>
     /// A group may replace a server that a cloud fault has duplicated, hidden or left behind. This covers that server until it is

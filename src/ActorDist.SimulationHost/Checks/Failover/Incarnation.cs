@@ -77,6 +77,13 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 
     public bool HasMet(Incarnation other) => _met.Contains(other._cluster.SelfUniqueAddress);
 
+    /// <summary>Whether most of the members that it has seen come Up are not among these.</summary>
+    public bool HasOutlivedMajority(IEnumerable<Incarnation> running)
+    {
+        var members = _cluster.State.Members.Where(member => member.Status is not (MemberStatus.Joining or MemberStatus.WeaklyUp)).ToList();
+        return 2 * members.Count(member => !running.Any(other => other._cluster.SelfUniqueAddress.Equals(member.UniqueAddress))) > members.Count;
+    }
+
     public bool Suspects(Incarnation other) =>
         _cluster.State.Unreachable.Any(member => member.UniqueAddress.Equals(other._cluster.SelfUniqueAddress));
 

@@ -11,8 +11,8 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
     private const double ProbeInterval = 1, AnswerSeconds = 10;
 
     private readonly Dictionary<string, double> _lastSeen = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, double> _sharedSince = new(StringComparer.Ordinal);
     private readonly Dictionary<Incarnation, double> _lastPaused = [];
-    private readonly HashSet<(Incarnation Owner, string Shard)> _outlivedMajority = [];
     private List<Incarnation> _survivors = [];
     private double _due, _lastSilent;
     private double? _lostAt;
@@ -38,8 +38,8 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
             _lastPaused[paused] = Now;
         if (survivors.Exists(a => survivors.Exists(b => a != b && LinkWatch.IsSilent(a.Node, b.Node))))
             _lastSilent = Now;
-        if (replicas.Epoch > 0 && ExpectedSurvivors.Of([running], replicas).Count == 0)
-            _outlivedMajority.UnionWith(running.SelectMany(each => each.RunningShards, (owner, shard) => (owner, shard)));
+        foreach (var each in running.Where(each => each.HasOutlivedMajority(running)))
+            monitor.Faults.Begin(Exemption.OutlivedMajority, each.Name).Dispose();
         var owners = running.SelectMany(each => each.RunningShards, (owner, shard) => (owner, shard))
             .ToLookup(each => each.shard, each => each.owner, StringComparer.Ordinal);
         foreach (var shard in survivors.Take(1).SelectMany(each => each.ExpectedShards))
@@ -48,8 +48,9 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
             if (owners[shard].FirstOrDefault(survivors.Contains) is { } owner)
             {
                 _lastSeen[shard] = Now;
-                if (owners[shard].FirstOrDefault(other => other != owner && MustHaveYielded(other)) is { } second
-                    && !MayBeForgotten(owner, shard) && !MayBeForgotten(second, shard))
+                if (owners[shard].FirstOrDefault(other => other != owner && MustHaveYielded(other)) is not { } second)
+                    _sharedSince.Remove(shard);
+                else if (!MayStillShare(shard, owner, second))
                     monitor.Report("shards", second.Name, $"and {owner.Name} both run the shard {shard}");
             }
             else if (Now > _due && Now > MoveDeadline(_lastSeen[shard]))
@@ -57,9 +58,6 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
                 monitor.Report("shards", $"the shard {shard}", $"has not run in the connected majority for {Now - _lastSeen[shard]:0.0} s");
             }
         }
-
-        bool MayBeForgotten(Incarnation owner, string shard) => survivors.Contains(owner) && _outlivedMajority.Contains((owner, shard))
-            && monitor.Faults.Waives(Exemption.LostAllocation, owner.Name);
 
         // Whether the other node must have stopped its shards by now. One that was paused or does not know of the majority cannot, and
         // fencing covers those cases.
@@ -87,6 +85,13 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
         bool MustServe() => !IsSuspended && run.CurrentPhase is "faults" or "outage"
             && _survivors.Exists(each => each.Node == node && each.IsUp)
             && !_survivors.Exists(each => monitor.Faults.Waives(Exemption.StalledDisk, each.Name));
+    }
+
+    private bool MayStillShare(string shard, params Incarnation[] owners)
+    {
+        _sharedSince.TryAdd(shard, Now);
+        return Now <= Math.Max(_due, MoveDeadline(_sharedSince[shard]))
+            && owners.Where(_survivors.Contains).Any(owner => monitor.Faults.Waives(Exemption.LostAllocation, owner.Name));
     }
 
     /// <summary>
