@@ -250,6 +250,7 @@ internal sealed class Scenario
             ("blackout", _plan.EndsWithBlackout, () => BlackoutCheck.RunAsync(_nodes, _disks, _faults)),
             ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run, _checks).RunAsync(_faults)),
             ("replicas", true, () => ReplicaCheck.RunAsync(replicas)),
+            ("owners", true, _monitor.Failover.AwaitSingleOwnersAsync),
             ("retention", _plan.ShortRetention, async () => await new LeakCheck(replicas, _faults).RunAsync() is { } leak ? $"leak: {leak}" : null),
             ("recover", _plan.RecoverFrom is not null, () => disaster.RecoverAsync(_nodes[NodeSpec.NumberOf(_plan.RecoverFrom!) - 1])),
             ("restore", _backups.Point is not null && _plan.Faults.Any(fault => fault.Nemesis.Name is "backup"), () => disaster.RestoreAsync(_backups)),

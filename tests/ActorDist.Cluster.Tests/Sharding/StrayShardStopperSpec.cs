@@ -31,6 +31,8 @@ public sealed class StrayShardStopperSpec
         Assert.NotEqual(await FindEntityAsync(nodes.First), await FindEntityAsync(nodes.Second));
 
         await JoinAndLeaveAsync(nodes.First);
+        // The coordinator restarts after a backoff, so it misses the first questions.
+        nodes.First.ActorSelection("/system/sharding/itemCoordinator/singleton/coordinator").Tell(PoisonPill.Instance);
 
         await Eventually.HoldsAsync(() => both.Sum(system => Shards(system).Length) == 20);
         Assert.Equal(homes, Array.ConvertAll(both, Shards));

@@ -94,7 +94,7 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
 
     /// <summary>
     /// A shard's allocation is in the memory of a majority. If that crashes, the next coordinator may start the shards of a remaining
-    /// node elsewhere. That node must stop them by the failover's deadline.
+    /// node elsewhere. That node must stop them within the time for a shard's move.
     /// </summary>
     public static Exemption LostAllocation { get; } = new("lost allocation", [OutlivedMajority], 60, Scope.Node);
 

@@ -60,6 +60,14 @@ internal sealed class FailoverMonitor
         }
     }
 
+    /// <summary>Keeps a run from ending while a shard has a second owner. Returns the violation, or null.</summary>
+    public async Task<string?> AwaitSingleOwnersAsync()
+    {
+        for (var due = Now + _times.Recovery; _shards.HasSecondOwner && Now < due;)
+            await MachineFaults.SleepAsync(Interval);
+        return _shards.HasSecondOwner ? "shards: a shard still has two owners at the end of the run" : null;
+    }
+
     /// <summary>Whether the node's current process is allowed to exit, because of SIGTERM or the failover rule.</summary>
     public bool MayStop(SimulatedNode node) => node.IsTerminating
         || (_latest.GetValueOrDefault(node) is { } last && last.Start == node.Starts && last.Excluded >= _times.Tolerance);

@@ -14,16 +14,18 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
     private readonly Dictionary<string, double> _sharedSince = new(StringComparer.Ordinal);
     private readonly Dictionary<Incarnation, double> _lastPaused = [];
     private List<Incarnation> _survivors = [];
-    private double _due, _lastSilent;
+    private double _due, _lastFailover, _lastSilent;
     private double? _lostAt;
     private int _remaining;
 
     public bool IsSuspended { get; set; }
 
+    public bool HasSecondOwner => _sharedSince.Count > 0;
+
     private double Now => run.Now / 1e9;
 
     /// <summary>Suspends the deadlines for a failover that begins now.</summary>
-    public void Allow(double seconds) => _due = Math.Max(_due, Now + seconds);
+    public void Allow(double seconds) => (_due, _lastFailover) = (Math.Max(_due, Now + seconds), Now);
 
     public void Sample(List<Incarnation> running, List<Incarnation> survivors, Configuration replicas)
     {
@@ -45,12 +47,14 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
         foreach (var shard in survivors.Take(1).SelectMany(each => each.ExpectedShards))
         {
             _lastSeen.TryAdd(shard, Now);
+            var sharedSince = _sharedSince.Remove(shard, out var since) ? since : Now;
             if (owners[shard].FirstOrDefault(survivors.Contains) is { } owner)
             {
                 _lastSeen[shard] = Now;
                 if (owners[shard].FirstOrDefault(other => other != owner && MustHaveYielded(other)) is not { } second)
-                    _sharedSince.Remove(shard);
-                else if (!MayStillShare(shard, owner, second))
+                    continue;
+                _sharedSince[shard] = sharedSince;
+                if (!MayStillShare(sharedSince, owner, second))
                     monitor.Report("shards", second.Name, $"and {owner.Name} both run the shard {shard}");
             }
             else if (Now > _due && Now > MoveDeadline(_lastSeen[shard]))
@@ -87,12 +91,10 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
             && !_survivors.Exists(each => monitor.Faults.Waives(Exemption.StalledDisk, each.Name));
     }
 
-    private bool MayStillShare(string shard, params Incarnation[] owners)
-    {
-        _sharedSince.TryAdd(shard, Now);
-        return Now <= Math.Max(_due, MoveDeadline(_sharedSince[shard]))
-            && owners.Where(_survivors.Contains).Any(owner => monitor.Faults.Waives(Exemption.LostAllocation, owner.Name));
-    }
+    /// <summary>The coordinator has just started the shard, so only a later failover can keep it from answering the first owner.</summary>
+    private bool MayStillShare(double since, params Incarnation[] owners) =>
+        (Now <= MoveDeadline(since) || (_lastFailover >= since && Now <= _due))
+        && owners.Where(_survivors.Contains).Any(owner => monitor.Faults.Waives(Exemption.LostAllocation, owner.Name));
 
     /// <summary>
     /// A move needs messages between the survivors, so its time counts from their last interruption or loss of a member. The limit for a

@@ -20,7 +20,7 @@ internal sealed record ServerLife(string Id, double Created)
 
     public int? Port { get; init; }
 
-    /// <summary>When a cloud fault duplicated it, hid it, or kept a call from changing it.</summary>
+    /// <summary>When a cloud fault duplicated it, hid it, or kept a call from removing it.</summary>
     public IReadOnlyList<double> Faults { get; init; } = [];
 
     public double Gone => Math.Min(Deleted, Disowned);
