@@ -6,13 +6,17 @@ namespace ActorDist.Cluster.Remoting;
 
 /// <summary>Fails the attempts to connect whose success Akka.Remote would mishandle. Thread-safe.</summary>
 /// <remarks>
-/// Akka holds back a peer's inbound connections while its own writer is connecting to that peer. This can go wrong in two ways.
+/// Akka holds back a peer's inbound connections until its own writer knows that peer's UID. This can go wrong in two ways.
 /// <para>After a quarantine, two writers can connect to the same address. If only the first fails, Akka unregisters the second, and
 /// never reads the connections that wait for it.</para>
 /// <para>If the peer restarts meanwhile, Akka takes the waiting connection of the dead process for the newer one, and quarantines the
 /// running process.</para>
 /// </remarks>
-internal sealed class ConnectionAttempts
+/// <param name="isIdentified">
+/// Whether the writer knows the UID. Its attempt must then not fail needlessly: Akka would forget the sequence numbers of system messages,
+/// and the peer would quarantine this node.
+/// </param>
+internal sealed class ConnectionAttempts(Func<Address, bool> isIdentified)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<Address, Task> _latest = [];
@@ -35,7 +39,7 @@ internal sealed class ConnectionAttempts
             await pending;
             var connection = await connect(peer);
             // A transport does not know which peer an inbound connection is from. A needless failure costs one retry.
-            if (Volatile.Read(ref _newestClosed) <= openedBefore)
+            if (Volatile.Read(ref _newestClosed) <= openedBefore || isIdentified(peer))
                 return connection;
             connection.Disassociate("a peer may have restarted", NoLogger.Instance);
             throw new InvalidAssociationException($"The connection to {peer} will be retried, because a peer may have restarted meanwhile");

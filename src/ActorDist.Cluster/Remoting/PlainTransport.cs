@@ -12,12 +12,13 @@ namespace ActorDist.Cluster.Remoting;
 /// </remarks>
 internal sealed class PlainTransport : Transport
 {
-    private readonly ConnectionAttempts _attempts = new();
+    private readonly ConnectionAttempts _attempts;
     private readonly Transport _tcp;
 
     /// <summary>Called by Akka.</summary>
     public PlainTransport(ActorSystem system, Config config)
     {
+        _attempts = new ConnectionAttempts(IdentifiedPeers.Start(system).Contains);
         _tcp = AkkaTcp.Create(system, config);
         (System, Config, SchemeIdentifier, MaximumPayloadBytes) = (system, config, _tcp.SchemeIdentifier, _tcp.MaximumPayloadBytes);
     }

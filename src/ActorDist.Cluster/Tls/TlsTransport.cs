@@ -24,7 +24,7 @@ public sealed class TlsTransport : AkkaTransport
 
     private readonly ConcurrentDictionary<TlsAssociation, byte> _associations = new(ReferenceEqualityComparer.Instance);
     private readonly CancellationTokenSource _closing = new();
-    private readonly ConnectionAttempts _attempts = new();
+    private readonly ConnectionAttempts _attempts;
     private readonly TlsSetup _tls;
     private readonly ILoggingAdapter _log;
     private readonly TimeSpan _patience;
@@ -45,6 +45,7 @@ public sealed class TlsTransport : AkkaTransport
         MaximumPayloadBytes = config.Size("maximum-frame-size");
         _patience = config.Time("connection-timeout");
         _log = Logging.GetLogger(system, typeof(TlsTransport));
+        _attempts = new ConnectionAttempts(IdentifiedPeers.Start(system).Contains);
         _strangers = new RepeatedFault(TimeProvider.System);
     }
 

@@ -10,7 +10,7 @@ public sealed class ConnectionAttemptsTests
 {
     private static readonly Address Peer = new("akka.tcp", "test", "127.0.0.1", 1), Other = Peer.WithPort(2);
 
-    private readonly ConnectionAttempts _attempts = new();
+    private readonly ConnectionAttempts _attempts = new(isIdentified: Other.Equals);
     private readonly TaskCompletionSource<AssociationHandle> _first = new();
     private readonly List<Address> _connected = [];
 
@@ -46,14 +46,15 @@ public sealed class ConnectionAttemptsTests
     [InlineData("connect close", false)]
     [InlineData("message connect message close", false)]
     [InlineData("message close connect", false)]
+    [InlineData("reconnect message close", false)]
     public async Task An_attempt_fails_only_if_a_peer_came_and_went_during_it(string steps, bool fails)
     {
         var (inbound, outbound) = (_attempts.Watch(new ActorHandleEventListener(ActorRefs.Nobody)), new Connection());
         var attempt = Task.CompletedTask;
         foreach (var step in steps.Split(' '))
         {
-            if (step is "connect")
-                attempt = _attempts.ConnectAsync(Peer, _ => _first.Task);
+            if (step is "connect" or "reconnect")
+                attempt = _attempts.ConnectAsync(step is "connect" ? Peer : Other, _ => _first.Task);
             else
                 inbound.Notify(step is "message" ? new InboundPayload(ByteString.Empty) : new Disassociated(DisassociateInfo.Unknown));
         }

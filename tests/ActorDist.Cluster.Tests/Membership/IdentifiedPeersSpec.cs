@@ -1,0 +1,32 @@
+using ActorDist.Cluster.Remoting;
+using Akka.Actor;
+using Akka.Configuration;
+using Akka.Remote;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Membership;
+
+public sealed class IdentifiedPeersSpec
+{
+    private static readonly Config Settings = """
+        akka.actor.provider = remote
+        akka.loglevel = OFF
+        akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 }
+        """;
+
+    [Fact]
+    public async Task A_peer_is_identified_from_the_handshake_of_the_own_writer_until_its_quarantine()
+    {
+        using var caller = (ExtendedActorSystem)ActorSystem.Create("test", Settings);
+        using var callee = (ExtendedActorSystem)ActorSystem.Create("test", Settings);
+        var (ofCaller, ofCallee, address) = (IdentifiedPeers.Start(caller), IdentifiedPeers.Start(callee), callee.Provider.DefaultAddress);
+        Assert.False(ofCaller.Contains(address));
+
+        await caller.ActorSelection($"{address}/user").ResolveOne(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken);
+
+        Assert.True(ofCaller.Contains(address.WithProtocol("tcp")));
+        Assert.False(ofCallee.Contains(caller.Provider.DefaultAddress));
+        ((IRemoteActorRefProvider)caller.Provider).Quarantine(address, AddressUidExtension.Uid(callee));
+        await Eventually.HoldsAsync(() => !ofCaller.Contains(address));
+    }
+}
