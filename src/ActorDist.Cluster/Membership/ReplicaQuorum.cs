@@ -16,6 +16,8 @@ internal sealed class ReplicaQuorum(Configuration replicas, IReadOnlyDictionary<
 
     public Configuration Replicas => replicas;
 
+    public bool KnowsDiskOf(Akka.Cluster.Member member) => disks.ContainsKey(member.UniqueAddress);
+
     /// <summary>
     /// Returns a member's replica ID. If a broken link prevents its announcement, assumes the replica with the same name.
     /// </summary>

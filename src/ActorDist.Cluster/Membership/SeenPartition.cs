@@ -44,7 +44,7 @@ internal sealed class SeenPartition(List<Member> members, int self, PartitionVie
         var byAddress = members.OrderBy(member => member.Address, Member.AddressOrdering).ToList();
         var described = members.ConvertAll(member => new PartitionMember(
             quorum?.LikelyDiskOf(member) ?? default, PhaseOf(member), byAddress.IndexOf(member), IsHeard(member.UniqueAddress),
-            IsLeaving: member.Status is MemberStatus.Leaving));
+            IsLeaving: member.Status is MemberStatus.Leaving, IsIntroduced: quorum?.KnowsDiskOf(member) is true));
         return new SeenPartition(members, IndexOf(own), new PartitionView(described, quorum?.Replicas ?? Configuration.None, reports));
 
         int IndexOf(UniqueAddress address) => members.FindIndex(member => member.UniqueAddress.Equals(address));
@@ -52,6 +52,9 @@ internal sealed class SeenPartition(List<Member> members, int self, PartitionVie
         bool IsHeard(UniqueAddress other) =>
             other.Equals(own) || (detector.IsMonitoring(other.Address) && detector.IsAvailable(other.Address));
     }
+
+    /// <inheritdoc cref="PartitionView.ForEarlyStop"/>
+    public SeenPartition ForEarlyStop() => new(members, self, view.ForEarlyStop(self));
 
     /// <summary>The broken links and their consequence, for logs and health reports.</summary>
     public string Describe()

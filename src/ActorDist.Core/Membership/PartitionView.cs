@@ -36,6 +36,18 @@ internal sealed class PartitionView(
         return HasReplicaMajority(best) ? best : Best([.. candidates.Where(index => !silent.Contains(index) || members[index].IsHeard)]);
     }
 
+    /// <summary>
+    /// The view by which an Up member decides to stop early. It does not rely on a joining replica that it knows only from gossip, because
+    /// the failure detector needs so long for a new member that the other side would take over first.
+    /// </summary>
+    public PartitionView ForEarlyStop(int self)
+    {
+        var unproven = All.Where(index => members[index] is { Phase: MemberPhase.Joining, IsIntroduced: false } && ReplicaIndex(index) >= 0);
+        return IsUp(self) && unproven.Any() && Survivors().Contains(self)
+            ? new PartitionView(members, replicas, reports.Concat(unproven.Select(index => (self, index))).ToHashSet())
+            : this;
+    }
+
     public bool HasReplicaMajority(IEnumerable<int> group) =>
         replicas.IsMajority(group.Select(ReplicaIndex).Where(index => index >= 0).Aggregate(0u, (votes, index) => votes | 1u << index));
 
@@ -105,7 +117,9 @@ internal sealed class PartitionView(
 /// <param name="AddressOrder">Its place in the order of addresses.</param>
 /// <param name="IsHeard">Whether it is this node, or answers this node's heartbeats.</param>
 /// <param name="IsLeaving">Whether it has announced its shutdown.</param>
-internal sealed record PartitionMember(ReplicaId Disk, MemberPhase Phase, int AddressOrder, bool IsHeard, bool IsLeaving = false);
+/// <param name="IsIntroduced">Whether it has described itself to this node directly.</param>
+internal sealed record PartitionMember(
+    ReplicaId Disk, MemberPhase Phase, int AddressOrder, bool IsHeard, bool IsLeaving = false, bool IsIntroduced = true);
 
 internal enum MemberPhase
 {

@@ -92,10 +92,24 @@ public sealed class PartitionViewTests
     public void A_link_is_named_once_both_ends_report_it() =>
         Assert.Equal([(1, 2)], View(3, 0b111, [(0, 1), (1, 2), (2, 1)], self: 0).ConfirmedLinks);
 
-    private static PartitionView View(int count, int replicas, HashSet<(int, int)> reports, int self, MemberPhase youngest = MemberPhase.Up)
+    [Theory]
+    [InlineData(3, true, true)]
+    [InlineData(3, false, false)]
+    [InlineData(5, false, true)]
+    public void A_member_stops_early_if_it_needs_a_joining_replica_that_has_not_reached_it(int count, bool isIntroduced, bool continues)
+    {
+        var view = View(count, replicas: (1 << count) - 1, [(0, 1)], self: 0, MemberPhase.Joining, isIntroduced);
+
+        Assert.Contains(0, view.Survivors());
+        Assert.Equal(continues, view.ForEarlyStop(0).Survivors().Contains(0));
+    }
+
+    private static PartitionView View(
+        int count, int replicas, HashSet<(int, int)> reports, int self, MemberPhase youngest = MemberPhase.Up, bool isIntroduced = true)
     {
         var members = Enumerable.Range(0, count).Select(node => new PartitionMember(
-            Disk(node), node == count - 1 ? youngest : MemberPhase.Up, AddressOrder: node, IsHeard: !reports.Contains((self, node))));
+            Disk(node), node == count - 1 ? youngest : MemberPhase.Up, AddressOrder: node, IsHeard: !reports.Contains((self, node)),
+            IsIntroduced: isIntroduced));
         var set = replicas == 0 ? Configuration.None
             : Configuration.Stable(1, Nodes(replicas).Select(node => new Member(Disk(node), $"n{node}")));
         return new PartitionView([.. members], set, reports);

@@ -69,7 +69,7 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
 
     private string? CheckLinks(bool isJoining, TimeSpan now)
     {
-        var partition = SeenPartition.Of(_cluster);
+        var partition = SeenPartition.Of(_cluster)?.ForEarlyStop();
         // Akka announces a shutdown only after the shard hand-off, which a broken link stalls. The link's other end must know in time.
         var isStopping = CoordinatedShutdown.Get(Context.System).ShutdownReason is not null;
         if (isStopping && partition is { HasConfirmedLinks: true } && _cluster.SelfMember.Status is MemberStatus.Up)
