@@ -4,11 +4,11 @@ using Akka.Remote;
 
 namespace ActorDist.Cluster.Remoting;
 
-/// <summary>The peers whose UID Akka's writer knows. The writer keeps it across lost connections, until an attempt fails.</summary>
+/// <summary>The peers whose UID Akka's outbound endpoint knows. It outlives a lost connection, but not a failed attempt.</summary>
 /// <remarks>It has no mailbox, so it is up to date before Akka's next attempt to connect.</remarks>
 internal sealed class IdentifiedPeers(ExtendedActorSystem system) : MinimalActorRef
 {
-    private readonly ConcurrentDictionary<(string? Host, int? Port), bool> _peers = new();
+    private readonly ConcurrentDictionary<(string? Host, int? Port), ICell> _endpoints = new();
 
     public override ActorPath Path { get; } = system.Provider.TempPath();
 
@@ -17,20 +17,22 @@ internal sealed class IdentifiedPeers(ExtendedActorSystem system) : MinimalActor
     public static IdentifiedPeers Start(ActorSystem system)
     {
         var peers = new IdentifiedPeers((ExtendedActorSystem)system);
-        system.EventStream.Subscribe(peers, typeof(RemotingLifecycleEvent));
+        system.EventStream.Subscribe(peers, typeof(AssociatedEvent));
         return peers;
     }
 
     /// <summary>Ignores the protocol, because a transport sees addresses without Akka's prefix.</summary>
-    public bool Contains(Address peer) => _peers.ContainsKey((peer.Host, peer.Port));
+    public bool Contains(Address peer) => _endpoints.GetValueOrDefault((peer.Host, peer.Port)) is { IsTerminated: false };
 
     protected override void TellInternal(object message, IActorRef sender)
     {
-        if (message is AssociatedEvent { IsInbound: false, RemoteAddress: var peer })
-            _peers[(peer.Host, peer.Port)] = true;
-        else if (message is AssociationErrorEvent { IsInbound: false, RemoteAddress: var failed })
-            _peers.TryRemove((failed.Host, failed.Port), out _);
-        else if (message is QuarantinedEvent { Address: var quarantined })
-            _peers.TryRemove((quarantined.Host, quarantined.Port), out _);
+        // The writer of one connection publishes this event. Its parent keeps the UID.
+        if (message is AssociatedEvent { IsInbound: false, RemoteAddress: var peer }
+            && sender is IInternalActorRef { Parent: ActorRefWithCell endpoint })
+        {
+            foreach (var stopped in _endpoints.Where(each => each.Value.IsTerminated))
+                _endpoints.TryRemove(stopped);
+            _endpoints[(peer.Host, peer.Port)] = endpoint.Underlying;
+        }
     }
 }

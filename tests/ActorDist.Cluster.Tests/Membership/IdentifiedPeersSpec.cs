@@ -14,8 +14,10 @@ public sealed class IdentifiedPeersSpec
         akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 }
         """;
 
-    [Fact]
-    public async Task A_peer_is_identified_from_the_handshake_of_the_own_writer_until_its_quarantine()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_peer_is_identified_from_the_handshake_of_the_own_writer_until_its_shutdown_or_quarantine(bool shutsDown)
     {
         using var caller = (ExtendedActorSystem)ActorSystem.Create("test", Settings);
         using var callee = (ExtendedActorSystem)ActorSystem.Create("test", Settings);
@@ -26,7 +28,10 @@ public sealed class IdentifiedPeersSpec
 
         Assert.True(ofCaller.Contains(address.WithProtocol("tcp")));
         Assert.False(ofCallee.Contains(caller.Provider.DefaultAddress));
-        ((IRemoteActorRefProvider)caller.Provider).Quarantine(address, AddressUidExtension.Uid(callee));
+        if (shutsDown)
+            await callee.Terminate();
+        else
+            ((IRemoteActorRefProvider)caller.Provider).Quarantine(address, AddressUidExtension.Uid(callee));
         await Eventually.HoldsAsync(() => !ofCaller.Contains(address));
     }
 }
