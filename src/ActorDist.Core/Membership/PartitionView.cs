@@ -38,12 +38,14 @@ internal sealed class PartitionView(
 
     /// <summary>
     /// The view by which an Up member decides to stop early. It does not rely on a joining replica that it knows only from gossip, because
-    /// the failure detector needs so long for a new member that the other side would take over first.
+    /// the failure detector needs so long for a new member that the other side would take over first. The ends of a confirmed link
+    /// must keep the same view, or each could yield to the other.
     /// </summary>
     public PartitionView ForEarlyStop(int self)
     {
-        var unproven = All.Where(index => members[index] is { Phase: MemberPhase.Joining, IsIntroduced: false } && ReplicaIndex(index) >= 0);
-        return IsUp(self) && unproven.Any() && Survivors().Contains(self)
+        var unproven = All
+            .Where(index => members[index] is { Phase: MemberPhase.Joining, IsIntroduced: false } && ReplicaIndex(index) >= 0);
+        return IsUp(self) && unproven.Any() && !ConfirmedLinks.Any() && Survivors().Contains(self)
             ? new PartitionView(members, replicas, reports.Concat(unproven.Select(index => (self, index))).ToHashSet())
             : this;
     }

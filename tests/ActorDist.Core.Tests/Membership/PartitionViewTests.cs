@@ -104,6 +104,10 @@ public sealed class PartitionViewTests
         Assert.Equal(continues, view.ForEarlyStop(0).Survivors().Contains(0));
     }
 
+    [Fact]
+    public void A_late_introduction_does_not_stop_both_ends_of_a_broken_link() => Assert.Equal(
+        [0, 2], View(3, 0b111, [(0, 1), (1, 0)], self: 0, MemberPhase.Joining, isIntroduced: false).ForEarlyStop(0).Survivors());
+
     private static PartitionView View(
         int count, int replicas, HashSet<(int, int)> reports, int self, MemberPhase youngest = MemberPhase.Up, bool isIntroduced = true)
     {
