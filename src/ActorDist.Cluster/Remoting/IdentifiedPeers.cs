@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using Akka.Remote;
 
@@ -6,6 +7,7 @@ namespace ActorDist.Cluster.Remoting;
 
 /// <summary>The peers whose UID Akka's outbound endpoint knows. It outlives a lost connection, but not a failed attempt.</summary>
 /// <remarks>It has no mailbox, so it is up to date before Akka's next attempt to connect.</remarks>
+[SuppressMessage("Design", "MA0097", Justification = "The ordering is inherited from Akka's actor references.")]
 internal sealed class IdentifiedPeers(ExtendedActorSystem system) : MinimalActorRef
 {
     private readonly ConcurrentDictionary<(string? Host, int? Port), ICell> _endpoints = new();
