@@ -32,6 +32,12 @@ public sealed class IdentifiedPeersSpec
             await callee.Terminate();
         else
             ((IRemoteActorRefProvider)caller.Provider).Quarantine(address, AddressUidExtension.Uid(callee));
-        await Eventually.HoldsAsync(() => !ofCaller.Contains(address));
+        await Eventually.HoldsAsync(() =>
+        {
+            // If the notice of the shutdown is lost, the endpoint lives until its next attempt fails.
+            if (shutsDown)
+                caller.ActorSelection($"{address}/user").Tell("heartbeat");
+            return !ofCaller.Contains(address);
+        });
     }
 }
