@@ -20,6 +20,8 @@ public static class MembershipRegistration
             "membership", [typeof(NodeDirectory.IMessage), typeof(EvidenceMessages.IMessage)], system => new MembershipSerializer(system))
         .WithActors((system, _) =>
         {
+            if (AskPaths.MakeUnique(system) is { } error)
+                system.Log.Warning("{0}", error);
             if (Akka.Cluster.Cluster.Get(system).Settings.DowningProviderType == typeof(MonotonicDowningProvider))
                 MonotonicDowningProvider.CheckAkka();
             system.ActorOf(NodeDirectory.Keeper.Props(directory), NodeDirectory.Keeper.Name);

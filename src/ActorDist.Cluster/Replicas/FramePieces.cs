@@ -31,6 +31,9 @@ internal sealed class FramePieces
     public static int MessageLimit(ActorSystem system) =>
         (int)(system.Settings.Config.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size", null) ?? PieceBytes) - EnvelopeBytes;
 
+    /// <summary>Random, so that the pieces of a restarted sender cannot complete a frame that its previous process began.</summary>
+    internal static long FirstNumber() => Random.Shared.NextInt64(long.MaxValue / 2);
+
     /// <summary>The parts of a frame.</summary>
     /// <param name="from">The sender.</param>
     /// <param name="number">The sender's number of the frame.</param>

@@ -13,7 +13,7 @@ internal sealed class AkkaQuorumChannel(ActorSystem system, NodeDirectory direct
     private readonly ReplicaPeers _peers = new(system, directory, QuorumChannelActor.Name);
     private readonly ILoggingAdapter _log = Logging.GetLogger(system, typeof(AkkaQuorumChannel));
     private readonly int _pieceBytes = Math.Min(FramePieces.PieceBytes, FramePieces.MessageLimit(system));
-    private long _frames;
+    private long _frames = FramePieces.FirstNumber();
 
     /// <inheritdoc/>
     public void Send(ReplicaId to, Schema.Frame frame)

@@ -11,7 +11,7 @@ internal sealed class AkkaReplicaChannel(ActorSystem system, NodeDirectory direc
 {
     private readonly ReplicaPeers _peers = new(system, directory, ReplicaChannelActor.Name);
     private readonly int _limit = FramePieces.MessageLimit(system);
-    private long _frames;
+    private long _frames = FramePieces.FirstNumber();
 
     /// <inheritdoc/>
     public void Send(ReplicaId to, Schema.Frame frame)
