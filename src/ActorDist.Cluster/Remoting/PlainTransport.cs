@@ -1,6 +1,8 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Faults.AkkaBindings;
 using Akka.Actor;
 using Akka.Configuration;
+using Akka.Event;
 using Akka.Remote.Transport;
 
 namespace ActorDist.Cluster.Remoting;
@@ -34,13 +36,16 @@ internal sealed class PlainTransport : Transport
     }
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress) =>
-        new ObservedConnection(await _attempts.ConnectAsync(remoteAddress, _tcp.Associate), reader => new Reader(reader));
+        new ObservedConnection(await _attempts.ConnectAsync(remoteAddress, OpenAsync), reader => new Reader(reader));
 
     public override bool IsResponsibleFor(Address remote) => _tcp.IsResponsibleFor(remote);
 
     public override Task<bool> Shutdown() => _tcp.Shutdown();
 
     public override Task<bool> ManagementCommand(object message) => _tcp.ManagementCommand(message);
+
+    private Task<AssociationHandle> OpenAsync(Address peer) => HedgedConnect.OpenAsync(
+        () => _tcp.Associate(peer), surplus => surplus.Disassociate("another attempt was faster", NoLogger.Instance), HedgedConnect.Interval);
 
     private sealed class Inbound(IAssociationEventListener listener, ConnectionAttempts attempts) : IAssociationEventListener
     {

@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Remoting;
 using Akka.Actor;
@@ -81,7 +82,8 @@ public sealed class TlsTransport : AkkaTransport
         try
         {
             var host = remoteAddress.Host!.Trim('[', ']');
-            socket = await ConnectAsync(host, remoteAddress.Port!.Value, patience.Token);
+            socket = await HedgedConnect.OpenAsync(
+                () => ConnectAsync(host, remoteAddress.Port!.Value, patience.Token), surplus => surplus.Dispose(), HedgedConnect.Interval);
             string? refusal = null;
             var stream = new SslStream(new NetworkStream(socket, ownsSocket: true));
             try
@@ -115,6 +117,11 @@ public sealed class TlsTransport : AkkaTransport
         {
             socket?.Dispose();
             throw;
+        }
+        finally
+        {
+            // Ends the attempts that were overtaken.
+            await patience.CancelAsync();
         }
     }
 

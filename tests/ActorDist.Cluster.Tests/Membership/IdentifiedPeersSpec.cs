@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Remoting;
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote;

@@ -3,10 +3,13 @@ using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using Akka.Remote;
 
-namespace ActorDist.Cluster.Remoting;
+namespace ActorDist.Cluster.AkkaBindings;
 
-/// <summary>The peers whose UID Akka's outbound endpoint knows. It outlives a lost connection, but not a failed attempt.</summary>
-/// <remarks>It has no mailbox, so it is up to date before Akka's next attempt to connect.</remarks>
+/// <summary>The peers whose UID Akka's outbound endpoint knows.</summary>
+/// <remarks>
+/// An endpoint survives a lost connection, and stops when an attempt to connect fails. This subscriber has no mailbox, so it is up to
+/// date before Akka's next attempt.
+/// </remarks>
 [SuppressMessage("Design", "MA0097", Justification = "The ordering is inherited from Akka's actor references.")]
 internal sealed class IdentifiedPeers(ExtendedActorSystem system) : MinimalActorRef
 {
