@@ -11,6 +11,9 @@ namespace ActorDist.Cluster.Registers.Rejoining;
 /// </summary>
 internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory directory)
 {
+    /// <summary>Two rounds of questions, in milliseconds. A link that broke since an older answer would not stop a repeated join.</summary>
+    private const long AnswerLifetime = 1_000;
+
     private readonly Dictionary<Address, long> _answered = [];
     private readonly Dictionary<Address, IReadOnlyList<Address>> _required = [];
     private long? _servingHeardAt;
@@ -47,7 +50,7 @@ internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory direc
     /// <summary>Describes the connections that are still missing before this node may join through the member, or returns null.</summary>
     public string? Waits(Address through, long now) => _required.GetValueOrDefault(through, [])
         .Where(member => !member.Equals(cluster.SelfAddress))
-        .Where(member => !_answered.TryGetValue(member, out var at) || now - at > Core.Consensus.Rejoining.Fresh)
+        .Where(member => !_answered.TryGetValue(member, out var at) || now - at > AnswerLifetime)
         .Select(member => $"{member.Host}:{member.Port}").ToList() is [_, ..] silent
         ? $"a connection to {string.Join(", ", silent)}, because a node must reach every member before it joins"
         : null;
