@@ -108,6 +108,21 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
     }
 
     [Fact]
+    public async Task A_dirty_group_that_no_member_follows_up_is_woken_when_a_node_joins()
+    {
+        var marker = await SweepAsync();
+        var orphan = await CreateAsync("a", servers: 1);
+        await SweepsAsync(marker);
+        Assert.Equal(0, Woken(orphan));
+
+        // A real newcomer gets a random port, and could become the leader.
+        var member = Membership(_nodes.Running.First(node => node != _leader)).SelfMember;
+        System.EventStream.Publish(new Akka.Cluster.ClusterEvent.MemberUp(member));
+
+        await Eventually.HoldsAsync(() => Woken(orphan) > 0);
+    }
+
+    [Fact]
     public async Task The_heal_walk_wakes_each_dirty_group_in_turn_no_faster_than_its_rate_and_begins_again_after_its_interval()
     {
         const int Rate = 1000;

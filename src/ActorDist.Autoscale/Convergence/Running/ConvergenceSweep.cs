@@ -11,8 +11,8 @@ namespace ActorDist.Autoscale.Convergence.Running;
 /// its shard moves.
 /// </summary>
 /// <remarks>
-/// Each node checks only its own <see cref="FollowUps"/>, so idle groups cost nothing. The leader scans all groups only after a member is
-/// removed or the leader changes. Two concurrent leaders merely send duplicate wakes.
+/// Each node checks only its own <see cref="FollowUps"/>, so idle groups cost nothing. The leader scans all groups only after a member
+/// joins or is removed, or the leader changes. Two concurrent leaders merely send duplicate wakes.
 /// </remarks>
 internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
 {
@@ -45,6 +45,8 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
             (_searched, _pause) = ("", FirstPause);
             return SweepAsync();
         });
+        // The node's previous process may have committed requests while it was outside this cluster. Its follow-ups ended with it.
+        Receive<ClusterEvent.MemberUp>(_ => _searched = "");
         Receive<ClusterEvent.CurrentClusterState>(_ => { });
     }
 
@@ -62,7 +64,7 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
     /// <inheritdoc />
     protected override void PreStart()
     {
-        _cluster.Subscribe(Self, typeof(ClusterEvent.MemberRemoved));
+        _cluster.Subscribe(Self, typeof(ClusterEvent.MemberRemoved), typeof(ClusterEvent.MemberUp));
         Timers.StartSingleTimer(Due.Sweep, Due.Sweep, _pause);
     }
 
