@@ -183,7 +183,7 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
         {
             await ExecuteAsync(context, ledger =>
             {
-                if (operation is not "attach" && context.Request.RouteValues["id"] is string id)
+                if (operation is "delete" or "disown" or "drain" or "detach" && context.Request.RouteValues["id"] is string id)
                     ledger.RecordFault(group, id, "refused");
                 return CloudReply.Error(status, "RefusedError", "Rejected by an injected fault. Nothing was done.");
             });

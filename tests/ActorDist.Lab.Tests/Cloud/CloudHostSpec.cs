@@ -148,6 +148,20 @@ public sealed class CloudHostSpec : IAsyncLifetime
         Assert.Equal((server, kind), ((string?)hit["server"], (string?)hit["detail"]));
     }
 
+    [Theory]
+    [InlineData("PUT", "v1/load-balancers/lb/nodes/srv-000001?port=80&condition=ENABLED&")]
+    [InlineData("POST", "v1/servers/srv-000001/adopt?")]
+    public async Task Should_not_record_a_refusal_that_leaves_no_surplus_server(string method, string route)
+    {
+        await CreateAsync("t1");
+        await FaultAsync(new { kind = "refused", operation = "any", times = 1 });
+
+        var reply = await SendAsync(new HttpMethod(method), $"{route}group=g&epoch=1");
+
+        Assert.Contains("RefusedError", $"{reply.Body}", StringComparison.Ordinal);
+        Assert.DoesNotContain("faulted", await ActionsAsync());
+    }
+
     [Fact]
     public async Task Should_lose_a_reply_on_demand_after_doing_it()
     {

@@ -132,6 +132,7 @@ internal sealed class ServerAudit(IReadOnlyList<GroupCall> calls, CloudFacts clo
         bool IsInside(double at) => at > first.End + Rounding && at < last.Call - Rounding;
     }
 
+    /// <summary>Whether a cloud fault hit the server, and no later read found the group converged with this server in service.</summary>
     private bool IsStray(ServerLife server, double at) => server.Faults.Any(fault => fault <= at + Rounding && !All<Read>().Any(each =>
         each.Operation.IsConverged && fault < each.Call.Call && each.Call.End < at && server.ServesThroughout(each.Call.Call, each.Call.End)));
 
