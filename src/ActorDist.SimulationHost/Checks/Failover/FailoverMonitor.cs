@@ -61,12 +61,10 @@ internal sealed class FailoverMonitor
     }
 
     /// <summary>Keeps a run from ending while a shard has a second owner. Returns the violation, or null.</summary>
-    public async Task<string?> AwaitSingleOwnersAsync()
-    {
-        for (var due = Now + _times.Recovery; _shards.HasSecondOwner && Now < due;)
-            await MachineFaults.SleepAsync(Interval);
-        return _shards.HasSecondOwner ? "shards: a shard still has two owners at the end of the run" : null;
-    }
+    public async Task<string?> AwaitSingleOwnersAsync() =>
+        await Polling.UntilAsync(() => !_shards.HasSecondOwner, TimeSpan.FromSeconds(_times.Recovery), CancellationToken.None)
+            ? null
+            : "shards: a shard still has two owners at the end of the run";
 
     /// <summary>Whether the node's current process is allowed to exit, because of SIGTERM or the failover rule.</summary>
     public bool MayStop(SimulatedNode node) => node.IsTerminating
@@ -86,7 +84,7 @@ internal sealed class FailoverMonitor
             if (_latest.GetValueOrDefault(node) is not { IsAlive: true })
                 _latest[node] = new Incarnation(node, node.Services!);
             if (!_latest[node].HasJoined && (_survivors.Count == 0 || ReachesMinority(_latest[node])))
-                _latest[node].GateLastOpen = Now;
+                _latest[node].DeadlineStart = Now;
             _latest[node].NoteMembers();
             if (_latest[node] is { HasJoined: true, JoinedAt: null } newcomer)
                 NoteJoin(newcomer);
@@ -108,6 +106,7 @@ internal sealed class FailoverMonitor
         var fastSurvivors = Choose(fastGroups, replicas);
         var stopping = _latest.Values.Where(each => each is { IsDraining: true, IsDowned: false });
         var withStopping = Choose(ExpectedSurvivors.Groups(members.Concat(stopping), _links.AreConnected), replicas);
+        NoteSuddenLosers(survivors);
         foreach (var each in running)
         {
             // Also compute the survivors for the replica set that this node knows, which is outdated if it was cut off during a replica
@@ -155,8 +154,20 @@ internal sealed class FailoverMonitor
     private void NoteJoin(Incarnation newcomer)
     {
         foreach (var other in _latest.Values.Where(each => Now - each.JoinedAt < GossipTime && LinkWatch.IsSilent(each.Node, newcomer.Node)))
-            other.GateLastOpen = newcomer.GateLastOpen = Now;
+            other.DeadlineStart = newcomer.DeadlineStart = Now;
         newcomer.JoinedAt = Now;
+    }
+
+    /// <summary>Starts the deadline of the nodes that lose their place without a preceding silence.</summary>
+    private void NoteSuddenLosers(List<Incarnation> survivors)
+    {
+        var hasCrash = _survivors.Exists(each => !each.IsAlive);
+        foreach (var loser in _survivors.Except(survivors))
+        {
+            var isDisplacedWhileJoining = !loser.IsUp && survivors.Except(_survivors).Any(returned => !returned.HasMet(loser));
+            if (hasCrash || isDisplacedWhileJoining)
+                loser.DeadlineStart = Now;
+        }
     }
 
     private bool ReachesMinority(Incarnation newcomer) => _latest.Values.Except(_survivors)
@@ -186,8 +197,8 @@ internal sealed class FailoverMonitor
             && (!HasDeadlines || (member.Node.Machine.IsPaused && _monitor.Faults.Waives(Exemption.PausedNode, member.Name)));
         if (!mayRun)
             _monitor.Checks.Add("failover", isWaived);
-        // For a node that was admitted behind a broken link, the fault begins with its join.
-        member.Overdue = mayRun || isWaived || Now < member.GateLastOpen + _times.Silence ? 0 : member.Overdue + elapsed;
+        // The overdue time starts one silence after the fault, which is when a cut link counts as broken.
+        member.Overdue = mayRun || isWaived || Now < member.DeadlineStart + _times.Silence ? 0 : member.Overdue + elapsed;
         var limit = _times.Stop + (member.IsUp ? 0 : FailoverTimes.JoiningGrace);
         // The silence and the overdue time each count their first sample in full.
         if (member.Overdue > limit - _times.Silence + (2 * Interval))

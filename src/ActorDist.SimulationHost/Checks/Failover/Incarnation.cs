@@ -59,8 +59,8 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     /// <summary>The seconds for which it has stayed Up although it knows that it is on the losing side.</summary>
     public double KnownLosingFor { get; set; }
 
-    /// <summary>The last time that the join gate allowed it in despite a broken link. Its deadline counts from then.</summary>
-    public double GateLastOpen { get; set; } = double.MinValue;
+    /// <summary>When its deadline starts, if not at a cut: at a peer's crash or return, or at its join behind a broken link.</summary>
+    public double DeadlineStart { get; set; } = double.MinValue;
 
     /// <summary>A node without a cloud has no converger region.</summary>
     public IEnumerable<string> ExpectedShards =>
@@ -77,7 +77,7 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 
     public bool HasMet(Incarnation other) => _met.Contains(other._cluster.SelfUniqueAddress);
 
-    /// <summary>Whether most of the members that it has seen come Up are not among these.</summary>
+    /// <summary>Whether a majority of the members in its view no longer run. Joining members are not counted.</summary>
     public bool HasOutlivedMajority(IEnumerable<Incarnation> running)
     {
         var members = _cluster.State.Members.Where(member => member.Status is not (MemberStatus.Joining or MemberStatus.WeaklyUp)).ToList();
