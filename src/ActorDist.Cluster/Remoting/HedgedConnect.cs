@@ -2,7 +2,7 @@ namespace ActorDist.Cluster.Remoting;
 
 /// <summary>Opens a TCP connection within about a second of the peer becoming reachable.</summary>
 /// <remarks>
-/// TCP repeats a lost SYN after 1, 3, 7 and 15 s. Akka does not read a peer's messages while it connects to that peer, so the later gaps
+/// TCP repeats a lost SYN with exponential backoff. Akka does not read a peer's messages while it connects to that peer, so long gaps
 /// look like a broken link. A shorter timeout is no remedy: after a failed attempt, Akka forgets its undelivered system messages.
 /// </remarks>
 internal static class HedgedConnect
@@ -14,13 +14,14 @@ internal static class HedgedConnect
     /// <param name="connect">Starts one attempt, which must have its own timeout.</param>
     /// <param name="close">Closes a surplus connection.</param>
     /// <param name="interval">The time between two attempts.</param>
-    public static async Task<T> OpenAsync<T>(Func<Task<T>> connect, Action<T> close, TimeSpan interval)
+    /// <param name="stop">Ends the adding of attempts. After a shutdown of Akka's transport, the original one may never end.</param>
+    public static async Task<T> OpenAsync<T>(Func<Task<T>> connect, Action<T> close, TimeSpan interval, CancellationToken stop)
     {
         var outcome = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        for (var isOriginal = true; !outcome.Task.IsCompleted; isOriginal = false)
+        for (var isOriginal = true; isOriginal || !(outcome.Task.IsCompleted || stop.IsCancellationRequested); isOriginal = false)
         {
             _ = AttemptAsync(isOriginal);
-            await Task.WhenAny(outcome.Task, Task.Delay(interval));
+            await Task.WhenAny(outcome.Task, Task.Delay(interval, stop));
         }
 
         return await outcome.Task;

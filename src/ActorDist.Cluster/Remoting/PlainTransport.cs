@@ -14,6 +14,7 @@ namespace ActorDist.Cluster.Remoting;
 /// </remarks>
 internal sealed class PlainTransport : Transport
 {
+    private readonly CancellationTokenSource _closing = new();
     private readonly ConnectionAttempts _attempts;
     private readonly Transport _tcp;
 
@@ -40,12 +41,17 @@ internal sealed class PlainTransport : Transport
 
     public override bool IsResponsibleFor(Address remote) => _tcp.IsResponsibleFor(remote);
 
-    public override Task<bool> Shutdown() => _tcp.Shutdown();
+    public override Task<bool> Shutdown()
+    {
+        _closing.Cancel();
+        return _tcp.Shutdown();
+    }
 
     public override Task<bool> ManagementCommand(object message) => _tcp.ManagementCommand(message);
 
     private Task<AssociationHandle> OpenAsync(Address peer) => HedgedConnect.OpenAsync(
-        () => _tcp.Associate(peer), surplus => surplus.Disassociate("another attempt was faster", NoLogger.Instance), HedgedConnect.Interval);
+        () => _tcp.Associate(peer), surplus => surplus.Disassociate("another attempt was faster", NoLogger.Instance),
+        HedgedConnect.Interval, _closing.Token);
 
     private sealed class Inbound(IAssociationEventListener listener, ConnectionAttempts attempts) : IAssociationEventListener
     {

@@ -83,7 +83,8 @@ public sealed class TlsTransport : AkkaTransport
         {
             var host = remoteAddress.Host!.Trim('[', ']');
             socket = await HedgedConnect.OpenAsync(
-                () => ConnectAsync(host, remoteAddress.Port!.Value, patience.Token), surplus => surplus.Dispose(), HedgedConnect.Interval);
+                () => ConnectAsync(host, remoteAddress.Port!.Value, patience.Token), surplus => surplus.Dispose(),
+                HedgedConnect.Interval, patience.Token);
             string? refusal = null;
             var stream = new SslStream(new NetworkStream(socket, ownsSocket: true));
             try

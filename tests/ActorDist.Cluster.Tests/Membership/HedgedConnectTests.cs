@@ -31,9 +31,20 @@ public sealed class HedgedConnectTests
         Assert.Equal(1, _attempts);
     }
 
+    [Fact]
+    public async Task No_attempt_is_added_after_a_shutdown()
+    {
+        var opening = HedgedConnect.OpenAsync(
+            () => _attempts++ == 0 ? _stalled.Task : Task.FromResult("added"), _closed.SetResult, TimeSpan.Zero, new(canceled: true));
+
+        _stalled.SetResult("original");
+
+        Assert.Equal("original", await BoundedAsync(opening));
+    }
+
     private static Task<string> BoundedAsync(Task<string> task) =>
         task.WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken);
 
     private Task<string> OpenAsync(TimeSpan interval, params Task<string>[] attempts) =>
-        BoundedAsync(HedgedConnect.OpenAsync(() => attempts[_attempts++], _closed.SetResult, interval));
+        BoundedAsync(HedgedConnect.OpenAsync(() => attempts[_attempts++], _closed.SetResult, interval, CancellationToken.None));
 }
