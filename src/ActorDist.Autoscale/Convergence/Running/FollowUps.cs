@@ -4,7 +4,7 @@ namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>
 /// The groups that may need a wake because this node changed them or their owner stopped here. The queue is in memory only. If the node
-/// dies, the leader's full scan finds these groups.
+/// dies, the leader's full scan finds these groups. If it was no longer a member and never returns, reconciliation does.
 /// </summary>
 internal sealed class FollowUps
 {

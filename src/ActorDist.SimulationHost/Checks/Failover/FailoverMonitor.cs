@@ -158,14 +158,16 @@ internal sealed class FailoverMonitor
         newcomer.JoinedAt = Now;
     }
 
-    /// <summary>Starts the deadline of the nodes that lose their place without a preceding silence.</summary>
+    /// <summary>Starts the deadline of the nodes that lose their place because a peer has stopped or returned.</summary>
     private void NoteSuddenLosers(List<Incarnation> survivors)
     {
-        var hasCrash = _survivors.Exists(each => !each.IsAlive);
+        var stopped = _survivors.FindAll(each => !each.IsAlive);
         foreach (var loser in _survivors.Except(survivors))
         {
-            var isDisplacedWhileJoining = !loser.IsUp && survivors.Except(_survivors).Any(returned => !returned.HasMet(loser));
-            if (hasCrash || isDisplacedWhileJoining)
+            // If the loser was already cut off from the stopped peers, the cut starts its deadline.
+            if (stopped.Count > 0)
+                loser.DeadlineStart = Math.Max(loser.DeadlineStart, Now - stopped.Min(peer => _links.Silence(loser, peer)));
+            else if (!loser.IsUp && survivors.Except(_survivors).Any(returned => returned.IsUp && !returned.HasMet(loser)))
                 loser.DeadlineStart = Now;
         }
     }

@@ -31,8 +31,10 @@ internal sealed class LinkWatch(IReadOnlyList<SimulatedNode> nodes, FailoverTime
         return (there.Shaper ?? back.Shaper) is not null || (there.Delay + back.Delay).TotalSeconds >= times.Silence;
     }
 
+    public double Silence(Incarnation a, Incarnation b) => _silences.GetValueOrDefault((a.Node, b.Node));
+
     public bool IsPerfect(Incarnation a, Incarnation b) =>
-        _silences.GetValueOrDefault((a.Node, b.Node)) == 0 && Between(a.Node, b.Node) is { Delay.Ticks: 0, Shaper: null };
+        Silence(a, b) == 0 && Between(a.Node, b.Node) is { Delay.Ticks: 0, Shaper: null };
 
     /// <summary>Whether the link has too much latency for a shard to move in time.</summary>
     public static bool IsLagging(Incarnation a, Incarnation b) =>
