@@ -41,13 +41,9 @@ internal sealed class LongOutage : IClusterExperiment
 
         cluster.Run.Phase("one-away");
         await cluster.KillAsync("n3", cancellation);
-        // Wait for n3's removal before killing n1. Otherwise n2 would be a minority of three and shut down.
-        await ExperimentCluster.UntilAsync(
-            async token => (await Task.WhenAll(((string[])["n1", "n2"]).Select(name => cluster.Node(name).Client.MembersAsync(token)))).All(view => view.Member("n3") is null),
-            "n3 is no longer a member",
-            cancellation);
-        await cluster.KillAsync("n1", cancellation);
-        await cluster.StartAsync("n1", cancellation);
+        // The restart leaves an entry of n1 to prune. n2 restarts too, because it shuts down if it is alone for a few seconds.
+        await Task.WhenAll(cluster.KillAsync("n1", cancellation), cluster.KillAsync("n2", cancellation));
+        await Task.WhenAll(cluster.StartAsync("n1", cancellation), cluster.StartAsync("n2", cancellation));
         await ChangeAsync("n2", "orset", "colours", new CrdtAct("remove", "blue"), "majority");
         await UntilPrunedAsync(cluster, "n1", cancellation);
         await Task.Delay(Remembered + Remembered, cancellation);
