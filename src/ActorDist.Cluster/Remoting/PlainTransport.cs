@@ -1,4 +1,3 @@
-using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Faults.AkkaBindings;
 using Akka.Actor;
 using Akka.Configuration;

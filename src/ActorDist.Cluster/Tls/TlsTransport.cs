@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
-using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Remoting;
 using Akka.Actor;

@@ -1,4 +1,4 @@
-using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Remoting;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote;

@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using Akka.Remote;
 
-namespace ActorDist.Cluster.AkkaBindings;
+namespace ActorDist.Cluster.Remoting;
 
 /// <summary>The peers whose UID Akka's outbound endpoint knows.</summary>
 /// <remarks>
