@@ -24,7 +24,7 @@ public sealed class LateReplySpec
 
         await RunProcessAsync(replyPaths);
 
-        Assert.Equal(["current"], (await RunProcessAsync(replyPaths)).Distinct(StringComparer.Ordinal));
+        Assert.Equal("current", Assert.Single((await RunProcessAsync(replyPaths)).Distinct(StringComparer.Ordinal)));
     }
 
     /// <summary>Sends requests, and returns their answers. The replies for the paths of earlier processes arrive first.</summary>

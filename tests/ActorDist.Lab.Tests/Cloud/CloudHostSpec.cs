@@ -159,7 +159,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
         var reply = await SendAsync(new HttpMethod(method), $"{route}group=g&epoch=1");
 
         Assert.Contains("RefusedError", $"{reply.Body}", StringComparison.Ordinal);
-        Assert.DoesNotContain("faulted", await ActionsAsync());
+        Assert.DoesNotContain("faulted", await ActionsAsync(), StringComparer.Ordinal);
     }
 
     [Fact]
