@@ -4,7 +4,7 @@ namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>
 /// The groups that may need a wake because this node changed them or their owner stopped here. The queue is in memory only. If the node
-/// dies, the leader's full scan finds these groups. If it was no longer a member and never returns, reconciliation does.
+/// dies, the leader's full scan finds these groups. If the node was not a member and never returns, reconciliation finds them.
 /// </summary>
 internal sealed class FollowUps
 {

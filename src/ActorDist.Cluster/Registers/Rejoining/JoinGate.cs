@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Registers.Rejoining;
 /// </summary>
 internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory directory)
 {
-    /// <summary>Two rounds of questions, in milliseconds. A link that broke since an older answer would not stop a repeated join.</summary>
+    /// <summary>The milliseconds for which an answer counts as proof of a working link. A waiting node asks every 500 ms.</summary>
     private const long AnswerLifetime = 1_000;
 
     private readonly Dictionary<Address, long> _answered = [];

@@ -199,7 +199,7 @@ internal sealed class FailoverMonitor
             && (!HasDeadlines || (member.Node.Machine.IsPaused && _monitor.Faults.Waives(Exemption.PausedNode, member.Name)));
         if (!mayRun)
             _monitor.Checks.Add("failover", isWaived);
-        // The overdue time starts one silence after the fault, which is when a cut link counts as broken.
+        // A cut link counts as broken only after the silence timeout. The other faults get the same delay, so one limit fits all.
         member.Overdue = mayRun || isWaived || Now < member.DeadlineStart + _times.Silence ? 0 : member.Overdue + elapsed;
         var limit = _times.Stop + (member.IsUp ? 0 : FailoverTimes.JoiningGrace);
         // The silence and the overdue time each count their first sample in full.

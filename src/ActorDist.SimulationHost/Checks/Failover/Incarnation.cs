@@ -59,7 +59,7 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     /// <summary>The seconds for which it has stayed Up although it knows that it is on the losing side.</summary>
     public double KnownLosingFor { get; set; }
 
-    /// <summary>When its deadline starts, if not at a cut: at a peer's crash or return, or at its join behind a broken link.</summary>
+    /// <summary>Its deadline for stopping starts no earlier than this: a peer's crash or return, or its own join.</summary>
     public double DeadlineStart { get; set; } = double.MinValue;
 
     /// <summary>A node without a cloud has no converger region.</summary>
