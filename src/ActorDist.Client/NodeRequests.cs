@@ -100,7 +100,6 @@ internal sealed class NodeRequests : IDisposable
         var owner = requestId is null ? null : OwnerToTry(requestId);
         var (mayBeDone, node) = (false, owner ?? InPreferredOrder()[0]);
         RetrySchedule? retries = null;
-        int? ownersRejection = null;
         while (true)
         {
             using var request = Request(method, new Uri(node, route));
@@ -115,7 +114,7 @@ internal sealed class NodeRequests : IDisposable
             var reply = await _http.SendAsync(request, _options.Timeout, cancellation);
             var hint = reply.Headers.GetValueOrDefault(ShardOwners.Header);
             if (requestId is not null)
-                _owners.Learn(node, requestId, hint, Environment.TickCount64, reply.RetryAfter);
+                _owners.Learn(node, requestId, hint);
             if (repetition == Repetition.Named)
                 _keys.Learn(reply, began);
 
@@ -125,12 +124,8 @@ internal sealed class NodeRequests : IDisposable
             var isTooOld = repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
             // An address that gives no hint may be wrong, so the preferred node must confirm its rejection.
             var isUnconfirmed = followsHint && hint is null && !reply.IsDone;
-            if (isUnconfirmed)
-                ownersRejection = reply.Status;
             if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld && !isUnconfirmed)
             {
-                if (reply.Status == ownersRejection)
-                    _owners.Restore(owner!);
                 // Other operations stay on their node, because local CRDT reads depend on it.
                 if (!followsHint)
                     Prefer(node);
@@ -206,9 +201,27 @@ internal sealed class NodeRequests : IDisposable
     public void Dispose() => _http.Dispose();
 
     /// <summary>Null if the preferred node is as good, or if a silent owner would leave no time for a second attempt.</summary>
-    private Uri? OwnerToTry(string requestId) =>
-        _options.Timeout > TimeSpan.Zero && _options.Patience / 2 >= _options.Timeout
-        && _owners.Choose(requestId, Environment.TickCount64) is { } owner && owner != InPreferredOrder()[0] ? owner : null;
+    private Uri? OwnerToTry(string requestId)
+    {
+        if (_options.Timeout <= TimeSpan.Zero || _options.Patience / 2 < _options.Timeout)
+            return null;
+        if (_owners.Choose(requestId) is { } owner)
+            return owner == InPreferredOrder()[0] ? null : owner;
+        foreach (var node in _owners.TakeDueProbes(Environment.TickCount64))
+            _ = ProbeAsync(node);
+        return null;
+    }
+
+    /// <summary>Asks an address for its node's name. No request waits for this, because the address may be silent.</summary>
+    private async Task ProbeAsync(Uri node)
+    {
+        using var request = Request(HttpMethod.Get, new Uri(node, "cluster/members"));
+        var reply = await _http.SendAsync(request, ShardOwners.ProbeInterval, CancellationToken.None);
+        var self = (reply.Json["members"] as JsonArray)?.OfType<JsonObject>()
+            .FirstOrDefault(member => JsonNode.DeepEquals(member["node"], reply.Json["selfNode"]));
+        if (self?["name"] is { } name)
+            _owners.LearnName(node, name.ToString());
+    }
 
     private void Prefer(Uri node) => Volatile.Write(ref _preferred, Math.Max(Volatile.Read(ref _nodes).ToList().IndexOf(node), 0));
 

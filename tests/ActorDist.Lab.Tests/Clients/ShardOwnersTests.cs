@@ -12,57 +12,57 @@ public sealed class ShardOwnersTests
     [Fact]
     public void It_finds_the_owner_and_follows_a_move()
     {
-        Assert.Null(_owners.Choose("x", 0));
-        _owners.Learn(A, "x", "50 n2 n1", 0);
-        Assert.Equal(B, _owners.Choose("x", 0));
-        _owners.Learn(B, "x", "50 n1 n2", 0);
-        Assert.Equal(A, _owners.Choose("x", 0));
+        Assert.Null(_owners.Choose("x"));
+        _owners.Learn(A, "x", "50 n%C3%B6 n1");
+        Assert.Null(_owners.Choose("x"));
+        _owners.LearnName(B, "nö");
+        Assert.Equal(B, _owners.Choose("x"));
+        _owners.Learn(B, "x", "50 n1 n%C3%B6");
+        Assert.Equal(A, _owners.Choose("x"));
+    }
+
+    [Fact]
+    public void Each_shard_has_its_own_owner()
+    {
+        var ids = Enumerable.Range(0, 50).Select(number => $"order-{number}").ToLookup(id => RequestShard.Of(id, 3));
+        _owners.Learn(A, ids[0].First(), "3 n2 n1");
+        _owners.Learn(B, ids[1].First(), "3 n1 n2");
+
+        Assert.Equal([B, A, null], Enumerable.Range(0, 3).Select(shard => _owners.Choose(ids[shard].Last())));
     }
 
     [Fact]
     public void It_chooses_only_given_nodes()
     {
         foreach (var (node, name) in new[] { (A, "n1"), (B, "n2"), (C, "n3") })
-            _owners.Learn(node, "x", $"50 n3 {name}", 0);
+            _owners.Learn(node, "x", $"50 n3 {name}");
 
-        Assert.Null(_owners.Choose("x", 0));
+        Assert.Null(_owners.Choose("x"));
     }
 
     [Fact]
-    public void It_returns_to_a_busy_node_after_its_retry_time_or_its_next_answer()
+    public void After_the_first_hint_it_probes_unnamed_addresses_every_two_seconds()
     {
-        _owners.Learn(A, "x", "50 n2 n1", 0);
-        _owners.Learn(B, "x", hint: null, 0, TimeSpan.FromSeconds(1));
-        Assert.Equal((null, B), (_owners.Choose("x", 999), _owners.Choose("x", 1000)));
+        Assert.Empty(_owners.TakeDueProbes(0));
+        _owners.Learn(A, "x", "50 n2 n1");
 
-        _owners.Learn(B, "x", "50 n2 n2", 1);
-        Assert.Equal(B, _owners.Choose("x", 1));
-    }
-
-    [Fact]
-    public void It_doubles_the_pause_for_a_silent_address_up_to_ten_minutes()
-    {
-        _owners.Learn(A, "x", "50 n2 n1", 0);
-        var now = 0L;
-        foreach (var seconds in (int[])[30, 60, 120, 240, 480, 600, 600])
-        {
-            // Two concurrent attempts fail.
-            _owners.Learn(B, "x", hint: null, now);
-            _owners.Learn(B, "x", hint: null, now);
-            now += seconds * 1000;
-            Assert.Equal((null, B), (_owners.Choose("x", now - 1), _owners.Choose("x", now)));
-        }
+        Assert.Equal([B], _owners.TakeDueProbes(0));
+        Assert.Empty(_owners.TakeDueProbes(1999));
+        Assert.Equal([B], _owners.TakeDueProbes(2000));
     }
 
     [Theory]
     [InlineData(null)]
     [InlineData("0 n2 n2")]
     [InlineData("nonsense")]
-    public void It_avoids_a_node_without_a_hint_for_a_while(string? hint)
+    public void It_avoids_a_node_without_a_hint_until_that_answers_a_probe(string? hint)
     {
-        _owners.Learn(A, "x", "50 n2 n1", 0);
-        _owners.Learn(B, "x", hint, 0);
+        _owners.Learn(B, "x", "50 n2 n2");
+        _owners.Learn(B, "y", hint);
+        Assert.Contains(B, _owners.TakeDueProbes(0));
+        Assert.Null(_owners.Choose("x"));
 
-        Assert.Equal((null, B), (_owners.Choose("x", 29_999), _owners.Choose("x", 30_000)));
+        _owners.LearnName(B, "n2");
+        Assert.Equal(B, _owners.Choose("x"));
     }
 }

@@ -20,14 +20,22 @@ public sealed class OwnerRoutingSpec() : ClusterTest(RealCluster.Of(3, Downing.O
         using var http = new HttpClient { BaseAddress = owner.Spec.Http };
         var sent = 0;
 
-        // The owner is last in the list, so each of the others gets one request.
-        while (sent < 20)
+        // The owner is last in the list. The first node gets the requests until the owner has answered a probe.
+        await Eventually.HoldsAsync(async () =>
+        {
             await SubmitAsync();
-        await Eventually.HoldsAsync(async () => PutsIn(await http.GetStringAsync("metrics", Cancellation)) == sent - 2);
+            return await ReceivedAsync() > 0;
+        });
+        var received = await ReceivedAsync();
+        for (var more = 0; more < 20; more++)
+            await SubmitAsync();
+        await Eventually.HoldsAsync(async () => await ReceivedAsync() >= received + 20);
         await owner.KillAsync(Cancellation);
         await SubmitAsync();
 
         Assert.Equal(sent, (await others[0].Client.GroupAsync("acme/web", Cancellation))!.State.DesiredCapacity);
+
+        async Task<int> ReceivedAsync() => PutsIn(await http.GetStringAsync("metrics", Cancellation));
 
         Task SubmitAsync()
         {
