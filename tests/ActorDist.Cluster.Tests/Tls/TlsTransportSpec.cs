@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.NetworkInformation;
 using System.Net.Security;
 using System.Net.Sockets;
 using ActorDist.Cluster.Tls;
@@ -99,6 +100,26 @@ public sealed class TlsTransportSpec : IAsyncLifetime
         }
 
         await StaysAsync(node);
+    }
+
+    [Fact]
+    public async Task A_node_adds_connection_attempts_while_its_SYNs_are_lost()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "The test relies on Linux, which drops a SYN if the accept queue is full.");
+        using var full = new TcpListener(IPAddress.Loopback, 0);
+        full.Start(backlog: 0);
+        var port = ((IPEndPoint)full.LocalEndpoint).Port;
+        using var queued = new TcpClient("127.0.0.1", port);
+        var node = Start(_certificates.Issue("n1"));
+
+        node.ActorSelection($"{AddressOf(node).WithPort(port)}/user/echo").Tell("hello");
+
+        await Eventually.HoldsAsync(() => PendingAttempts() > 1);
+        await node.Terminate();
+        await Eventually.HoldsAsync(() => PendingAttempts() == 0);
+
+        int PendingAttempts() => IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpConnections()
+            .Count(connection => connection.State is TcpState.SynSent && connection.RemoteEndPoint.Port == port);
     }
 
     [Fact]
