@@ -46,7 +46,23 @@ explain_failures() {
       status=1
     fi
   done < <(awk -F '\t' '$2 == "Fail" { print $3 "\t" $4 }' "$1")
-  grep -q $'\tPass\t' "$1" && return "$status"
+  return "$status"
+}
+
+# A listed test that passes means that the list is outdated, or that the old node was tested by mistake.
+reject_unexpected_passes() {
+  awk -F '\t| [|] ' '
+    NR == FNR { listed[$1]; next }
+    { sub(/[(].*/, "", $3); seen[$3, $2] }
+    END {
+      for (name in listed) {
+        if ((name, "Pass") in seen && !((name, "Fail") in seen)) {
+          print "UNEXPECTED PASS: " name ". If the difference is gone, remove its line from tests/release-differences.txt."
+          status = 1
+        }
+      }
+      exit status
+    }' tests/release-differences.txt "$1"
 }
 
 run_old_tests() {
@@ -74,6 +90,13 @@ run_old_tests() {
     tee "$results/ActorDist.SystemTests.log" | sed -nE '/^(passed|failed|skipped) /p' || status=$?
   echo "$status" >"$results/ActorDist.SystemTests.status"
   scripts/test-report.sh "$results" || explain_failures "$results/timings.tsv"
+  reject_unexpected_passes "$results/timings.tsv"
+  for name; do
+    grep -qiF $'\t'"ActorDist.SystemTests.$name" "$results/timings.tsv" || {
+      echo "No test of the release matches '$name'." >&2
+      exit 2
+    }
+  done
   if grep -q $'\tSkip\t' "$results/timings.tsv"; then
     echo "The check is incomplete. Provide what the skipped tests require, and run their classes again." >&2
     exit 3

@@ -33,6 +33,17 @@ public sealed class TestScriptSpec : IDisposable
         Assert.Contains(explanation, result.Output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_runner_that_exits_cleanly_without_a_report_fails()
+    {
+        await File.WriteAllTextAsync(_results["ActorDist.A.log"], "", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(_results["ActorDist.A.status"], "0\n", TestContext.Current.CancellationToken);
+
+        var result = await Script.RunAsync("scripts/test-report.sh", _results.Path, _results.Path);
+
+        Assert.Equal((1, "0 passed, 1 failed, 0 skipped"), (result.ExitCode, result.LastLine));
+    }
+
     [Theory]
     [InlineData("--full --shard 0/4", "got '0/4'")]
     [InlineData("--full --shard 5/4", "got '5/4'")]
