@@ -157,13 +157,13 @@ public sealed class WrongHintSpec : IAsyncLifetime
     private Task StartAsync(string name)
     {
         var server = _servers[name] = LoopbackServer.Create().Build();
-        server.MapGet("/cluster/members", http => Fail(http, name) ?? http.Response.WriteAsJsonAsync(
-            new
-            {
-                selfNode = $"akka-{name}",
-                members = Names.Select(each => new { node = $"akka-{each}", name = each, http = AddressOf(each).Authority }),
-            },
-            http.RequestAborted));
+        server.MapGet("/cluster/members", http =>
+        {
+            if (_failures.TryGetValue(name, out var status))
+                return FailAsync(http, name, status);
+            var members = Names.Select(each => new { node = $"akka-{each}", name = each, http = AddressOf(each).Authority });
+            return http.Response.WriteAsJsonAsync(new { selfNode = $"akka-{name}", members }, http.RequestAborted);
+        });
         server.MapGet("/v1/registers/{key}", http =>
         {
             _receivers.Enqueue(name);
@@ -173,25 +173,24 @@ public sealed class WrongHintSpec : IAsyncLifetime
         server.MapPut("/v1/requests/{id}", http =>
         {
             _receivers.Enqueue(name);
-            if (Fail(http, name) is { } failure)
-                return failure;
+            if (_failures.TryGetValue(name, out var status))
+                return FailAsync(http, name, status);
             http.Response.Headers["Shard-Hint"] = $"1 {_owner} {name}";
             return Task.Delay(_delay, http.RequestAborted);
         });
         return server.StartAsync(Cancellation);
     }
 
-    /// <summary>Returns null if the server works. After one broken connection it rejects requests, like a node that has restarted.</summary>
-    private Task? Fail(HttpContext http, string name)
+    /// <summary>After one broken connection the server rejects requests, like a node that has restarted.</summary>
+    private Task FailAsync(HttpContext http, string name, int status)
     {
-        if (_failures.TryUpdate(name, 503, BrokenConnection))
+        if (status == BrokenConnection)
         {
+            _failures.TryUpdate(name, 503, BrokenConnection);
             http.Abort();
             return Task.CompletedTask;
         }
 
-        if (!_failures.TryGetValue(name, out var status))
-            return null;
         http.Response.StatusCode = status;
         return http.Response.WriteAsJsonAsync(new { outcome = "failed" }, http.RequestAborted);
     }
