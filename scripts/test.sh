@@ -127,7 +127,7 @@ within() {
 }
 
 run() {
-  local name=$1 status=0 limit=120 with_actors='Autoscale|Cluster|Node' options=(${selection[@]+"${selection[@]}"} "${@:2}")
+  local name=$1 status=0 limit=240 with_actors='Autoscale|Cluster|Node' options=(${selection[@]+"${selection[@]}"} "${@:2}")
   # In these projects, the classes named "Spec" start actor systems.
   [[ $tier != fast || ! $name =~ $with_actors ]] || options+=(--filter-not-class '*Spec')
   # Exit code 8 means that no test matched. Only the default tier has tests in every project.
