@@ -201,10 +201,13 @@ internal sealed class FailoverMonitor
             _monitor.Checks.Add("failover", isWaived);
         // A cut link counts as broken only after the silence timeout. The other faults get the same delay, so one limit fits all.
         member.Overdue = mayRun || isWaived || Now < member.DeadlineStart + _times.Silence ? 0 : member.Overdue + elapsed;
-        var limit = _times.Stop + (member.IsUp ? 0 : FailoverTimes.JoiningGrace);
+        // A node that becomes Up keeps the part of the grace period that it has already used.
+        if (!member.IsUp || member.Overdue == 0)
+            member.OverdueWhileJoining = member.Overdue;
+        var limit = _times.Stop + Math.Min(member.OverdueWhileJoining, FailoverTimes.JoiningGrace);
         // The silence and the overdue time each count their first sample in full.
         if (member.Overdue > limit - _times.Silence + (2 * Interval))
-            _monitor.Report("failover", member.Name, $"still runs {limit} s after it lost its place in a fully connected majority");
+            _monitor.Report("failover", member.Name, $"still runs {limit:0.#} s after it lost its place in a fully connected majority");
     }
 
     /// <summary>The resolver alone also meets the deadline for stopping, but leaves no margin before the shards start elsewhere.</summary>

@@ -56,6 +56,9 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
     /// <summary>The seconds for which it has kept running although the failover rule requires it to stop.</summary>
     public double Overdue { get; set; }
 
+    /// <summary>The part of <see cref="Overdue"/> that passed before it was Up.</summary>
+    public double OverdueWhileJoining { get; set; }
+
     /// <summary>The seconds for which it has stayed Up although it knows that it is on the losing side.</summary>
     public double KnownLosingFor { get; set; }
 
@@ -84,8 +87,9 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
         return 2 * members.Count(member => !running.Any(other => other._cluster.SelfUniqueAddress.Equals(member.UniqueAddress))) > members.Count;
     }
 
-    public bool Suspects(Incarnation other) =>
-        _cluster.State.Unreachable.Any(member => member.UniqueAddress.Equals(other._cluster.SelfUniqueAddress));
+    /// <summary>Only its own report counts. A peer's report says nothing about this node's link.</summary>
+    public bool Suspects(Incarnation other) => GossipReachability.Of(_cluster)
+        .Any(report => report.Observer.Equals(_cluster.SelfUniqueAddress) && report.Subject.Equals(other._cluster.SelfUniqueAddress));
 
     /// <summary>Whether its gossip reports these broken links and no others.</summary>
     public bool KnowsExactly(IEnumerable<(Incarnation From, Incarnation To)> links) => GossipReachability.Of(_cluster)
