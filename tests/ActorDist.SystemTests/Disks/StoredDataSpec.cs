@@ -17,6 +17,7 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
     [InlineData("be13fe2")]
     [InlineData("1d6f1c0a")]
     [InlineData("fd468a0a")]
+    [InlineData("346c75ae")]
     public async Task Should_open_whole(string release)
     {
         await StartAsync(release);
@@ -44,6 +45,7 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
     [Theory]
     [InlineData("1d6f1c0a")]
     [InlineData("fd468a0a")]
+    [InlineData("346c75ae")]
     public async Task Should_keep_maps_and_scaling_requests(string release)
     {
         await StartAsync(release);
@@ -66,6 +68,7 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
     [InlineData("be13fe2")]
     [InlineData("1d6f1c0a")]
     [InlineData("fd468a0a")]
+    [InlineData("346c75ae")]
     public async Task Should_keep_idempotency_records_and_queues(string release)
     {
         await StartAsync(release);
@@ -86,9 +89,25 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
     }
 
     [Fact]
-    public async Task Should_keep_scale_keys_and_schedules()
+    public async Task Should_keep_former_group_names_and_a_text_with_a_frozen_history()
     {
-        await StartAsync("fd468a0a");
+        await StartAsync("346c75ae");
+        using var http = new KeyedDoor(Home.Nodes);
+
+        // The group www was created as web.
+        var byFormerName = await http.SendAsync("PUT", "v1/requests/former", """{"groupId":"other/web","change":1}""");
+        var text = await http.SendAsync("GET", "v1/crdts/text/note");
+
+        Assert.Equal(409, byFormerName.Status);
+        Assert.Contains("\"after x\"", text.Body, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("fd468a0a")]
+    [InlineData("346c75ae")]
+    public async Task Should_keep_scale_keys_and_schedules(string release)
+    {
+        await StartAsync(release);
         var node = Home.Nodes[0];
         using var http = new HttpClient { BaseAddress = node.Spec.Http };
 
