@@ -14,11 +14,12 @@ internal static class AllNodes
         IReadOnlyList<PbmFrames.Node> nodes = first.Hello.Nodes is { Count: > 0 } known
             ? known
             : [new PbmFrames.Node(first.Hello.Node ?? first.Address.ToString(), "", first.Address.ToString())];
-        var codes = await Task.WhenAll(nodes.Select(node => RunOnAsync(session, node, invocation, cancel)));
+        var codes = await Task.WhenAll(nodes.Select(node => RunOnAsync(session, first, node, invocation, cancel)));
         return codes.Max();
     }
 
-    private static async Task<int> RunOnAsync(Session session, PbmFrames.Node node, Invocation invocation, CancellationToken cancel)
+    private static async Task<int> RunOnAsync(
+        Session session, PbmConnection first, PbmFrames.Node node, Invocation invocation, CancellationToken cancel)
     {
         using var writer = session.Writer(invocation, node.Name);
         if (!NodeAddress.TryParse(node.Pbm, out var address))
@@ -29,7 +30,7 @@ internal static class AllNodes
 
         try
         {
-            await using var connection = await session.OpenAsync(address, invocation, cancel);
+            await using var connection = await session.OpenAsync(address, listedBy: first, invocation, cancel);
             return await CommandRunner.RunAsync(connection, invocation, writer, cancel);
         }
         catch (CannotConnectException lost)

@@ -69,7 +69,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         {
             try
             {
-                var next = await OpenNodeAsync(node.Name, node.Pbm, line, cancel);
+                var next = await OpenNodeAsync(node.Name, node.Pbm, lost, line, cancel);
                 var meant = lost.InsteadOf ?? lost.Hello.Node;
                 next.InsteadOf = string.Equals(meant, node.Name, StringComparison.Ordinal) ? null : meant;
                 _opened.Add(next);
@@ -163,7 +163,12 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
 
     /// <summary>Connects with the token from the line, pbm's options or the environment.</summary>
     /// <exception cref="CannotConnectException">The node is unreachable or rejected the client.</exception>
-    public async Task<PbmConnection> OpenAsync(NodeAddress address, Invocation line, CancellationToken cancel)
+    public Task<PbmConnection> OpenAsync(NodeAddress address, Invocation line, CancellationToken cancel) =>
+        OpenAsync(address, listedBy: null, line, cancel);
+
+    /// <summary>Connects to an address. If another node listed it, it must lead to that node's cluster.</summary>
+    /// <exception cref="CannotConnectException">The node is unreachable, is in another cluster, or rejected the client.</exception>
+    public async Task<PbmConnection> OpenAsync(NodeAddress address, PbmConnection? listedBy, Invocation line, CancellationToken cancel)
     {
         var timeout = line.Timeout ?? options.Timeout ?? OwnOptions.TimeoutOf(line.Behind("--timeout"));
 
@@ -173,14 +178,18 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         try
         {
             var token = line.Token ?? options.Token ?? Environment.GetEnvironmentVariable("ACTORDIST_TOKEN");
-            return await PbmConnection.OpenAsync(address, token, limit, cancel);
+            return await OpenWithAsync(token);
         }
         catch (CannotConnectException refused) when (refused.IsRefusal && line.Token is null && line.Behind("--token") is not null)
         {
             // A --token after the command may be that command's own switch. The definitions that would settle this require authentication,
             // so try it only after a rejection.
-            return await PbmConnection.OpenAsync(address, line.Behind("--token"), limit, cancel);
+            return await OpenWithAsync(line.Behind("--token"));
         }
+
+        Task<PbmConnection> OpenWithAsync(string? token) => listedBy is null
+            ? PbmConnection.OpenAsync(address, token, limit, cancel)
+            : ExpectedCluster.Of(listedBy).OpenAsync(address, token, limit, cancel);
     }
 
     public AnswerWriter Writer(Invocation line, string? node) =>
@@ -198,8 +207,10 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         var isRemote = FromEnvironment() is { } chosen && chosen != host && !Local.Has(chosen) && Local.Find(chosen.Host) is null;
         if (!isRemote && Listed(Current) is null && Local.IsElsewhere(name))
             Local.Announce(errors);
-        if ((Listed(Current) ?? (isRemote ? null : Local.Find(name)?.Pbm.ToString())) is { } known)
-            return await OpenNodeAsync(name, known, line, cancel);
+        if (Listed(Current) is { } peer)
+            return await OpenNodeAsync(name, peer, Current, line, cancel);
+        if (!isRemote && Local.Find(name) is { } local)
+            return await OpenNodeAsync(name, local.Pbm.ToString(), listedBy: null, line, cancel);
         try
         {
             return await OpenAsync(host, line, cancel);
@@ -209,15 +220,17 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
             await using var directory = await OpenAsync(FromEnvironment()!.Value, line, cancel);
             if (Listed(directory) is not { } listed)
                 throw;
-            return await OpenNodeAsync(name, listed, line, cancel);
+            return await OpenNodeAsync(name, listed, directory, line, cancel);
         }
 
         string? Listed(PbmConnection? by) => by?.Hello.Nodes?.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal))?.Pbm;
     }
 
-    private async Task<PbmConnection> OpenNodeAsync(string name, string address, Invocation line, CancellationToken cancel)
+    private async Task<PbmConnection> OpenNodeAsync(
+        string name, string address, PbmConnection? listedBy, Invocation line, CancellationToken cancel)
     {
-        var connection = await OpenAsync(NodeAddress.Parse(address) ?? throw new CannotConnectException($"{name} has no command port"), line, cancel);
+        var parsed = NodeAddress.Parse(address) ?? throw new CannotConnectException($"{name} has no command port");
+        var connection = await OpenAsync(parsed, listedBy, line, cancel);
         if (string.Equals(connection.Hello.Node, name, StringComparison.Ordinal))
             return connection;
         await connection.DisposeAsync();

@@ -187,7 +187,7 @@ internal sealed class ClientConversation(
 
     private string Fatal(string message)
     {
-        _outbox.Send(new ServerFrame("error") { Message = message, Fatal = true });
+        _outbox.Send(new ServerFrame("error") { Message = message, Fatal = true, Cluster = identity.ClusterId() });
         return message;
     }
 
@@ -197,6 +197,7 @@ internal sealed class ClientConversation(
         Product = "ActorDist",
         Version = identity.Version,
         Node = identity.Node,
+        Cluster = identity.ClusterId(),
         Palettes = [.. palettes.Select(palette => PaletteFrames.Of(palette, options))],
         Nodes = identity.Nodes(),
     };

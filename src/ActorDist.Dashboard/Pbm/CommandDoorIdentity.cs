@@ -8,4 +8,7 @@ public sealed record CommandDoorIdentity(string Node, string Version, Func<IRead
 {
     /// <summary>A note for failed commands that explains an outage, or null if there is none. Called from any thread.</summary>
     internal Func<string?> Outage { get; init; } = () => null;
+
+    /// <summary>The ID of the node's cluster, or null if it has none. Called from any thread.</summary>
+    internal Func<string?> ClusterId { get; init; } = () => null;
 }

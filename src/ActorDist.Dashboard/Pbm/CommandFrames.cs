@@ -66,6 +66,9 @@ internal static class CommandFrames
 
         public string? Node { get; init; }
 
+        /// <summary>The cluster ID. A fatal error has it too, so that a client can identify a node before it shows its token.</summary>
+        public string? Cluster { get; init; }
+
         public IReadOnlyList<PaletteFrame>? Palettes { get; init; }
 
         public IReadOnlyList<CommandNode>? Nodes { get; init; }

@@ -73,6 +73,7 @@ internal static class NodeHost
             settings.Name, Version, () => CommandNodes(services.GetRequiredService<NodeDirectory>()))
         {
             Outage = () => services.GetRequiredService<ClusterDoctor>().Outage(),
+            ClusterId = () => node.Directory.Identity.ClusterId,
         });
         AddActors(builder.Services, node, capabilities, resources.Log);
 
@@ -85,6 +86,7 @@ internal static class NodeHost
         app.UseAbortWithActorSystem();
         app.UseOriginGuard(settings.Http.Address, settings.PublicUrl);
         app.UseMemberOrigins();
+        app.UseClusterGuard(() => node.Directory.Identity.ClusterId);
         app.UseTokenGuard(settings.HttpTokens, settings.AuthenticatesReads);
         app.UseHeadRequests();
         app.UseWebSockets();

@@ -5,4 +5,10 @@ internal sealed class CannotConnectException(string message) : Exception(message
 {
     /// <summary>Whether the node responded but rejected the client.</summary>
     public bool IsRefusal { get; init; }
+
+    /// <summary>The cluster ID of the node that rejected the client, if it sent one.</summary>
+    public string? Cluster { get; init; }
+
+    /// <summary>Whether the rejection came over TLS.</summary>
+    public bool UsesTls { get; init; }
 }

@@ -71,6 +71,7 @@ internal static class FrameText
         Text(frame, "message"),
         Find(frame, "fatal")?.GetBoolean())
     {
+        Cluster = Text(frame, "cluster"),
         Fault = Text(frame, "fault"),
         Note = Text(frame, "note"),
         Formatted = Find(frame, "formatted")?.GetBoolean() == true,

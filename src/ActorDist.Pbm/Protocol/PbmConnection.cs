@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
@@ -26,6 +27,11 @@ internal sealed class PbmConnection : IAsyncDisposable
 
     public NodeAddress Address { get; }
 
+    public bool UsesTls => _stream is SslStream;
+
+    /// <summary>The cluster that listed this node, or null if the user chose its address.</summary>
+    public ExpectedCluster? ListedBy { get; set; }
+
     /// <summary>The intended node, if pbm fell back to this one.</summary>
     public string? InsteadOf { get; set; }
 
@@ -40,7 +46,13 @@ internal sealed class PbmConnection : IAsyncDisposable
     public IReadOnlyList<PbmFrames.Palette> Palettes => Hello.Palettes ?? [];
 
     /// <exception cref="CannotConnectException">The connection failed, timed out or was rejected.</exception>
-    public static async Task<PbmConnection> OpenAsync(NodeAddress address, string? token, TimeSpan limit, CancellationToken cancel)
+    public static Task<PbmConnection> OpenAsync(NodeAddress address, string? token, TimeSpan limit, CancellationToken cancel) =>
+        OpenAsync(address, token, tokenNeedsTls: false, limit, cancel);
+
+    /// <summary>Connects. With <paramref name="tokenNeedsTls"/>, the greeting on a plain connection omits the token.</summary>
+    /// <exception cref="CannotConnectException">The connection failed, timed out or was rejected.</exception>
+    public static async Task<PbmConnection> OpenAsync(
+        NodeAddress address, string? token, bool tokenNeedsTls, TimeSpan limit, CancellationToken cancel)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         patience.CancelAfter(limit);
@@ -50,7 +62,8 @@ internal sealed class PbmConnection : IAsyncDisposable
         {
             await socket.ConnectAsync(address.Host, address.Port, patience.Token);
             var opened = connection.Adopt(new PbmConnection(await PrivateStream.OpenAsync(socket, address, patience.Token), address));
-            await opened.GreetAsync(token, patience.Token);
+            var withholdsToken = tokenNeedsTls && !opened.UsesTls;
+            await opened.GreetAsync(withholdsToken ? null : token, patience.Token);
             return connection.Release();
         }
         catch (SocketException refused)
@@ -117,7 +130,16 @@ internal sealed class PbmConnection : IAsyncDisposable
         await SendAsync(new PbmFrames.Outgoing("hello") { Protocol = PbmFrames.Protocol, Token = token }, cancel);
         var frame = await ReceiveAsync(cancel);
         if (frame is not { Type: "hello" })
-            throw new CannotConnectException($"{Address} refused: {frame.Message ?? $"unexpected frame '{frame.Type}'"}") { IsRefusal = true };
+        {
+            var reason = frame.Message ?? $"unexpected frame '{frame.Type}'";
+            throw new CannotConnectException($"{Address} refused: {reason}")
+            {
+                IsRefusal = true,
+                Cluster = frame.Cluster,
+                UsesTls = UsesTls,
+            };
+        }
+
         Hello = frame;
         _pinging = PingAsync();
     }

@@ -38,6 +38,9 @@ internal static class PbmFrames
         string? Message,
         bool? Fatal)
     {
+        /// <summary>The node's cluster ID. Older nodes and the dashboard package send none.</summary>
+        public string? Cluster { get; init; }
+
         /// <summary>The failure category (absent, refused or unknown), or null if the node did not send one.</summary>
         public string? Fault { get; init; }
 
