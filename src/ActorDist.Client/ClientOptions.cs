@@ -26,7 +26,8 @@ public sealed record ClientOptions(params IReadOnlyList<Uri> Nodes)
         var authority = new X509Certificate2Collection();
         if (Environment.GetEnvironmentVariable("ACTORDIST_AUTHORITY") is { Length: > 0 } file)
             authority.ImportFromPemFile(file);
-        return new ClientOptions([.. nodes.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Select(Address)])
+        var addresses = nodes.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return new ClientOptions([.. addresses.Select(Address)])
         {
             Token = Environment.GetEnvironmentVariable("ACTORDIST_TOKEN") is { Length: > 0 } token ? token : null,
             Authority = authority,

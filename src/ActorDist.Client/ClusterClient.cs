@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
@@ -58,7 +57,8 @@ public sealed class ClusterClient : IDisposable
     /// <exception cref="NotDoneException">No node answers.</exception>
     public async Task<JsonObject?> AskAsync(string route, CancellationToken cancellation = default)
     {
-        var reply = (await _nodes.SendAsync(HttpMethod.Get, route, body: null, cancellation)).Expect(404);
+        var reply = await _nodes.SendAsync(CallOf(HttpMethod.Get, route, body: null), cancellation);
+        reply.Expect(404);
         return reply.Status == 404 ? null : reply.Json;
     }
 
@@ -70,8 +70,12 @@ public sealed class ClusterClient : IDisposable
     /// <returns>The response. It is empty if there was no body.</returns>
     /// <exception cref="RefusedException">The node rejected the request.</exception>
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
-    public async Task<JsonObject> DoAsync(HttpMethod method, string route, JsonObject? body = null, CancellationToken cancellation = default) =>
-        (await _nodes.SendAsync(method, route, body is null ? null : Encoding.UTF8.GetBytes(body.ToJsonString()), cancellation)).Expect().Json;
+    public async Task<JsonObject> DoAsync(
+        HttpMethod method, string route, JsonObject? body = null, CancellationToken cancellation = default)
+    {
+        var reply = await _nodes.SendAsync(CallOf(method, route, body), cancellation);
+        return reply.Expect().Json;
+    }
 
     /// <summary>Creates a client from <c>ACTORDIST_NODES</c> (comma-separated URLs, by default the local node),
     /// <c>ACTORDIST_TOKEN</c> and <c>ACTORDIST_AUTHORITY</c>, as for pbm.</summary>
@@ -79,4 +83,13 @@ public sealed class ClusterClient : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _nodes.Dispose();
+
+    private static Call CallOf(HttpMethod method, string route, JsonObject? body)
+    {
+        var mayWait = route.Contains("waitMs=", StringComparison.Ordinal)
+            || route.Contains("after=", StringComparison.Ordinal)
+            || body?["waitMs"] is not null;
+        var lane = mayWait ? Lane.LongPoll : Lane.Ordinary;
+        return new Call(method, route) { Lane = lane }.WithJson(body);
+    }
 }

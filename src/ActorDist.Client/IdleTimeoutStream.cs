@@ -29,7 +29,7 @@ internal sealed class IdleTimeoutStream(Stream body) : Stream
         {
             return await body.ReadAsync(buffer, bound.Token);
         }
-        catch (Exception e) when (e is IOException or HttpRequestException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        catch (Exception e) when (Reply.IsSilence(e) && !cancellationToken.IsCancellationRequested)
         {
             return 0;
         }

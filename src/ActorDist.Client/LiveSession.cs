@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text;
 using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
@@ -23,7 +22,10 @@ internal sealed class LiveSession : IAsyncDisposable
 
     private LiveSession(NodeRequests nodes, string id, TimeSpan lease, long renewedAt)
     {
-        (_nodes, Id, _lease, Lost) = (nodes, id, lease, _lost.Token);
+        _nodes = nodes;
+        _lease = lease;
+        Id = id;
+        Lost = _lost.Token;
         _ended = CancellationTokenSource.CreateLinkedTokenSource(Lost);
         _closed = new Lazy<Task>(CloseAsync);
         _renewing = KeepAliveAsync(renewedAt);
@@ -38,8 +40,10 @@ internal sealed class LiveSession : IAsyncDisposable
     public static async Task<LiveSession> OpenAsync(NodeRequests nodes, TimeSpan lease, CancellationToken cancellation)
     {
         var sentAt = Stopwatch.GetTimestamp();
-        var body = Bytes(new JsonObject { ["leaseMs"] = (long)lease.TotalMilliseconds, ["owner"] = Environment.MachineName });
-        var id = (await nodes.SendAsync(HttpMethod.Post, "v1/recipes/sessions", body, Repetition.Harmless, cancellation)).Expect().Text("session")!;
+        var body = new JsonObject { ["leaseMs"] = (long)lease.TotalMilliseconds, ["owner"] = Environment.MachineName };
+        var call = Call.Post("v1/recipes/sessions", body) with { Repetition = Repetition.Harmless };
+        var reply = await nodes.SendAsync(call, cancellation);
+        var id = reply.Expect().Text("session")!;
         if (Stopwatch.GetElapsedTime(sentAt) < lease / 3)
             return new LiveSession(nodes, id, lease, sentAt);
 
@@ -53,19 +57,22 @@ internal sealed class LiveSession : IAsyncDisposable
 
     /// <summary>The route of a recipe, below /v1/recipes.</summary>
     /// <exception cref="RefusedException">The name cannot be part of a URL.</exception>
-    public static string RouteOf(string kind, string name) => name is "" or "." or ".."
-        ? throw new RefusedException(400, $"'{name}' cannot be the name of a {kind} over HTTP. Choose another name.")
-        : $"{kind}/{Uri.EscapeDataString(name)}";
+    public static string RouteOf(string kind, string name) => $"{kind}/{Routes.Segment(kind, name)}";
 
-    /// <summary>Sends a recipe command that needs no session.</summary>
-    public static Task<Reply> SendAsync(NodeRequests nodes, string route, JsonObject body, CancellationToken cancellation) =>
-        nodes.SendAsync(HttpMethod.Post, $"v1/recipes/{route}", Bytes(body), cancellation);
+    /// <summary>The request that renews sessions.</summary>
+    public static Call Renewal(params string[] sessions)
+    {
+        var body = new JsonObject { ["sessions"] = new JsonArray([.. sessions.Select(session => (JsonNode)session)]) };
+        return Call.Post("v1/recipes/sessions/renew", body) with { Lane = Lane.Renewal };
+    }
 
     /// <summary>Sends a recipe command under this session.</summary>
     public Task<Reply> DoAsync(string recipe, string operation, JsonObject command, CancellationToken cancellation)
     {
         command["session"] = Id;
-        return SendAsync(_nodes, $"{recipe}/{operation}", command, cancellation);
+        var lane = command.ContainsKey("waitMs") ? Lane.LongPoll : Lane.Ordinary;
+        var call = Call.Post($"v1/recipes/{recipe}/{operation}", command) with { Lane = lane };
+        return _nodes.SendAsync(call, cancellation);
     }
 
     /// <summary>A grant to a lost session may already belong to another client, so it must not reach the caller.</summary>
@@ -78,26 +85,34 @@ internal sealed class LiveSession : IAsyncDisposable
     /// <summary>Ends the session and releases its grants. Concurrent calls wait for the same request.</summary>
     public ValueTask DisposeAsync() => new(_closed.Value);
 
-    private static byte[] Bytes(JsonObject body) => Encoding.UTF8.GetBytes(body.ToJsonString());
-
     private static NotDoneException NotRenewed(string id) =>
         new($"lock session {id} could not be renewed within its lease; retry, or use a longer lease", mayBeDone: false);
 
-    private static TimeSpan Left(TimeSpan span, long since) => TimeSpan.FromTicks(Math.Max((span - Stopwatch.GetElapsedTime(since)).Ticks, 0));
+    private static TimeSpan Left(TimeSpan span, long since) =>
+        TimeSpan.FromTicks(Math.Max((span - Stopwatch.GetElapsedTime(since)).Ticks, 0));
 
     /// <summary>Tries one node after another without abandoning earlier attempts, so neither a paused node nor a slow cluster ends it.</summary>
     /// <returns>When the successful attempt was sent, or null if the session has ended or the renewal was cancelled.</returns>
     private static async Task<long?> RenewAsync(NodeRequests nodes, string id, TimeSpan lease, CancellationToken cancellation)
     {
-        var interval = lease / AttemptsPerLease < LongestAttemptInterval ? lease / AttemptsPerLease : LongestAttemptInterval;
-        var (order, body) = (nodes.InPreferredOrder(), Bytes(new JsonObject { ["sessions"] = new JsonArray(id) }));
+        var interval = lease / AttemptsPerLease;
+        if (interval > LongestAttemptInterval)
+            interval = LongestAttemptInterval;
+
+        var order = nodes.InPreferredOrder();
         var renewed = new TaskCompletionSource<long?>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var attempts = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         for (var attempt = 1; !renewed.Task.IsCompleted && !cancellation.IsCancellationRequested; attempt++)
         {
-            var (sent, pause) = (AttemptAsync(order[(attempt - 1) % order.Count]), Task.Delay(interval, attempts.Token));
+            var sent = AttemptAsync(order[(attempt - 1) % order.Count]);
+            var pause = Task.Delay(interval, attempts.Token);
+
             // After a failure the next node is tried at once, unless all have been tried.
-            await Task.WhenAny(renewed.Task, pause, attempt % order.Count == 0 ? pause : sent);
+            var hasTriedAll = attempt % order.Count == 0;
+            if (hasTriedAll)
+                await Task.WhenAny(renewed.Task, pause);
+            else
+                await Task.WhenAny(renewed.Task, pause, sent);
         }
 
         await attempts.CancelAsync();
@@ -106,7 +121,7 @@ internal sealed class LiveSession : IAsyncDisposable
         async Task AttemptAsync(Uri node)
         {
             var sentAt = Stopwatch.GetTimestamp();
-            var reply = await nodes.PostOnceAsync(node, "v1/recipes/sessions/renew", body, attempts.Token);
+            var reply = await nodes.SendOnceAsync(node, Renewal(id), attempts.Token);
             if (reply.IsDone)
                 renewed.TrySetResult(reply.Json["lost"] is JsonArray { Count: 0 } ? sentAt : null);
         }
@@ -118,10 +133,12 @@ internal sealed class LiveSession : IAsyncDisposable
     /// </summary>
     private async Task KeepAliveAsync(long openedAt)
     {
-        for (long? renewedAt = openedAt; renewedAt is { } at; renewedAt = await RenewAsync(_nodes, Id, _lease, _ended.Token))
+        long? renewedAt = openedAt;
+        while (renewedAt is { } at)
         {
             _lost.CancelAfter(Left(_lease, at));
             await Task.Delay(Left(_lease / 3, at), _ended.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            renewedAt = await RenewAsync(_nodes, Id, _lease, _ended.Token);
         }
 
         _lost.CancelAfter(_ended.IsCancellationRequested ? Timeout.InfiniteTimeSpan : TimeSpan.Zero);
@@ -133,7 +150,8 @@ internal sealed class LiveSession : IAsyncDisposable
         await _renewing;
         try
         {
-            (await _nodes.SendAsync(HttpMethod.Delete, $"v1/recipes/sessions/{Uri.EscapeDataString(Id)}", body: null, CancellationToken.None)).Expect(404, 410);
+            var reply = await _nodes.SendAsync(Call.Delete($"v1/recipes/sessions/{Uri.EscapeDataString(Id)}"), CancellationToken.None);
+            reply.Expect(404, 410);
         }
         catch (Exception e) when (e is NotDoneException or ObjectDisposedException)
         {

@@ -25,7 +25,8 @@ public sealed class Locks
     /// <param name="cancellation">Stops waiting and leaves the queue.</param>
     /// <exception cref="RefusedException">Others use it with another limit.</exception>
     /// <exception cref="NotDoneException">No node answers.</exception>
-    public Task<HeldLock> AcquirePermitAsync(string semaphore, int limit, TimeSpan? lease = null, CancellationToken cancellation = default) =>
+    public Task<HeldLock> AcquirePermitAsync(
+        string semaphore, int limit, TimeSpan? lease = null, CancellationToken cancellation = default) =>
         AcquireAsync("semaphore", semaphore, () => new JsonObject { ["limit"] = limit, ["number"] = 1 }, lease, cancellation);
 
     /// <summary>Waits until this program leads; <see cref="HeldLock.Token"/> is its term.</summary>
@@ -36,7 +37,8 @@ public sealed class Locks
     public Task<HeldLock> LeadAsync(string election, TimeSpan? lease = null, CancellationToken cancellation = default) =>
         AcquireAsync("election", election, static () => [], lease, cancellation);
 
-    private async Task<HeldLock> AcquireAsync(string kind, string name, Func<JsonObject> command, TimeSpan? lease, CancellationToken cancellation)
+    private async Task<HeldLock> AcquireAsync(
+        string kind, string name, Func<JsonObject> command, TimeSpan? lease, CancellationToken cancellation)
     {
         var recipe = LiveSession.RouteOf(kind, name);
         var session = await LiveSession.OpenAsync(_nodes, lease ?? UsualLease, cancellation);
@@ -55,8 +57,9 @@ public sealed class Locks
                 }
 
                 // The session keeps its place in the queue. Wait for a state change, then try again.
-                (await _nodes.SendAsync(
-                    HttpMethod.Get, $"v1/recipes/{recipe}?after={reply.Text("version")}&waitMs={_nodes.LongPollMilliseconds}", body: null, cancellation)).Expect(304);
+                var route = $"v1/recipes/{recipe}?after={reply.Text("version")}&waitMs={_nodes.LongPollMilliseconds}";
+                var change = await _nodes.SendAsync(Call.Get(route) with { Lane = Lane.LongPoll }, cancellation);
+                change.Expect(304);
             }
         }
         catch

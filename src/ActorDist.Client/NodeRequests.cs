@@ -1,155 +1,95 @@
 using System.Diagnostics;
-using System.Net.Http.Headers;
-using System.Net.Security;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
-using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
-using ActorDist.Cluster.Tls;
 
 namespace ActorDist.Client;
 
-/// <summary>Sends requests to the cluster, retrying on other nodes until one gives a definite response.</summary>
+/// <summary>Sends calls to the cluster, and retries them as the <see cref="RetryPolicy"/> decides.</summary>
 internal sealed class NodeRequests : IDisposable
 {
-    private const string TooOld = "the node does not support this request. Upgrade it";
+    private const long LongestPollMilliseconds = 5000;
 
-    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan MemberListTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>The interval between refreshes of the member list.</summary>
-    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan LookFor = TimeSpan.FromSeconds(1);
-
-    private readonly ShardOwners _owners;
-    private readonly SingleRequests _http;
     private readonly ClientOptions _options;
+    private readonly KnownNodes _nodes;
+    private readonly Attempts _attempts;
+    private readonly ShardOwners _owners;
     private readonly GeneratedKeys _keys = new();
-    private int _preferred;
-    private IReadOnlyList<Uri> _nodes;
-    private long _lookedAt;
 
     public NodeRequests(ClientOptions options)
     {
         if (options.Nodes.Count == 0)
             throw new ArgumentException("A client needs the address of at least one node.", nameof(options));
-        (_options, _nodes, _owners) = (options, options.Nodes, new ShardOwners(options.Nodes));
-        var connections = new SocketsHttpHandler
-        {
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-            // Connecting times out before the request does, so a request to a dead machine is known to be unsent.
-            ConnectTimeout = options.Timeout > TimeSpan.Zero ? options.Timeout / 2 : Timeout.InfiniteTimeSpan,
-        };
-        if (options.Authority.Count > 0)
-            connections.SslOptions = TrustAnchors.ClientOptions((_, certificate, chain, errors) => IsKnown(certificate, chain, errors));
-        _http = new SingleRequests(connections);
+
+        _options = options;
+        _nodes = new KnownNodes(options.Nodes, hasToken: options.Token is not null);
+        _attempts = new Attempts(options, _nodes);
+        _owners = new ShardOwners(options.Nodes);
     }
+
+    /// <summary>Benchmarks turn this off, to measure only the nodes that they name.</summary>
+    public bool DiscoversMembers { get; init; } = true;
 
     /// <summary>How long a node may hold a long poll, so that it answers well within the request timeout.</summary>
-    public long LongPollMilliseconds => _options.Timeout > TimeSpan.Zero ? (long)Math.Clamp(_options.Timeout.TotalMilliseconds / 2, 1, 5000) : 5000;
+    public long LongPollMilliseconds => _options.Timeout > TimeSpan.Zero
+        ? (long)Math.Clamp(_options.Timeout.TotalMilliseconds / 2, 1, LongestPollMilliseconds)
+        : LongestPollMilliseconds;
 
-    /// <summary>The known nodes, starting with the one that answered last.</summary>
-    public IReadOnlyList<Uri> InPreferredOrder()
+    /// <summary>The known nodes, starting with the preferred one.</summary>
+    public IReadOnlyList<Uri> InPreferredOrder() => _nodes.InPreferredOrder;
+
+    /// <summary>Sends one attempt without an idempotency key. Leases use it to ask several nodes at once.</summary>
+    public async Task<Reply> SendOnceAsync(Uri node, Call call, CancellationToken cancellation)
     {
-        var (nodes, first) = (Volatile.Read(ref _nodes), Volatile.Read(ref _preferred));
-        return [.. nodes.Skip(first), .. nodes.Take(first)];
-    }
-
-    /// <summary>Posts to one node, once and without an idempotency key. A node that succeeds becomes the preferred one.</summary>
-    public Task<Reply> PostOnceAsync(Uri node, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation) =>
-        SendOnceAsync(node, HttpMethod.Post, route, body, cancellation);
-
-    /// <summary>Sends one attempt to one node. A node that succeeds becomes the preferred one.</summary>
-    public async Task<Reply> SendOnceAsync(Uri node, HttpMethod method, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation)
-    {
-        using var request = Request(method, new Uri(node, route));
-        request.Content = body.IsEmpty ? null : new ReadOnlyMemoryContent(body);
-        var reply = await _http.SendAsync(request, _options.Timeout, cancellation);
+        Routes.CheckLength(call.Route);
+        var reply = await _attempts.SendAsync(node, call, _options.Timeout, cancellation);
         if (reply.IsDone)
         {
-            Prefer(node);
-            await LookAroundAsync(node, cancellation);
+            _nodes.Prefer(node);
+            await RefreshMembersAsync(node, call.Lane, cancellation);
         }
 
         return reply;
     }
 
-    /// <summary>
-    /// Sends a request with retries. Any method other than GET gets a generated idempotency key, so it takes effect at most once.
-    /// </summary>
-    /// <exception cref="NotDoneException">No node gave a definite response in time.</exception>
-    public Task<Reply> SendAsync(
-        HttpMethod method, string route, ReadOnlyMemory<byte>? body, CancellationToken cancellation, params (string Name, string? Value)[] headers) =>
-        SendAsync(method, route, body, method == HttpMethod.Get ? Repetition.Asks : Repetition.Named, cancellation, headers);
+    /// <summary>The same, for ActorDist.Coordination 0.1.1329 and earlier, which a program may combine with this version.</summary>
+    public Task<Reply> SendOnceAsync(
+        Uri node, HttpMethod method, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation) =>
+        SendOnceAsync(node, new Call(method, route) { Body = body }, cancellation);
 
-    /// <summary>Sends a request with an explicit retry policy.</summary>
-    /// <inheritdoc cref="SendAsync(HttpMethod, string, ReadOnlyMemory{byte}?, CancellationToken, ValueTuple{string, string}[])"/>
-    public Task<Reply> SendAsync(
-        HttpMethod method, string route, ReadOnlyMemory<byte>? body, Repetition repetition, CancellationToken cancellation, params (string Name, string? Value)[] headers) =>
-        RetryAsync(method, route, body, repetition, requestId: null, headers, cancellation);
-
-    /// <summary>Sends a scaling request with retries, first to its shard's owner. The request ID serves as the idempotency key.</summary>
-    public Task<Reply> SubmitAsync(string requestId, ReadOnlyMemory<byte> body, CancellationToken cancellation) =>
-        RetryAsync(HttpMethod.Put, $"v1/requests/{Uri.EscapeDataString(requestId)}", body, Repetition.Harmless, requestId, [], cancellation);
-
-    private async Task<Reply> RetryAsync(
-        HttpMethod method, string route, ReadOnlyMemory<byte>? body, Repetition repetition, string? requestId,
-        (string Name, string? Value)[] headers, CancellationToken cancellation)
+    /// <summary>Sends a call until a node gives a definite response.</summary>
+    /// <exception cref="NotDoneException">None did in time.</exception>
+    public async Task<Reply> SendAsync(Call call, CancellationToken cancellation)
     {
-        var epoch = _keys.EpochFor(_options.Patience);
-        var (name, began) = (GeneratedKeys.Next(epoch), Stopwatch.GetTimestamp());
-        var owner = requestId is null ? null : OwnerToTry(requestId);
-        var (mayBeDone, node) = (false, owner ?? InPreferredOrder()[0]);
-        RetrySchedule? retries = null;
+        Routes.CheckLength(call.Route);
+        var began = Stopwatch.GetTimestamp();
+        var policy = new RetryPolicy(call.Repetition, _options.Patience, Random.Shared);
+        var key = call.Repetition == Repetition.Named ? new CallKey(_keys, _options.Patience) : null;
+        var owner = OwnerToTry(call);
+        var node = owner ?? _nodes.Preferred;
         while (true)
         {
-            using var request = Request(method, new Uri(node, route));
-            if (body is { } content)
-                request.Content = new ReadOnlyMemoryContent(content);
-            if (repetition == Repetition.Named)
-                request.Headers.Add("Idempotency-Key", name);
-            foreach (var (header, value) in headers.Where(header => header.Value is not null))
-                request.Headers.TryAddWithoutValidation(header, value);
+            var followsHint = owner is not null && policy.Failures == 0;
+            var reply = await AttemptAsync(node, call.WithHeader(CallKey.Header, key?.Text), cancellation);
+            var isMisread = policy.MayBeDone && key?.IsMisreadIn(reply) == true;
 
-            var followsHint = owner is not null && retries is null;
-            var reply = await _http.SendAsync(request, _options.Timeout, cancellation);
-            var hint = reply.Headers.GetValueOrDefault(ShardOwners.Header);
-            if (requestId is not null)
-                _owners.Learn(node, requestId, hint);
-            if (repetition == Repetition.Named)
-                _keys.Learn(reply, began);
-
-            // Do not accept an older node's 422 as final. During a downgrade, it mistakes a retry with a short-lived key for a different
-            // request.
-            var isMisread = mayBeDone && epoch is not null && reply.Status == 422 && !reply.Headers.ContainsKey(GeneratedKeys.EpochHeader);
-            var isTooOld = repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
             // An address that gives no hint may be wrong, so the preferred node must confirm its rejection.
-            var isUnconfirmed = followsHint && hint is null && !reply.IsDone;
-            if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld && !isUnconfirmed)
+            var isUnconfirmed = followsHint && !reply.IsDone && !reply.Headers.ContainsKey(ShardOwners.Header);
+            if (reply.Outcome == Outcome.Decided && !isMisread && !isUnconfirmed)
             {
                 // Other operations stay on their node, because local CRDT reads depend on it.
                 if (!followsHint)
-                    Prefer(node);
-                if (reply.IsDone || reply.Status == 304)
-                    await LookAroundAsync(node, cancellation);
+                    _nodes.Prefer(node);
+
                 return reply;
             }
 
-            if (isTooOld)
-                await LookAroundAsync(node, cancellation);
-            mayBeDone |= repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode) && reply.Outcome == Outcome.Unknown;
-            var (now, retryAfter) = (Stopwatch.GetElapsedTime(began), reply.RetryAfter);
-            // The key may have been rejected because its epoch expired or the key limit was reached. Replacing it is safe only if no
-            // attempt can have succeeded.
-            if (repetition == Repetition.Named && !mayBeDone && _keys.EpochFor(_options.Patience) is { } current && current != epoch)
-                (epoch, name, retryAfter) = (current, GeneratedKeys.Next(current), null);
-            retries ??= new RetrySchedule(Random.Shared);
-            retries.Failed(node, now, retryAfter);
-            var (next, due) = retries.Next(InPreferredOrder());
-            if ((mayBeDone && repetition == Repetition.Never) || due > _options.Patience || now + FirstPause > _options.Patience)
-                throw new NotDoneException($"{node.Authority}: {(isTooOld ? TooOld : reply.Error)}", mayBeDone);
-            if (due > now)
-                await Task.Delay(due - now, cancellation);
-            node = next;
+            var hadNoEffect = !policy.MayBeDone && reply.Outcome != Outcome.Unknown;
+            var hasNewKey = hadNoEffect && key?.TryReplace() == true;
+            var retryAfter = hasNewKey ? null : reply.RetryAfter;
+            node = await WaitForRetryAsync(policy, node, reply, retryAfter, began, cancellation);
         }
     }
 
@@ -159,32 +99,19 @@ internal sealed class NodeRequests : IDisposable
     /// <param name="cancellation">Stops the stream.</param>
     /// <exception cref="RefusedException">The node rejected the request.</exception>
     /// <exception cref="NotDoneException">No node responds.</exception>
-    public async IAsyncEnumerable<SseItem<string>> StreamAsync(string route, string? after, [EnumeratorCancellation] CancellationToken cancellation)
+    public async IAsyncEnumerable<SseItem<string>> StreamAsync(
+        string route, string? after, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        var (position, heardAt) = (after ?? "", Stopwatch.GetTimestamp());
-        for (var attempt = 0; ; attempt++)
+        var call = Call.Get(route).WithHeader("Accept", "text/event-stream") with { Lane = Lane.LongPoll };
+        var position = after;
+        while (true)
         {
-            var nodes = Volatile.Read(ref _nodes);
-            var node = nodes[(Volatile.Read(ref _preferred) + attempt) % nodes.Count];
-            using var request = Request(HttpMethod.Get, new Uri(node, route));
-            request.Headers.Add("Accept", "text/event-stream");
-            if (position.Length > 0)
-                request.Headers.TryAddWithoutValidation("Last-Event-ID", position);
-            var (response, reply) = await _http.OpenAsync(request, _options.Timeout, cancellation);
-            if (response is null)
+            var opened = await OpenStreamAsync(call.WithHeader("Last-Event-ID", position), cancellation);
+            using (opened.Response)
             {
-                if (reply!.Outcome == Outcome.Decided)
-                    throw new RefusedException(reply.Status, reply.Error);
-                if (Stopwatch.GetElapsedTime(heardAt) > _options.Patience)
-                    throw new NotDoneException($"{node.Authority}: {reply.Error}", mayBeDone: false);
-                await Task.Delay(FirstPause, cancellation);
-                continue;
-            }
-
-            await LookAroundAsync(node, cancellation);
-            using (response)
-            {
-                await foreach (var item in SseParser.Create(new IdleTimeoutStream(await response.Content.ReadAsStreamAsync(cancellation))).EnumerateAsync(cancellation))
+                await RefreshMembersAsync(opened.Node, call.Lane, cancellation);
+                var body = new IdleTimeoutStream(await opened.Response.Content.ReadAsStreamAsync(cancellation));
+                await foreach (var item in SseParser.Create(body).EnumerateAsync(cancellation))
                 {
                     // Only complete events advance the position, so a truncated one is fetched again.
                     position = item.EventId ?? position;
@@ -192,70 +119,126 @@ internal sealed class NodeRequests : IDisposable
                 }
             }
 
-            heardAt = Stopwatch.GetTimestamp();
-            await Task.Delay(FirstPause, cancellation);
+            _nodes.Leave(opened.Node);
+            await Task.Delay(RetrySchedule.FirstPause, cancellation);
         }
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _http.Dispose();
+    public void Dispose() => _attempts.Dispose();
+
+    private async Task<(Uri Node, HttpResponseMessage Response)> OpenStreamAsync(Call call, CancellationToken cancellation)
+    {
+        var began = Stopwatch.GetTimestamp();
+        var policy = new RetryPolicy(call.Repetition, _options.Patience, Random.Shared);
+        var node = _nodes.Preferred;
+        while (true)
+        {
+            var opened = await _attempts.OpenAsync(node, call, cancellation);
+            if (opened.Reply is not { } reply)
+                return (node, opened.Stream!);
+
+            if (reply.Outcome == Outcome.Decided)
+                throw new RefusedException(reply.Status, reply.Error);
+
+            node = await WaitForRetryAsync(policy, node, reply, reply.RetryAfter, began, cancellation);
+        }
+    }
+
+    /// <summary>Sends one attempt, and learns from its reply about the members, the shard owners and the key epoch.</summary>
+    private async Task<Reply> AttemptAsync(Uri node, Call call, CancellationToken cancellation)
+    {
+        var sentAt = Stopwatch.GetTimestamp();
+        Reply reply;
+        try
+        {
+            reply = await _attempts.SendAsync(node, call, _options.Timeout, cancellation);
+        }
+        catch (OperationCanceledException) when (call.Lane != Lane.LongPoll)
+        {
+            _nodes.CancelledAfter(node, Stopwatch.GetElapsedTime(sentAt));
+            LearnOwner(node, call, hint: null);
+            throw;
+        }
+
+        LearnOwner(node, call, reply.Headers.GetValueOrDefault(ShardOwners.Header));
+        if (call.Repetition == Repetition.Named)
+            _keys.Learn(reply, sentAt);
+
+        var isTooOld = call.Repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
+
+        // A program may only ever get "not found". The cluster ID shows that such an answer came from a node.
+        var isFromNode = reply.ClusterId is not null && reply.Outcome == Outcome.Decided;
+        if (reply.IsDone || reply.Status == 304 || isTooOld || isFromNode)
+            await RefreshMembersAsync(node, call.Lane, cancellation);
+
+        if (isTooOld)
+            return Reply.Unsent("the node does not support this request. Upgrade it");
+
+        return reply;
+    }
+
+    /// <returns>The node for the next attempt, once that is due.</returns>
+    /// <exception cref="NotDoneException">The policy gives up.</exception>
+    private async Task<Uri> WaitForRetryAsync(
+        RetryPolicy policy, Uri node, Reply reply, TimeSpan? retryAfter, long began, CancellationToken cancellation)
+    {
+        if (reply.Silence is not null)
+            _nodes.Leave(node);
+
+        var retry = policy.After(node, reply.Failure, retryAfter, Stopwatch.GetElapsedTime(began), _nodes.InPreferredOrder);
+        if (retry is not null)
+        {
+            await Task.Delay(retry.Pause, cancellation);
+            return retry.Node;
+        }
+
+        // This node may be in a minority. If this call could try no other, the next call must.
+        if (policy.Failures == 1 && reply.Failure != Failure.Permanent)
+            _nodes.Leave(node);
+
+        throw new NotDoneException($"{node.Authority}: {reply.Error}", policy.MayBeDone);
+    }
+
+    /// <summary>Periodically fetches the member list from a node that has just responded. If that fails, the old list stays.</summary>
+    private async Task RefreshMembersAsync(Uri node, Lane lane, CancellationToken cancellation)
+    {
+        if (!DiscoversMembers || !_nodes.TakeDueRefresh(Environment.TickCount64))
+            return;
+
+        var call = Call.Get(MemberList.Route) with { Lane = lane };
+        var reply = await _attempts.SendAsync(node, call, MemberListTimeout, cancellation);
+        if (reply.Json["members"] is JsonArray)
+            _nodes.LearnMembers(new MemberList(node, reply.Json));
+    }
 
     /// <summary>Null if the preferred node is as good, or if a silent owner would leave no time for a second attempt.</summary>
-    private Uri? OwnerToTry(string requestId)
+    private Uri? OwnerToTry(Call call)
     {
-        if (_options.Timeout <= TimeSpan.Zero || _options.Patience / 2 < _options.Timeout)
+        var hasTimeForTwoAttempts = _options.Timeout > TimeSpan.Zero && _options.Patience / 2 >= _options.Timeout;
+        if (call.RequestId is null || !hasTimeForTwoAttempts)
             return null;
-        if (_owners.Choose(requestId) is { } owner)
-            return owner == InPreferredOrder()[0] ? null : owner;
+
+        if (_owners.Choose(call.RequestId) is { } owner)
+            return owner == _nodes.Preferred ? null : owner;
+
         foreach (var node in _owners.TakeDueProbes(Environment.TickCount64))
             _ = ProbeAsync(node);
+
         return null;
+    }
+
+    private void LearnOwner(Uri node, Call call, string? hint)
+    {
+        if (call.RequestId is { } requestId)
+            _owners.Learn(node, requestId, hint);
     }
 
     /// <summary>Asks an address for its node's name. No request waits for this, because the address may be silent.</summary>
     private async Task ProbeAsync(Uri node)
     {
-        using var request = Request(HttpMethod.Get, new Uri(node, "cluster/members"));
-        var reply = await _http.SendAsync(request, ShardOwners.ProbeInterval, CancellationToken.None);
-        var self = (reply.Json["members"] as JsonArray)?.OfType<JsonObject>()
-            .FirstOrDefault(member => JsonNode.DeepEquals(member["node"], reply.Json["selfNode"]));
-        if (self?["name"] is { } name)
-            _owners.LearnName(node, name.ToString());
-    }
-
-    private void Prefer(Uri node) => Volatile.Write(ref _preferred, Math.Max(Volatile.Read(ref _nodes).ToList().IndexOf(node), 0));
-
-    private HttpRequestMessage Request(HttpMethod method, Uri at)
-    {
-        var request = new HttpRequestMessage(method, at);
-        if (_options.Token is { } token)
-            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
-        return request;
-    }
-
-    /// <summary>
-    /// Periodically refreshes the member list from a node that has just responded. The configured addresses stay at the front.
-    /// </summary>
-    private async Task LookAroundAsync(Uri node, CancellationToken cancellation)
-    {
-        var (now, last) = (Environment.TickCount64, Interlocked.Read(ref _lookedAt));
-        if ((last > 0 && now - last < LookEvery.TotalMilliseconds) || Interlocked.CompareExchange(ref _lookedAt, now, last) != last)
-            return;
-        using var request = Request(HttpMethod.Get, new Uri(node, "cluster/members"));
-        // On failure, keep the current list until the next refresh.
-        if ((await _http.SendAsync(request, LookFor, cancellation)).Json["members"] is not JsonArray members)
-            return;
-        var doors = members.Select(member => Uri.TryCreate($"{node.Scheme}://{member?["http"]}", UriKind.Absolute, out var door) ? door : null).OfType<Uri>();
-        Volatile.Write(ref _nodes, [.. _options.Nodes.Concat(doors).DistinctBy(each => each.Authority, StringComparer.OrdinalIgnoreCase)]);
-    }
-
-    private bool IsKnown(X509Certificate? certificate, X509Chain? sent, SslPolicyErrors errors)
-    {
-        if (errors == SslPolicyErrors.None)
-            return true;
-        // The cluster CA can resolve only chain errors, not a host name mismatch.
-        if (errors != SslPolicyErrors.RemoteCertificateChainErrors || certificate is not X509Certificate2 shown)
-            return false;
-        return TrustAnchors.Refusal(_options.Authority, shown, TrustAnchors.SentWith(sent)) is null;
+        var reply = await _attempts.SendAsync(node, Call.Get(MemberList.Route), ShardOwners.ProbeInterval, CancellationToken.None);
+        if (new MemberList(node, reply.Json).SourceName is { } name)
+            _owners.LearnName(node, name);
     }
 }

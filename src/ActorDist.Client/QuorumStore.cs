@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
@@ -9,6 +8,8 @@ namespace ActorDist.Client;
 /// </summary>
 public sealed class QuorumStore
 {
+    private const string ContextHeader = "Quorum-Context";
+
     private readonly NodeRequests _nodes;
 
     internal QuorumStore(NodeRequests nodes) => _nodes = nodes;
@@ -17,11 +18,15 @@ public sealed class QuorumStore
     /// <exception cref="NotDoneException">Too few replicas answer.</exception>
     public async Task<QuorumObject> GetAsync(string bucket, string key, CancellationToken cancellation = default)
     {
-        var reply = (await _nodes.SendAsync(HttpMethod.Get, Route(bucket, key), body: null, cancellation, ("Accept", "application/json"))).Expect(300, 404);
+        if (bucket is "" || key is "")
+            return new QuorumObject([], Context: null);
+
+        var call = Call.Get(Route(bucket, key)).WithHeader("Accept", "application/json");
+        var reply = await _nodes.SendAsync(call, cancellation);
+        reply.Expect(300, 404);
         var siblings = reply.Json["siblings"] as JsonArray ?? [];
-        return new QuorumObject(
-            [.. siblings.Select(sibling => (ReadOnlyMemory<byte>)(sibling!["value"] is { } text ? Encoding.UTF8.GetBytes((string)text!) : Convert.FromBase64String((string)sibling["base64"]!)))],
-            reply.Headers.GetValueOrDefault("Quorum-Context"));
+        var values = siblings.Select(sibling => RegisterValue.BytesOf(sibling!));
+        return new QuorumObject([.. values], reply.Headers.GetValueOrDefault(ContextHeader));
     }
 
     /// <summary>Writes a value.</summary>
@@ -30,16 +35,25 @@ public sealed class QuorumStore
     /// <param name="value">The value.</param>
     /// <param name="seen">The read whose values to replace. If null, the value is added as a sibling.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="NotDoneException">Too few replicas acknowledged the write. It may still take effect.</exception>
-    public async Task PutAsync(string bucket, string key, ReadOnlyMemory<byte> value, QuorumObject? seen = null, CancellationToken cancellation = default) =>
-        (await _nodes.SendAsync(HttpMethod.Put, Route(bucket, key), value, Repetition.Never, cancellation, ("Quorum-Context", seen?.Context))).Expect();
+    /// <exception cref="NotDoneException">Too few replicas acknowledged the write, or the object is at a size limit.</exception>
+    public async Task PutAsync(
+        string bucket, string key, ReadOnlyMemory<byte> value, QuorumObject? seen = null, CancellationToken cancellation = default) =>
+        await WriteAsync(Call.Put(Route(bucket, key), value), seen?.Context, cancellation);
 
     /// <summary>Deletes the values that were read. Later writes are kept.</summary>
     /// <inheritdoc cref="PutAsync"/>
     public async Task DeleteAsync(string bucket, string key, QuorumObject seen, CancellationToken cancellation = default) =>
-        (await _nodes.SendAsync(HttpMethod.Delete, Route(bucket, key), body: null, Repetition.Never, cancellation, ("Quorum-Context", seen.Context))).Expect();
+        await WriteAsync(Call.Delete(Route(bucket, key)), seen.Context, cancellation);
 
-    private static string Route(string bucket, string key) => $"v1/quorum/{Uri.EscapeDataString(bucket)}/{Uri.EscapeDataString(key)}";
+    private static string Route(string bucket, string key) => $"v1/quorum/{Routes.Segment("bucket", bucket)}/{Routes.Segment("key", key)}";
+
+    /// <summary>A write with an unknown outcome is not repeated, because it could become a second sibling.</summary>
+    private async Task WriteAsync(Call write, string? context, CancellationToken cancellation)
+    {
+        var call = write.WithHeader(ContextHeader, context) with { Repetition = Repetition.Never };
+        var reply = await _nodes.SendAsync(call, cancellation);
+        reply.Expect();
+    }
 }
 
 /// <summary>The result of a quorum read.</summary>

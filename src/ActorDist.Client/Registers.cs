@@ -16,18 +16,26 @@ public sealed class Registers
     /// <exception cref="NotDoneException">No majority of the replicas answers.</exception>
     public async Task<RegisterValue?> GetAsync(string name, CancellationToken cancellation = default)
     {
-        var reply = (await _nodes.SendAsync(HttpMethod.Get, Route(name), body: null, cancellation)).Expect(404);
+        if (name is "")
+            return null;
+
+        var reply = await _nodes.SendAsync(Call.Get(Route(name)), cancellation);
+        reply.Expect(404);
         return reply.Status == 404 ? null : new RegisterValue(reply.Body, VersionOf(reply));
     }
 
     /// <summary>Writes a value unconditionally.</summary>
     /// <returns>The new version.</returns>
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
-    public Task<long> PutAsync(string name, string value, CancellationToken cancellation = default) => PutAsync(name, Encoding.UTF8.GetBytes(value), cancellation);
+    public Task<long> PutAsync(string name, string value, CancellationToken cancellation = default) =>
+        PutAsync(name, Encoding.UTF8.GetBytes(value), cancellation);
 
     /// <inheritdoc cref="PutAsync(string, string, CancellationToken)"/>
-    public async Task<long> PutAsync(string name, ReadOnlyMemory<byte> value, CancellationToken cancellation = default) =>
-        VersionOf((await _nodes.SendAsync(HttpMethod.Put, Route(name), value, cancellation)).Expect());
+    public async Task<long> PutAsync(string name, ReadOnlyMemory<byte> value, CancellationToken cancellation = default)
+    {
+        var reply = await _nodes.SendAsync(Call.Put(Route(name), value), cancellation);
+        return VersionOf(reply.Expect());
+    }
 
     /// <summary>Writes a value if the register has the expected version.</summary>
     /// <param name="name">The register.</param>
@@ -38,8 +46,14 @@ public sealed class Registers
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task<long?> ReplaceAsync(string name, ReadOnlyMemory<byte> value, long version, CancellationToken cancellation = default)
     {
-        var condition = version == 0 ? ("If-None-Match", "*") : ("If-Match", string.Create(CultureInfo.InvariantCulture, $"\"{version}\""));
-        var reply = (await _nodes.SendAsync(HttpMethod.Put, Route(name), value, cancellation, condition)).Expect(412);
+        var call = Call.Put(Route(name), value);
+        if (version == 0)
+            call = call.WithHeader("If-None-Match", "*");
+        else
+            call = call.WithHeader("If-Match", string.Create(CultureInfo.InvariantCulture, $"\"{version}\""));
+
+        var reply = await _nodes.SendAsync(call, cancellation);
+        reply.Expect(412);
         return reply.Status == 412 ? null : VersionOf(reply);
     }
 
@@ -48,15 +62,19 @@ public sealed class Registers
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task<long> IncrementAsync(string name, long delta = 1, CancellationToken cancellation = default)
     {
-        var body = Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $$"""{"delta": {{delta}}}"""));
-        return (long)(await _nodes.SendAsync(HttpMethod.Post, Route(name) + "/increment", body, cancellation)).Expect().Json["value"]!;
+        var call = Call.Post($"{Route(name)}/increment", new JsonObject { ["delta"] = delta });
+        var reply = await _nodes.SendAsync(call, cancellation);
+        return (long)reply.Expect().Json["value"]!;
     }
 
     /// <summary>Deletes a register.</summary>
     /// <returns>False if the register did not exist.</returns>
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
-    public async Task<bool> DeleteAsync(string name, CancellationToken cancellation = default) =>
-        (await _nodes.SendAsync(HttpMethod.Delete, Route(name), body: null, cancellation)).Expect(404).Status != 404;
+    public async Task<bool> DeleteAsync(string name, CancellationToken cancellation = default)
+    {
+        var reply = await _nodes.SendAsync(Call.Delete(Route(name)), cancellation);
+        return reply.Expect(404).Status != 404;
+    }
 
     /// <summary>
     /// Lists registers in the byte order of their names, fetching pages as needed. The listing reflects every write acknowledged before
@@ -72,7 +90,9 @@ public sealed class Registers
         do
         {
             var route = $"v1/registers?prefix={Uri.EscapeDataString(prefix)}&after={Uri.EscapeDataString(after ?? "")}";
-            var page = (await _nodes.SendAsync(HttpMethod.Get, route, body: null, Repetition.AsksUpgradedNode, cancellation)).Expect();
+            var call = Call.Get(route) with { Repetition = Repetition.AsksUpgradedNode };
+            var page = await _nodes.SendAsync(call, cancellation);
+            page.Expect();
             foreach (var entry in page.Json["registers"]!.AsArray())
                 yield return new((string)entry!["key"]!, RegisterValue.Of(entry));
             after = page.Text("next");
@@ -93,8 +113,13 @@ public sealed class Registers
     {
         while (true)
         {
-            var route = $"{Route(name)}/watch?waitMs={_nodes.LongPollMilliseconds}{(after is null ? "" : $"&after={after}")}";
-            var reply = (await _nodes.SendAsync(HttpMethod.Get, route, body: null, Repetition.AsksUpgradedNode, cancellation)).Expect(304);
+            var route = $"{Route(name)}/watch?waitMs={_nodes.LongPollMilliseconds}";
+            if (after is not null)
+                route += $"&after={after}";
+
+            var call = Call.Get(route) with { Repetition = Repetition.AsksUpgradedNode, Lane = Lane.LongPoll };
+            var reply = await _nodes.SendAsync(call, cancellation);
+            reply.Expect(304);
             if (reply.Status == 304)
                 continue;
             var state = new WatchedRegister((bool)reply.Json["exists"]! ? RegisterValue.Of(reply.Json) : null);
@@ -103,9 +128,10 @@ public sealed class Registers
         }
     }
 
-    private static string Route(string name) => $"v1/registers/{Uri.EscapeDataString(name)}";
+    private static string Route(string name) => $"v1/registers/{Routes.Segment("register", name)}";
 
-    private static long VersionOf(Reply reply) => long.Parse(reply.Headers["ETag"].Trim('"'), NumberStyles.None, CultureInfo.InvariantCulture);
+    private static long VersionOf(Reply reply) =>
+        long.Parse(reply.Headers["ETag"].Trim('"'), NumberStyles.None, CultureInfo.InvariantCulture);
 }
 
 /// <summary>A register's value and version.</summary>
@@ -116,7 +142,14 @@ public sealed record RegisterValue(ReadOnlyMemory<byte> Bytes, long Version)
     /// <summary>The value as text.</summary>
     public string Text => Encoding.UTF8.GetString(Bytes.Span);
 
-    internal static RegisterValue Of(JsonNode json) => new(
-        json["base64"] is { } encoded ? Convert.FromBase64String((string)encoded!) : Encoding.UTF8.GetBytes((string?)json["value"] ?? ""),
-        (long)json["version"]!);
+    internal static RegisterValue Of(JsonNode json) => new(BytesOf(json), (long)json["version"]!);
+
+    /// <summary>Nodes send a value as text if it is valid UTF-8, and otherwise as base64.</summary>
+    internal static ReadOnlyMemory<byte> BytesOf(JsonNode json)
+    {
+        if (json["base64"] is { } encoded)
+            return Convert.FromBase64String((string)encoded!);
+
+        return Encoding.UTF8.GetBytes((string?)json["value"] ?? "");
+    }
 }

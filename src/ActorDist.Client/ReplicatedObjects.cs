@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
@@ -17,8 +16,12 @@ public sealed class ReplicatedObjects
 
     /// <summary>Adds to a counter (<c>pncounter</c>). An unconfirmed update is not retried, because it could count twice.</summary>
     /// <exception cref="NotDoneException">The update failed, or its outcome is unknown.</exception>
-    public Task CountAsync(string counter, long by = 1, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
-        ChangeAsync(Counter, counter, new JsonObject { ["act"] = by < 0 ? "dec" : "inc", ["by"] = Math.Abs(by) }, Repetition.Never, reach, cancellation);
+    public Task CountAsync(string counter, long by = 1, Reach reach = Reach.Majority, CancellationToken cancellation = default)
+    {
+        var act = by < 0 ? "dec" : "inc";
+        var change = new JsonObject { ["act"] = act, ["by"] = Math.Abs(by) };
+        return ChangeAsync(Counter, counter, change, Repetition.Never, reach, cancellation);
+    }
 
     /// <summary>Reads a counter. An absent counter is 0.</summary>
     public async Task<long> SumAsync(string counter, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
@@ -40,7 +43,8 @@ public sealed class ReplicatedObjects
     }
 
     /// <summary>Reads the sorted elements of a set. An absent set is empty.</summary>
-    public async Task<IReadOnlyList<string>> ElementsAsync(string set, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
+    public async Task<IReadOnlyList<string>> ElementsAsync(
+        string set, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
         await GetAsync(Set, set, reach, cancellation) is JsonArray elements ? [.. elements.Select(element => (string)element!)] : [];
 
     /// <summary>Updates a CRDT of any type. An unconfirmed update is not retried.</summary>
@@ -51,25 +55,32 @@ public sealed class ReplicatedObjects
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="RefusedException">The type or the object does not allow it; nothing was changed.</exception>
     /// <exception cref="NotDoneException">The update failed, or its outcome is unknown.</exception>
-    public Task ChangeAsync(string type, string name, JsonObject change, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
+    public Task ChangeAsync(
+        string type, string name, JsonObject change, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
         ChangeAsync(type, name, change, Repetition.Never, reach, cancellation);
 
     /// <summary>Reads a CRDT of any type. Returns null if it does not exist.</summary>
     /// <exception cref="NotDoneException">Too few nodes answered.</exception>
     public async Task<JsonNode?> GetAsync(string type, string name, Reach reach = Reach.Majority, CancellationToken cancellation = default)
     {
-        var reply = (await _nodes.SendAsync(HttpMethod.Get, $"{Route(type, name)}?r={Word(reach)}", body: null, cancellation)).Expect(404);
+        if (name is "")
+            return null;
+
+        var reply = await _nodes.SendAsync(Call.Get($"{Route(type, name)}?r={Word(reach)}"), cancellation);
+        reply.Expect(404);
         return reply.Status == 404 ? null : reply.Json["value"];
     }
 
-    private async Task ChangeAsync(string type, string name, JsonObject change, Repetition repetition, Reach reach, CancellationToken cancellation)
+    private async Task ChangeAsync(
+        string type, string name, JsonObject change, Repetition repetition, Reach reach, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(change);
-        (await _nodes.SendAsync(
-            HttpMethod.Post, $"{Route(type, name)}?w={Word(reach)}", Encoding.UTF8.GetBytes(change.ToJsonString()), repetition, cancellation)).Expect();
+        var call = Call.Post($"{Route(type, name)}?w={Word(reach)}", change) with { Repetition = repetition };
+        var reply = await _nodes.SendAsync(call, cancellation);
+        reply.Expect();
     }
 
-    private static string Route(string type, string name) => $"v1/crdts/{Uri.EscapeDataString(type)}/{Uri.EscapeDataString(name)}";
+    private static string Route(string type, string name) => $"v1/crdts/{Routes.Segment("CRDT type", type)}/{Routes.Segment("CRDT", name)}";
 
     private static string Word(Reach reach) => reach switch
     {

@@ -1,4 +1,6 @@
 using System.Net.Http.Headers;
+using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -10,6 +12,8 @@ namespace ActorDist.Client;
 /// </summary>
 internal sealed record Reply
 {
+    public const string ClusterHeader = "Cluster-Id";
+
     private JsonObject? _json;
 
     private Reply()
@@ -28,14 +32,46 @@ internal sealed record Reply
     public Exception? Silence { get; private init; }
 
     /// <summary>
-    /// Classifies the attempt. Without a response, it failed for certain only if no connection was made. A status below 500, or 507, is
+    /// Classifies the attempt. Without a response, it failed for certain only if it was never sent. A status below 500, or 507, is
     /// definite unless the key is still in progress. Other statuses may come from a proxy, so they are unknown unless the body says
     /// "failed".
     /// </summary>
-    public Outcome Outcome => Silence is not null ? IsUnsent(Silence) ? Outcome.NotDone : Outcome.Unknown
-        : Status is < 500 or 507 ? IsBeingDecided ? Outcome.Unknown : Outcome.Decided
-        : Text("outcome") is "failed" ? Outcome.NotDone
-        : Outcome.Unknown;
+    public Outcome Outcome
+    {
+        get
+        {
+            if (Silence is not null)
+                return IsUnsent(Silence) ? Outcome.NotDone : Outcome.Unknown;
+
+            if (IsBeingDecided)
+                return Outcome.Unknown;
+
+            if (Status is < 500 or 507)
+                return Outcome.Decided;
+
+            return Text("outcome") is "failed" ? Outcome.NotDone : Outcome.Unknown;
+        }
+    }
+
+    /// <summary>Classifies an attempt that did not end its call.</summary>
+    public Failure Failure
+    {
+        get
+        {
+            if (Outcome == Outcome.Unknown)
+                return Failure.Unknown;
+
+            if (IsFromAnotherCluster || Silence?.InnerException is AuthenticationException)
+                return Failure.UnusableAddress;
+
+            return Text("retryable") is "false" ? Failure.Permanent : Failure.Transient;
+        }
+    }
+
+    /// <summary>The cluster of the node that responded, or null if it did not say.</summary>
+    public string? ClusterId => Headers.GetValueOrDefault(ClusterHeader);
+
+    public bool IsFromAnotherCluster { get; init; }
 
     public bool IsDone => Status is >= 200 and < 300;
 
@@ -43,10 +79,21 @@ internal sealed record Reply
     public JsonObject Json => _json ??= Parse();
 
     /// <summary>The node's error message, or else the transport error or status.</summary>
-    public string Error => Silence?.GetBaseException().Message
-        ?? (Json["error"] is JsonObject told ? told["message"] : Json["error"])?.ToString()
-        ?? (Json["reasons"] as JsonArray)?.FirstOrDefault()?.ToString()
-        ?? $"HTTP {Status}";
+    public string Error
+    {
+        get
+        {
+            if (Silence is not null)
+                return Silence.GetBaseException().Message;
+
+            var message = Json["error"];
+            if (message is JsonObject structured)
+                message = structured["message"];
+
+            message ??= (Json["reasons"] as JsonArray)?.FirstOrDefault();
+            return message?.ToString() ?? $"HTTP {Status}";
+        }
+    }
 
     /// <summary>The pause that the Retry-After header asks for, or null. Nodes send seconds, and a proxy may send a date.</summary>
     public TimeSpan? RetryAfter => RetryConditionHeaderValue.TryParse(Headers.GetValueOrDefault("Retry-After"), out var header)
@@ -57,7 +104,8 @@ internal sealed record Reply
     public string BodyText => Encoding.UTF8.GetString(Body);
 
     /// <summary>An earlier request with the same idempotency key, possibly from this client, is still in progress.</summary>
-    private bool IsBeingDecided => Status == 409 && Json["error"] is JsonObject error && error["type"]?.ToString() is "IdempotencyKeyInProgress";
+    private bool IsBeingDecided =>
+        Status == 409 && Json["error"] is JsonObject error && error["type"]?.ToString() is "IdempotencyKeyInProgress";
 
     /// <summary>Reads a whole response.</summary>
     public static async Task<Reply> OfAsync(HttpResponseMessage response, CancellationToken cancellation) => new()
@@ -71,19 +119,27 @@ internal sealed record Reply
     /// <summary>Creates a reply for a transport error or timeout.</summary>
     public static Reply Without(Exception silence) => new() { Silence = silence };
 
+    /// <summary>Creates a reply for a request that reached no node that could execute it.</summary>
+    public static Reply Unsent(string reason) => Without(new HttpRequestException(HttpRequestError.ConnectionError, reason));
+
     /// <summary>
     /// Whether an exception is a transport error or timeout rather than the caller's own cancellation. .NET throws a bare SocketException
     /// if a connection closes while it is being established.
     /// </summary>
-    public static bool IsSilence(Exception error, CancellationToken cancellation = default) =>
-        error is HttpRequestException or IOException or System.Net.Sockets.SocketException || error is OperationCanceledException && !cancellation.IsCancellationRequested;
+    public static bool IsSilence(Exception error, CancellationToken cancellation = default) => error switch
+    {
+        HttpRequestException or IOException or SocketException => true,
+        OperationCanceledException => !cancellation.IsCancellationRequested,
+        _ => false,
+    };
 
     /// <summary>A field of the body as text.</summary>
     public string? Text(string field) => Json[field]?.ToString();
 
     /// <summary>Returns this reply if its status is 2xx or one of those given.</summary>
     /// <exception cref="RefusedException">The status is unexpected.</exception>
-    public Reply Expect(params ReadOnlySpan<int> statuses) => IsDone || statuses.Contains(Status) ? this : throw new RefusedException(Status, Error);
+    public Reply Expect(params ReadOnlySpan<int> statuses) =>
+        IsDone || statuses.Contains(Status) ? this : throw new RefusedException(Status, Error);
 
     /// <summary>
     /// Whether the request was never sent. This relies on every write having a body, even an empty one. .NET silently resends a bodiless

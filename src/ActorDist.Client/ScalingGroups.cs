@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
@@ -20,8 +18,8 @@ public sealed class ScalingGroups
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task SubmitAsync(string request, string group, int change, CancellationToken cancellation = default)
     {
-        var body = Encoding.UTF8.GetBytes(new JsonObject { ["groupId"] = group, ["change"] = change }.ToJsonString());
-        (await _nodes.SubmitAsync(request, body, cancellation)).Expect();
+        var reply = await _nodes.SendAsync(Submission(request, group, change), cancellation);
+        reply.Expect();
     }
 
     /// <summary>Changes the desired capacity. Servers are created or deleted afterwards.</summary>
@@ -33,7 +31,16 @@ public sealed class ScalingGroups
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task ScaleAsync(string tenant, string group, int change, CancellationToken cancellation = default)
     {
-        var body = Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $$"""{"change": {{change}}}"""));
-        (await _nodes.SendAsync(HttpMethod.Post, $"v1.0/{Uri.EscapeDataString(tenant)}/groups/{Uri.EscapeDataString(group)}/scale", body, cancellation)).Expect();
+        var route = $"v1.0/{Routes.Segment("tenant", tenant)}/groups/{Routes.Segment("group", group)}/scale";
+        var reply = await _nodes.SendAsync(Call.Post(route, new JsonObject { ["change"] = change }), cancellation);
+        reply.Expect();
+    }
+
+    /// <summary>The request ID serves as the idempotency key.</summary>
+    internal static Call Submission(string request, string group, int change)
+    {
+        var route = $"v1/requests/{Routes.Segment("request", request)}";
+        var call = new Call(HttpMethod.Put, route) { Repetition = Repetition.Harmless, RequestId = request };
+        return call.WithJson(new JsonObject { ["groupId"] = group, ["change"] = change });
     }
 }

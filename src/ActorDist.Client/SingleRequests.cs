@@ -1,8 +1,12 @@
+using System.Text;
+
 namespace ActorDist.Client;
 
 /// <summary>Sends single attempts without retries, and returns transport errors as replies.</summary>
 internal sealed class SingleRequests : IDisposable
 {
+    private static readonly HttpRequestOptionsKey<bool> IsWritten = new("ActorDist.IsWritten");
+
     private readonly HttpClient _http;
     private readonly Version? _version;
 
@@ -12,6 +16,7 @@ internal sealed class SingleRequests : IDisposable
     {
         // A redirect could leak the token to another host.
         connections.AllowAutoRedirect = false;
+        connections.RequestHeaderEncodingSelector = MarkAsWritten;
         // Each call has its own deadline, so a timeout raised by .NET is always a connect timeout.
         _http = new HttpClient(connections) { Timeout = Timeout.InfiniteTimeSpan };
         _version = version;
@@ -23,11 +28,32 @@ internal sealed class SingleRequests : IDisposable
 
     /// <summary>Opens a streaming response. The timeout ends once the headers of a successful response arrive.</summary>
     /// <returns>The open response on success, or else the error reply.</returns>
-    public Task<(HttpResponseMessage? Stream, Reply? Reply)> OpenAsync(HttpRequestMessage request, TimeSpan patience, CancellationToken cancellation) =>
+    public Task<(HttpResponseMessage? Stream, Reply? Reply)> OpenAsync(
+        HttpRequestMessage request, TimeSpan patience, CancellationToken cancellation) =>
         SendAsync(request, isStream: true, patience, cancellation);
 
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
+
+    /// <summary>.NET calls this for each header once the request has a connection, and before it sends anything.</summary>
+    private static Encoding? MarkAsWritten(string header, HttpRequestMessage request)
+    {
+        request.Options.Set(IsWritten, value: true);
+        return null;
+    }
+
+    private static Reply TimedOut(HttpRequestMessage request, TimeSpan patience, OperationCanceledException error)
+    {
+        if (error.InnerException is TimeoutException connectTimeout)
+            return Reply.Unsent(connectTimeout.Message);
+
+        // Requests queue for a shared connection, and its connect timeout fails only the first of them.
+        var hasHeaders = request.Content?.Headers.NonValidated.Count > 0;
+        if (hasHeaders && !request.Options.TryGetValue(IsWritten, out _))
+            return Reply.Unsent($"no connection within {patience.TotalSeconds:0.#} s");
+
+        return Reply.Without(new TimeoutException($"no answer within {patience.TotalSeconds:0.#} s"));
+    }
 
     private async Task<(HttpResponseMessage? Stream, Reply? Reply)> SendAsync(
         HttpRequestMessage request, bool isStream, TimeSpan patience, CancellationToken cancellation)
@@ -35,7 +61,11 @@ internal sealed class SingleRequests : IDisposable
         if (request.Method != HttpMethod.Get)
             request.Content ??= new ByteArrayContent([]);
         if (_version is not null)
-            (request.Version, request.VersionPolicy) = (_version, HttpVersionPolicy.RequestVersionExact);
+        {
+            request.Version = _version;
+            request.VersionPolicy = HttpVersionPolicy.RequestVersionExact;
+        }
+
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         bound.CancelAfter(patience);
         try
@@ -48,9 +78,7 @@ internal sealed class SingleRequests : IDisposable
         }
         catch (OperationCanceledException e) when (!cancellation.IsCancellationRequested)
         {
-            return (null, Reply.Without(e.InnerException is TimeoutException slow
-                ? new HttpRequestException(HttpRequestError.ConnectionError, slow.Message, e)
-                : new TimeoutException($"no answer within {patience.TotalSeconds:0.#} s", e)));
+            return (null, TimedOut(request, patience, e));
         }
         catch (Exception e) when (e is not OperationCanceledException && Reply.IsSilence(e))
         {

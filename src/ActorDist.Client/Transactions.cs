@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
@@ -26,11 +25,15 @@ public sealed class Transactions
             body["name"] = name;
         // A read-only transaction needs no idempotency key, which would cost an extra register write.
         var isRead = transaction.Name is null && transaction.Then.Concat(transaction.Else).All(step => step.Act is "get");
-        var reply = (await _nodes.SendAsync(
-            HttpMethod.Post, "v1/transactions", Encoding.UTF8.GetBytes(body.ToJsonString()), isRead ? Repetition.Asks : Repetition.Named, cancellation)).Expect();
+        var repetition = isRead ? Repetition.Asks : Repetition.Named;
+        var call = Call.Post("v1/transactions", body) with { Repetition = repetition };
+        var reply = await _nodes.SendAsync(call, cancellation);
+        reply.Expect();
+
         var succeeded = (bool)reply.Json["succeeded"]!;
         var steps = succeeded ? transaction.Then : transaction.Else;
-        return new TransactionAnswer(succeeded, [.. ((JsonArray)reply.Json["responses"]!).Zip(steps, (response, step) => Answer((JsonObject)response!, step))]);
+        var responses = reply.Json["responses"]!.AsArray().Cast<JsonObject>();
+        return new TransactionAnswer(succeeded, [.. responses.Zip(steps, Answer)]);
     }
 
     private static JsonNode Of(Condition condition)
@@ -58,7 +61,7 @@ public sealed class Transactions
     private static StepAnswer Answer(JsonObject response, Step step)
     {
         var version = (long)response["version"]!;
-        var isTold = (bool)response["exists"]! && step.Act is not ("put" or "delete");
-        return new StepAnswer(step.Register, isTold ? RegisterValue.Of(response) : null, version);
+        var hasValue = (bool)response["exists"]! && step.Act is not ("put" or "delete");
+        return new StepAnswer(step.Register, hasValue ? RegisterValue.Of(response) : null, version);
     }
 }

@@ -16,8 +16,12 @@ public sealed class WorkQueues
     /// <param name="deliveries">The number of failed deliveries after which the item becomes a dead letter.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
-    public async Task PutAsync(string queue, string item, int deliveries = 5, CancellationToken cancellation = default) =>
-        (await LiveSession.SendAsync(_nodes, $"{Recipe(queue)}/put", new JsonObject { ["value"] = item, ["limit"] = deliveries }, cancellation)).Expect();
+    public async Task PutAsync(string queue, string item, int deliveries = 5, CancellationToken cancellation = default)
+    {
+        var body = new JsonObject { ["value"] = item, ["limit"] = deliveries };
+        var reply = await _nodes.SendAsync(Call.Post($"v1/recipes/{Recipe(queue)}/put", body), cancellation);
+        reply.Expect();
+    }
 
     /// <summary>Waits for the next item.</summary>
     /// <param name="queue">The queue's name.</param>
@@ -26,15 +30,18 @@ public sealed class WorkQueues
     /// <exception cref="NotDoneException">No node answers.</exception>
     public async Task<WorkItem> TakeAsync(string queue, TimeSpan? lease = null, CancellationToken cancellation = default)
     {
+        var recipe = Recipe(queue);
         var session = await LiveSession.OpenAsync(_nodes, lease ?? UsualLease, cancellation);
         try
         {
             while (true)
             {
-                var taken = (await session.DoAsync(Recipe(queue), "take", new JsonObject { ["waitMs"] = _nodes.LongPollMilliseconds }, cancellation)).Expect(404);
+                var command = new JsonObject { ["waitMs"] = _nodes.LongPollMilliseconds };
+                var taken = await session.DoAsync(recipe, "take", command, cancellation);
+                taken.Expect(404);
                 session.ThrowIfLost();
                 if (taken.Status == 200)
-                    return new WorkItem(session, Recipe(queue), taken.Text("value") ?? "", (long)taken.Json["token"]!);
+                    return new WorkItem(session, recipe, taken.Text("value") ?? "", (long)taken.Json["token"]!);
             }
         }
         catch
@@ -53,7 +60,13 @@ public sealed class WorkItem : IAsyncDisposable
     private readonly LiveSession _session;
     private readonly string _recipe;
 
-    internal WorkItem(LiveSession session, string recipe, string text, long token) => (_session, _recipe, Text, Token) = (session, recipe, text, token);
+    internal WorkItem(LiveSession session, string recipe, string text, long token)
+    {
+        _session = session;
+        _recipe = recipe;
+        Text = text;
+        Token = token;
+    }
 
     /// <summary>The item.</summary>
     public string Text { get; }

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
 using Akka.Actor;
@@ -63,8 +62,7 @@ internal sealed class HttpLockNode(NodeRequests requests, Uri node) : ILockNode
 
     public async Task<string[]> RenewAsync(string[] sessions, CancellationToken cancellation)
     {
-        var body = new JsonObject { ["sessions"] = new JsonArray([.. sessions.Select(session => (JsonNode)session)]) };
-        var reply = (await SendAsync(HttpMethod.Post, "sessions/renew", body, cancellation)).Expect();
+        var reply = (await SendAsync(LiveSession.Renewal(sessions), cancellation)).Expect();
         return [.. Field(reply, "lost").AsArray().GetValues<string>()];
     }
 
@@ -78,10 +76,12 @@ internal sealed class HttpLockNode(NodeRequests requests, Uri node) : ILockNode
     private JsonNode Field(Reply reply, string name) =>
         reply.Json[name] ?? throw new NotDoneException($"{node.Authority} replied without '{name}'; is it an ActorDist node?", mayBeDone: true);
 
-    private async Task<Reply> SendAsync(HttpMethod method, string route, JsonObject? body, CancellationToken cancellation)
+    private Task<Reply> SendAsync(HttpMethod method, string route, JsonObject? body, CancellationToken cancellation) =>
+        SendAsync(new Call(method, $"v1/recipes/{route}").WithJson(body), cancellation);
+
+    private async Task<Reply> SendAsync(Call call, CancellationToken cancellation)
     {
-        var bytes = Encoding.UTF8.GetBytes(body?.ToJsonString() ?? "");
-        var reply = await requests.SendOnceAsync(node, method, $"v1/recipes/{route}", bytes, cancellation);
+        var reply = await requests.SendOnceAsync(node, call, cancellation);
         return reply.Outcome == Outcome.Decided
             ? reply
             : throw new NotDoneException($"{node.Authority}: {reply.Error}", mayBeDone: reply.Outcome == Outcome.Unknown);

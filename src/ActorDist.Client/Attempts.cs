@@ -1,0 +1,131 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Net;
+using System.Net.Http.Headers;
+
+namespace ActorDist.Client;
+
+/// <summary>Sends one attempt of a call to one node, and keeps the request and the token away from other clusters.</summary>
+/// <remarks>
+/// A request to a discovered address names the cluster, and a node of another cluster rejects it. That is not enough if the address may
+/// lead to something else, or if the request would show it the token. The client then first asks the address for its cluster.
+/// </remarks>
+internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDisposable
+{
+    private static readonly TimeSpan IdentityLifetime = TimeSpan.FromSeconds(1);
+
+    private readonly Connections _connections = new(options);
+    private readonly ConcurrentDictionary<Uri, long> _identifiedAt = new();
+
+    /// <inheritdoc cref="SingleRequests.SendAsync(HttpRequestMessage, TimeSpan, CancellationToken)"/>
+    public async Task<Reply> SendAsync(Uri node, Call call, TimeSpan timeout, CancellationToken cancellation)
+    {
+        if (await CheckIdentityAsync(node, call.Lane, timeout, cancellation) is { } failure)
+            return failure;
+
+        using var request = CreateRequest(node, call);
+        var reply = await _connections.PoolFor(node, call.Lane).SendAsync(request, timeout, cancellation);
+        return Receive(node, reply);
+    }
+
+    /// <inheritdoc cref="SingleRequests.OpenAsync"/>
+    public async Task<(HttpResponseMessage? Stream, Reply? Reply)> OpenAsync(Uri node, Call call, CancellationToken cancellation)
+    {
+        if (await CheckIdentityAsync(node, call.Lane, options.Timeout, cancellation) is { } failure)
+            return (null, failure);
+
+        using var request = CreateRequest(node, call);
+        var opened = await _connections.PoolFor(node, call.Lane).OpenAsync(request, options.Timeout, cancellation);
+        if (opened.Reply is { } reply)
+            return (null, Receive(node, reply));
+
+        return opened;
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _connections.Dispose();
+
+    private static HttpRequestMessage CreateAnonymousRequest(Uri node, HttpMethod method, string route)
+    {
+        var request = new HttpRequestMessage(method, new Uri(node, route));
+
+        // The TLS handshake falls back to HTTP/1.1 if the other side has no HTTP/2.
+        if (Connections.UsesTls(node))
+            request.Version = HttpVersion.Version20;
+
+        return request;
+    }
+
+    private HttpRequestMessage CreateRequest(Uri node, Call call)
+    {
+        var request = CreateAnonymousRequest(node, call.Method, call.Route);
+        if (options.Token is { } token)
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
+
+        if (!nodes.IsGiven(node) && nodes.ClusterId is { } clusterId)
+            request.Headers.TryAddWithoutValidation(Reply.ClusterHeader, clusterId);
+
+        foreach (var header in call.Headers)
+            request.Headers.TryAddWithoutValidation(header.Name, header.Value);
+
+        if (call.Body is { } body)
+            request.Content = new ReadOnlyMemoryContent(body);
+
+        return request;
+    }
+
+    private Reply Receive(Uri node, Reply reply)
+    {
+        nodes.LearnCluster(node, reply.ClusterId);
+        if (reply.Status == (int)HttpStatusCode.MisdirectedRequest && !nodes.IsGiven(node))
+            return NotOurCluster(reply);
+
+        return reply;
+    }
+
+    /// <returns>Null if the node may get the request, or else the result of the attempt.</returns>
+    private async ValueTask<Reply?> CheckIdentityAsync(Uri node, Lane lane, TimeSpan timeout, CancellationToken cancellation)
+    {
+        if (!MustIdentify(node))
+            return null;
+
+        using var request = CreateAnonymousRequest(node, HttpMethod.Get, "alive");
+        var reply = await _connections.PoolFor(node, lane).SendAsync(request, timeout, cancellation);
+        if (reply.Silence is not null)
+            return Reply.Unsent(reply.Error);
+
+        if (!ShowsOurCluster(node, reply))
+            return NotOurCluster(reply);
+
+        _identifiedAt[node] = Stopwatch.GetTimestamp();
+        return null;
+    }
+
+    private bool MustIdentify(Uri node)
+    {
+        if (nodes.IsGiven(node))
+            return false;
+
+        var showsToken = options.Token is not null && !Connections.UsesTls(node);
+        if (nodes.IsValidHere(node) && !showsToken)
+            return false;
+
+        var isFresh = _identifiedAt.TryGetValue(node, out var at) && Stopwatch.GetElapsedTime(at) < IdentityLifetime;
+        return !isFresh;
+    }
+
+    private bool ShowsOurCluster(Uri node, Reply reply)
+    {
+        if (reply.ClusterId is not null && nodes.ClusterId is not null)
+            return !nodes.IsAnotherCluster(reply.ClusterId);
+
+        // One of the two nodes is too old to name its cluster.
+        return reply.IsDone && nodes.IsValidHere(node);
+    }
+
+    private Reply NotOurCluster(Reply reply)
+    {
+        var unsent = Reply.Unsent("a member advertises this address, but from here it does not lead to the same cluster");
+        return unsent with { IsFromAnotherCluster = nodes.IsAnotherCluster(reply.ClusterId) };
+    }
+}

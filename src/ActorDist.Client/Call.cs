@@ -1,0 +1,48 @@
+using System.Text;
+using System.Text.Json.Nodes;
+
+namespace ActorDist.Client;
+
+/// <summary>One request of the program, which may take several attempts.</summary>
+/// <param name="Method">The HTTP method.</param>
+/// <param name="Route">The path and query, relative to a node's address.</param>
+internal sealed record Call(HttpMethod Method, string Route)
+{
+    public ReadOnlyMemory<byte>? Body { get; init; }
+
+    /// <summary>By default, a write gets an idempotency key, so that it takes effect at most once.</summary>
+    public Repetition Repetition { get; init; } = Method == HttpMethod.Get ? Repetition.Asks : Repetition.Named;
+
+    public Lane Lane { get; init; }
+
+    public IReadOnlyList<(string Name, string Value)> Headers { get; private init; } = [];
+
+    /// <summary>The ID of a scaling request, which determines its shard. Null for other calls.</summary>
+    public string? RequestId { get; init; }
+
+    public static Call Get(string route) => new(HttpMethod.Get, route);
+
+    public static Call Put(string route, ReadOnlyMemory<byte> body) => new(HttpMethod.Put, route) { Body = body };
+
+    public static Call Post(string route, JsonObject body) => new Call(HttpMethod.Post, route).WithJson(body);
+
+    public static Call Delete(string route) => new(HttpMethod.Delete, route);
+
+    /// <summary>Sets the body, unless there is none.</summary>
+    public Call WithJson(JsonObject? body)
+    {
+        if (body is null)
+            return this;
+
+        return this with { Body = Encoding.UTF8.GetBytes(body.ToJsonString()) };
+    }
+
+    /// <summary>Adds a header, unless it has no value.</summary>
+    public Call WithHeader(string name, string? value)
+    {
+        if (string.IsNullOrEmpty(value))
+            return this;
+
+        return this with { Headers = [.. Headers, (name, value)] };
+    }
+}

@@ -1,0 +1,144 @@
+using System.Text.Json.Nodes;
+using ActorDist.Client;
+using Xunit;
+
+namespace ActorDist.SystemTests.Clients;
+
+/// <summary>Which of two nodes gets the client's requests and its token.</summary>
+public sealed class ClientFailoverSpec : IAsyncLifetime
+{
+    private static readonly TimeSpan Short = TimeSpan.FromMilliseconds(400);
+
+    private StubNode _first = null!;
+    private StubNode _second = null!;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        _first = await StubNode.StartAsync();
+        _second = await StubNode.StartAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _first.DisposeAsync();
+        await _second.DisposeAsync();
+    }
+
+    [Theory]
+    [InlineData("another")]
+    [InlineData(null)]
+    public async Task The_token_does_not_go_to_an_address_that_cannot_show_the_cluster(string? clusterId)
+    {
+        _first.ClusterId = "ours";
+        _first.Members = [_second.Address];
+        _second.ClusterId = clusterId;
+        using var client = await DiscoverAsync(Short);
+        _first.Answer = StubNode.FailAsync;
+
+        await Assert.ThrowsAsync<NotDoneException>(() => CountAsync(client, Cancellation));
+
+        Assert.False(_second.SawToken);
+    }
+
+    [Fact]
+    public void The_token_does_not_go_to_another_machine_without_tls()
+    {
+        var nodes = new KnownNodes([_first.Address], hasToken: true);
+
+        nodes.LearnMembers(new MemberList(_first.Address, JsonNode.Parse("""{"members": [{"http": "node1.example:8081"}]}""")!.AsObject()));
+
+        Assert.Equal([_first.Address], nodes.InPreferredOrder);
+    }
+
+    [Theory]
+    [InlineData("ours", "ours")]
+    [InlineData("ours", null)]
+    [InlineData(null, "ours")]
+    [InlineData(null, null)]
+    public async Task Discovery_works_among_old_and_new_nodes(string? firstId, string? secondId)
+    {
+        _first.ClusterId = firstId;
+        _second.ClusterId = secondId;
+        _first.Members = [_first.Address, _second.Address];
+        using var client = await DiscoverAsync(RealCluster.Deadline);
+        _first.Answer = StubNode.FailAsync;
+
+        await CountAsync(client, Cancellation);
+
+        Assert.Single(_second.Paths);
+    }
+
+    [Fact]
+    public async Task The_client_follows_its_own_address_to_a_restored_cluster_and_forgets_the_old_members()
+    {
+        _first.ClusterId = "old";
+        _second.ClusterId = "old";
+        _first.Members = [_first.Address, _second.Address];
+        using var client = await DiscoverAsync(Short);
+
+        _first.ClusterId = "restored";
+        _first.Members = [_first.Address];
+        await CountAsync(client, Cancellation);
+
+        _first.Answer = StubNode.FailAsync;
+        await Assert.ThrowsAsync<NotDoneException>(() => CountAsync(client, Cancellation));
+        Assert.Empty(_second.Paths);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Writes_that_are_never_retried_leave_a_silent_node(bool hasOwnDeadline)
+    {
+        _first.Answer = StubNode.StaySilentAsync;
+        var timeout = hasOwnDeadline ? RealCluster.Deadline : Short;
+        using var client = new ClusterClient(new ClientOptions(_first.Address, _second.Address) { Timeout = timeout });
+
+        for (var calls = 0; calls < 10 && _second.Paths.IsEmpty; calls++)
+        {
+            using var deadline = new CancellationTokenSource(hasOwnDeadline ? Short : RealCluster.Deadline);
+            await Record.ExceptionAsync(() => CountAsync(client, deadline.Token));
+        }
+
+        Assert.NotEmpty(_second.Paths);
+    }
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData(".", 1)]
+    [InlineData(".", 2)]
+    [InlineData("\0", 1)]
+    [InlineData("a", 9000)]
+    public async Task A_name_that_a_url_cannot_carry_is_rejected_before_it_is_sent(string character, int length)
+    {
+        var name = string.Concat(Enumerable.Repeat(character, length));
+        using var client = new ClusterClient(new ClientOptions(_first.Address));
+        Func<Task>[] calls =
+        [
+            () => client.Registers.DeleteAsync(name, Cancellation),
+            () => client.Quorum.PutAsync(name, "key", value: default, seen: null, Cancellation),
+            () => client.Quorum.PutAsync("bucket", name, value: default, seen: null, Cancellation),
+            () => client.Objects.CountAsync(name, cancellation: Cancellation),
+            () => client.Groups.SubmitAsync(name, "web", 1, Cancellation),
+            () => client.Groups.ScaleAsync("tenant", name, 1, Cancellation),
+            () => client.Work.PutAsync(name, "item", cancellation: Cancellation),
+        ];
+
+        foreach (var call in calls)
+            Assert.Contains("name", (await Assert.ThrowsAsync<RefusedException>(call)).Message, StringComparison.Ordinal);
+
+        Assert.Empty(_first.Paths);
+    }
+
+    private static Task CountAsync(ClusterClient client, CancellationToken cancellation) =>
+        client.Objects.CountAsync("visits", cancellation: cancellation);
+
+    private async Task<ClusterClient> DiscoverAsync(TimeSpan patience)
+    {
+        var client = new ClusterClient(new ClientOptions(_first.Address) { Token = "secret", Patience = patience });
+        await client.AskAsync("cluster/members", Cancellation);
+        return client;
+    }
+}
