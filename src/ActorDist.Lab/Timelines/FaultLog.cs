@@ -18,6 +18,3 @@ internal static class FaultLog
 
     public static IReadOnlyList<FaultRecord> Read(ClusterHome home) => HomeFile.Read<FaultRecord[]>(home, "faults.json") ?? [];
 }
-
-/// <summary>A kill, stop, start, pause, resume, partition or heal.</summary>
-internal sealed record FaultRecord(DateTimeOffset At, string Action, IReadOnlyList<string> Nodes);

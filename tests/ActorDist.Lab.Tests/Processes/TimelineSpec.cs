@@ -77,7 +77,65 @@ public sealed class TimelineSpec
         AssertSteps("0 stopping: n1 is asked to leave (SIGTERM), with 2 shards and the shard coordinator");
     }
 
+    [Fact]
+    public void The_suspicions_of_a_node_that_is_cut_off_do_not_hide_a_later_failure()
+    {
+        Suspect(0, "n1", "n3");
+        Suspect(10, "n2", "n1");
+        Suspect(500, "n2", "n3");
+        _timeline.Add(new EventLine(At(900), "n2", "member-down", "n3"));
+
+        AssertSteps("""
+            0 unreachable: n1 marked n3 unreachable: its heartbeats stopped and phi passed the threshold
+            10 unreachable: n2 marked n1 unreachable: its heartbeats stopped and phi passed the threshold
+            500 unreachable: n2 marked n3 unreachable: its heartbeats stopped and phi passed the threshold
+            900 downed: n2 downed n3, unreachable for 0.4 s (split-brain resolver or operator)
+            """);
+    }
+
+    [Fact]
+    public void A_node_that_shuts_down_does_not_remove_the_survivors()
+    {
+        foreach (var member in new[] { "n1", "n2", "n3" })
+            _timeline.Add(new EventLine(At(10), "n2", "member-removed", member));
+        _timeline.Add(new EventLine(At(20), "n1", "member-removed", "n2"));
+
+        AssertSteps("20 removed: n2 is no longer a member");
+    }
+
+    [Fact]
+    public void A_late_report_about_the_previous_process_does_not_remove_a_restarted_node()
+    {
+        _timeline.Add(new EventLine(At(0), "n1", "member-removed", "n2"));
+        _timeline.Add(new EventLine(At(10), "n1", "member-up", "n2"));
+        _timeline.Add(new EventLine(At(20), "n3", "member-removed", "n2"));
+        _timeline.Add(new EventLine(At(21), "n3", "member-up", "n2"));
+
+        AssertSteps("""
+            0 removed: n2 is no longer a member
+            10 joined: n2 is Up, first seen by n1
+            """);
+    }
+
+    [Fact]
+    public void A_node_that_wakes_from_a_pause_does_not_make_the_others_unreachable()
+    {
+        Suspect(0, "n1", "n3");
+        Suspect(9000, "n3", "n1");
+        _timeline.Add(new EventLine(At(9100), "n2", "member-unreachable", "n1"));
+        _timeline.Add(new EventLine(At(9050), "n3", "phi-fell", "n1"));
+        _timeline.Add(new EventLine(At(9200), "n2", "member-reachable", "n1"));
+
+        AssertSteps("0 unreachable: n1 marked n3 unreachable: its heartbeats stopped and phi passed the threshold");
+    }
+
     private static DateTimeOffset At(int ms) => DateTimeOffset.FromUnixTimeMilliseconds(ms);
+
+    private void Suspect(int ms, string observer, string member)
+    {
+        _timeline.Add(new EventLine(At(ms), observer, "phi-rose", member));
+        _timeline.Add(new EventLine(At(ms), observer, "member-unreachable", member));
+    }
 
     private void AssertSteps(string expected)
     {

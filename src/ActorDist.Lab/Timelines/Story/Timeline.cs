@@ -1,11 +1,8 @@
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
-
 namespace ActorDist.Lab.Timelines;
 
 /// <summary>
 /// Condenses the user's faults and the events of all nodes into a few steps. Every node reports each membership change, and only the
-/// first report becomes a step. No I/O and no clock. All times are from one machine.
+/// first report becomes a step. No I/O and no clock. Inputs are ordered by their wall-clock times.
 /// </summary>
 internal sealed class Timeline
 {
@@ -15,10 +12,16 @@ internal sealed class Timeline
     private const string Region = "request/";
     private const int MaxSteps = 500;
 
+    /// <summary>How much later than its effect a cause may be recorded.</summary>
+    private static readonly TimeSpan LookAhead = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long after a member's removal its shards may still be reassigned.</summary>
+    private static readonly TimeSpan FailoverTime = TimeSpan.FromSeconds(15);
+
     private readonly List<(DateTimeOffset At, object Input)> _pending = [];
     private readonly List<TimelineStep> _steps = [];
     private readonly Dictionary<string, string> _shards = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, MemberStory> _members = new(StringComparer.Ordinal);
+    private readonly MembershipStory _members = new();
     private string? _coordinator;
     private bool _isCoordinatorTold;
 
@@ -36,7 +39,7 @@ internal sealed class Timeline
     {
         _coordinator ??= oldest;
         foreach (var name in members)
-            _members.TryAdd(name, new MemberStory(name, isMember: true));
+            _members.Know(name);
 
         // Ignore the shard list while a fault is still unprocessed, because it may already show that fault's effects.
         if (_shards.Count > 0 && _pending.Exists(each => each.Input is FaultRecord))
@@ -45,18 +48,18 @@ internal sealed class Timeline
             _shards[shard] = node;
     }
 
-    public void Add(EventLine line) => _pending.Add((line.Time, line));
+    public void Add(EventLine line) => Enqueue(line.Time, line);
 
-    public void Add(FaultRecord fault) => _pending.Add((fault.At, fault));
+    public void Add(FaultRecord fault) => Enqueue(fault.At, fault);
 
-    public void Add(TimelineStep step) => _pending.Add((step.At, step));
+    public void Add(TimelineStep step) => Enqueue(step.At, step);
 
     /// <summary>Turns the inputs up to a time into steps. Stay behind the present, because events arrive out of order.</summary>
     public void Advance(DateTimeOffset until)
     {
-        while (_pending.Count > 0 && _pending.MinBy(each => each.At) is var next && next.At <= until)
+        while (_pending is [var next, ..] && next.At <= until)
         {
-            _pending.Remove(next);
+            _pending.RemoveAt(0);
             if (next.Input is TimelineStep step)
                 Tell(step);
             else if (next.Input is FaultRecord fault)
@@ -67,18 +70,21 @@ internal sealed class Timeline
 
         // Infer the coordinator's move from the membership. One that leaves gracefully hands off its shards first, so no allocation event
         // reveals its successor.
-        if (_coordinator is { } old && Oldest is { } oldest && Member(old).RemovedAt is { } at && !_shards.ContainsValue(old))
+        if (_coordinator is { } old && Oldest is { } oldest && _members[old].RemovedAt is { } at && !_shards.ContainsValue(old))
             TellCoordinator(at, oldest, onlyIfMoved: true);
     }
 
     private static bool IsAllocation(object input) =>
         input is EventLine { To: not null } line && line.Subject.StartsWith(Region, StringComparison.Ordinal);
 
+    private void Enqueue(DateTimeOffset at, object input) =>
+        _pending.Insert(_pending.FindLastIndex(earlier => earlier.At <= at) + 1, (at, input));
+
     private void Apply(FaultRecord fault)
     {
-        foreach (var node in fault.Nodes)
-            Member(node).Apply(fault);
-        var (names, verb) = (Names.Of(fault.Nodes), fault.Nodes.Count == 1 ? "is" : "are");
+        _members.Apply(fault);
+        var names = string.Join(", ", fault.Nodes);
+        var verb = fault.Nodes.Count == 1 ? "is" : "are";
         var shards = _shards.Values.Count(fault.Nodes.Contains);
         var coordinator = fault.Nodes.Contains(_coordinator, StringComparer.Ordinal) ? " and the shard coordinator" : "";
         var load = shards == 0 ? "" : $", with {shards} shards{coordinator}";
@@ -98,12 +104,12 @@ internal sealed class Timeline
 
     private void Apply(EventLine line)
     {
+        var soon = _pending.TakeWhile(each => each.At - line.Time < LookAhead).Select(each => each.Input).OfType<EventLine>();
         if (IsAllocation(line))
         {
             Move(line);
         }
-        else if (!line.Kind.StartsWith("shard-", StringComparison.Ordinal)
-            && Member(line.Subject).Apply(line, _pending.Select(each => each.Input).OfType<EventLine>()) is { } step)
+        else if (!line.Kind.StartsWith("shard-", StringComparison.Ordinal) && _members.Apply(line, soon) is { } step)
         {
             _isCoordinatorTold &= step.Kind is not ("downed" or "leaving" or "joined");
             Tell(step);
@@ -116,14 +122,16 @@ internal sealed class Timeline
         var end = _pending.Where(each => each.Input is FaultRecord or EventLine { Kind: "crash-suspected" })
             .Select(each => each.At).Append(first.Time.AddSeconds(2)).Min();
         var burst = _pending.FindAll(each => IsAllocation(each.Input) && each.At < end);
-        _pending.RemoveAll(burst.Contains);
-        var moves = new List<ShardMove>();
-        foreach (var line in burst.OrderBy(each => each.At).Select(each => (EventLine)each.Input).Prepend(first))
+        _pending.RemoveAll(each => IsAllocation(each.Input) && each.At < end);
+        var onlyLoss = _members.RemovedSince(first.Time - FailoverTime) is [var removed] ? removed : null;
+        var moves = new List<MovedShard>();
+        foreach (var line in burst.Select(each => (EventLine)each.Input).Prepend(first))
         {
             // Fall back to the last known owner, because a new coordinator does not report where the dead one's shards were.
             var shard = line.Subject[Region.Length..];
-            if ((line.From ?? _shards.GetValueOrDefault(shard)) is { } from && !string.Equals(from, line.To, StringComparison.Ordinal))
-                moves.Add(new ShardMove(shard, from, line.To!));
+            var from = line.From ?? _shards.GetValueOrDefault(shard) ?? onlyLoss;
+            if (from is not null && !string.Equals(from, line.To, StringComparison.Ordinal))
+                moves.Add(new MovedShard(shard, from, line.To!));
             _shards[shard] = line.To!;
         }
 
@@ -133,7 +141,7 @@ internal sealed class Timeline
         var text = $"{moves.Count} shard{(moves.Count == 1 ? "" : "s")} from {Nodes(move => move.From)} to {Nodes(move => move.To)}";
         Tell(new TimelineStep(first.Time, "moved", moves[0].From, first.Node, text, moves));
 
-        string Nodes(Func<ShardMove, string> end) => Names.Of(new SortedSet<string>(moves.Select(end), StringComparer.Ordinal));
+        string Nodes(Func<MovedShard, string> end) => string.Join(", ", new SortedSet<string>(moves.Select(end), StringComparer.Ordinal));
     }
 
     private void TellCoordinator(DateTimeOffset at, string node, bool onlyIfMoved)
@@ -150,9 +158,6 @@ internal sealed class Timeline
 
         _coordinator = node;
     }
-
-    private MemberStory Member(string name) =>
-        _members.TryGetValue(name, out var member) ? member : _members[name] = new MemberStory(name, isMember: false);
 
     private void Tell(TimelineStep step)
     {
