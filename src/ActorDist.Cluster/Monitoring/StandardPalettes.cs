@@ -39,7 +39,7 @@ public static class StandardPalettes
         client,
         success: diagnosis =>
         {
-            client.Tell(new CommandResponse(DiagnosisRows.Of(diagnosis), final: false, data: diagnosis));
+            client.Tell(DiagnosisRows.Response(diagnosis));
             return diagnosis.Status == HealthStatus.Ok ? CommandResponse.Empty : new ErroredCommandResponse("");
         },
         failure: e => new ErroredCommandResponse(e.Message));

@@ -20,6 +20,16 @@ internal static class TextTable
         return string.Join('\n', rows.Select(row => string.Join("  ", used.Select(i => row[i].PadRight(widths[i]))).TrimEnd(' ')));
     }
 
+    /// <summary>A table with a single row.</summary>
+    public static string? OfOne(string[] headers, object?[] cells) => Of<object?[]>([cells], headers, row => row);
+
+    /// <summary>One row of a stream, below the headers if it is the first. It keeps empty columns, which later rows may fill.</summary>
+    public static string Streamed(string[] headers, object?[] cells, bool isFirst)
+    {
+        var table = OfOne(headers, [.. cells.Select(cell => cell is null or "" ? " " : cell)])!;
+        return isFirst ? table : table.Split('\n')[1];
+    }
+
     /// <summary>Joins the parts that are not null, one below the other.</summary>
     public static string Lines(params string?[] parts) => string.Join('\n', parts.OfType<string>());
 

@@ -48,6 +48,10 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
             WriteAnswer(response);
         else if (response.Msg is { Length: > 0 } text)
             WriteRows(output, text, response.Formatted);
+
+        // Tables and JSON say this themselves. A row cannot, because scripts rely on its format.
+        if (!json && !response.Formatted && IsRepeat(response.Data))
+            Remark("note: this request is a repeat and was not applied again");
     }
 
     public void Error(string message, JsonElement? data = null, bool isFormatted = false)
@@ -83,6 +87,10 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
         _bar?.Dispose();
         _bar = null;
     }
+
+    private static bool IsRepeat(JsonElement? data) =>
+        data is { ValueKind: JsonValueKind.Object } facts && facts.TryGetProperty("isRepeat", out var flag)
+        && flag.ValueKind == JsonValueKind.True;
 
     private void WriteAnswer(PbmFrames.Incoming response)
     {

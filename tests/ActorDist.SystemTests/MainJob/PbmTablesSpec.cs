@@ -32,6 +32,29 @@ public sealed class PbmTablesSpec(ThreeNodes cluster) : ClusterTest(cluster)
     }
 
     [Fact]
+    public async Task In_a_pipe_a_retry_has_the_same_row_and_a_note_on_standard_error()
+    {
+        string[] submit = ["n1", "autoscale", "submit", "-i", "piped", "-g", "piped", "-c", "1"];
+
+        var first = await Script.RunAsync("scripts/pbm", Home.Folder, submit);
+        var retry = await Script.RunAsync("scripts/pbm", Home.Folder, submit);
+
+        Assert.DoesNotContain("repeat", first.Error + retry.Output, StringComparison.Ordinal);
+        Assert.StartsWith("piped | executed | ", retry.Output, StringComparison.Ordinal);
+        Assert.Contains("a repeat and was not applied again", retry.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("register put -k headed -v a", "KEY VERSION RESULT", "headed | version 2 | written")]
+    [InlineData("quorum put -k cart/headed -v a", "KEY RESULT DOT REPLICAS", "cart/headed | written | ")]
+    [InlineData("crdt add -k headed -t aw-set -e a", "KEY TYPE OPERATION VALUE", "headed | aw-set | add | {a}")]
+    public async Task A_store_command_has_headers_only_on_a_terminal(string command, string headers, string row)
+    {
+        Assert.Equal(headers, string.Join(' ', (await TableAsync(Cluster.Nodes[0], command))[0]));
+        Assert.StartsWith(row, await Cluster.PbmAsync(Cluster.Nodes[0], command.Split(' ')), StringComparison.Ordinal);
+    }
+
+    [Fact]
     [FullTier]
     public async Task After_its_owner_is_killed_a_retry_is_a_repeat_and_a_load_can_be_resent()
     {

@@ -89,7 +89,7 @@ internal sealed class CrdtCommands : CommandHandlerActor
             var name = await FindAsync(arguments);
             var outcome = await _crdts.DeleteAsync(name, level, default);
             return outcome.Kind == OutcomeKind.Done
-                ? new CommandResponse(RowText.Of($"{name.Name} | {name.Type.Name} | deleted for good"), data: new { Key = name.Name, Type = name.Type.Name, Outcome = "done" })
+                ? CrdtRows.Deleted(name)
                 : CrdtRows.NotDone(name, outcome);
         }
     }

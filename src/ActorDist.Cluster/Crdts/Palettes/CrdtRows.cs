@@ -25,15 +25,24 @@ internal static class CrdtRows
         .OnTerminal(() => TextTable.Of(names, ["KEY", "TYPE"], name => [name.Name, name.Type.Name]));
 
     /// <summary>Formats a CRDT's value, with the name of the completed operation if there was one.</summary>
-    public static CommandResponse Shown(CrdtView view, string? done) => new(
+    public static CommandResponse Shown(CrdtView view, string? done) => new CommandResponse(
         RowText.Of($"{view.Name.Name} | {view.Name.Type.Name}{(done is null ? "" : $" | {done}")} | {Text(view.Value)}"),
-        data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value });
+        data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value })
+        .OnTerminal(() => TextTable.OfOne(
+            ["KEY", "TYPE", "OPERATION", "VALUE"], [view.Name.Name, view.Name.Type.Name, done, Text(view.Value)]));
+
+    public static CommandResponse Deleted(CrdtName name) => new CommandResponse(
+        RowText.Of($"{name.Name} | {name.Type.Name} | deleted for good"),
+        data: new { Key = name.Name, Type = name.Type.Name, Outcome = "done" })
+        .OnTerminal(() => TextTable.OfOne(["KEY", "TYPE", "RESULT"], [name.Name, name.Type.Name, "deleted permanently"]));
 
     /// <summary>Formats one event of a watch.</summary>
-    public static CommandResponse Seen(CrdtView view) => new(
+    public static CommandResponse Seen(CrdtView view, bool isFirst) => new CommandResponse(
         RowText.Of($"{view.Name.Name} | {Text(view.Value)}{(view.By.Count == 0 ? "" : $" | by {string.Join(", ", view.By)}")}"),
         final: false,
-        data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value, view.By });
+        data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value, view.By })
+        .OnTerminal(() => TextTable.Streamed(
+            ["KEY", "CHANGED BY", "VALUE"], [view.Name.Name, string.Join(", ", view.By), Text(view.Value)], isFirst));
 
     /// <summary>Formats a CRDT's internal state.</summary>
     public static CommandResponse Raw(CrdtName name, JsonArray parts) => new(
@@ -58,7 +67,8 @@ internal static class CrdtRows
         _ => "",
     };
 
-    private static string Text(JsonNode? value) => value switch
+    /// <summary>A value on one line, with a set in braces.</summary>
+    public static string Text(JsonNode? value) => value switch
     {
         null => "none",
         JsonValue text when text.GetValueKind() == JsonValueKind.String => text.GetValue<string>(),

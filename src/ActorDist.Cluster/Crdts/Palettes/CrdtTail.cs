@@ -13,7 +13,12 @@ internal sealed class CrdtTail : ReceiveActor
     {
         _client = client;
         Receive<CrdtName>(name => _ = FollowAsync(crdts, name, _gone.Token).PipeTo(Self));
-        Receive<CrdtView>(view => client.Tell(CrdtRows.Seen(view)));
+        var isFirst = true;
+        Receive<CrdtView>(view =>
+        {
+            client.Tell(CrdtRows.Seen(view, isFirst));
+            isFirst = false;
+        });
         Receive<Ended>(ended =>
         {
             client.Tell(new CommandResponse(RowText.Of($"{ended.Name} was deleted"), data: new { Key = ended.Name.Name, Type = ended.Name.Type.Name, Deleted = true }));

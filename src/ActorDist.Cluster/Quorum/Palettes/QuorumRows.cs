@@ -26,7 +26,8 @@ internal static class QuorumRows
             {
                 Fault = CommandFault.Absent,
             }.Reworded(outcome);
-        return new CommandResponse($"{string.Join('\n', Lines(key, outcome, ring))}{Session(outcome)}", data: data).Reworded(outcome);
+        return new CommandResponse($"{string.Join('\n', Lines(key, outcome, ring))}{Session(outcome)}", data: data)
+            .OnTerminal(() => QuorumTables.Values(key, outcome, ring, Replicas(outcome)));
     }
 
     /// <summary>Formats a get, followed by each replica's local copy.</summary>
@@ -42,9 +43,10 @@ internal static class QuorumRows
             .Select(node => $"{node} did not answer");
         var text = string.Join('\n', [values.Msg, .. rows, .. silent]);
         var data = new { Object = values.Data, Replicas = inspections };
-        return values is ErroredCommandResponse { Fault: var fault }
-            ? new ErroredCommandResponse(text, data: data) { Fault = fault }.Reworded(outcome)
-            : new CommandResponse(text, data: data).Reworded(outcome);
+        var response = values is ErroredCommandResponse { Fault: var fault }
+            ? new ErroredCommandResponse(text, data: data) { Fault = fault }
+            : new CommandResponse(text, data: data);
+        return response.OnTerminal(() => TextTable.Lines(values.ForTerminal().Msg, "", QuorumTables.Copies(inspections, ring)));
     }
 
     /// <summary>Formats a write: its dot and the replicas that stored it.</summary>
@@ -55,7 +57,7 @@ internal static class QuorumRows
             return NotDone(key, outcome, data).Reworded(outcome);
         var dot = outcome.Dot is { } written ? $" | {ClockText.Of(written, outcome.Clock, ring)}" : "";
         return new CommandResponse($"{key} | {done}{dot}{Answers(outcome)}{Warning(outcome)}{Session(outcome)}", data: data)
-            .Reworded(outcome);
+            .OnTerminal(() => QuorumTables.Written(key, outcome, done, ring, Replicas(outcome)));
     }
 
     /// <summary>Prints one row per node, with its anti-entropy peers and results.</summary>
@@ -70,7 +72,8 @@ internal static class QuorumRows
         var text = string.Join('\n', rows);
         return repairs.Any(repair => repair.Failed.Count > 0)
             ? new ErroredCommandResponse(text, data: new { Repairs = repairs })
-            : new CommandResponse(text, data: new { Repairs = repairs });
+                .OnTerminal(() => TextTable.Lines("some exchanges failed", QuorumTables.Repairs(repairs)))
+            : new CommandResponse(text, data: new { Repairs = repairs }).OnTerminal(() => QuorumTables.Repairs(repairs));
     }
 
     /// <summary>Prints one row per pair of fallback and primary.</summary>
@@ -79,7 +82,8 @@ internal static class QuorumRows
         var rows = reports.SelectMany(report => report.Hints.OrderBy(hint => hint.Key, StringComparer.Ordinal)
             .Select(hint => $"{report.Node} keeps {Count(hint.Value, "hint")} for {hint.Key}")).ToList();
         var data = new { Nodes = reports.Select(report => new { report.Node, report.Hints, report.HandedOff }) };
-        return new CommandResponse(rows.Count == 0 ? "no hints are kept" : string.Join('\n', rows), data: data);
+        return new CommandResponse(rows.Count == 0 ? "no hints are kept" : string.Join('\n', rows), data: data)
+            .OnTerminal(() => QuorumTables.Hints(reports));
     }
 
     /// <summary>Prints one row per replica, in preference order.</summary>
@@ -149,6 +153,9 @@ internal static class QuorumRows
         Answers(outcome) is { Length: > 0 } answers
             ? response.Msg.Replace(answers, answers.Replace(Waiting, "pending", StringComparison.Ordinal), StringComparison.Ordinal)
             : null);
+
+    private static string Replicas(QuorumOutcome outcome) =>
+        Answers(outcome).TrimStart(' ', '|').Replace(Waiting, "pending", StringComparison.Ordinal);
 
     private static string Said(ReplicaAnswerKind kind) => kind switch
     {

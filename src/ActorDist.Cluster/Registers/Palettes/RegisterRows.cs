@@ -36,6 +36,7 @@ internal static class RegisterRows
             result.LastQuorumContact is { } contact ? $" | quorum {Milliseconds(contact)} ago" : "");
         return result.IsOk
             ? new CommandResponse($"{name} | version {result.Version}{ages} | {said?.Invoke(result) ?? ValueText.Of(result.Value.Span)}", data: data)
+                .OnTerminal(() => Table(name, result, said))
             : new ErroredCommandResponse($"{name} | {outcome}{ages}{Reason(result)}", data: data)
             {
                 Fault = result is { Outcome: OutcomeKind.Done, Status: RegisterStatus.NotFound } ? CommandFault.Absent : CommandFaults.Of(result.Outcome),
@@ -44,6 +45,14 @@ internal static class RegisterRows
 
     public static string Entry(RegisterEntry entry) =>
         entry.Exists ? $"{entry.Key} | version {entry.Version} | {ValueText.Of(entry.Value.Span)}" : $"{entry.Key} | absent";
+
+    /// <summary>Formats one change in a watch. A terminal gets the headers with the first.</summary>
+    public static CommandResponse Watched(RegisterEntry entry, bool isFirst, bool isLast)
+    {
+        var value = entry.Exists ? ValueText.Of(entry.Value.Span) : "(absent)";
+        return new CommandResponse(Entry(entry), final: isLast, data: RegisterEntryJson.Of(entry))
+            .OnTerminal(() => TextTable.Streamed(["KEY", "VERSION", "VALUE"], [entry.Key, entry.Version, value], isFirst));
+    }
 
     public static CommandResponse Listing(RegisterListing page, bool withValues)
     {
@@ -69,6 +78,16 @@ internal static class RegisterRows
             return new CommandResponse(string.Join('\n', rows), data: data).OnTerminal(() => Table(inspections, silent));
         return new ErroredCommandResponse(
             view.WaitingFor is { } waiting ? $"the registers are not bootstrapped yet: {waiting}" : "no replica answered", data: data);
+    }
+
+    private static string? Table(string name, RegisterResult result, Func<RegisterResult, string>? said)
+    {
+        var age = result.Age is { } old ? Milliseconds(old) : null;
+        var lastQuorum = result.LastQuorumContact is { } contact ? $"{Milliseconds(contact)} ago" : null;
+        var value = said is null ? ValueText.Of(result.Value.Span) : null;
+        return TextTable.OfOne(
+            ["KEY", "VERSION", "AGE", "LAST QUORUM", "VALUE", "RESULT"],
+            [name, result.Version, age, lastQuorum, value is "" ? "(empty)" : value, said?.Invoke(result)]);
     }
 
     private static string Table(IReadOnlyList<RegisterInspection> inspections, string[] silent) => TextTable.Lines(

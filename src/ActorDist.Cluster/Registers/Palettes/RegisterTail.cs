@@ -10,10 +10,12 @@ internal sealed class RegisterTail : ReceiveActor
 
     public RegisterTail(IActorRef client, RegisterQueries queries, string name, long? after, long count)
     {
+        var isFirst = true;
         Receive<RegisterEntry>(entry =>
         {
             after = entry.Version;
-            client.Tell(new CommandResponse(RegisterRows.Entry(entry), final: --count == 0, data: RegisterEntryJson.Of(entry)));
+            client.Tell(RegisterRows.Watched(entry, isFirst, isLast: --count == 0));
+            isFirst = false;
             if (count > 0)
                 Next();
         });
