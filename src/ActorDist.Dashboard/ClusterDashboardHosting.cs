@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text.Json;
+using ActorDist.Cluster.Overview.Gossip;
 using ActorDist.Dashboard.Page;
 using Akka.Actor;
 using Akka.Hosting;
@@ -37,6 +39,7 @@ public static class ClusterDashboardHosting
         var pages = assets.Names.ToDictionary(name => $"/{name}", RequestDelegate (name) => http => assets.ServeAsync(http, name), StringComparer.Ordinal);
         pages["/"] = http => ServePageAsync(http, assets);
         pages["/overview"] = ServeOverviewAsync;
+        pages["/gossip"] = ServeGossipAsync;
         var privateUrl = new Lazy<Task<string>>(new PrivatePort(routes.ServiceProvider, ServePrivatelyAsync).StartAsync);
         var group = routes.MapGroup(prefix).ExcludeFromDescription();
         foreach (var (path, serve) in pages)
@@ -85,6 +88,16 @@ public static class ClusterDashboardHosting
             ? http.Response.WriteAsJsonAsync(dashboard.Snapshot(), JsonSerializerOptions.Web, http.RequestAborted)
             : WriteErrorAsync(http, StatusCodes.Status503ServiceUnavailable, "The dashboard has not started. Call AddClusterDashboard in "
                 + "AddAkka. Without Akka.Hosting, call ClusterDashboard.StartAsync and register the ActorSystem as a service.");
+    }
+
+    private static async Task ServeGossipAsync(HttpContext http)
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        var after = long.TryParse(http.Request.Query["after"], NumberStyles.None, CultureInfo.InvariantCulture, out var time) ? time : 0;
+        var report = http.RequestServices.GetService<ActorSystem>() is { } system && ClusterDashboard.Find(system) is not null
+            ? await new GossipSurvey(system).AskAsync($"{http.Request.Query["node"]}", after, http.RequestAborted)
+            : null;
+        await http.Response.WriteAsJsonAsync(new { Report = report }, JsonSerializerOptions.Web, http.RequestAborted);
     }
 
     private static Task WriteErrorAsync(HttpContext http, int status, string message) =>

@@ -24,7 +24,10 @@ public sealed class ClusterDashboardSpec(ClusterDashboardSpec.Shop shop) : IClas
         var complaints = shop.Plain.RecordComplaints();
 
         var report = await ReportAsync(shop.Web, shop.Plain, HostsEverything);
+        var (_, views) = await PbmAsync(shop.Web, "cluster", "gossip");
 
+        Assert.Contains($"{shop.Plain.Name} | no answer", views, StringComparison.Ordinal);
+        Assert.Contains($"{shop.Web.Name} | 127.0.0.1:{shop.Web.Cluster.State.Leader.Port} | ", views, StringComparison.Ordinal);
         Assert.True(report.IsIndirect);
         Assert.Equal(ShopMember.Regions, report.Regions.Order(StringComparer.Ordinal), StringComparer.Ordinal);
         Assert.Contains(new ShardReport("order line", "5", 1), report.Shards);

@@ -124,6 +124,27 @@ internal sealed class CrdtClient(
         return [.. (await PartsAsync(name, type, CrdtLevel.Local, cancellation)).Select(part => (JsonNode)type.Raw(part, members, _cluster.NameOf))];
     }
 
+    /// <summary>
+    /// Returns this node's value with its counter for each writer, summed over the parts. Null if the node keeps no CRDTs of this type.
+    /// </summary>
+    /// <exception cref="CrdtRefusedException">The CRDT does not exist or was deleted.</exception>
+    public async Task<(JsonNode Value, string[] Clock)?> GetLocalCopyAsync(CrdtName name, CancellationToken cancellation)
+    {
+        if (name.Type is ReplicatedDataType type)
+        {
+            var parts = await PartsAsync(name, type, CrdtLevel.Local, cancellation);
+            var clock = parts.SelectMany(type.Progress)
+                .GroupBy(counter => counter.Key, counter => (decimal)counter.Value)
+                .Select(writer => FormattableString.Invariant($"{_cluster.NameOf(writer.Key)}:{writer.Sum()}"));
+            return (type.Value(parts), clock.ToArray());
+        }
+
+        if (_forwarder.IsNeeded)
+            return null;
+        var shown = await _operations.ShowAsync(name, cancellation);
+        return (shown.Value, shown.Raw["delivered"]!.AsObject().Select(writer => $"{writer.Key}:{writer.Value}").ToArray());
+    }
+
     /// <inheritdoc />
     public async Task<CrdtOutcome> DeleteAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation)
     {

@@ -38,7 +38,15 @@ internal static class WholeOverview
     {
         var self = overview["selfNode"]!.GetValue<string>();
         return overview["nodes"]!.AsArray().Where(node => string.Equals(node!["report"]!["node"]!.GetValue<string>(), self, StringComparison.Ordinal))
-            .Select(node => node!.DeepClone());
+            .Select(node => Aged(node!.DeepClone()));
+
+        // The overview may be a cached one.
+        JsonNode Aged(JsonNode entry)
+        {
+            var cachedFor = DateTimeOffset.UtcNow - overview["time"]!.GetValue<DateTimeOffset>();
+            entry["ageMs"] = Math.Round(entry["ageMs"]!.GetValue<double>() + cachedFor.TotalMilliseconds);
+            return entry;
+        }
     }
 
     /// <summary>Returns a node's overview, or its cached one, so that a busy node does not vanish from the dashboard.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorDist.Cluster.Overview.Gossip;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -38,6 +39,7 @@ public sealed class ClusterOverview(IReadOnlyDictionary<string, int> shardCounts
         Akka.Cluster.Sharding.ClusterSharding.Get(system);
         system.ActorOf(NodeReporter.Props(nameOf, extend), NodeReporter.Name);
         system.ActorOf(ReportGatherer.Props(this, nameOf), "report-gatherer");
+        system.ActorOf(GossipLog.Props(nameOf), GossipLog.Name);
     }
 
     internal string[] SingletonPaths() =>

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Overview.Gossip;
 using ActorDist.Cluster.Serialization;
 using Akka.Actor;
 
@@ -12,6 +13,8 @@ public sealed class OverviewSerializer : ProtobufSerializer
     {
         Bind("oa", Schema.Ask.Parser, OverviewProtocol.Ask.Instance);
         Bind("or", Schema.NodeReport.Parser, (NodeReport m) => Encode(m), Decode);
+        Bind("gq", Schema.GossipQuery.Parser, (GossipQuery m) => new Schema.GossipQuery { After = m.After }, m => new GossipQuery(m.After));
+        Bind("gr", Schema.GossipReport.Parser, (GossipReport m) => GossipCodec.Encode(m), GossipCodec.Decode);
     }
 
     /// <inheritdoc />

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Overview.Gossip;
 using Akka.Actor;
 using AkkaCluster = Akka.Cluster.Cluster;
 
@@ -15,6 +16,7 @@ internal sealed class ClusterCommands : CommandHandlerActor
         Process("show", _ => Show());
         Process("status", _ => Status());
         Process("leader", _ => Leader());
+        Process("gossip", _ => ShowGossip());
         Change("join", (_, arguments) => Join(arguments.Required("address")));
         Change("leave", (_, arguments) => Leave(Target(arguments), arguments.Has("wait")));
         Change("down", (_, arguments) => Down(Target(arguments), arguments.Has("force")));
@@ -52,6 +54,9 @@ internal sealed class ClusterCommands : CommandHandlerActor
         else
             Sender.Tell(new ErroredCommandResponse("this node knows of no leader: it is in no cluster, or sees no reachable one"));
     }
+
+    private void ShowGossip() =>
+        _ = GossipRows.OfAsync(new GossipSurvey(Context.System)).PipeTo(Sender, Self, failure: e => new ErroredCommandResponse(e.Message));
 
     private void Join(string text)
     {

@@ -11,6 +11,8 @@ public sealed class ClusterPalette() : CommandPaletteHandler(Definition)
         new CommandDefinitionBuilder().WithName("show").WithDescription("all members and their count").Build(),
         new CommandDefinitionBuilder().WithName("status").WithDescription("this node's membership status").Build(),
         new CommandDefinitionBuilder().WithName("leader").WithDescription("address of the current leader").Build(),
+        new CommandDefinitionBuilder().WithName("gossip")
+            .WithDescription("each member's own view: its leader, who has seen the latest gossip, and whether it has converged").Build(),
         new CommandDefinitionBuilder().WithName("join").WithDescription("join the cluster of the node at an address")
             .WithArgument(b => AddressArgument(b, "address of a member to join").IsMandatory(true)).Build(),
         new CommandDefinitionBuilder().WithName("leave").WithDescription("leave gracefully: this node, or the member at -a")

@@ -22,6 +22,7 @@ internal static class NodeCapabilities
         new AutoscaleCapability(config),
         new BackupCapability(),
         new NameCapability(),
+        new WatchCapability(config),
         new PlaygroundCapability(),
         new DistributedDataCapability(config),
     ];

@@ -184,6 +184,7 @@ async function useGroups() {
 /** Ends with the loss of the majority. */
 async function useCluster() {
   for (const path of ['/cluster/members/n2', '/cluster/shards/request']) await expect(200, 'GET', path);
+  for (const query of ['register&key=a', 'quorum&key=a/b', 'aw-set&key=a']) await expect(200, 'GET', `/cluster/local-copy?type=${query}`);
   await until('/cluster/overview', overview => overview.nodes.length === 2);
   await expect(200, 'PUT', '/v1/log/level', { level: 'info' });
   await expect(204, 'PUT', '/v1/upgrade/finalized');

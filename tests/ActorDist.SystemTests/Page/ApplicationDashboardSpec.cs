@@ -39,6 +39,19 @@ public sealed class ApplicationDashboardSpec
         await plain.System.Terminate();
         await ShowsAsync("#regions-note", $"Shards on {plain.Name} are missing");
         await ShowsAsync("#singletons", "/user/billingno instance found");
+
+        await page.ClickAsync("#layers :text-is('Membership')");
+        await using var stuck = await ShopMember.StartAsync("web", web, new() { PbmEnabled = false }, awaitsUp: false);
+        await ShowsAsync("#layer-caption", "Not converged");
+        await Eventually.HoldsAsync(() => web.Cluster.State.Unreachable.Count == 1, patience: TimeSpan.FromMinutes(3));
+        await ShowsAsync("#layer-caption", $"gossip cannot reach {plain.Name}. The leader cannot move {stuck.Name} to Up");
+        await page.Locator($"[data-node='{added.Name}'] .member.moved[data-member='{stuck.Name}']").WaitForAsync();
+        await page.Locator($"[data-node='{plain.Name}'] .phi").WaitForAsync();
+        Assert.NotEqual(Akka.Cluster.MemberStatus.Up, stuck.Cluster.SelfMember.Status);
+        await Browser.PictureAsync(page, "application-membership");
+        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, TestContext.Current.CancellationToken));
+        web.Cluster.Down(web.Cluster.State.Unreachable.Single().Address);
+        await page.Locator($".card[data-node='{stuck.Name}'][data-state=up] [data-converged=true]").WaitForAsync();
         Assert.Empty(browser.Complaints);
 
         await web.DisposeAsync();

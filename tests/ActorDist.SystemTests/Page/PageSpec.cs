@@ -24,7 +24,10 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         var page = await browser.OpenAsync(own.Spec.Http);
         await Browser.ShowsAsync(page, "every node is up", "() => document.querySelectorAll('#nodes tr[data-state=up]').length === 5");
         await Browser.ShowsAsync(page, "every shard has an owner", $"() => {Owned} === {Shards} && {Unowned} === 0");
-        await Browser.ShowsAsync(page, "phi of every pair is drawn", "() => document.querySelectorAll('#matrix polyline').length === 25");
+        await page.ClickAsync("#layers :text-is('Membership')");
+        await Browser.ShowsAsync(page, "every node's view is drawn", "() => document.querySelectorAll('#ring .member').length === 25");
+        await page.ClickAsync("#layers :text-is('Shards')");
+        await page.Locator("#ring .shard").First.WaitForAsync();
         Assert.Equal(Shards, await page.Locator("#ring .shard").CountAsync());
         Assert.InRange(await CellsOfAsync(page, victim), 1, 2 * ExpectedPerNode);
         await Browser.ViewAsync(page, "events");
@@ -154,12 +157,11 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
             put.EnsureSuccessStatusCode();
         }
 
-        await page.FillAsync("#quorum-key", "cart/alice");
-        await page.PressAsync("#quorum-key", "Enter");
+        await page.GetByText("Show an object on every node").ClickAsync();
         await Browser.ShowsAsync(
             page,
             "the siblings are drawn with their clocks",
-            "() => document.querySelectorAll('#quorum .siblings li').length === 2 && document.querySelectorAll('#quorum td .chip').length >= 3");
+            "() => document.querySelectorAll('.holds').length === 6 && document.querySelector('.holds ~ .version').textContent !== ''");
     }
 
     private static async Task ShowGroupAsync(IPage page, NodeProcess node)

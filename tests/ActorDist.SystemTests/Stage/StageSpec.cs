@@ -225,7 +225,8 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         await page.GetByText("Next page").ClickAsync();
         await InspectAsync(page, "shelf/50", "<b>50</b>");
         await page.ClickAsync("#key-kinds :text-is('CRDTs')");
-        await InspectAsync(page, "shelf", "jam");
+        await page.ClickAsync("#keys button:text-is('shelf')");
+        await page.Locator("#ring [data-node=n2] .holds:text-is('{jam}')").WaitForAsync();
     }
 
     private static async Task InspectAsync(IPage page, string key, string expected)

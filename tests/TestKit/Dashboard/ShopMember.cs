@@ -43,7 +43,8 @@ internal sealed class ShopMember(WebApplication app) : IAsyncDisposable
     public Uri Url => new(app.Urls.Single());
 
     public static async Task<ShopMember> StartAsync(
-        string role, ShopMember? seed, ClusterDashboardOptions? dashboard, Action<WebApplication>? map = null, string environment = "Development")
+        string role, ShopMember? seed, ClusterDashboardOptions? dashboard, Action<WebApplication>? map = null,
+        string environment = "Development", bool awaitsUp = true)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { EnvironmentName = environment });
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
@@ -73,7 +74,8 @@ internal sealed class ShopMember(WebApplication app) : IAsyncDisposable
         await app.StartAsync(TestContext.Current.CancellationToken);
         var member = new ShopMember(app);
         member.Cluster.Join((seed ?? member).Cluster.SelfAddress);
-        await Eventually.HoldsAsync(() => member.Cluster.SelfMember.Status == Akka.Cluster.MemberStatus.Up);
+        if (awaitsUp)
+            await Eventually.HoldsAsync(() => member.Cluster.SelfMember.Status == Akka.Cluster.MemberStatus.Up);
         return member;
     }
 

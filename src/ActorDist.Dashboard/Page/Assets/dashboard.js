@@ -1,6 +1,8 @@
 import { seconds, setText } from './dom.js';
+import { GossipRecord } from './gossip.js';
 import { Histories } from './history.js';
-import { drawMatrix } from './matrix.js';
+import { LayerTabs, nodesToAsk, showNewest } from './layers.js';
+import { drawMembership } from './membership.js';
 import { byName, Model } from './model.js';
 import { drawMoment } from './moment.js';
 import { find, h, render } from './render.js';
@@ -20,14 +22,30 @@ import { drawShards } from './shards.js';
 /** @typedef {{ system: string, selfNode: string, pbm: string | null, members: Member[], nodes: { report: Report }[] }} Overview */
 
 const pollInterval = 1000;
+const gossipInterval = 200;
 const keptMoves = 200;
 const model = new Model();
 const histories = new Histories();
 const rewind = new Rewind(drawPicture);
 /** The region in the drawing, or '' while there is none. */
 let shownRegion = '';
+const tabs = new LayerTabs({ cluster: 'Shards', membership: 'Membership' });
+const gossip = new GossipRecord((_, query) => fetch(`gossip?${query}`, { signal: AbortSignal.timeout(5000), redirect: 'manual' }));
+/** The member whose view is listed. */
+let selected = '';
+let leader = '';
 
 poll();
+addEventListener('hashchange', drawPicture);
+setInterval(pollGossip, gossipInterval);
+
+function pollGossip() {
+  if (document.hidden || tabs.current !== 'membership' || !selected) return;
+  // A node that has not joined is not in the member list, but it can report that. Silent members would use up the browser's connections.
+  const reporting = [...model.nodes.values()].filter(node => node.fresh && !node.report.isIndirect).map(node => node.name);
+  gossip.poll(nodesToAsk([selected, ...reporting], [selected, leader]));
+  drawPicture();
+}
 
 async function poll() {
   for (;;) {
@@ -64,11 +82,12 @@ function draw(overview) {
   setText(find('h1'), document.title = `${overview.system} – cluster dashboard`);
   render(find('#pbm'), overview.pbm ? ['On this member\'s machine: ', h('code', {}, `pbm ${overview.pbm} cluster show`)] : []);
   for (const region of reports.flatMap(report => report.regions)) histories.of(region);
+  selected ||= overview.selfNode;
+  leader = overview.members.find(member => member.isLeader)?.node ?? '';
   shownRegion ||= regionNames()[0] ?? '';
   histories.of(shownRegion);
   for (const [region, history] of histories) history.observe(model, region);
   drawPicture();
-  drawMatrix(model);
   drawSummary(overview.members, silent, reports);
   drawMembers(overview.members, reports);
   drawSingletons(reports);
@@ -81,6 +100,32 @@ function regionNames() { return [...histories.keys()].filter(Boolean).sort(byNam
 function drawPicture() {
   const history = histories.of(shownRegion);
   const moment = history.at(rewind.time);
+  const isMembership = tabs.current === 'membership';
+  render(find('#layers'), [tabs.draw()]);
+  find('#layer-caption').hidden = !isMembership;
+  find('#layer-panel').hidden = !isMembership;
+  if (isMembership) drawMembershipLayer(moment, history.start);
+  else drawShardLayer(moment);
+  render(find('#rewind'), [rewind.draw(history.stops(isMembership ? gossip.times : []), [], Date.now())]);
+}
+
+/** @param {import('./history.js').Moment} moment @param {number} start */
+function drawMembershipLayer(moment, start) {
+  /** @type {(time: number, node: string) => void} */
+  const show = (time, node) => {
+    selected = node;
+    rewind.go(time);
+  };
+  const { cards, legend, caption, panel } = drawMembership(gossip, moment.states, { time: rewind.time, start, selected, show });
+  render(find('#ring'), [drawMoment(moment, { cards, selected, select: node => show(rewind.time, node) })]);
+  render(find('#legend'), [legend]);
+  render(find('#layer-caption'), caption);
+  render(find('#layer-panel'), panel);
+  showNewest(find('#gossip'));
+}
+
+/** @param {import('./history.js').Moment} moment */
+function drawShardLayer(moment) {
   const onchange = (/** @type {Event} */ event) => {
     shownRegion = /** @type {HTMLSelectElement} */ (event.target).value;
     drawPicture();
@@ -89,7 +134,6 @@ function drawPicture() {
   render(find('#ring'), [drawMoment(moment)]);
   render(find('#legend'), !shownRegion ? []
     : [h('label', {}, 'Region ', h('select', { value: shownRegion, onchange }, options)), drawLegend(moment.shards)]);
-  render(find('#rewind'), [rewind.draw(history.frames.map(frame => frame.at), [], Date.now())]);
 }
 
 /** @param {Member[]} members @param {string[]} silent @param {Report[]} reports */

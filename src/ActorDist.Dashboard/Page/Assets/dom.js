@@ -1,7 +1,5 @@
 // Small helpers to build and update elements. Text only ever becomes text: nothing from a node is parsed as HTML.
 
-const svgNamespace = 'http://www.w3.org/2000/svg';
-
 export const byId = id => document.getElementById(id);
 
 export function element(name, properties = {}, ...children) {
@@ -9,13 +7,6 @@ export function element(name, properties = {}, ...children) {
   for (const [key, value] of Object.entries(properties)) {
     if (key in made) made[key] = value; else made.setAttribute(key, value);
   }
-  made.append(...children);
-  return made;
-}
-
-export function svg(name, attributes = {}, ...children) {
-  const made = document.createElementNS(svgNamespace, name);
-  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
   made.append(...children);
   return made;
 }

@@ -36,6 +36,14 @@ export class ShardHistory {
 
   get last() { return this.frames.at(-1) ?? nothing; }
 
+  /** The earliest time that can be shown. */
+  get start() { return this.frames[0]?.at ?? Infinity; }
+
+  /** The times of the frames and of a layer's own changes, in order. @param {number[]} layerTimes */
+  stops(layerTimes) {
+    return [...this.frames.map(frame => frame.at), ...layerTimes.filter(at => at >= this.start)].sort((a, b) => a - b);
+  }
+
   get moves() { return [...this.earlierMoves, ...this.#moves]; }
 
   /** @param {Frame} frame */

@@ -1,11 +1,7 @@
 // What is known of the cluster, put together from the overview and the events. No DOM here.
 
 const keptEvents = 5000;
-const keptSamples = 60;
 const keptRates = 3600;
-const keptChanges = 1000;
-// So many nodes have a chart a pair; of more, only the last phi is shown.
-export const mostWithCharts = 12;
 
 export class Model {
   nodes = new Map();
@@ -13,8 +9,8 @@ export class Model {
   shardCounts = {};
   owners = new Map();
   events = [];
-  /** The events about members and shards, which frequent events must not push out. */
-  changes = [];
+  /** The number of events about members and shards so far. */
+  changes = 0;
   lost = 0;
   taken = 0;
   rates = [];
@@ -26,7 +22,6 @@ export class Model {
   region = '';
   #states = new Map();
   #ids = new Set();
-  #colours = new Map();
 
   /** Where the stream of events goes on. */
   position = '';
@@ -90,7 +85,7 @@ export class Model {
     let place = this.events.length;
     while (place > 0 && this.events[place - 1].at > event.at) place--;
     this.events.splice(place, 0, event);
-    if (/^(member|shard|crash)-/.test(event.kind)) this.changes = [...this.changes, event].sort((a, b) => a.at - b.at).slice(-keptChanges);
+    if (/^(member|shard|crash|phi)-/.test(event.kind)) this.changes++;
     if (this.events.length > keptEvents + 500) {
       for (const old of this.events.splice(0, 500)) this.#ids.delete(old.id);
     }
@@ -110,16 +105,9 @@ export class Model {
       .filter(([shard, owner]) => owner === name && (!this.region || shard.startsWith(`${this.region}/`))).map(([shard]) => shard);
   }
 
-  /** The node's place among all that were ever seen, which gives its colour. */
-  colourOf(name) {
-    if (!this.#colours.has(name)) this.#colours.set(name, this.#colours.size);
-    return this.#colours.get(name);
-  }
-
   #forget() {
     this.nodes.clear();
     this.owners.clear();
-    this.changes = [];
     this.#ids.clear();
     this.#states.clear();
     [this.events, this.rates, this.rules, this.clocks, this.position] = [[], [], new Map(), new Map(), ''];
@@ -127,8 +115,7 @@ export class Model {
 
   #node(name) {
     if (!this.nodes.has(name)) {
-      this.colourOf(name);
-      this.nodes.set(name, { name, state: 'unknown', peers: new Map(), phi: new Map(), rate: 0, shards: [] });
+      this.nodes.set(name, { name, state: 'unknown', rate: 0, shards: [] });
       this.nodes = new Map([...this.nodes].sort(([a], [b]) => byName(a, b)));
     }
     return this.nodes.get(name);
@@ -142,14 +129,6 @@ export class Model {
     }
     node.report = report;
     node.reportedAt = now;
-    for (const peer of report.peers.length < mostWithCharts ? report.peers : []) {
-      const history = node.phi.get(peer.node) ?? [];
-      const phi = typeof peer.phi === 'number' ? peer.phi : peer.phi === 'Infinity' ? 100 : 0;
-      history.push(phi);
-      if (history.length > keptSamples) history.shift();
-      node.phi.set(peer.node, history);
-    }
-    node.peers = new Map(report.peers.map(peer => [peer.node, peer]));
   }
 
   #takeRate() {

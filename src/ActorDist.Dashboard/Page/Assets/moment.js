@@ -4,34 +4,37 @@ import { drawRing, isAbsent, linkOf, ringLayout } from './ring.js';
 
 // Draws one moment of a live cluster's history.
 
-const [width, height] = [224, 108];
+/** @typedef {import('./ring.js').Card} Card */
+
+export const cardWidth = 224;
+export const cardHeight = 108;
 /** More nodes are drawn as a grid, with only the faulty links. */
 const mostInRing = 9;
+/** A disk, centred on the origin. */
+export const replicaIcon = 'M-7-5a7 3 0 0 1 14 0v10a7 3 0 0 1-14 0zM-7-5a7 3 0 0 0 14 0M-7 0a7 3 0 0 0 14 0';
 
 /**
  * @param {import('./history.js').Moment} moment
- * @param {{ selected?: string, select?: (node: string) => void, followed?: string, notes?: Map<string, string> }} options
- * `followed` is a shard. `notes` are shown under the nodes.
+ * @param {{ selected?: string, select?: (node: string) => void, followed?: string, notes?: Map<string, string>, replicas?: string[],
+ *   cards?: Card[] }} options
+ * `followed` is a shard. `notes` are shown under the nodes. `cards` are those of another layer, and replace the shards.
  */
-export function drawMoment({ states, shards, coordinators, links }, { selected, select, followed, notes } = {}) {
-  const names = Object.keys(states).sort(byName);
-  const [labels, isRing] = [shortNames(names), names.length <= mostInRing];
-  const cards = names.map((name, i) => {
-    const [state, own] = [states[name], shards.filter(shard => shard.node === name)];
-    const left = shards.filter(shard => shard.look === 'moved' && shard.from === name).length;
-    const content = [
-      h('title', {}, `${name}: ${state}, ${countOf(own.length)}`),
-      own.length === 0 && left > 0 && h('text', { class: 'left', x: width / 2, y: 72 }, `${countOf(left)} moved away`),
-      coordinators.includes(name) && drawBadge('coordinator', 'shard coordinator', -4),
-      notes?.has(name) && drawBadge('note', notes.get(name) ?? '', height + 4),
-    ];
-    const running = own.filter(shard => shard.look === 'running' || shard.look === 'moved').length;
-    const remark = state === 'up' && running > 0 && labels[i].length < 8 ? `, ${countOf(running)}` : '';
-    return { name, state, label: labels[i], remark, content };
-  });
-  return drawRing(isRing ? ringLayout(names, width, height) : gridLayout(names), {
+export function drawMoment(moment, { selected, select, followed, notes, replicas = [], cards: layerCards } = {}) {
+  const { links } = moment;
+  const sorted = (layerCards ?? shardCards(moment, notes)).toSorted((a, b) => byName(a.name, b.name));
+  const names = sorted.map(card => card.name);
+  const states = Object.fromEntries(sorted.map(card => [card.name, card.state]));
+  const labels = shortNames(names);
+  const isRing = names.length <= mostInRing;
+  const cards = sorted.map((card, i) => ({
+    ...card,
+    label: labels[i],
+    remark: labels[i].length < 8 ? card.remark : '',
+    content: [replicas.includes(card.name) && drawReplicaMark(), ...card.content ?? []],
+  }));
+  return drawRing(isRing ? ringLayout(names, cardWidth, cardHeight) : gridLayout(names), {
     cards, selected, select,
-    shards: shards.map(shard => ({ ...shard, isFollowed: shard.id === followed })),
+    shards: layerCards ? [] : moment.shards.map(shard => ({ ...shard, isFollowed: shard.id === followed })),
     link: (a, b) => {
       const link = linkOf(a, b, links[`${a}>${b}`], links[`${b}>${a}`]);
       if (link.look !== 'whole') return link;
@@ -41,13 +44,33 @@ export function drawMoment({ states, shards, coordinators, links }, { selected, 
   });
 }
 
+/** @param {import('./history.js').Moment} moment @param {Map<string, string>} [notes] @returns {Card[]} */
+function shardCards({ states, shards, coordinators }, notes) {
+  return Object.entries(states).map(([name, state]) => {
+    const own = shards.filter(shard => shard.node === name);
+    const left = shards.filter(shard => shard.look === 'moved' && shard.from === name).length;
+    const content = [
+      h('title', {}, `${name}: ${state}, ${countOf(own.length)}`),
+      own.length === 0 && left > 0 && h('text', { class: 'left', x: cardWidth / 2, y: 72 }, `${countOf(left)} moved away`),
+      coordinators.includes(name) && drawBadge('coordinator', 'shard coordinator', -4),
+      notes?.has(name) && drawBadge('note', notes.get(name) ?? '', cardHeight + 4),
+    ];
+    const running = own.filter(shard => shard.look === 'running' || shard.look === 'moved').length;
+    return { name, state, remark: state === 'up' && running > 0 ? `, ${countOf(running)}` : '', content };
+  });
+}
+
+function drawReplicaMark() {
+  return h('path', { class: 'replica', d: replicaIcon, transform: 'translate(22 -5) scale(1.15)' }, h('title', {}, 'Replica'));
+}
+
 /** @param {number} shards */
-export const countOf = shards => `${shards} shard${shards === 1 ? '' : 's'}`;
+const countOf = shards => `${shards} shard${shards === 1 ? '' : 's'}`;
 
 /** @param {string} kind @param {string} text @param {number} y */
-function drawBadge(kind, text, y) {
+export function drawBadge(kind, text, y) {
   const length = text.length * 7.4 + 18;
-  return h('g', { class: `badge ${kind}`, transform: `translate(${width / 2} ${y})` },
+  return h('g', { class: `badge ${kind}`, transform: `translate(${cardWidth / 2} ${y})` },
     h('rect', { x: -length / 2, y: -11, width: length, height: 22, rx: 11 }), h('text', { y: 5 }, text));
 }
 
@@ -55,12 +78,12 @@ function drawBadge(kind, text, y) {
 function gridLayout(names) {
   const columns = Math.round(Math.sqrt(names.length * 0.8));
   const places = new Map(names.map((name, i) =>
-    [name, { x: (i % columns - (columns - 1) / 2) * (width + 24), y: Math.floor(i / columns) * (height + 34) }]));
-  return { places, width, height };
+    [name, { x: (i % columns - (columns - 1) / 2) * (cardWidth + 24), y: Math.floor(i / columns) * (cardHeight + 34) }]));
+  return { places, width: cardWidth, height: cardHeight };
 }
 
 /** Shortens host:port to the part that tells the members apart: the first label of the host, the port, or both. @param {string[]} names */
-function shortNames(names) {
+export function shortNames(names) {
   const parts = names.map(name => /^(.*):(\d+)$/.exec(name)).filter(match => match !== null);
   const hosts = parts.map(([, host]) => (/^[\d.]+$/.test(host) ? host : host.split('.')[0]));
   const ports = parts.map(([, , port]) => `:${port}`);

@@ -1,8 +1,10 @@
 import { h } from './render.js';
 import { transportButton } from './transport.js';
 
+const clockFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
+
 /** @param {number} time Unix milliseconds */
-export const clockOf = time => new Date(time).toLocaleTimeString('en-GB');
+export const clockOf = time => clockFormat.format(time);
 
 /** The moment that a live view shows. Rewinding affects only the page. */
 export class Rewind {

@@ -16,6 +16,7 @@ export class Follower {
   /** @type {string | undefined} */
   shard;
   #answer = '';
+  #isBypassed = false;
   /** Kept here, because the traffic lists only recent requests. @type {TrafficRequest | undefined} */
   #sent;
   #source;
@@ -45,18 +46,20 @@ export class Follower {
     this.#sent = requests.find(({ id }) => id === this.id) ?? this.#sent;
     find('#follow-slowest').hidden = requests.length === 0;
     const owners = this.shard ? this.#owners(this.shard, time) : [];
+    const hasAnswer = time === Infinity && (this.#isBypassed || owners.at(-1) !== 'orphaned');
     render(find('#followed'), !this.id ? [h('p', { class: 'quiet' }, 'Each request ID belongs to one shard, which runs on one node.')] : [
       this.shard && h('p', { id: 'owners' }, h('b', {}, `Shard ${this.shard}: `), owners.join(' → ')),
-      h('p', {}, this.#sent && describeAttempts(this.#sent, time), time === Infinity && owners.at(-1) !== 'orphaned' && this.#answer),
+      h('p', {}, this.#sent && describeAttempts(this.#sent, time), hasAnswer && this.#answer),
     ]);
   }
 
   /** The slowest request, preferably one whose owner got new shards while it waited. */
   #suggest() {
     const { traffic, history: { moves }, now } = this.#source;
-    const ranked = (traffic?.requests ?? []).map(({ id, owner, sentAt, answeredAt }) => {
+    const ranked = (traffic?.requests ?? []).map(({ id, owner, bypassedOwner, sentAt, answeredAt }) => {
       const [start, end] = [Date.parse(sentAt), answeredAt ? Date.parse(answeredAt) : now];
-      return { id, took: end - start, moved: moves.some(move => move.to === owner && move.at > start && move.at <= end) };
+      const moved = !bypassedOwner && moves.some(move => move.to === owner && move.at > start && move.at <= end);
+      return { id, took: end - start, moved };
     });
     return ranked.sort((a, b) => Number(b.moved) - Number(a.moved) || b.took - a.took).at(0);
   }
@@ -74,20 +77,23 @@ export class Follower {
   async #lookUp(connection) {
     const { id } = this;
     if (!id) return;
-    const { outcome, shard, owner, groupId, change, error } = await connection.get(`/v1/requests/${encodeURIComponent(id)}`)
+    const { outcome, shard, owner, bypassedOwner, groupId, change, error } = await connection.get(`/v1/requests/${encodeURIComponent(id)}`)
       .then(reply => reply.json()).catch(() => ({ error: 'Its owner does not answer.' }));
     if (id !== this.id) return;
+    this.#isBypassed = Boolean(bypassedOwner);
     this.shard = shard ?? this.shard;
-    this.#answer = outcome === 'executed' ? `${owner} reports it executed: ${groupId} ${change > 0 ? '+' : ''}${change}.`
+    const reporter = bypassedOwner ? `${owner}, bypassing the silent owner,` : owner;
+    this.#answer = outcome === 'executed' ? `${reporter} reports it executed: ${groupId} ${change > 0 ? '+' : ''}${change}.`
       : outcome === 'absent' ? 'No request with this ID has been executed.' : error ?? 'Its outcome is unknown.';
   }
 }
 
 /** @param {TrafficRequest} request @param {number} time */
-function describeAttempts({ sentAt, answeredAt, owner, attempts }, time) {
+function describeAttempts({ sentAt, answeredAt, owner, bypassedOwner, attempts }, time) {
   if (Date.parse(sentAt) > time) return 'Not sent yet. ';
   const count = attempts.filter(({ at }) => Date.parse(at) <= time).length;
   const sent = `Sent ${count > 1 ? `${count}${count < listedAttempts ? '' : ' or more'} times` : 'once'}`;
   if (!answeredAt || Date.parse(answeredAt) > time) return `${sent}, still waiting. `;
-  return `${sent}, answered${owner ? ` by ${owner}` : ''} after ${durationOf(Date.parse(answeredAt) - Date.parse(sentAt))}. `;
+  const bypass = bypassedOwner ? ', bypassing the silent owner' : '';
+  return `${sent}, answered${owner ? ` by ${owner}` : ''} after ${durationOf(Date.parse(answeredAt) - Date.parse(sentAt))}${bypass}. `;
 }

@@ -5,11 +5,10 @@ import { byId, element, setText } from './dom.js';
 import { EventFeed } from './eventfeed.js';
 import { startGroups } from './groups.js';
 import { startLock } from './lock.js';
-import { drawMatrix } from './matrix.js';
 import { Model } from './model.js';
 import { drawNodes } from './nodes.js';
 import { startPlayground } from './playground.js';
-import { startQuorum } from './quorum.js';
+import { startHints } from './quorum.js';
 import { drawRegions } from './regions.js';
 import { startKeyBrowser } from './registers.js';
 import { Source } from './source.js';
@@ -44,11 +43,11 @@ const timeline = new Timeline(model, subject => {
   byId('spacetime-heading').focus();
 });
 startKeyBrowser(connection);
-startQuorum(model, connection);
+startHints(connection);
 startGroups(connection);
 startTrace();
 startPlayground(connection);
-const source = new Source(model);
+const source = new Source(model, connection);
 const clusterView = new ClusterView(source, connection);
 const stores = new Stores(model, connection);
 startLook();
@@ -79,7 +78,6 @@ setInterval(() => {
       source.update();
       drawRegions(source);
       drawNodes(model, connection);
-      drawMatrix(model);
     }
     offerTour();
     timeline.follow(now);

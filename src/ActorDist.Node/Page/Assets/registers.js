@@ -1,16 +1,18 @@
+import { keyFragment } from './key.js';
 import { find, h, render } from './render.js';
 import { whileShown } from './views.js';
 
 // The key browser of the Data view: registers, locks and CRDTs.
 
 /** @typedef {(path: string) => Promise<any>} Read resolves to null for a missing key */
-/** @typedef {{ name: string, note: string, path: string }} Key */
+/** @typedef {{ name: string, note: string, path?: string, type?: string }} Key The Key layer can show a key that has a type. */
 /** @typedef {{ title: string, list(read: Read, prefix: string, after: string): Promise<{ keys: Key[], next?: string }> }} Kind */
 
 const pageSize = 50;
 const pageQuery = (/** @type {string} */ prefix, /** @type {string} */ after) =>
   new URLSearchParams({ limit: String(pageSize), ...(prefix && { prefix }), ...(after && { after }) });
-const registerKey = (/** @type {string} */ name, note = '') => ({ name, note, path: `registers/${encodeURIComponent(name)}` });
+const registerKey = (/** @type {string} */ name, note = '') =>
+  ({ name, note, type: 'register', path: `registers/${encodeURIComponent(name)}` });
 
 /** @type {Kind[]} */
 const kinds = [
@@ -36,7 +38,7 @@ const kinds = [
       /** @type {{ crdts: { name: string, type: string }[] }} */
       const { crdts } = await read('crdts');
       const keys = crdts.filter(({ name }) => name.startsWith(prefix) && name > after).sort((a, b) => (a.name < b.name ? -1 : 1))
-        .map(({ name, type }) => ({ name, note: type, path: `crdts/${type}/${encodeURIComponent(name)}` }));
+        .map(({ name, type }) => ({ name, note: type, type }));
       return { keys: keys.slice(0, pageSize), next: keys.length > pageSize ? keys[pageSize - 1].name : undefined };
     },
   },
@@ -80,6 +82,12 @@ export function startKeyBrowser(connection) {
 
   /** @param {Key} key */
   async function show(key) {
+    const fragment = key.type && keyFragment(key.type, key.name);
+    if (!key.path) {
+      // A CRDT has no single value: each node has its own.
+      location.hash = fragment ?? '';
+      return;
+    }
     selected = key;
     // Without a quorum the value is unavailable, but the reachable replicas can still be inspected.
     const parts = await Promise.all([
@@ -87,7 +95,8 @@ export function startKeyBrowser(connection) {
       key.path.startsWith('registers/')
         ? read(`${key.path}/replicas`).then(body => [h('h4', {}, 'Replicas'), describe(Object.values(body).find(Array.isArray))], failure) : [],
     ]);
-    if (selected === key) render(find('#register'), [h('h3', {}, key.name), ...parts.flat()]);
+    const link = fragment && h('p', {}, h('a', { href: fragment }, 'Show it on every node'));
+    if (selected === key) render(find('#register'), [h('h3', {}, key.name), link, ...parts.flat()]);
   }
 }
 

@@ -1,12 +1,12 @@
 import { Histories } from './history.js';
-import { earlierMoves, stepsOf } from './steps.js';
+import { earlierMoves, markFirstSigns } from './steps.js';
 
 // The data of the Cluster view. The lab records it for a local cluster. On a node's own dashboard, the page records it.
 
 /** @typedef {{ verdict: string, sentence: string, acknowledged: number, checked: number, lost: number, repeated: number }} Audit */
 /** @typedef {{ at: number, acknowledged: number, waiting: number, medianMs?: number, maxMs?: number, audit?: Audit }} Second */
 /**
- * @typedef {{ id: string, sentAt: string, answeredAt?: string, owner?: string,
+ * @typedef {{ id: string, sentAt: string, answeredAt?: string, owner?: string, bypassedOwner?: boolean,
  *   attempts: { at: string, via: string, outcome: string }[] }} TrafficRequest
  */
 /** @typedef {{ state: string, rate: number, audit: Audit, requests: TrafficRequest[] }} Traffic */
@@ -29,9 +29,18 @@ export class Source {
   isLab = false;
   /** Identifies the cluster, which the tour or a `down` and `up` may replace. @type {unknown} */
   #scene;
+  #connection;
+  /** The model's count of changes that the steps cover. */
+  #changes = 0;
+  #isLoadingSteps = false;
+  /** @type {{ at: number, epoch: number, names: string[] }[]} */
+  #replicaSets = [];
 
-  /** @param {import('./model.js').Model} model */
-  constructor(model) { this.model = model; }
+  /** @param {import('./model.js').Model} model @param {import('./connection.js').Connection} connection */
+  constructor(model, connection) {
+    this.model = model;
+    this.#connection = connection;
+  }
 
   get history() { return this.histories.of(this.model.region); }
 
@@ -41,10 +50,20 @@ export class Source {
     return this.history.at(time, loss?.at);
   }
 
+  /** The replicas at a time, or none if they are not known. @param {number} time */
+  replicasAt(time) { return this.#replicaSets.findLast(({ at }) => at <= time)?.names ?? []; }
+
   /** Takes the changes of the model. */
   update() {
     const { model } = this;
-    if (model.scene !== this.#scene) [this.#scene, this.histories, this.seconds] = [model.scene, new Histories(), []];
+    if (model.scene !== this.#scene) {
+      this.#scene = model.scene;
+      this.histories = new Histories();
+      this.seconds = [];
+      this.steps = [];
+      this.#replicaSets = [];
+    }
+    this.#recordReplicas();
     if (!this.isLab && model.features.includes('lab')) {
       this.isLab = true;
       this.#poll();
@@ -55,9 +74,31 @@ export class Source {
     for (const [region, each] of this.histories) if (each !== history || !this.isLab) each.observe(model, region);
     if (this.isLab) return;
     this.now = Date.now();
-    history.earlierMoves = earlierMoves(model.changes, model.region, history);
-    this.steps = stepsOf(model.changes, history);
+    history.earlierMoves = earlierMoves(this.steps, history);
+    this.#loadSteps();
     this.seconds = model.rates.map(({ at, rate, underWay }) => ({ at, acknowledged: rate, waiting: underWay }));
+  }
+
+  #recordReplicas() {
+    const reports = [...this.model.nodes.values()].flatMap(node => node.report ?? []);
+    for (const { replicasEpoch: epoch, replicas: names } of reports) {
+      const knownEpoch = this.#replicaSets.at(-1)?.epoch ?? 0;
+      // The first set has been in force since the bootstrap.
+      if (epoch > knownEpoch) this.#replicaSets.push({ at: epoch === 1 ? 0 : Date.now(), epoch, names });
+    }
+  }
+
+  /** Asks the node for its timeline if there are new events. After a failure, the next update asks again. */
+  async #loadSteps() {
+    const { changes, features } = this.model;
+    const isNeeded = changes !== this.#changes && ['cluster', 'shards'].includes(document.body.dataset.shows ?? '');
+    if (!isNeeded || this.#isLoadingSteps || !features.includes('timeline')) return;
+    this.#isLoadingSteps = true;
+    const body = await this.#connection.get('/cluster/timeline').then(reply => reply.json()).catch(() => null);
+    this.#isLoadingSteps = false;
+    if (!body?.steps) return;
+    this.#changes = changes;
+    this.steps = markFirstSigns(body.steps);
   }
 
   async #poll() {

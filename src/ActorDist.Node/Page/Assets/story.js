@@ -44,7 +44,7 @@ export async function startHealth(model, connection) {
 }
 
 /** Where the browser can ask a node, or '' if it cannot. @param {Model} model @param {string} name */
-function baseOf(model, name) {
+export function baseOf(model, name) {
   if (model.processes) return model.processes[name] === 'running' ? `/stage/nodes/${name}/http` : '';
   return model.doors?.has(name) ? `${location.protocol}//${model.doors.get(name)}` : '';
 }

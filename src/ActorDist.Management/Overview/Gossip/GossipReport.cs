@@ -1,0 +1,28 @@
+namespace ActorDist.Cluster.Overview.Gossip;
+
+/// <summary>Asks a <see cref="GossipLog"/> for its current view and for those after a time, in Unix milliseconds.</summary>
+internal sealed record GossipQuery(long After) : OverviewProtocol.IOverviewMessage;
+
+/// <summary>One node's own views of the membership, and its failure detector.</summary>
+/// <param name="Node">The node's name.</param>
+/// <param name="Now">Its clock, in Unix milliseconds.</param>
+/// <param name="Views">Oldest first. The last one is current.</param>
+/// <param name="PhiThreshold">The phi at which it marks a member unreachable.</param>
+/// <param name="Heartbeats">The members that it monitors.</param>
+internal sealed record GossipReport(
+    string Node, long Now, IReadOnlyList<GossipView> Views, double PhiThreshold, IReadOnlyList<HeartbeatReading> Heartbeats)
+    : OverviewProtocol.IOverviewMessage;
+
+/// <summary>The membership as one node knew it.</summary>
+/// <param name="At">When the node got this view, in Unix milliseconds.</param>
+/// <param name="Leader">Empty if there is none.</param>
+/// <param name="Members">Empty if the node is in no cluster.</param>
+/// <param name="IsConverged">Whether a leader with this view may change the members' status.</param>
+/// <param name="Explanation">What the leader is waiting for, or does next.</param>
+internal sealed record GossipView(long At, string Leader, IReadOnlyList<GossipMember> Members, bool IsConverged, string Explanation);
+
+/// <summary>A member in a view. <c>HasSeen</c> is true if the member is known to have the same version of the gossip.</summary>
+internal sealed record GossipMember(string Node, string Status, bool IsReachable, bool HasSeen);
+
+/// <summary>A member's phi, at most 999, and the time since its last heartbeat. <c>IsLate</c> is true after two intervals.</summary>
+internal sealed record HeartbeatReading(string Node, double Phi, double SilentMs, bool IsLate);

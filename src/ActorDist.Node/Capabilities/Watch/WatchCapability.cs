@@ -1,0 +1,67 @@
+using System.Globalization;
+using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Description;
+using Akka.Configuration;
+
+namespace ActorDist.Node.Capabilities;
+
+/// <summary>Serves the dashboard's Membership and Key layers and its timeline. It does no work between requests.</summary>
+internal sealed class WatchCapability(Config config) : Capability
+{
+    private readonly bool _stopsMinority = config.GetBoolean("actordist.takeover.early-minority.enabled")
+        || !string.IsNullOrEmpty(config.GetString("akka.cluster.downing-provider-class"));
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> Panels => _stopsMinority ? ["timeline", "stops-minority"] : ["timeline"];
+
+    /// <inheritdoc/>
+    public override void AddServices(IServiceCollection services, NodeFoundation node) =>
+        services.AddSingleton<GossipSurvey>().AddSingleton<NodeTimeline>().AddSingleton<CrdtClient>().AddSingleton<LocalCopies>();
+
+    /// <inheritdoc/>
+    public override void MapRoutes(IEndpointRouteBuilder routes)
+    {
+        Map<GossipSurvey, WatchJson.GossipBody>(routes, "/cluster/gossip", ReadGossipAsync, new RouteDescription(
+            "cluster",
+            "Returns one node's recent views of the membership, and its phi for the members that it monitors.",
+            RouteInput.Query("node", "The member to ask. The default is this node."),
+            RouteInput.Whole("after", "Omits the views up to this time, in Unix milliseconds. The current view is always included.")));
+        Map<NodeTimeline, WatchJson.TimelineBody>(
+            routes,
+            "/cluster/timeline",
+            (http, timeline) => timeline.ReadAsync(http.RequestAborted),
+            new RouteDescription("cluster", "Condenses the events that this node has gathered into membership changes and shard moves."));
+        Map<LocalCopies, WatchJson.CopyBody>(routes, "/cluster/local-copy", ReadCopyAsync, new RouteDescription(
+            "cluster",
+            "Returns this node's own copy of a key, for display. It contacts no other node and repairs nothing.",
+            RouteInput.Query("type", "Required: register, quorum or a CRDT type."),
+            RouteInput.Query("key", "Required: the name, which is bucket/key for the quorum store."))
+        {
+            Refusals = [404, 409],
+        });
+    }
+
+    private static void Map<TService, TBody>(
+        IEndpointRouteBuilder routes, string path, Func<HttpContext, TService, Task<TBody>> read, RouteDescription description)
+        where TService : class
+    {
+        routes.MapGet(path, RefusedRequestException.Answered<TService>(routes.ServiceProvider, ServeAsync))
+            .WithMetadata(description with { Answer = typeof(TBody) });
+
+        Task ServeAsync(HttpContext http, TService service) =>
+            CrdtRefusals.AnsweredAsync(async () => await NodeJson.WriteAsync(http, StatusCodes.Status200OK, await read(http, service)));
+    }
+
+    private static Task<WatchJson.CopyBody> ReadCopyAsync(HttpContext http, LocalCopies copies) =>
+        copies.ReadAsync($"{http.Request.Query["type"]}", $"{http.Request.Query["key"]}", http.RequestAborted);
+
+    private static async Task<WatchJson.GossipBody> ReadGossipAsync(HttpContext http, GossipSurvey survey)
+    {
+        var text = (string?)http.Request.Query["after"] ?? "0";
+        if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var after))
+            throw RefusedRequestException.BadRequest($"after must be a time in Unix milliseconds; it is '{text}'.");
+        return new WatchJson.GossipBody(await survey.AskAsync($"{http.Request.Query["node"]}", after, http.RequestAborted));
+    }
+}

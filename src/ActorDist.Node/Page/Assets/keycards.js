@@ -1,0 +1,102 @@
+import { describeStale, drawLine, drawNote, shorten } from './layers.js';
+import { byName } from './model.js';
+import { drawBadge } from './moment.js';
+import { h } from './render.js';
+
+// Draws each node's own copy of a key. As in the tour, nodes with the same copy share a tint.
+
+/**
+ * @typedef {{ values: { text?: string, hash: string, dot?: string }[], clock: string[], version?: number, ballot?: string,
+ *   primaries?: string[], hintsFor?: string[], error?: string }} Copy
+ */
+/** @typedef {import('./observations.js').Observation<Copy>} SeenCopy */
+
+const tints = 5;
+/** How each store ends a difference. @type {Record<string, string>} */
+const remedies = {
+  register: 'A version counts once a majority has accepted it. A node without a majority can neither read nor write.',
+  quorum: 'Once they can reach each other, a read, hinted hand-off or anti-entropy merges them.',
+};
+
+/** @param {Map<string, SeenCopy>} copies @param {Record<string, string>} states @param {number} time */
+export function drawCopies(copies, states, time) {
+  const groups = groupsOf(copies);
+  return Object.entries(states).map(([name, state]) => {
+    const copy = copies.get(name);
+    if (!copy) return { name, state, content: [drawLine('no report', 72, 16, 'faint')] };
+    const { values, primaries, hintsFor = [] } = copy.value;
+    const content = [
+      h('g', { class: 'observed', 'data-stale': copy.isStale },
+        drawValues(copy.value),
+        drawLine(copy.isStale ? describeStale(copy, time) : describeVersion(copy.value), 94, 17, 'version')),
+      primaries?.includes(name) && drawBadge('primary', 'primary', -4),
+      hintsFor.length > 0 && drawBadge('hinted', shorten(`hint for ${hintsFor.join(', ')}`, 18), -4),
+      values.length > 1 && drawNote(`${values.length} siblings`),
+    ];
+    return { name, state, content, tint: groups.findIndex(group => group.includes(name)) % tints };
+  });
+}
+
+/** @param {Map<string, SeenCopy>} copies @param {string} type @param {string[]} keepers the nodes that should have a copy */
+export function drawAgreement(copies, type, keepers) {
+  const fresh = [...copies].filter(([, copy]) => !copy.isStale);
+  /** @type {(look: string, headline: string, detail?: string) => import('./render.js').Child} */
+  const line = (look, headline, detail) => h('p', { id: 'agreement' }, h('b', { class: look }, `${headline}. `), detail);
+  if (fresh.length === 0) return line('', 'No node has reported this key for this moment');
+  const groups = groupsOf(copies);
+  const error = fresh.map(([, copy]) => copy.value.error).find(Boolean);
+  if (groups.length === 0 && error) return line('violated', 'This key cannot be shown', error);
+  if (groups.length === 0) return line('', 'No node reports a copy', 'Write a value. Then partition the cluster and write on both sides.');
+
+  const lacking = fresh.filter(([name, copy]) => keepers.includes(name) && !copy.value.error && copy.value.values.length === 0)
+    .map(([name]) => name);
+  const sides = [...groups, lacking.sort(byName)].filter(names => names.length > 0).map(names => names.join(', '));
+  if (sides.length > 1) {
+    const remedy = remedies[type] ?? 'They merge by themselves once they can reach each other.';
+    return line('unknown', `The copies differ: ${sides.join(' ≠ ')}`, remedy);
+  }
+  const hasSiblings = fresh.some(([, copy]) => copy.value.values.length > 1);
+  const advice = 'It has siblings: values whose writers did not see each other. Enter a merged value and press Resolve.';
+  return line('held', `The same copy is on ${sides[0]}`, hasSiblings ? advice : '');
+}
+
+/** One node's copy without abbreviations. @param {string} name @param {SeenCopy | undefined} copy @param {number} time */
+export function drawWholeCopy(name, copy, time) {
+  const { values = [], clock = [], version, ballot, error } = copy?.value ?? {};
+  const facts = [
+    copy?.isStale && describeStale(copy, time),
+    clock.length > 0 && `clock {${clock.join(', ')}}`,
+    version && `version ${version}, accepted in ballot ${ballot}`,
+  ];
+  const absence = copy ? 'It has no copy.' : 'It has not reported.';
+  return h('div', { id: 'key-copy', tabindex: 0, role: 'region', 'aria-label': 'Copy on the selected node' },
+    h('p', {}, h('b', {}, `Copy on ${name} `), h('span', { class: 'quiet' }, facts.filter(Boolean).join(', '))),
+    values.length === 0 && h('p', { class: 'quiet' }, error ?? absence),
+    values.map(({ text = '(deleted)', dot }) => h('p', {}, h('samp', {}, text), dot && h('span', { class: 'quiet' }, ` dot ${dot}`))));
+}
+
+/** The nodes that have a copy now, grouped by equal copies. @param {Map<string, SeenCopy>} copies */
+function groupsOf(copies) {
+  /** @type {Map<string, string[]>} */
+  const groups = new Map();
+  for (const [name, { value, isStale }] of [...copies].sort(([a], [b]) => byName(a, b))) {
+    if (isStale || value.values.length === 0) continue;
+    const identity = JSON.stringify([value.values, value.clock, value.version]);
+    groups.set(identity, [...groups.get(identity) ?? [], name]);
+  }
+  return [...groups.values()];
+}
+
+/** @param {Copy} copy */
+function drawValues({ values, error }) {
+  const texts = values.map(({ text }) => text ?? '(deleted)');
+  if (texts.length === 0) return [drawLine(error ? 'cannot be read' : 'no copy', 68, 16, 'faint')];
+  if (texts.length === 1) return [drawLine(texts[0], 64, 24, 'holds')];
+  return [drawLine(texts[0], 50, 19, 'holds'), drawLine(texts.slice(1).join(' | '), 71, 19, 'holds')];
+}
+
+/** A prime marks an earlier process of a node. @param {Copy} copy */
+function describeVersion({ version, clock }) {
+  if (version) return `version ${version}`;
+  return clock.length > 0 ? `{${clock.map(entry => entry.replace(/#-?\d+/, '′')).join(', ')}}` : '';
+}

@@ -1,0 +1,138 @@
+import { resultOf } from './keyclient.js';
+import { shorten } from './layers.js';
+import { h } from './render.js';
+
+// The controls that read and write the Key layer's key through the selected node, and their results.
+
+/** @typedef {import('./render.js').Child} Child */
+/** @typedef {import('./keyclient.js').KeyClient} KeyClient */
+/** @typedef {{ node: string, client: KeyClient | null, acts: string[], copies: import('./keycards.js').Copy[] }} Target */
+
+const keptResults = 20;
+/** The arguments of each CRDT operation. @type {Record<string, string[]>} */
+const argumentsOf = {
+  add: ['element'], remove: ['element'], set: ['value'], inc: ['by'], dec: ['by'], edge: ['from', 'to'], transfer: ['to', 'by'],
+  edit: ['index', 'delete', 'insert'],
+};
+const numbers = ['by', 'index', 'delete'];
+/** @type {Record<string, string>} */
+const headlines = { refused: 'refused – ', unknown: 'outcome unknown – ' };
+/** @type {Record<string, string>} */
+const hints = {
+  register: 'A read or write needs a majority of the replicas.',
+  quorum: 'Write first reads from r replicas, then replaces that value on w. A node that is alone needs r = 1 and w = 1.',
+};
+
+export class KeyForm {
+  /** @type {Record<string, string>} */
+  #fields = {};
+  /** Newest first. @type {{ at: number, title: string, outcome: string, text: string }[]} */
+  #results = [];
+  #type;
+  #onAction;
+
+  /** @param {string} type @param {() => void} onAction */
+  constructor(type, onAction) {
+    this.#type = type;
+    this.#onAction = onAction;
+  }
+
+  /** @param {Target} target @returns {Child[]} */
+  drawControls(target) {
+    if (this.#type === 'register') return this.#registerControls(target);
+    if (this.#type === 'quorum') return this.#quorumControls(target);
+    return this.#crdtControls(target);
+  }
+
+  /** @param {number} time */
+  drawResults(time) {
+    const lines = this.#results.filter(({ at }) => at <= time).map(({ title, outcome, text }) =>
+      h('p', { 'data-outcome': outcome }, h('b', {}, `${title}: `), headlines[outcome], shorten(text, 400)));
+    return [...lines, h('p', { class: 'quiet' }, hints[this.#type] ?? 'A node with a copy accepts updates, even if it is cut off.')];
+  }
+
+  /** @param {Target} target */
+  #registerControls(target) {
+    const value = () => this.#fields.value ?? '';
+    return [
+      this.#input('value'),
+      this.#button(target, 'Write', () => `write “${value()}”`, client => client.writeRegister(value())),
+      this.#button(target, 'Read', () => 'read', client => client.readRegister()),
+    ];
+  }
+
+  /** @param {Target} target */
+  #quorumControls(target) {
+    const fields = this.#fields;
+    const primaries = target.copies.find(copy => copy.primaries)?.primaries;
+    if (!primaries) return [];
+    const sizes = primaries.map((_, i) => String(i + 1));
+    fields.r ??= sizes[Math.floor(sizes.length / 2)];
+    fields.w ??= fields.r;
+    fields.value ??= '';
+    const shownDots = target.copies.flatMap(copy => copy.values.map(({ dot }) => dot));
+    const describe = () => `write “${fields.value}”, r=${fields.r}, w=${fields.w}`;
+    return [
+      this.#choice('r', 'r', sizes),
+      this.#choice('w', 'w', sizes),
+      this.#input('value'),
+      this.#button(target, 'Write', describe, client => client.writeObject(fields.value, fields.r, fields.w, [])),
+      this.#button(target, 'Read', () => `read, r=${fields.r}`, client => client.readObject(fields.r)),
+      target.copies.some(copy => copy.values.length > 1)
+        && this.#button(target, 'Resolve', describe, client => client.writeObject(fields.value, fields.r, fields.w, shownDots)),
+    ];
+  }
+
+  /** @param {Target} target */
+  #crdtControls(target) {
+    if (target.acts.length === 0) return [];
+    this.#fields.act ??= target.acts[0];
+    return [
+      this.#choice('act', 'Operation', target.acts),
+      ...this.#crdtArguments().map(name => this.#input(name)),
+      this.#button(target, 'Write', () => Object.values(this.#crdtChange()).join(' '), client => client.changeCrdt(this.#crdtChange())),
+    ];
+  }
+
+  #crdtArguments() {
+    const own = argumentsOf[this.#fields.act] ?? [];
+    return this.#type.endsWith('map') ? ['path', ...own] : own;
+  }
+
+  #crdtChange() {
+    const fields = this.#fields;
+    const given = ['act', ...this.#crdtArguments()].filter(name => fields[name]);
+    return Object.fromEntries(given.map(name => [name, numbers.includes(name) ? Number(fields[name]) : fields[name]]));
+  }
+
+  /** @param {string} name */
+  #bind(name) {
+    const oninput = (/** @type {Event} */ event) => { this.#fields[name] = /** @type {HTMLInputElement} */ (event.target).value; };
+    return { id: `key-${name}`, value: this.#fields[name] ?? '', oninput };
+  }
+
+  /** @param {string} name */
+  #input(name) {
+    const pattern = numbers.includes(name) && '-?[0-9]{1,15}';
+    const title = pattern && 'A whole number';
+    return h('input', { ...this.#bind(name), pattern, title, placeholder: name, 'aria-label': name, autocomplete: 'off' });
+  }
+
+  /** @param {string} name @param {string} label @param {string[]} options */
+  #choice(name, label, options) {
+    return h('label', {}, `${label} `, h('select', this.#bind(name), options.map(option => h('option', {}, option))));
+  }
+
+  /** @param {Target} target @param {string} label @param {() => string} describe @param {(client: KeyClient) => Promise<string>} run */
+  #button({ node, client }, label, describe, run) {
+    const onclick = async (/** @type {Event} */ event) => {
+      event.preventDefault();
+      if (!client || !/** @type {HTMLButtonElement} */ (event.target).form?.reportValidity()) return;
+      const entry = { at: Date.now(), title: `${node}, ${shorten(describe(), 60)}`, outcome: 'pending', text: 'waiting …' };
+      this.#results = [entry, ...this.#results].slice(0, keptResults);
+      this.#onAction();
+      Object.assign(entry, await resultOf(run(client)));
+    };
+    return h('button', { id: `key-${label.toLowerCase()}`, type: 'submit', disabled: !client, onclick }, label);
+  }
+}
