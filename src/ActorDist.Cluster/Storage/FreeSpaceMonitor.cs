@@ -30,6 +30,9 @@ internal sealed class FreeSpaceMonitor(string path, long keepFree)
         }
     }
 
+    /// <summary>Whether this many bytes can be written. They may use the reserve.</summary>
+    public bool HasFree(long bytes) => _disk.IsReady && _disk.AvailableFreeSpace >= bytes;
+
     private string? Look()
     {
         try

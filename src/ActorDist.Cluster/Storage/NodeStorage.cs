@@ -21,6 +21,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     private readonly Journal _journal;
     private readonly GroupCommitter _committer;
     private readonly FreeSpaceMonitor _room;
+    private readonly SpaceReclaimer _reclaimer;
     private readonly SyncTimes _times = new();
 
     private NodeStorage(
@@ -36,6 +37,8 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         mark.Raise(db.Sequence);
         _committer = new GroupCommitter(path, options.CommitQueueSize, group => WriteSynced(group.SelectMany(pending => pending.Batch.Writes)), onFatal);
         _journal = new Journal(path, db, options.Journal, fault => _committer.Fail(fault));
+        _reclaimer = new SpaceReclaimer(db, _journal, _room, options, fault => _committer.Fail(fault));
+        _reclaimer.Start(() => _families.Values);
     }
 
     /// <inheritdoc/>
@@ -126,6 +129,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     /// </summary>
     public void Dispose()
     {
+        _reclaimer.Stop();
         _committer.Dispose();
         try
         {

@@ -47,6 +47,9 @@ public sealed record NodeStorageOptions
     /// </summary>
     public bool Journal { get; init; } = true;
 
+    /// <summary>The shortest pause between two searches for deleted data.</summary>
+    internal TimeSpan ReclaimInterval { get; init; } = TimeSpan.FromSeconds(30);
+
     /// <summary>Reads the <c>actordist.storage</c> section, using defaults for missing settings.</summary>
     /// <exception cref="ConfigurationException">A value is invalid or out of range.</exception>
     public static NodeStorageOptions FromConfig(Config section)

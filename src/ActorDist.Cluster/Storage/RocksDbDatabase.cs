@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.InteropServices;
 using static ActorDist.Cluster.Storage.RocksDbNative;
 
@@ -120,8 +121,34 @@ internal sealed class RocksDbDatabase : SafeHandle
     }
 
     /// <summary>Size of all table files, in bytes.</summary>
-    public long TableFilesSize() => _families.Values.Sum(family =>
-        rocksdb_property_int_cf(this, family, "rocksdb.total-sst-files-size", out var size) == 0 ? (long)size : 0);
+    public long TableFilesSize() => _families.Values.Sum(TableFilesSize);
+
+    /// <summary>Size of one family's table files, in bytes.</summary>
+    public long TableFilesSize(nint family) =>
+        rocksdb_property_int_cf(this, family, "rocksdb.total-sst-files-size", out var size) == 0 ? (long)size : 0;
+
+    /// <summary>The bytes of all keys and values in a family's table files, including deleted and overwritten ones.</summary>
+    public long UncompressedTableBytes(nint family)
+    {
+        var memory = rocksdb_property_value_cf(this, family, "rocksdb.aggregated-table-properties");
+        var properties = Marshal.PtrToStringUTF8(memory) ?? "";
+        rocksdb_free(memory);
+
+        var bytes = 0L;
+        foreach (var property in properties.Split(';', StringSplitOptions.TrimEntries))
+        {
+            if (property.Split('=') is ["raw key size" or "raw value size", var size])
+                bytes += long.Parse(size, CultureInfo.InvariantCulture);
+        }
+
+        return bytes;
+    }
+
+    /// <summary>Rewrites a family without its deleted and overwritten data. If that fails, the next write reports the error.</summary>
+    public void Compact(nint family) => rocksdb_compact_range_cf(this, family, from: 0, fromLength: 0, end: 0, endLength: 0);
+
+    /// <summary>Makes a running <see cref="Compact"/> return, and all later ones.</summary>
+    public void CancelCompactions() => rocksdb_disable_manual_compaction(this);
 
     /// <summary>Reads every block of every table file back.</summary>
     /// <exception cref="RocksDbException">A block does not match its checksum; the message names the file and the offset.</exception>

@@ -165,5 +165,15 @@ internal static class RocksDbNative
         RocksDbDatabase db, nint family, [MarshalAs(UnmanagedType.LPUTF8Str)] string name, out ulong value);
 
     [DllImport(Library)]
+    public static extern nint rocksdb_property_value_cf(RocksDbDatabase db, nint family, [MarshalAs(UnmanagedType.LPUTF8Str)] string name);
+
+    [DllImport(Library)]
+    public static extern void rocksdb_compact_range_cf(
+        RocksDbDatabase db, nint family, nint from, nuint fromLength, nint end, nuint endLength);
+
+    [DllImport(Library)]
+    public static extern void rocksdb_disable_manual_compaction(RocksDbDatabase db);
+
+    [DllImport(Library)]
     public static extern void rocksdb_verify_checksum(RocksDbDatabase db, ref nint error);
 }

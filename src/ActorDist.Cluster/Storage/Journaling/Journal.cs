@@ -104,7 +104,27 @@ internal sealed class Journal
                     all.AddRange(next);
                 if (all.Count > 0)
                     Write(all);
+                foreach (var write in all)
+                    ((RocksDbColumnFamily)write.Family).MayHaveGarbage = true;
                 return _sequence;
+            }
+            catch (Exception fault)
+            {
+                _failure = ExceptionDispatchInfo.Capture(fault);
+                throw;
+            }
+        }
+    }
+
+    /// <summary>Settles all commits so far, so that a compaction sees them. After a failure, all commits fail.</summary>
+    public void MoveToDatabase()
+    {
+        lock (_commitGate)
+        {
+            _failure?.Throw();
+            try
+            {
+                SettleAll();
             }
             catch (Exception fault)
             {
