@@ -247,6 +247,7 @@ internal sealed class Scenario
             ("anti-entropy", _plan.HasAntiEntropy && _plan.Runs("quorum-siblings"), () => AntiEntropyCheck.RunAsync(replicas[0], _disks)),
             ("causality", _plan.Runs("op-crdts"), () => new CausalityCheck("op-set").RunAsync(replicas, _faults)),
             ("causality", _plan.Runs("akka-crdts"), () => new CausalityCheck("orset").RunAsync(replicas, _faults)),
+            (ClientRecoveryCheck.Name, _plan.Runs("client"), () => new ClientRecoveryCheck(replicas[^1], _faults).RunAsync()),
             ("blackout", _plan.EndsWithBlackout, () => BlackoutCheck.RunAsync(_nodes, _disks, _faults)),
             ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run, _checks).RunAsync(_faults)),
             ("replicas", true, () => ReplicaCheck.RunAsync(replicas)),
