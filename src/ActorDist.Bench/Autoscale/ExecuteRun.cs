@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Client;
 using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Bench.Autoscale;
@@ -24,7 +25,7 @@ internal static class ExecuteRun
         var handles = await cluster.CreateAsync(groups, Half + Half, Changes, progress, cancellation);
         await cluster.ExecuteAsync(handles, Half, cancellation);
         progress.Report("measuring");
-        NodeConnection[] nodes = [.. cluster.Nodes.Select(node => new NodeConnection(node.Spec.Http2))];
+        NodeConnection[] nodes = [.. cluster.Nodes.Select(node => new NodeConnection(node.Spec.Http))];
         try
         {
             var from = Stopwatch.GetTimestamp() + (long)(warmUp.TotalSeconds * Stopwatch.Frequency);
@@ -55,9 +56,8 @@ internal static class ExecuteRun
         for (var began = Stopwatch.GetTimestamp(); began < to; began = Stopwatch.GetTimestamp())
         {
             var group = groups[(int)((uint)(turn += 7) % groups.Count)];
-            var request = node.Request(
+            var request = new Call(
                 HttpMethod.Post, $"v1.0/{group.Tenant}/groups/{group.Id}/policies/{group.Policies[step++ / 2 % 2 == 0 ? 1 : -1]}/execute");
-            request.Headers.TryAddWithoutValidation("Idempotency-Key", $"{client}-{turn}");
             var reply = await node.ChangeAsync(request, seen: null, cancellation);
             meter.Record(began, Stopwatch.GetTimestamp(), reply);
         }

@@ -1,7 +1,9 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Client;
 using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Bench.Curves;
@@ -29,7 +31,7 @@ internal static class ItemOperations
 
     /// <summary>Uses the write path of the connection, so that 404 counts as an error.</summary>
     public static Task<EndpointReply> FindGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) =>
-        node.ChangeAsync(node.Request(HttpMethod.Get, $"{GroupsOf(0)}/{BenchKeys.Name(item)}/state"), seen: null, cancellation);
+        node.ChangeAsync(Call.Get($"{GroupsOf(0)}/{BenchKeys.Name(item)}/state"), seen: null, cancellation);
 
     public static Task<EndpointReply> ScaleGroupAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         PostAsync(node, $"{GroupsOf(item)}/{BenchKeys.Name(item)}/scale", new { Change = 1 }, cancellation);
@@ -44,7 +46,7 @@ internal static class ItemOperations
             return opened;
         var session = (string)JsonNode.Parse(body.Span)!["session"]!;
         var held = await PostAsync(node, $"v1/recipes/lock/{BenchKeys.Name(item)}/acquire", new { Session = session, WaitMs = LeaseMs / 2 }, cancellation);
-        var closed = await node.ChangeAsync(node.Request(HttpMethod.Delete, $"v1/recipes/sessions/{session}"), seen: null, cancellation);
+        var closed = await SendAsync(node, Call.Delete($"v1/recipes/sessions/{session}"), cancellation);
         return held.Error is null ? closed : held;
     }
 
@@ -57,9 +59,13 @@ internal static class ItemOperations
     {
         var value = new byte[bytes];
         Random.Shared.NextBytes(value);
-        return node.ChangeAsync(node.Request(HttpMethod.Put, $"{route}/{BenchKeys.Name(item)}", new ByteArrayContent(value)), seen: null, cancellation);
+        return SendAsync(node, Call.Put($"{route}/{BenchKeys.Name(item)}", value), cancellation);
     };
 
     private static Task<EndpointReply> PostAsync(NodeConnection node, string path, object body, CancellationToken cancellation) =>
-        node.ChangeAsync(node.Request(HttpMethod.Post, path, NodeHttp.Json(body)), seen: null, cancellation);
+        SendAsync(node, Call.Post(path, JsonSerializer.SerializeToNode(body, NodeHttp.Format)!.AsObject()), cancellation);
+
+    /// <summary>Sends no idempotency key, because its record would count as one more stored item.</summary>
+    private static Task<EndpointReply> SendAsync(NodeConnection node, Call write, CancellationToken cancellation) =>
+        node.ChangeAsync(write with { Repetition = Repetition.Never }, seen: null, cancellation);
 }

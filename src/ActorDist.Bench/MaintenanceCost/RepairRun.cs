@@ -4,6 +4,7 @@ using ActorDist.Bench.Curves;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Bench.Registers.Output;
+using ActorDist.Client;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
@@ -55,7 +56,7 @@ internal sealed class RepairRun(int missed, int bytes, BenchTimeline timeline)
             all with
             {
                 Make = async (node, item, token) =>
-                    await node.ChangeAsync(node.Request(HttpMethod.Get, $"v1/registers/{BenchKeys.Name(item)}?read=stale"), seen: null, token) is var reply && reply.Error is null
+                    await node.ChangeAsync(Call.Get($"v1/registers/{BenchKeys.Name(item)}?read=stale"), seen: null, token) is var reply && reply.Error is null
                         ? reply
                         : throw new ClusterException($"{away.Name} lacks {BenchKeys.Name(item)} after its repair: {reply.Error}"),
             },

@@ -1,38 +1,53 @@
-using System.Net;
-using ActorDist.Bench.Registers;
+using System.Text.Json.Nodes;
+using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Recipes;
 
-/// <summary>A lock client of one ActorDist node over HTTP/2. The node renews its session while it waits.</summary>
-internal sealed class NodeLockEndpoint : ILockEndpoint
+/// <summary>A lock client of one ActorDist node. The node renews its session while it waits.</summary>
+internal sealed class NodeLockEndpoint(Uri node) : ILockEndpoint
 {
     private const int WaitMs = 30_000;
-    private static readonly TimeSpan Lease = TimeSpan.FromMinutes(10);
-    private readonly SingleRequests _http = new(EndpointConnection.Handler(), HttpVersion.Version20);
-    private readonly RecipeHttpClient _recipes;
-    private string _session = "";
+    private const int LeaseMs = 600_000;
+
+    private readonly NodeConnection _node = new(node);
+    private string? _session;
     private long _token;
 
-    public NodeLockEndpoint(Uri node) => _recipes = new RecipeHttpClient(node, patience: null, _http);
-
-    public async Task OpenAsync(CancellationToken cancellation) => _session = await _recipes.OpenAsync(Lease, cancellation);
+    public async Task OpenAsync(CancellationToken cancellation)
+    {
+        var call = Call.Post("v1/recipes/sessions", new JsonObject { ["leaseMs"] = LeaseMs });
+        var opened = await _node.ChangeAsync(call, reply => _session = reply.Text("session"), cancellation);
+        if (opened.Error is { } error)
+            throw new ClusterException($"A lock session could not be opened: {error}");
+    }
 
     public async Task<string?> AcquireAsync(string name, CancellationToken cancellation)
     {
-        var reply = await _recipes.DoAsync($"lock/{name}", "acquire", new { Session = _session, WaitMs }, cancellation);
-        if (reply.IsOk && reply.Token <= _token)
-            return $"token {reply.Token} after {_token}";
-        _token = reply.Token;
-        return reply.IsOk ? null : $"{reply.Outcome} {reply.Error}";
+        var call = Call.Post($"v1/recipes/lock/{name}/acquire", new JsonObject { ["session"] = _session, ["waitMs"] = WaitMs });
+        var reply = await _node.ChangeAsync(call, seen: null, cancellation);
+        if (reply.Value is not { } body)
+            return reply.Error;
+
+        var grant = JsonNode.Parse(body.Span)!;
+        if ((string?)grant["outcome"] is not "ok")
+            return $"not granted: {grant["outcome"]}";
+
+        var token = (long)grant["token"]!;
+        if (token <= _token)
+            return $"token {token} after {_token}";
+
+        _token = token;
+        return null;
     }
 
     public async Task<string?> ReleaseAsync(string name, CancellationToken cancellation)
     {
-        var reply = await _recipes.DoAsync($"lock/{name}", "release", new { Session = _session, Token = _token }, cancellation);
-        return reply.IsOk ? null : $"{reply.Outcome} {reply.Error}";
+        var call = Call.Post($"v1/recipes/lock/{name}/release", new JsonObject { ["session"] = _session, ["token"] = _token });
+        var reply = await _node.ChangeAsync(call, seen: null, cancellation);
+        return reply.Error;
     }
 
-    public void Dispose() => _http.Dispose();
+    public void Dispose() => _node.Dispose();
 }

@@ -2,7 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers;
 
-/// <summary>Minimal HTTP connection settings, identical for both systems.</summary>
+/// <summary>The connection settings of etcd's gRPC clients.</summary>
 internal static class EndpointConnection
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(2);

@@ -14,7 +14,7 @@ internal interface ISystemMember
     /// <summary>Where it keeps its data.</summary>
     string DataFolder { get; }
 
-    /// <summary>Where it listens for clients, over HTTP/2.</summary>
+    /// <summary>Where it listens for clients.</summary>
     Uri Address { get; }
 
     /// <summary>The register client of this member.</summary>

@@ -1,8 +1,8 @@
 using System.Diagnostics;
-using System.Net.Http.Json;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Client;
 
 namespace ActorDist.Bench.Telemetry;
 
@@ -38,7 +38,7 @@ internal sealed class RequestWindow(IReadOnlyList<ISystemMember> members, int cl
         var node = _nodes[client % _nodes.Length];
         for (var began = Stopwatch.GetTimestamp(); began < to; began = Stopwatch.GetTimestamp())
         {
-            var request = node.Request(HttpMethod.Put, $"v1/requests/{Guid.NewGuid():N}", JsonContent.Create(new { groupId = "web", change = 1 }));
+            var request = ScalingGroups.Submission($"{Guid.NewGuid():N}", "web", change: 1);
             var reply = await node.ChangeAsync(request, seen: null, cancellation);
             meter.Record(began, Stopwatch.GetTimestamp(), reply);
         }

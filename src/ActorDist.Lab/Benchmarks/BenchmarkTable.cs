@@ -13,6 +13,9 @@ internal sealed record BenchmarkTable(string Name, string[] Arguments, string[] 
 
     public bool NeedsEtcd { get; init; }
 
+    /// <summary>If set, the command is an experiment that runs this often, and <see cref="Rows"/> gets an array of all results.</summary>
+    public int? ExperimentRuns { get; init; }
+
     public string Marker => $"<!-- figures: {Name} -->";
 
     public string Command => $"scripts/{string.Join(' ', Arguments.Select(word => word.Contains(' ', StringComparison.Ordinal) ? $"'{word}'" : word))}";

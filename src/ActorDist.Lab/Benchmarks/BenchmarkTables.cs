@@ -32,8 +32,11 @@ internal static class BenchmarkTables
             ]) { NeedsEtcd = true },
         new("first-load", ["bench.sh", "scaling", "--first-load", "scripts/pbm", "--rounds", "3"], ["Workload", Rate], result =>
             [["The first 1,000 requests on five new nodes", RateOf(result["rows"]![0]!["median"]!)]]),
-        new("overload", ["lab.sh", "run", "cascade", "--world", "processes"], [.. CascadeVerdict.Figures.Select(Capitalized)], result =>
-            [[.. CascadeVerdict.Figures.Select(name => Number(result["counts"]![name]))]]),
+        new(
+            "overload",
+            ["lab.sh", "run", "cascade", "--world", "processes"],
+            ["Runs that held", .. CascadeVerdict.Figures.Select(Capitalized)],
+            runs => [Overload([.. Each(runs)])]) { ExperimentRuns = 5 },
         new(
             "messages",
             ["lab.sh", "simulate", "cluster", "--plan", "tests/message-counts.json"],
@@ -67,6 +70,22 @@ internal static class BenchmarkTables
             ],
         ]),
     ];
+
+    private static string[] Overload(JsonNode[] runs)
+    {
+        var held = runs.Count(run => (string?)run["verdict"] is "held");
+        return [$"{held} of {runs.Length}", .. CascadeVerdict.Figures.Select(MedianOf)];
+
+        // A run has no figures if a node ended in it.
+        string MedianOf(string figure)
+        {
+            var values = runs.Select(run => (double?)run["counts"]?[figure]).OfType<double>().Order().ToArray();
+            if (values.Length == 0)
+                return Cells.Nothing;
+
+            return Number((values[(values.Length - 1) / 2] + values[values.Length / 2]) / 2);
+        }
+    }
 
     private static JsonNode RowOf(JsonNode result, string system) =>
         Each(result["rows"]).Single(row => string.Equals((string?)row["system"], system, StringComparison.Ordinal));

@@ -21,7 +21,7 @@ internal static class BenchmarkTablesCommand
         var write = new Option<FileInfo>("--write") { Description = "Also replace the tables in this Markdown page." }.AcceptExistingOnly();
         return new Command(
             "bench-figures",
-            "Measure all tables of the benchmarks page. Takes half an hour, and requires etcd and a source checkout. "
+            "Measure all tables of the benchmarks page. Takes over an hour, and requires etcd and a source checkout. "
             + "Exit code 0: success, 1: a table could not be measured. Example: bench.sh figures --write docs/figures.md")
         {
             only, write,
@@ -46,21 +46,49 @@ internal static class BenchmarkTablesCommand
         foreach (var (number, table) in tables.Index())
         {
             await Console.Error.WriteLineAsync($"[{number + 1}/{tables.Count}] {table.Name}: {table.Command}");
-            var (exitCode, output) = await MeasureAsync(table, cancellation);
-            if (exitCode != CommandAction.Done)
+            var result = table.ExperimentRuns is { } runs
+                ? await RunExperimentsAsync(table, runs, cancellation)
+                : await RunBenchmarkAsync(table, cancellation);
+            if (result is null)
             {
-                await Console.Error.WriteLineAsync($"{table.Name} ended with exit code {exitCode}. {output}");
                 failed.Add(table.Name);
                 continue;
             }
 
-            var text = table.Render(JsonNode.Parse(output)!, conditions);
+            var text = table.Render(result, conditions);
             Console.WriteLine(text);
             if (page is not null)
                 await File.WriteAllTextAsync(page, Updated(page, table, text), CancellationToken.None);
         }
 
         return failed is [] ? CommandAction.Done : throw new ClusterException($"Some tables were not measured. Repeat with: --only {string.Join(" --only ", failed)}");
+    }
+
+    private static async Task<JsonNode?> RunBenchmarkAsync(BenchmarkTable table, CancellationToken cancellation)
+    {
+        var (exitCode, output) = await MeasureAsync(table, cancellation);
+        if (exitCode == CommandAction.Done)
+            return JsonNode.Parse(output);
+
+        await Console.Error.WriteLineAsync($"{table.Name} ended with exit code {exitCode}. {output}");
+        return null;
+    }
+
+    /// <summary>Keeps every run that reached a verdict, whether it held or not.</summary>
+    private static async Task<JsonNode?> RunExperimentsAsync(BenchmarkTable table, int runs, CancellationToken cancellation)
+    {
+        JsonArray results = [];
+        for (var run = 1; run <= runs; run++)
+        {
+            var (exitCode, output) = await MeasureAsync(table, cancellation);
+            await Console.Error.WriteLineAsync($"Run {run} of {runs} ended with exit code {exitCode}. {output}");
+            if (!output.StartsWith('{'))
+                return null;
+
+            results.Add(JsonNode.Parse(output));
+        }
+
+        return results;
     }
 
     private static string Updated(string page, BenchmarkTable table, string text) => table.InsertInto(File.ReadAllText(page), text)

@@ -23,6 +23,19 @@ public sealed class BenchmarkTableTests
     }
 
     [Fact]
+    public void The_overload_table_counts_failed_runs_and_includes_them_in_its_medians()
+    {
+        var runs = JsonNode.Parse("""
+            [{"verdict":"held","counts":{"capacity per second":900}}, {"verdict":"violated","counts":{"capacity per second":500}},
+             {"verdict":"unknown","counts":{"capacity per second":600}}, {"verdict":"violated","counts":{}}]
+            """)!;
+
+        var table = BenchmarkTables.All.Single(each => each.Name is "overload").Render(runs, "here");
+
+        Assert.Contains("| 1 of 4 | 600 |", table, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Only_the_text_between_its_markers_is_replaced() => Assert.Equal(
         $"before {Contended.Marker}\n\nnew\n{End} after {End}", Contended.InsertInto($"before {Contended.Marker} old {End} after {End}", "new"));
 

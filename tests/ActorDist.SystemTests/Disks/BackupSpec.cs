@@ -242,7 +242,7 @@ public sealed class BackupSpec : IAsyncLifetime
     {
         var file = Path.Combine(_folder, "large.backup");
         var lost = await StartAsync(3);
-        using var door = new NodeConnection(lost[0].Spec.Http2);
+        using var door = new NodeConnection(lost[0].Spec.Http);
         var written = await TimeAsync(async () =>
         {
             foreach (var put in (ItemOperation[])[ItemOperations.PutRegister(BenchKeys.ValueBytes), ItemOperations.PutObject(BenchKeys.ValueBytes)])

@@ -7,7 +7,7 @@ using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Bench.Autoscale.Scaling;
 
-/// <summary>Sends <c>PUT /v1/requests/ID</c> over HTTP/2, or through <see cref="Client"/>. Requests name their groups.</summary>
+/// <summary>Sends <c>PUT /v1/requests/ID</c> to each node in turn, or through <see cref="Client"/>. Requests name their groups.</summary>
 internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgress<string> progress)
     : ScalingRun(nodes, load, progress), IDisposable
 {
@@ -37,9 +37,7 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
         if (Client is not null)
             return ReplyOfAsync(Client.Groups.SubmitAsync(id, name, change, cancellation));
         var node = _connections[client % _connections.Length];
-        var body = string.Create(CultureInfo.InvariantCulture, $$"""{"groupId":"{{name}}","change":{{change}}}""");
-        var request = node.Request(HttpMethod.Put, $"v1/requests/{id}", new StringContent(body, Encoding.UTF8, "application/json"));
-        return node.ChangeAsync(request, null, cancellation);
+        return node.ChangeAsync(ScalingGroups.Submission(id, name, change), seen: null, cancellation);
     }
 
     protected override async Task<int> SizeAsync(int group, CancellationToken cancellation) =>
@@ -48,7 +46,7 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
     protected override async Task<double?> OperationsAsync(CancellationToken cancellation)
     {
         var pages = await Task.WhenAll(
-            _connections.Select(node => node.ReadAsync(node.Request(HttpMethod.Get, "metrics"), null, cancellation)));
+            _connections.Select(node => node.ReadAsync("metrics", null, cancellation)));
         return pages.Any(page => page.Value is null) ? null : pages
             .SelectMany(page => Encoding.UTF8.GetString(page.Value!.Value.Span).Split('\n'))
             .Where(line => line.StartsWith(OperationsMetric, StringComparison.Ordinal))

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net.Http.Headers;
 using System.Text;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Client;
 
 namespace ActorDist.Bench.Crdts.Updates;
 
@@ -20,7 +20,6 @@ internal sealed class UpdateLoad(IReadOnlyList<ISystemMember> members) : IDispos
     /// <summary>Different elements that are added to and removed from each set.</summary>
     public const int Elements = 256;
 
-    private static readonly MediaTypeHeaderValue Json = new("application/json");
     private readonly NodeConnection[] _nodes = [.. members.Select(member => new NodeConnection(member.Address))];
 
     /// <summary>Lets all clients update for a warm-up and a window.</summary>
@@ -43,7 +42,7 @@ internal sealed class UpdateLoad(IReadOnlyList<ISystemMember> members) : IDispos
         for (var turn = number; began < to && !cancellation.IsCancellationRequested; turn++)
         {
             var node = _nodes[turn % _nodes.Length];
-            var reply = await node.ChangeAsync(node.Request(HttpMethod.Post, path, Update(workload)), seen: null, cancellation);
+            var reply = await node.ChangeAsync(Update(path, workload), seen: null, cancellation);
             var ended = Stopwatch.GetTimestamp();
             meter.Record(began, ended, reply);
             began = ended;
@@ -52,13 +51,13 @@ internal sealed class UpdateLoad(IReadOnlyList<ISystemMember> members) : IDispos
         return meter;
     }
 
-    private static ByteArrayContent Update(UpdateWorkload workload)
+    private static Call Update(string path, UpdateWorkload workload)
     {
         var body = workload.IsCounter
             ? """{"act":"inc"}"""u8.ToArray()
             : Encoding.UTF8.GetBytes(string.Create(
                 CultureInfo.InvariantCulture,
                 $$"""{"act":"{{(Random.Shared.Next(2) == 0 ? "add" : "remove")}}","element":"element-{{Random.Shared.Next(Elements)}}"}"""));
-        return new ByteArrayContent(body) { Headers = { ContentType = Json } };
+        return new Call(HttpMethod.Post, path) { Body = body, Repetition = Repetition.Never };
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorDist.Client;
 
 namespace ActorDist.Bench.Quorum.Endpoints;
 
@@ -9,16 +10,12 @@ internal sealed class KnownContexts
     private readonly ConcurrentDictionary<string, string> _contexts = new(StringComparer.Ordinal);
 
     /// <summary>Adds the cached context, if any, to a put.</summary>
-    public void AddTo(HttpRequestMessage request, string key)
-    {
-        if (_contexts.TryGetValue(key, out var context))
-            request.Headers.TryAddWithoutValidation(Header, context);
-    }
+    public Call AddTo(Call put, string key) => put.WithHeader(Header, _contexts.GetValueOrDefault(key));
 
     /// <summary>Remembers the context of an answer.</summary>
-    public void Remember(string key, HttpResponseMessage response)
+    public void Remember(string key, Reply response)
     {
-        if (response.Headers.TryGetValues(Header, out var contexts))
-            _contexts[key] = contexts.First();
+        if (response.Headers.TryGetValue(Header, out var context))
+            _contexts[key] = context;
     }
 }

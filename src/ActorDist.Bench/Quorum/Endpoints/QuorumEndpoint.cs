@@ -1,10 +1,11 @@
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Client;
 
 namespace ActorDist.Bench.Quorum.Endpoints;
 
 /// <summary>The quorum store of a node: puts with w=2, gets with r=2.</summary>
-/// <param name="node">The node's HTTP/2 base URL.</param>
+/// <param name="node">The node's base URL.</param>
 /// <param name="bucket">The bucket of all keys.</param>
 /// <param name="contexts">The context cache that each put uses and refreshes, or null for blind puts.</param>
 internal sealed class QuorumEndpoint(Uri node, string bucket, KnownContexts? contexts = null) : IStoreEndpoint
@@ -15,14 +16,15 @@ internal sealed class QuorumEndpoint(Uri node, string bucket, KnownContexts? con
     /// <inheritdoc/>
     public Task<EndpointReply> PutAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellation)
     {
-        var request = _node.Request(HttpMethod.Put, PathOf(key) + _put, new ReadOnlyMemoryContent(value));
-        contexts?.AddTo(request, key);
+        var request = Call.Put(PathOf(key) + _put, value) with { Repetition = Repetition.Never };
+        if (contexts is not null)
+            request = contexts.AddTo(request, key);
         return _node.ChangeAsync(request, contexts is null ? null : response => contexts.Remember(key, response), cancellation);
     }
 
     /// <inheritdoc/>
     public Task<EndpointReply> GetAsync(string key, CancellationToken cancellation) => _node.ReadAsync(
-        _node.Request(HttpMethod.Get, PathOf(key) + "?r=2"),
+        PathOf(key) + "?r=2",
         contexts is null ? null : response => contexts.Remember(key, response),
         cancellation);
 

@@ -26,21 +26,22 @@ internal static class ClockTimings
         ];
     }
 
-    /// <summary>Reports the fastest batch, which had the least interference.</summary>
+    /// <summary>Reports the time of the median batch.</summary>
     private static ClockRow Measure(string operation, Action batch)
     {
-        var best = double.MaxValue;
+        var times = new double[Batches];
         var allocated = long.MaxValue;
         for (var i = 0; i < Batches; i++)
         {
             var bytes = GC.GetAllocatedBytesForCurrentThread();
             var began = Stopwatch.GetTimestamp();
             batch();
-            best = Math.Min(best, Stopwatch.GetElapsedTime(began).TotalNanoseconds);
+            times[i] = Stopwatch.GetElapsedTime(began).TotalNanoseconds;
             allocated = Math.Min(allocated, GC.GetAllocatedBytesForCurrentThread() - bytes);
         }
 
-        return new ClockRow(operation, best / Batch, (double)allocated / Batch);
+        Array.Sort(times);
+        return new ClockRow(operation, times[Batches / 2] / Batch, (double)allocated / Batch);
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]

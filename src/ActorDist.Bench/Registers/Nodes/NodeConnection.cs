@@ -1,60 +1,65 @@
-using System.Net;
 using ActorDist.Client;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Nodes;
 
-/// <summary>A single prior-knowledge HTTP/2 connection to a node, used by all benchmarks.</summary>
-/// <param name="node">The node's HTTP/2 base URL.</param>
+/// <summary>
+/// Sends a benchmark's requests to one node through the core of <see cref="ClusterClient"/>, with its connections and idempotency keys.
+/// It neither retries nor moves to another node, so that a measurement shows every failure and stays on the node that it names.
+/// </summary>
+/// <param name="node">The node's base URL.</param>
 internal sealed class NodeConnection(Uri node) : IDisposable
 {
-    private readonly HttpMessageInvoker _http = new(EndpointConnection.Handler());
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>A request for a path below the node's base.</summary>
-    public HttpRequestMessage Request(HttpMethod method, string path, HttpContent? content = null) => new(method, new Uri(node, path))
+    private readonly NodeRequests _requests = new(
+        LabCredentials.Secure(new ClientOptions(node) { Timeout = Timeout, Patience = TimeSpan.Zero }))
     {
-        Version = HttpVersion.Version20,
-        VersionPolicy = HttpVersionPolicy.RequestVersionExact,
-        Content = content,
+        DiscoversMembers = false,
     };
 
     /// <summary>Sends a change.</summary>
-    /// <param name="request">The request; disposed of here.</param>
+    /// <param name="call">The request.</param>
     /// <param name="seen">Inspects a successful response.</param>
     /// <param name="cancellation">Cancels the wait.</param>
-    public Task<EndpointReply> ChangeAsync(HttpRequestMessage request, Action<HttpResponseMessage>? seen, CancellationToken cancellation) =>
-        SendAsync(request, seen, isRead: false, cancellation);
+    public Task<EndpointReply> ChangeAsync(Call call, Action<Reply>? seen, CancellationToken cancellation) =>
+        SendAsync(call, seen, isRead: false, cancellation);
 
     /// <summary>Sends a read.</summary>
-    /// <param name="request">The request; disposed of here.</param>
+    /// <param name="route">The path below the node's base.</param>
     /// <param name="seen">Inspects a response that has one or more values.</param>
     /// <param name="cancellation">Cancels the wait.</param>
-    public Task<EndpointReply> ReadAsync(HttpRequestMessage request, Action<HttpResponseMessage>? seen, CancellationToken cancellation) =>
-        SendAsync(request, seen, isRead: true, cancellation);
+    public Task<EndpointReply> ReadAsync(string route, Action<Reply>? seen, CancellationToken cancellation) =>
+        SendAsync(Call.Get(route), seen, isRead: true, cancellation);
 
-    /// <summary>Closes the connection.</summary>
-    public void Dispose() => _http.Dispose();
+    /// <summary>Closes the connections.</summary>
+    public void Dispose() => _requests.Dispose();
 
-    private async Task<EndpointReply> SendAsync(HttpRequestMessage request, Action<HttpResponseMessage>? seen, bool isRead, CancellationToken cancellation)
+    private static EndpointReply Of(Reply reply, bool isRead) => new(reply.Known(isRead), Error: $"{reply.Status}: {reply.Error}");
+
+    private async Task<EndpointReply> SendAsync(Call call, Action<Reply>? seen, bool isRead, CancellationToken cancellation)
     {
         try
         {
-            using var sent = request;
-            using var response = await _http.SendAsync(LabCredentials.Authorize(request), cancellation);
-            if (isRead && response.StatusCode == HttpStatusCode.NotFound)
+            var reply = await _requests.SendAsync(call, cancellation);
+            if (isRead && reply.Status == 404)
                 return EndpointReply.Read(null);
-            if (!response.IsSuccessStatusCode && response.StatusCode != HttpStatusCode.MultipleChoices)
-                return Of(await Reply.OfAsync(response, cancellation), isRead);
-            var body = await response.Content.ReadAsByteArrayAsync(cancellation);
-            seen?.Invoke(response);
-            return EndpointReply.Read(body);
+
+            var hasSiblings = reply.Status == 300;
+            if (!reply.IsDone && !hasSiblings)
+                return Of(reply, isRead);
+
+            seen?.Invoke(reply);
+            return EndpointReply.Read(reply.Body);
         }
-        catch (Exception e) when (Reply.IsSilence(e))
+        catch (NotDoneException e)
+        {
+            return e.MayBeDone ? EndpointReply.Unknown(e.Message) : EndpointReply.Failed(e.Message);
+        }
+        catch (OperationCanceledException e)
         {
             return Of(Reply.Without(e), isRead);
         }
     }
-
-    private static EndpointReply Of(Reply reply, bool isRead) => new(reply.Known(isRead), Error: $"{reply.Status}: {reply.Error}");
 }

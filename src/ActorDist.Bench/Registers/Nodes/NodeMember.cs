@@ -5,7 +5,7 @@ namespace ActorDist.Bench.Registers.Nodes;
 /// <summary>One of our nodes.</summary>
 internal sealed class NodeMember(NodeProcess node, ClusterControl control) : ISystemMember, IDisposable
 {
-    private readonly NodeRegisterEndpoint _endpoint = new(node.Spec.Http2);
+    private readonly NodeRegisterEndpoint _endpoint = new(node.Spec.Http);
 
     public string Name => node.Name;
 
@@ -13,7 +13,7 @@ internal sealed class NodeMember(NodeProcess node, ClusterControl control) : ISy
 
     public string DataFolder => node.DataFolder;
 
-    public Uri Address => node.Spec.Http2;
+    public Uri Address => node.Spec.Http;
 
     public IRegisterEndpoint Endpoint => _endpoint;
 

@@ -1,7 +1,9 @@
+using ActorDist.Client;
+
 namespace ActorDist.Bench.Registers.Nodes;
 
 /// <summary>The registers of a node.</summary>
-/// <param name="node">The node's HTTP/2 base URL.</param>
+/// <param name="node">The node's base URL.</param>
 internal sealed class NodeRegisterEndpoint(Uri node) : IRegisterEndpoint, IDisposable
 {
     private const string Route = "v1/registers/";
@@ -9,15 +11,15 @@ internal sealed class NodeRegisterEndpoint(Uri node) : IRegisterEndpoint, IDispo
 
     /// <inheritdoc/>
     public Task<EndpointReply> PutAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellation) =>
-        _node.ChangeAsync(_node.Request(HttpMethod.Put, Route + key, new ReadOnlyMemoryContent(value)), seen: null, cancellation);
+        _node.ChangeAsync(Call.Put(Route + key, value), seen: null, cancellation);
 
     /// <inheritdoc/>
     public Task<EndpointReply> IncrementAsync(string key, CancellationToken cancellation) =>
-        _node.ChangeAsync(_node.Request(HttpMethod.Post, $"{Route}{key}/increment"), seen: null, cancellation);
+        _node.ChangeAsync(new Call(HttpMethod.Post, $"{Route}{key}/increment"), seen: null, cancellation);
 
     /// <inheritdoc/>
     public Task<EndpointReply> GetAsync(string key, bool stale, CancellationToken cancellation) =>
-        _node.ReadAsync(_node.Request(HttpMethod.Get, stale ? $"{Route}{key}?read=stale" : Route + key), seen: null, cancellation);
+        _node.ReadAsync(stale ? $"{Route}{key}?read=stale" : Route + key, seen: null, cancellation);
 
     /// <summary>Closes the connection.</summary>
     public void Dispose() => _node.Dispose();

@@ -27,9 +27,13 @@ internal sealed class NodeCascade : IClusterExperiment
         var auditor = new Auditor();
         using var load = new OfferedLoad(cluster.Nodes, auditor.Audit);
         var on = await ClimbAsync(cluster, "on", load, cancellation);
-        var failure = Ended(cluster.Nodes) is [_, ..] ended ? $"{Names.Of(ended)} ended under load" : await KillInBurstAsync(cluster, load, auditor, on, cancellation);
-        if (failure is not null)
-            return Finding.Violated($"With admission control, {failure}.");
+        if (Ended(cluster.Nodes) is [_, ..] ended)
+            return Finding.Violated($"With admission control, {Names.Of(ended)} ended under load.");
+
+        var killProblem = await KillInBurstAsync(cluster, load, auditor, on, cancellation);
+        if (Ended(load.Nodes) is [_, ..] followers)
+            return Finding.Violated($"With admission control, {Names.Of(followers)} ended after another node was killed.");
+
         var audit = await auditor.FinishAsync(load.Nodes, cloud: null, cancellation);
         cluster.Say("audit", audit.Judgement.Sentence);
 
@@ -46,7 +50,7 @@ internal sealed class NodeCascade : IClusterExperiment
 
         // Restart the nodes to drop their backlog, which could take minutes and would block the final read through each node.
         await cluster.RestartAllAsync(["actordist.admission.enabled=on"], cancellation);
-        return CascadeVerdict.Of(on, off).Given(audit);
+        return CascadeVerdict.Of(on, off, killProblem).Given(audit);
     }
 
     private static async Task<LoadRampResult> ClimbAsync(ExperimentCluster cluster, string admission, OfferedLoad load, CancellationToken cancellation)
@@ -96,8 +100,7 @@ internal sealed class NodeCascade : IClusterExperiment
         NodeProcess[] survivors = [.. cluster.Nodes.Skip(1)];
         var burst = BurstAsync();
         await Task.WhenAll([burst, .. Enumerable.Range(0, 16).Select(client => RetryUntilAsync(burst, client, survivors, load, auditor, cancellation))]);
-        return Ended(survivors) is [_, ..] ended ? $"{Names.Of(ended)} ended after another node was killed"
-            : await burst;
+        return await burst;
 
         async Task<string?> BurstAsync()
         {
@@ -108,10 +111,13 @@ internal sealed class NodeCascade : IClusterExperiment
             var ready = Task.WhenAll(survivors.Select(node => node.Client.IsReadyAsync(cancellation)));
             var last = await OfferAsync(cluster, load, Highest * climb.Capacity, cancellation);
             var after = await RecoverAsync(cluster, load, climb.Capacity, cancellation);
-            return (await ready).Contains(value: false) ? "a survivor was not ready during a burst with a kill"
-                : last.Goodput < CascadeVerdict.Collapsed * climb.Capacity ? $"the survivors of a kill executed only {last.Goodput:0} requests/s"
-                : after.IsNormal ? null
-                : $"service was not normal {WindowSeconds} s after a burst with a kill";
+            if ((await ready).Contains(value: false))
+                return "a survivor was not ready during a burst with a kill";
+
+            if (last.Goodput < CascadeVerdict.Collapsed * climb.Capacity)
+                return $"the survivors of a kill executed only {last.Goodput:0} requests/s";
+
+            return after.IsNormal ? null : $"service was not normal {WindowSeconds} s after a burst with a kill";
         }
     }
 
