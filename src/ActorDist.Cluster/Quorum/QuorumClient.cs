@@ -24,8 +24,11 @@ internal sealed class QuorumClient(QuorumActors actors) : IQuorum
     public Task<QuorumOutcome> DeleteAsync(QuorumKey key, ContextToken? context, QuorumOptions? options = null) =>
         SubmitAsync(new QuorumRequest(key, QuorumOperation.Delete, Tag: null) { Context = context }, options);
 
-    private Task<QuorumOutcome> SubmitAsync(QuorumRequest request, QuorumOptions? options) =>
-        Times.MeasureAsync(NameOf(request.Operation), ExecuteAsync((options ?? QuorumOptions.Default).On(request)), static outcome => outcome.Kind);
+    private Task<QuorumOutcome> SubmitAsync(QuorumRequest request, QuorumOptions? options)
+    {
+        options ??= QuorumOptions.Default;
+        return Times.MeasureAsync(NameOf(request.Operation), ExecuteAsync(options.On(request)), static outcome => outcome.Kind);
+    }
 
     private async Task<QuorumOutcome> ExecuteAsync(QuorumRequest request)
     {
@@ -45,6 +48,7 @@ internal sealed class QuorumClient(QuorumActors actors) : IQuorum
     {
         QuorumOperation.Get => "get",
         QuorumOperation.Put => "put",
-        _ => "delete",
+        QuorumOperation.Delete => "delete",
+        _ => throw operation.Unhandled(),
     };
 }

@@ -34,6 +34,9 @@ public sealed class BucketSet
     /// <summary>Options of a key's bucket.</summary>
     public BucketOptions Of(QuorumKey key) => this[key.Bucket];
 
+    internal CopyLayout LayoutOn(ReplicaRing ring) =>
+        new(ring, _others.N, _byName.ToDictionary(bucket => bucket.Key, bucket => bucket.Value.N, StringComparer.Ordinal));
+
     private static void Check(string bucket, BucketOptions options)
     {
         if (!Enum.IsDefined(options.Mode))

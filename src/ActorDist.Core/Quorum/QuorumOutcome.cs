@@ -36,5 +36,8 @@ public sealed record QuorumOutcome(OutcomeKind Kind, string? Reason)
     /// <summary>Whether the request failed validation, regardless of the replicas' data or availability.</summary>
     public bool IsInvalid { get; init; }
 
+    /// <summary>Whether the write would take the object past a size or sibling limit, so that repeating it cannot help.</summary>
+    public bool IsOverLimit { get; init; }
+
     internal static QuorumOutcome Failed(string reason) => new(OutcomeKind.Failed, reason);
 }

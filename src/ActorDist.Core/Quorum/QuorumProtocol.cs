@@ -46,7 +46,11 @@ public static class QuorumProtocol
     public sealed record Stored(long Request) : Message;
 
     /// <summary>The replica rejected the request and changed nothing.</summary>
-    public sealed record Refused(long Request, string Reason) : Message;
+    public sealed record Refused(long Request, string Reason) : Message
+    {
+        /// <inheritdoc cref="QuorumOutcome.IsOverLimit"/>
+        internal bool IsOverLimit { get; init; }
+    }
 
     /// <summary>A batch of hints from a fallback to their primary.</summary>
     /// <param name="Batch">The fallback's number of the batch.</param>

@@ -206,7 +206,11 @@ public sealed class QuorumReplica : IQuorumPort
     void ICoordinatorPort.Complete(QuorumRequest request, QuorumOutcome outcome) =>
         _box.Completions.Add(new QuorumCompletion(request, outcome));
 
-    private void Begin(Moment now, QuorumOutbox outbox) => (_now, _box) = (now, outbox);
+    private void Begin(Moment now, QuorumOutbox outbox)
+    {
+        _now = now;
+        _box = outbox;
+    }
 
     private void End()
     {

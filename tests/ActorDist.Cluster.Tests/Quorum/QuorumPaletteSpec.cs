@@ -50,7 +50,7 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_session_gives_with_each_answer_what_its_next_request_takes()
+    public async Task Each_reply_in_a_session_has_the_token_for_the_next_request()
     {
         var put = await _pbm.RunAsync("quorum", "put", "-k", "cart/alice", "-v", "milk", "--session", "new");
         var session = put.Msg.Split('\n')[^1];
@@ -75,7 +75,7 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
     [InlineData("cart/a | failed | context: 3 bytes are too few for one", "delete", "-k", "cart/a", "-c", "AAAA")]
     [InlineData("'timeout' must be a duration such as 500ms, 5s or 1m from 1ms to 60s, not '2h'", "get", "-k", "cart/a", "-t", "2h")]
     [InlineData("resolve needs either --value or --pick, to choose the value that replaces the siblings", "resolve", "-k", "cart/a")]
-    public async Task What_makes_no_sense_is_refused_with_the_limit_and_changes_nothing(string message, params string[] words)
+    public async Task An_invalid_command_names_the_limit_and_changes_nothing(string message, params string[] words)
     {
         await _pbm.AssertFailsAsync(message, ["quorum", .. words]);
         Assert.Empty((await _quorum.GetAsync(new("cart/a"))).Siblings);
@@ -89,7 +89,7 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Siblings_warn_and_are_refused_at_last()
+    public async Task Many_siblings_cause_a_warning_and_then_a_rejection()
     {
         for (var i = 0; i < 3; i++)
             await _pbm.RunAsync("quorum", "put", "-k", "cart/a", "-v", $"v{i}", "-w", "all");
@@ -101,7 +101,7 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_a_quorum_cannot_do_is_failed_and_what_may_be_done_is_unknown()
+    public async Task A_request_without_a_quorum_is_failed_unless_it_may_have_been_stored()
     {
         _quorum.TakeDown("n3", isNoticed: true);
         var failed = await _pbm.RunAsync("quorum", "put", "-k", "cart/a", "-v", "x", "-w", "all", "--strict");

@@ -10,7 +10,7 @@ public sealed class QuorumSessionTests
     private readonly InMemoryQuorum _quorum = new();
 
     [Fact]
-    public async Task ASession_RemembersSoManyKeys_AndRefusesMoreByTheLimit()
+    public async Task A_session_rejects_keys_beyond_its_limit()
     {
         var session = new QuorumSession(_quorum);
         for (var i = 0; i < QuorumSession.MaxKeys; i++)
@@ -35,6 +35,6 @@ public sealed class QuorumSessionTests
     }
 
     [Fact]
-    public void ASessionThatPromisesNothing_IsNone() =>
+    public void A_session_requires_at_least_one_guarantee() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => new QuorumSession(_quorum, SessionGuarantees.None));
 }

@@ -40,7 +40,7 @@ public sealed class QuorumSettingsTests
         """;
 
     [Fact]
-    public void ABucket_HasWhatItSaysItself_AndTheRestOfAllBuckets()
+    public void A_bucket_inherits_the_settings_that_it_does_not_override()
     {
         var settings = Read("");
         var buckets = settings.Buckets;

@@ -19,7 +19,7 @@ public sealed class QuorumStoreTests : IDisposable
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public void Holds_what_a_model_of_it_holds_whatever_is_done_in_whichever_order(int seed)
+    public void Random_operations_match_the_model(int seed)
     {
         var random = new Random(seed);
         var keys = Enumerable.Range(0, 40).Select(i => new QuorumKey("b", $"k{i}")).ToArray();
@@ -64,7 +64,7 @@ public sealed class QuorumStoreTests : IDisposable
     }
 
     [Fact]
-    public void What_is_not_synced_is_lost_and_what_is_synced_stays_with_the_state_beside_the_objects()
+    public void Only_synced_objects_and_metadata_survive_a_restart()
     {
         var key = new QuorumKey("b/k");
         using (var storage = Open())
@@ -83,6 +83,26 @@ public sealed class QuorumStoreTests : IDisposable
         Assert.Equal(1UL, reopened.Load(hintFor: null, key, out var commit)!.Epoch);
         Assert.Equal(0, commit);
         Assert.Equal(new QuorumMeta(10_000, new HybridTimestamp(5, 1)), reopened.Meta);
+    }
+
+    [Fact]
+    public void The_layout_survives_a_restart()
+    {
+        var ring = new ReplicaRing([new Member(new ReplicaId(1, 2), "n1"), new Member(new ReplicaId(3, 4), "n2")]);
+        var buckets = new BucketSet(new BucketOptions { N = 2 }, [new("carts", new BucketOptions { N = 1 })]);
+        using (var storage = Open())
+        {
+            var store = new QuorumStore(storage);
+            store.SaveMeta(QuorumMeta.New with { Layout = buckets.LayoutOn(ring) });
+            store.Sync();
+        }
+
+        using var again = Open();
+        var layout = new QuorumStore(again).Meta.Layout;
+        Assert.NotNull(layout);
+        Assert.Equal(ring.Members, layout.Ring.Members);
+        Assert.Equal(2, layout.DefaultN);
+        Assert.Equal(1, layout.BucketN["carts"]);
     }
 
     [Fact]

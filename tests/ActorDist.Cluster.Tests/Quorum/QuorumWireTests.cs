@@ -55,6 +55,14 @@ public sealed class QuorumWireTests
     }
 
     [Fact]
+    public void A_rejection_tells_the_coordinator_that_a_limit_caused_it()
+    {
+        var rejection = new QuorumProtocol.Refused(7, "why") { IsOverLimit = true };
+
+        Assert.Equal(rejection, QuorumCodec.Decode(QuorumCodec.Encode(rejection)));
+    }
+
+    [Fact]
     public void Every_message_comes_out_as_it_went_in()
     {
         foreach (var message in Messages)
@@ -111,7 +119,7 @@ public sealed class QuorumWireTests
     [InlineData(-1, 1, 1)]
     [InlineData(0, (FramePieces.MaxFrameBytes / FramePieces.PieceBytes) + 1, 1)]
     [InlineData(0, 2, FramePieces.PieceBytes + 1)]
-    public void A_part_that_cannot_be_one_is_refused(int index, int count, int bytes)
+    public void A_malformed_frame_part_is_rejected(int index, int count, int bytes)
     {
         var piece = new Piece { From = ReplicaWire.Encode(Self), Index = index, Count = count, Bytes = ByteString.CopyFrom(new byte[bytes]) };
         Assert.Throws<FormatException>(() => new FramePieces().Take(piece, Frame.Parser));

@@ -30,7 +30,7 @@ public sealed class LargeObjectTests
     [InlineData(1, 3, 0)]
     [InlineData(3, 1, 50_000)]
     [InlineData(1, 3, 50_000)]
-    public void OneExchange_BringsAll_AndReadsEachAFewTimes(int asks, int answers, int bytesBefore)
+    public void One_exchange_copies_all_objects_and_reads_each_only_a_few_times(int asks, int answers, int bytesBefore)
     {
         var cluster = Cluster(members: 3);
         foreach (var key in Keys.Where(_ => bytesBefore > 0))
@@ -60,7 +60,7 @@ public sealed class LargeObjectTests
     }
 
     [Fact]
-    public void AHandOver_AsksAgain_WhereItWentPastAnObjectThatWasRefused()
+    public void A_handover_repeats_an_exchange_that_skipped_a_rejected_object()
     {
         var cluster = Cluster(members: 3);
         WriteWithout(cluster, 3, Keys, Large);
@@ -76,7 +76,7 @@ public sealed class LargeObjectTests
     }
 
     [Fact]
-    public void Trees_AreBuiltOfAMebibyteAtATime()
+    public void Hash_trees_are_built_one_mebibyte_at_a_time()
     {
         var cluster = Cluster(members: 3);
         foreach (var key in Keys)

@@ -71,7 +71,7 @@ public sealed class LastWriteWinsTests
     [Theory]
     [InlineData(BucketMode.LastWriteWins, "second")]
     [InlineData(BucketMode.Siblings, "first")]
-    public void OnlyAWriteWithATime_GoesToTheOthers_WhileTheCoordinatorsDiskWorks(BucketMode mode, string held)
+    public void Only_a_timestamped_write_is_replicated_before_the_coordinator_has_synced_it(BucketMode mode, string held)
     {
         var cluster = new QuorumCluster(bucket: Latest with { Mode = mode });
         cluster.Put(1, "first");
@@ -84,7 +84,7 @@ public sealed class LastWriteWinsTests
     }
 
     [Fact]
-    public void TheCoordinatorsOwnCopy_CountsOnlyFromItsDisk()
+    public void The_copy_of_the_coordinator_counts_only_once_it_is_durable()
     {
         var cluster = new QuorumCluster(bucket: Latest);
         cluster.Put(1, "first");
@@ -99,7 +99,7 @@ public sealed class LastWriteWinsTests
     }
 
     [Fact]
-    public void ATimeAboveTheCeilingOnDisk_IsToldToNobody()
+    public void A_timestamp_is_not_sent_before_the_clock_ceiling_is_durable()
     {
         var cluster = new QuorumCluster(bucket: Latest);
         cluster.Put(1, "first");

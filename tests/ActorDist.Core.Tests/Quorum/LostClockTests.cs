@@ -111,7 +111,7 @@ public sealed class LostClockTests
         new ReplicaRing([new Member(QuorumCluster.Id(1), "n1"), new Member(QuorumCluster.Id(1), "n2")]));
 
     [Fact]
-    public void AnOlderCopyOfTheDisk_IsFoundOutByWhatOthersKnow()
+    public void The_clocks_of_other_replicas_reveal_a_rolled_back_disk()
     {
         _cluster.Put(A, "1");
         var backup = _cluster[A].Store.Load(hintFor: null, QuorumCluster.Key, out _)!;
@@ -132,7 +132,7 @@ public sealed class LostClockTests
     }
 
     [Fact]
-    public void AKillBeforeTheDiskHasIt_TakesTheDotBackBeforeAnybodyKnowsIt()
+    public void No_peer_sees_a_dot_that_a_crash_before_the_sync_loses()
     {
         _cluster.Put(A, "1");
         _cluster[A].HoldDisk = true;

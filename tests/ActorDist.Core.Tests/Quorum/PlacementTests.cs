@@ -14,7 +14,7 @@ public sealed class PlacementTests
         Assert.Equal(["n4", "n2", "n1", "n3", "n5"], Names(Ring(1, 2, 3, 4, 5), new QuorumKey("test/x")));
 
     [Fact]
-    public void TheOrder_HangsOnNamesNotOnDisks()
+    public void The_preference_list_depends_on_node_names_and_not_on_disks()
     {
         var replaced = new ReplicaRing(Enumerable.Range(1, 5).Select(i => new Member(new ReplicaId(9, (ulong)(100 - i)), $"n{i}")));
         Assert.All(Some(50), key => Assert.Equal(Names(Ring(1, 2, 3, 4, 5), key), Names(replaced, key)));
@@ -45,7 +45,7 @@ public sealed class PlacementTests
     }
 
     [Fact]
-    public void AReplicaMore_TakesKeys_AndMovesNoneBetweenTheOthers()
+    public void An_added_replica_takes_keys_and_moves_none_between_the_others()
     {
         var (before, after) = (Ring(1, 2, 3, 4), Ring(1, 2, 3, 4, 5));
         Assert.All(Some(500), key => Assert.Equal(

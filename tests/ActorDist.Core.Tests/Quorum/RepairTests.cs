@@ -52,7 +52,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void AnAnswer_SaysWhoIsBehind()
+    public void A_reply_names_the_outdated_replicas()
     {
         Miss(3, () => _cluster.Put(1, "a"));
         var outcome = _cluster.Get(1, with: request => request with { R = QuorumSize.All });
@@ -141,7 +141,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void HintsForADiskThatIsGone_GoToThePrimariesOfNow()
+    public void Hints_for_a_removed_disk_go_to_the_current_primaries()
     {
         var cluster = new QuorumCluster(members: 5);
         var order = cluster.Order(QuorumCluster.Key);
@@ -158,7 +158,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void HintsForADiskThatIsGone_AreGoneThroughOnce()
+    public void Hints_for_a_removed_disk_are_scanned_once()
     {
         const int Hints = 100;
         var cluster = new QuorumCluster(members: 1, new BucketOptions { N = 1 }, options => options with { BatchObjects = 4 });
@@ -174,7 +174,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void AnObjectOfABackup_ReachesItsPrimaries_FromANodeThatIsNone()
+    public void An_object_restored_on_another_node_reaches_its_primaries()
     {
         _cluster.Put(1, "a");
         var saved = _cluster[1].Store.Load(hintFor: null, QuorumCluster.Key, out _)!.Object;
@@ -281,7 +281,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void AQuestion_ThatIsLost_IsAskedAgain()
+    public void A_lost_anti_entropy_message_is_resent()
     {
         // As after a restart: what is sent while the connection is made is lost.
         var cluster = new QuorumCluster();
@@ -298,7 +298,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void Exchanges_HappenOfThemselves()
+    public void Anti_entropy_runs_periodically()
     {
         var cluster = new QuorumCluster(customize: options => options with { ExchangeEvery = 1000, LingerAfter = 10 });
         cluster.Drop = QuorumCluster.Isolated(3);
@@ -350,7 +350,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void HintsForAReplicaThatLeaves_GoToThosePrimariesThatCome_BeforeItIsGone()
+    public void Hints_for_a_leaving_replica_reach_the_new_primaries_before_its_removal()
     {
         var cluster = new QuorumCluster(members: 6);
         cluster.Install(1, 2, 3, 4, 5);
@@ -373,7 +373,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void ANodeThatStoodStillDuringAChange_IsRefused()
+    public void A_coordinator_that_missed_a_replica_change_is_rejected()
     {
         // It would write to, and read from, replicas that others no longer look at.
         var rings = Enumerable.Range(0, 3).Select(first => new ReplicaRing(Enumerable.Range(1 + first, 3).Select(QuorumCluster.Member))).ToArray();

@@ -40,7 +40,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void WhatMakesNoSense_IsRefusedWithTheLimit_AndChangesNothing()
+    public void An_invalid_request_names_the_limit_and_changes_nothing()
     {
         AssertRefused("r is 4; it must be from 1 to 3, n", _cluster.Get(1, with: request => request with { R = QuorumSize.Of(4) }));
         AssertRefused("r is 0", _cluster.Get(1, with: request => request with { R = QuorumSize.None }));
@@ -62,7 +62,7 @@ public sealed class RequestTests
     [InlineData("/x")]
     [InlineData("b/")]
     [InlineData("b/a\nb")]
-    public void AKeyThatIsNone_IsRefused(string text)
+    public void A_malformed_key_is_rejected(string text)
     {
         Assert.False(QuorumKey.TryParse(text, out _, out var error));
         Assert.Equal(error, Assert.Throws<FormatException>(() => new QuorumKey(text)).Message);
@@ -130,7 +130,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void ASilentReplicaThatShouldTakeTheWriteIn_GivesWayToTheNext()
+    public void The_next_replica_assigns_the_dot_if_the_first_is_silent()
     {
         var order = _cluster.Order(QuorumCluster.Key);
         _cluster.Drop = QuorumCluster.Isolated(order[0]);
@@ -154,7 +154,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void ACoordinatorThatHasTakenTheWriteIn_DoesNotGiveItToAnother_WhileItsDiskIsSlow()
+    public void A_coordinator_with_a_slow_disk_does_not_ask_for_a_second_dot()
     {
         var own = _cluster[_cluster.Order(Key)[1]];
         own.HoldDisk = true;

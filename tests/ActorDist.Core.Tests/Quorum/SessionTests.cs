@@ -37,7 +37,7 @@ public sealed class SessionTests
     [Theory]
     [InlineData(SessionGuarantees.ReadYourWrites, 1, 0)]
     [InlineData(SessionGuarantees.MonotonicReads, 0, 1)]
-    public void EachGuarantee_PromisesNothingOfTheOther(SessionGuarantees guarantees, int ofWrite, int ofRead)
+    public void Read_your_writes_and_monotonic_reads_are_independent(SessionGuarantees guarantees, int ofWrite, int ofRead)
     {
         var session = SessionToken.New(guarantees);
         var written = Miss(3, () => Put(1, "a", session));
@@ -48,7 +48,7 @@ public sealed class SessionTests
     }
 
     [Fact]
-    public void WhereNobodyHoldsIt_AGetWaits_AndFailsWhenItsTimeIsUp_OrSeesItComeBack()
+    public void A_session_get_waits_for_its_version_until_the_timeout()
     {
         var session = Miss(3, () => Put(1, "a", New));
         _cluster.Drop = QuorumCluster.Isolated(3);
@@ -66,7 +66,7 @@ public sealed class SessionTests
     }
 
     [Fact]
-    public void WhatAFallbackKeeps_IsSeenBeforeItIsHandedOff()
+    public void A_session_reads_a_hint_before_its_handoff()
     {
         var cluster = new QuorumCluster(members: 5, customize: options => options with { HandOffEvery = long.MaxValue / 4 });
         var order = cluster.Order(QuorumCluster.Key);
@@ -125,7 +125,7 @@ public sealed class SessionTests
     });
 
     [Fact]
-    public void ASessionThatPromisesNothing_IsNone() =>
+    public void A_session_requires_at_least_one_guarantee() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => SessionToken.New(SessionGuarantees.None));
 
     private static bool IsRepair(QuorumEnvelope envelope) => envelope.Message is Store;

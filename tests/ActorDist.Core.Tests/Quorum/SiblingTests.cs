@@ -49,7 +49,7 @@ public sealed class SiblingTests
     }
 
     [Fact]
-    public void TheClock_IsWrittenAsPeopleDo()
+    public void A_clock_is_printed_with_node_names()
     {
         var first = _cluster.Order(QuorumCluster.Key)[0];
         _cluster.Put(first, "a");
@@ -77,7 +77,7 @@ public sealed class SiblingTests
     }
 
     [Fact]
-    public void AWriteBesideADelete_Stays()
+    public void A_put_survives_a_concurrent_delete()
     {
         _cluster.Put(1, "a");
         var context = _cluster.Get(1).Context;

@@ -34,6 +34,20 @@ public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
     }
 
     [Fact]
+    public async Task A_put_past_the_sibling_limit_is_not_retried()
+    {
+        using var client = new ClusterClient(new ClientOptions(Cluster.Nodes[0].Spec.Http) { Patience = 2 * RealCluster.Deadline });
+        await Task.WhenAll(Enumerable.Range(0, 100).Select(_ => PutAsync()));
+
+        var error = await Assert.ThrowsAsync<NotDoneException>(() => PutAsync().WaitAsync(RealCluster.Deadline, Cancellation));
+
+        Assert.False(error.MayBeDone);
+        Assert.Contains("101 siblings", error.Message, StringComparison.Ordinal);
+
+        Task PutAsync() => client.Quorum.PutAsync("carts", "crowded", "item"u8.ToArray(), cancellation: Cancellation);
+    }
+
+    [Fact]
     public async Task Quorum_store()
     {
         using var client = Connect();

@@ -22,7 +22,8 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
 
     public CoordinatorActor(QuorumActors node, Memory memory)
     {
-        (_node, _memory) = (node, memory);
+        _node = node;
+        _memory = memory;
         if (memory.Ring is { } ring)
             Coordinating(ring);
         else
@@ -67,14 +68,20 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
         });
         Receive<Flush>(_ => SendOutputs());
         Receive<RingChanged>(Follow);
-        Receive<GetCoordinatorStatus>(_ => Sender.Tell(new CoordinatorStatus(_protocol.Requests, _protocol.Repairs, _protocol.FollowedEpoch)));
+        Receive<GetCoordinatorStatus>(_ =>
+            Sender.Tell(new CoordinatorStatus(_protocol.Requests, _protocol.Repairs, _protocol.FollowedEpoch)));
     }
 
-    private void Follow(RingChanged ring) => (_memory.Ring, _protocol.Placement, _protocol.Unreachable) = (ring, ring.Placement, ring.Unreachable);
+    private void Follow(RingChanged ring)
+    {
+        _memory.Ring = ring;
+        _protocol.Placement = ring.Placement;
+        _protocol.Unreachable = ring.Unreachable;
+    }
 
     private void Begin(Execute execute)
     {
-        if (execute.Request.Operation != QuorumOperation.Get && _node.DiskShortage is { } shortage)
+        if (execute.Request.Operation.IsWrite() && _node.DiskShortage is { } shortage)
         {
             Reject(shortage);
             return;

@@ -41,15 +41,21 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
     public bool IsStopped => _stopped.IsCancellationRequested;
 
     /// <summary>The outcome of a request whose coordinator stopped or restarted.</summary>
-    public static QuorumOutcome Interrupted(QuorumOperation operation) => operation == QuorumOperation.Get
-        ? new QuorumOutcome(OutcomeKind.Failed, "this node is shutting down or restarting its coordinator")
-        : new QuorumOutcome(OutcomeKind.Unknown, "this node is shutting down or restarting its coordinator; the write may be on some replicas");
+    public static QuorumOutcome Interrupted(QuorumOperation operation)
+    {
+        const string Reason = "this node is shutting down or restarting its coordinator";
+        if (operation.IsWrite())
+            return new QuorumOutcome(OutcomeKind.Unknown, $"{Reason}; the write may be on some replicas");
+
+        return new QuorumOutcome(OutcomeKind.Failed, Reason);
+    }
 
     public bool IsReachable(ReplicaId replica) => _ring?.Unreachable.Contains(replica) != true;
 
     public void Started(IActorRef coordinator, IActorRef replica)
     {
-        (Coordinator, Replica) = (coordinator, replica);
+        Coordinator = coordinator;
+        Replica = replica;
         _started.TrySetResult();
     }
 
@@ -72,7 +78,8 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
     /// <exception cref="FormatException">A frame is malformed.</exception>
     public void Deliver(IEnumerable<Schema.Frame> frames)
     {
-        List<QuorumEnvelope> replies = [], others = [];
+        List<QuorumEnvelope> replies = [];
+        List<QuorumEnvelope> others = [];
         var bytes = 0L;
         foreach (var frame in frames)
         {
@@ -81,7 +88,10 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
             foreach (var envelope in QuorumCodec.Envelopes(frame))
             {
                 Events.Received(envelope, frame.Lamport);
-                (QuorumCoordinator.Handles(envelope.Message) ? replies : others).Add(envelope);
+                if (QuorumCoordinator.Handles(envelope.Message))
+                    replies.Add(envelope);
+                else
+                    others.Add(envelope);
             }
         }
 
@@ -101,7 +111,8 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
     public async Task<T> AskAsync<T>(Local message)
     {
         await _started.Task.WaitAsync(_stopped.Token).ConfigureAwait(false);
-        return await (message is Maintenance ? Replica : Coordinator).Ask<T>(message, Timeout.InfiniteTimeSpan, _stopped.Token).ConfigureAwait(false);
+        var actor = message is Maintenance ? Replica : Coordinator;
+        return await actor.Ask<T>(message, Timeout.InfiniteTimeSpan, _stopped.Token).ConfigureAwait(false);
     }
 
     /// <inheritdoc cref="AskAsync"/>

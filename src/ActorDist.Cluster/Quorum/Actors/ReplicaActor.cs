@@ -27,7 +27,8 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
 
     public ReplicaActor(QuorumActors node, QuorumStore store, IQuorumChannel channel)
     {
-        (_node, _store) = (node, store);
+        _node = node;
+        _store = store;
         _frames = new OutgoingQuorumFrames(channel, node.Events.Log);
         _maintenance = new ReplicaMaintenance(store, _frames, _outbox);
     }
@@ -40,8 +41,8 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
 
     protected override void OnReceive(object message) => WaitingForRing(message);
 
-    private static bool NeedsSpace(QuorumProtocol.Message message) =>
-        message is QuorumProtocol.Mint or QuorumProtocol.Store or QuorumProtocol.HandOff or QuorumProtocol.KeysDiffer or QuorumProtocol.Absorb;
+    private static bool NeedsSpace(QuorumProtocol.Message message) => message
+        is QuorumProtocol.Mint or QuorumProtocol.Store or QuorumProtocol.HandOff or QuorumProtocol.KeysDiffer or QuorumProtocol.Absorb;
 
     /// <summary>
     /// The initial behaviour, until the disk is known to be current and the ring arrives. It drops messages from peers, which resend them.
@@ -138,7 +139,8 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
 
     private void Accept(IReadOnlyList<QuorumEnvelope> envelopes)
     {
-        var (now, isFull) = (Now, _store.Shortage is not null);
+        var now = Now;
+        var isFull = _store.Shortage is not null;
         foreach (var envelope in envelopes)
         {
             // A replica with a full disk ignores writes, so that a fallback keeps them as hints.
@@ -153,7 +155,8 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
             _node.Events.Sent(envelope);
 
         // This replica's replies leave before the peers are asked, so a read with r = 1 prefers the local copy.
-        if (_outbox.Messages.Where(envelope => envelope.To == Id).ToArray() is { Length: > 0 } own)
+        var own = _outbox.Messages.Where(envelope => envelope.To == Id).ToArray();
+        if (own.Length > 0)
             _node.Coordinator.Tell(new ReplicaReplies(own));
         _node.Events.Record(_outbox.Notices);
         foreach (var envelope in _outbox.Messages)

@@ -56,7 +56,7 @@ internal static class QuorumCodec
             },
         },
         Stored m => new Schema.Message { Stored = m.Request },
-        Refused m => new Schema.Message { Refused = new Schema.Refused { Request = m.Request, Reason = m.Reason } },
+        Refused m => new Schema.Message { Refused = new Schema.Refused { Request = m.Request, Reason = m.Reason, OverLimit = m.IsOverLimit } },
         HandOff m => new Schema.Message { HandOff = new Schema.HandOff { Batch = m.Batch, Objects = { Encode(m.Objects) } } },
         HandedOff m => new Schema.Message { HandedOff = new Schema.HandedOff { Batch = m.Batch, Refused = { Encode(m.Refused) } } },
         CompareBranches m => new Schema.Message
@@ -107,7 +107,7 @@ internal static class QuorumCodec
         Kind.Store => new Store(
             message.Store.Request, new QuorumKey(message.Store.Key), Decode(message.Store.Object), Optional(message.Store.HintFor)),
         Kind.Stored => new Stored(message.Stored),
-        Kind.Refused => new Refused(message.Refused.Request, message.Refused.Reason),
+        Kind.Refused => new Refused(message.Refused.Request, message.Refused.Reason) { IsOverLimit = message.Refused.OverLimit },
         Kind.HandOff => new HandOff(message.HandOff.Batch, Decode(message.HandOff.Objects)),
         Kind.HandedOff => new HandedOff(message.HandedOff.Batch, Decode(message.HandedOff.Refused)),
         Kind.CompareBranches => new CompareBranches(message.CompareBranches.Exchange, [.. message.CompareBranches.Hashes_]),

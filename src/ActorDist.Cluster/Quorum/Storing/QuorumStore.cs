@@ -3,6 +3,7 @@ using ActorDist.Cluster.Storage;
 using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using Google.Protobuf;
 
 namespace ActorDist.Cluster.Quorum.Storing;
 
@@ -17,6 +18,7 @@ internal sealed class QuorumStore : IQuorumStore
     private const string ReplicaFamily = "quorum-replica";
     private const long RecentBytes = 8 * 1024 * 1024;
     private static readonly byte[] MetaKey = "meta"u8.ToArray();
+    private static readonly byte[] LayoutKey = "layout"u8.ToArray();
 
     private readonly INodeStorage _storage;
     private readonly IColumnFamily _objects;
@@ -38,8 +40,10 @@ internal sealed class QuorumStore : IQuorumStore
         try
         {
             Meta = _replica.Get(MetaKey) is { } meta ? QuorumMetaEncoding.Decode(meta) : QuorumMeta.New;
+            if (_replica.Get(LayoutKey) is { } layout)
+                Meta = Meta with { Layout = CopyLayoutEncoding.Decode(layout) };
         }
-        catch (FormatException e)
+        catch (Exception e) when (e is FormatException or InvalidProtocolBufferException)
         {
             throw new DataDirectoryException($"The quorum replica's state on disk cannot be read: {e.Message}", e);
         }
@@ -90,6 +94,8 @@ internal sealed class QuorumStore : IQuorumStore
 
         if (_isMetaUnsynced)
             batch.Put(_replica, MetaKey, QuorumMetaEncoding.Encode(Meta));
+        if (_isMetaUnsynced && Meta.Layout is { } layout)
+            batch.Put(_replica, LayoutKey, CopyLayoutEncoding.Encode(layout));
         _storage.Commit(batch);
         DurableCommit++;
         _unsynced.Clear();

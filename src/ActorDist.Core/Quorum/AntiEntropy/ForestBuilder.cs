@@ -55,17 +55,37 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
 
     private void CountObjects()
     {
+        var previous = store.Meta.Layout ?? options.Buckets.LayoutOn(port.Placement.Old);
         var page = store.Page(hintFor: null, _cursor, options.BuildPage, PageBytes, out _);
         foreach (var (key, record) in page.Records)
         {
             trees.Count(key, record.Object.Digest);
             if (!port.Placement.IsPrimary(key, options.Self, options.Buckets.Of(key).N))
-                Move(hintFor: null, key, record);
+                PassOn(key, record, previous);
             _cursor = key;
         }
 
-        if (!page.IsFull)
-            trees.Complete();
+        if (page.IsFull)
+            return;
+
+        trees.Complete();
+
+        // While two rings are active, the old primaries still have their objects.
+        var layout = port.Placement.IsMoving ? previous : options.Buckets.LayoutOn(port.Placement.New);
+        store.SaveMeta(store.Meta with { Layout = layout });
+    }
+
+    /// <summary>
+    /// Gives an object to its primaries. If this replica was not one of them before either, then a request with a larger n put the copy
+    /// here. That request was acknowledged with this copy, so it stays.
+    /// </summary>
+    private void PassOn(QuorumKey key, QuorumRecord record, CopyLayout previous)
+    {
+        var isExtraCopy = port.Placement.Contains(options.Self) && !previous.IsPrimary(key, options.Self);
+        if (isExtraCopy)
+            Share(key, record.Object);
+        else
+            Move(hintFor: null, key, record);
     }
 
     /// <summary>

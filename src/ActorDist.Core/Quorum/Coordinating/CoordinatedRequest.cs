@@ -21,9 +21,17 @@ internal abstract class CoordinatedRequest(
     public bool IsOver { get; private set; }
 
     /// <summary>When <see cref="Wake"/> is due.</summary>
-    public long Due => Targets.All.Aggregate(
-        IsAnswered ? _lingersUntil : _deadline,
-        (due, target) => target.IsWaiting ? Math.Min(due, Math.Min(target.ResendAt, target.ReplacedAt)) : due);
+    public long Due
+    {
+        get
+        {
+            var due = IsAnswered ? _lingersUntil : _deadline;
+            foreach (var target in Targets.All.Where(target => target.IsWaiting))
+                due = Math.Min(due, Math.Min(target.ResendAt, target.ReplacedAt));
+
+            return due;
+        }
+    }
 
     public QuorumRequest Request { get; } = request;
 
@@ -131,7 +139,8 @@ internal abstract class CoordinatedRequest(
         {
             // Use the replica's adaptive timeout, because resending whole values too early would congest a slow link.
             target.ResendAfter = times.PatienceWith(target.Replica.Id);
-            (target.AskedAt, target.ReplacedAt) = (now, now + Math.Max(options.FallbackAfter, target.ResendAfter));
+            target.AskedAt = now;
+            target.ReplacedAt = now + Math.Max(options.FallbackAfter, target.ResendAfter);
         }
         else
         {
@@ -157,7 +166,8 @@ internal abstract class CoordinatedRequest(
     /// <param name="shown">The context of the values returned.</param>
     protected SessionToken? NextInSession(CausalContext? written = null, CausalContext? shown = null)
     {
-        var (guarantees, seen) = (Settings.Guarantees, Settings.Seen);
+        var guarantees = Settings.Guarantees;
+        var seen = Settings.Seen;
         if (guarantees == SessionGuarantees.None)
             return null;
         if (written is not null && guarantees.HasFlag(SessionGuarantees.ReadYourWrites))

@@ -37,9 +37,12 @@ internal sealed class Coordinator(ICoordinatorPort port, QuorumReplicaOptions op
         }
 
         var number = port.NextNumber();
-        CoordinatedRequest round = request.Operation == QuorumOperation.Get
-            ? new GetRequest(port, options, _times, request, settings, number, () => Repairs++)
-            : new PutRequest(port, options, _times, request, settings, number);
+        CoordinatedRequest round = request.Operation switch
+        {
+            QuorumOperation.Get => new GetRequest(port, options, _times, request, settings, number, () => Repairs++),
+            QuorumOperation.Put or QuorumOperation.Delete => new PutRequest(port, options, _times, request, settings, number),
+            _ => throw request.Operation.Unhandled(),
+        };
         round.Begin();
         if (round.IsOver)
             return;

@@ -12,9 +12,12 @@ internal sealed class PutRequest(
     ICoordinatorPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number)
     : CoordinatedRequest(port, options, times, request, settings, number)
 {
-    private readonly Content _content = request.Operation == QuorumOperation.Delete
-        ? Content.Tombstone
-        : new Content(request.Value, IsDeleted: false);
+    private readonly Content _content = request.Operation switch
+    {
+        QuorumOperation.Put => new Content(request.Value, IsDeleted: false),
+        QuorumOperation.Delete => Content.Tombstone,
+        _ => throw request.Operation.Unhandled(),
+    };
 
     private readonly ReplicaId _self = options.Self;
     private readonly string _cluster = options.Cluster;
@@ -64,7 +67,7 @@ internal sealed class PutRequest(
                 target.Kind = ReplicaAnswerKind.Refused;
                 if (_phase == Phase.Minting)
                 {
-                    NotTakenIn(refused.Reason);
+                    AnswerRejected(refused);
                     return;
                 }
 
@@ -120,7 +123,9 @@ internal sealed class PutRequest(
 
     private void Spread(Minted minted)
     {
-        (_phase, _written, _dot) = (Phase.Replicating, minted.Object, minted.Dot);
+        _phase = Phase.Replicating;
+        _written = minted.Object;
+        _dot = minted.Dot;
         foreach (var target in Targets.All.Where(target => target.IsWaiting).ToArray())
         {
             Send(target, MessageTo(target));
@@ -135,41 +140,61 @@ internal sealed class PutRequest(
     {
         if (Targets.Has(HasStored, W) && Targets.Has(HasStoredAsPrimary, PW))
         {
-            var isShown = Request.ReturnBody;
-            Answer(new QuorumOutcome(OutcomeKind.Done, Reason: null)
-            {
-                Dot = _dot,
-                Siblings = isShown ? [.. _written!.Siblings.Where(sibling => !sibling.Content.IsDeleted)] : [],
-                Context = isShown ? ContextToken.Issue(_cluster, Request.Key, _written!.Mode, _written.Context) : null,
-                Session = NextInSession(OwnWrite, isShown ? _written!.Context : null),
-                Clock = isShown ? _written!.Context.Clock : default,
-                Warning = ObjectLimits.Warning(Request.Key, _written!, Settings.Bucket),
-            });
+            Answer(Success(_written!));
             return;
         }
 
-        if (!Targets.HasFallback && !Targets.Has(MayStore, W) || !Targets.Has(target => target.IsPrimary && MayStore(target), PW))
+        var mayReachW = Targets.HasFallback || Targets.Has(MayStore, W);
+        var mayReachPW = Targets.Has(target => target.IsPrimary && MayStore(target), PW);
+        if (!mayReachW || !mayReachPW)
             AnswerUnknown("and the others refused");
     }
 
-    private void NotTakenIn(string reason)
+    private QuorumOutcome Success(VersionedObject written)
+    {
+        var done = new QuorumOutcome(OutcomeKind.Done, Reason: null)
+        {
+            Dot = _dot,
+            Warning = ObjectLimits.Warning(Request.Key, written, Settings.Bucket),
+        };
+        if (!Request.ReturnBody)
+            return done with { Session = NextInSession(OwnWrite) };
+
+        return done with
+        {
+            Siblings = [.. written.Siblings.Where(sibling => !sibling.Content.IsDeleted)],
+            Context = ContextToken.Issue(_cluster, Request.Key, written.Mode, written.Context),
+            Session = NextInSession(OwnWrite, written.Context),
+            Clock = written.Context.Clock,
+        };
+    }
+
+    private void AnswerRejected(Refused refused)
     {
         // Report a definite failure only if just one replica was asked. A silent one that was asked earlier may have stored the write.
         var isAlone = Targets.All.Count(target => target.IsAskedToMint) == 1;
+        var kind = isAlone ? OutcomeKind.Failed : OutcomeKind.Unknown;
         if (!IsAnswered)
-            Answer(new QuorumOutcome(isAlone ? OutcomeKind.Failed : OutcomeKind.Unknown, reason));
+            Answer(new QuorumOutcome(kind, refused.Reason) { IsOverLimit = refused.IsOverLimit });
         Finish();
     }
 
     private void AnswerUnknown(string when)
     {
-        var (stored, sizes) = Targets.Weakest(HasStored, W);
-        var (onPrimaries, primarySizes) = Targets.Weakest(HasStoredAsPrimary, PW);
-        var reason = _phase == Phase.Minting
-            ? $"no replica confirmed the write {when}"
-            : stored < sizes.W
-                ? $"w is {sizes.W}, but {stored} replicas confirmed the write {when}; it may still reach others"
-                : $"pw is {primarySizes.PW}, but {onPrimaries} primaries confirmed the write {when}; it may still reach others";
+        var reason = Shortfall(when);
         Answer(new QuorumOutcome(OutcomeKind.Unknown, reason + Rejection) { Dot = _dot });
+    }
+
+    private string Shortfall(string when)
+    {
+        if (_phase == Phase.Minting)
+            return $"no replica confirmed the write {when}";
+
+        var (stored, sizes) = Targets.Weakest(HasStored, W);
+        if (stored < sizes.W)
+            return $"w is {sizes.W}, but {stored} replicas confirmed the write {when}; it may still reach others";
+
+        var (onPrimaries, primarySizes) = Targets.Weakest(HasStoredAsPrimary, PW);
+        return $"pw is {primarySizes.PW}, but {onPrimaries} primaries confirmed the write {when}; it may still reach others";
     }
 }

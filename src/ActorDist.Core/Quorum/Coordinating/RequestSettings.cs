@@ -33,25 +33,26 @@ internal sealed record RequestSettings(BucketOptions Bucket, IReadOnlyList<Quoru
         var sizes = new QuorumSizes[placement.Rings.Count];
         for (var i = 0; i < sizes.Length && refusal is null; i++)
             sizes[i] = SizesIn(placement.Rings[i], request, bucket, out refusal);
-        if (refusal is null && request.Operation != QuorumOperation.Get)
-            refusal = WriteFault(request, bucket);
-        var (context, seen) = (CausalContext.None, CausalContext.None);
-        if (refusal is null)
+        refusal ??= OperationFault(request, bucket);
+        if (refusal is not null)
+            return null;
+
+        var context = CausalContext.None;
+        var seen = CausalContext.None;
+        try
         {
-            try
-            {
-                if (request.Operation != QuorumOperation.Get && request.Context is { } token)
-                    context = token.Read(options.Cluster, request.Key, bucket.Mode);
-                if (request.Session is { } session)
-                    seen = session.Read(options.Cluster, request.Key, bucket.Mode);
-            }
-            catch (FormatException e)
-            {
-                refusal = e.Message;
-            }
+            if (request.Operation.IsWrite() && request.Context is { } token)
+                context = token.Read(options.Cluster, request.Key, bucket.Mode);
+            if (request.Session is { } session)
+                seen = session.Read(options.Cluster, request.Key, bucket.Mode);
+        }
+        catch (FormatException e)
+        {
+            refusal = e.Message;
+            return null;
         }
 
-        return refusal is not null ? null : new RequestSettings(bucket, sizes)
+        return new RequestSettings(bucket, sizes)
         {
             Sloppy = request.Sloppy ?? bucket.Sloppy,
             NotFoundOk = request.NotFoundOk ?? bucket.NotFoundOk,
@@ -71,20 +72,28 @@ internal sealed record RequestSettings(BucketOptions Bucket, IReadOnlyList<Quoru
         var sizes = new QuorumSizes(
             n, request.R.Resolve(n, bucket.R), request.W.Resolve(n, bucket.W), request.PR.Resolve(n, bucket.PR), request.PW.Resolve(n, bucket.PW));
         refusal = Size("n", n, 1, ring.Members.Count, "the number of replicas");
-        refusal ??= request.Operation == QuorumOperation.Get
-            ? Size("r", sizes.R, 1, n, "n") ?? Size("pr", sizes.PR, 0, n, "n")
-            : Size("w", sizes.W, 1, n, "n") ?? Size("pw", sizes.PW, 0, n, "n");
+        if (request.Operation.IsWrite())
+        {
+            refusal ??= Size("w", sizes.W, 1, n, "n");
+            refusal ??= Size("pw", sizes.PW, 0, n, "n");
+        }
+        else
+        {
+            refusal ??= Size("r", sizes.R, 1, n, "n");
+            refusal ??= Size("pr", sizes.PR, 0, n, "n");
+        }
+
         return sizes;
     }
 
-    private static string? WriteFault(QuorumRequest request, BucketOptions bucket)
+    private static string? OperationFault(QuorumRequest request, BucketOptions bucket) => request.Operation switch
     {
-        if (request.Operation == QuorumOperation.Delete)
-            return request.Context is null ? "a delete needs the context of a get, which identifies the values to delete" : null;
-        return request.Value.Length > bucket.ValueLimit
-            ? $"the value is {request.Value.Length} bytes, the limit is {bucket.ValueLimit}"
-            : null;
-    }
+        QuorumOperation.Put when request.Value.Length > bucket.ValueLimit =>
+            $"the value is {request.Value.Length} bytes, the limit is {bucket.ValueLimit}",
+        QuorumOperation.Delete when request.Context is null => "a delete needs the context of a get, which identifies the values to delete",
+        QuorumOperation.Get or QuorumOperation.Put or QuorumOperation.Delete => null,
+        _ => throw request.Operation.Unhandled(),
+    };
 
     private static string? Size(string name, int value, int least, int most, string mostName) => value >= least && value <= most
         ? null

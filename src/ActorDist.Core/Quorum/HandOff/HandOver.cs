@@ -23,11 +23,21 @@ internal sealed class HandOver(
     public long NextWake => Owed is null ? long.MaxValue : _dueAt;
 
     /// <summary>A description of the remaining work, or null if the handover is complete or has not started.</summary>
-    public string? Owed => _since is null ? null
-        : _passes is null || !trees.IsBuilt ? "is indexing its objects"
-        : NextPeer() is { } peer ? DescribeCopy(peer)
-        : NextHints(_passes) is { } target ? DescribeHints(target)
-        : null;
+    public string? Owed
+    {
+        get
+        {
+            if (_since is null)
+                return null;
+            if (_passes is null || !trees.IsBuilt)
+                return "is indexing its objects";
+            if (NextPeer() is { } peer)
+                return DescribeCopy(peer);
+            if (NextHints(_passes) is { } target)
+                return DescribeHints(target);
+            return null;
+        }
+    }
 
     private bool IsReplica => port.Placement.Contains(self);
 

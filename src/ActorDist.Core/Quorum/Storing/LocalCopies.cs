@@ -47,7 +47,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         var origin = new Origin(options.Self, epoch);
         var written = VersionedObject.Write(bucket.Mode, held, mint.Context, mint.Content, origin, at);
         if (ObjectLimits.Refusal(mint.Key, held, written, bucket) is { } refusal)
-            return new QuorumReply(new Refused(mint.Request, refusal), 0);
+            return new QuorumReply(new Refused(mint.Request, refusal) { IsOverLimit = true }, 0);
         Dot? dot = isTimed ? null : new Dot(origin, written.Context.Clock[origin]);
         Invariant.Check(isTimed || dot?.Counter == (record?.Object.Context.Clock[origin] ?? 0) + 1, "each write gets the next dot");
         _recent.Add(from, mint.Request, dot);

@@ -9,4 +9,7 @@ public sealed record QuorumMeta(ulong EpochCeiling, HybridTimestamp ClockCeiling
 {
     /// <summary>A replica on a new disk.</summary>
     public static QuorumMeta New { get; } = new(0, default);
+
+    /// <summary>The layout that the stored objects were last sorted by. Null on a new disk, or on one from 0.1.1329 or earlier.</summary>
+    internal CopyLayout? Layout { get; init; }
 }

@@ -71,9 +71,13 @@ internal static class QuorumAnswer
             throw RefusedRequestException.BadRequest(outcome.Reason!);
         }
 
+        var kind = outcome.Kind == OutcomeKind.Failed ? "failed" : "unknown";
+        var body = new QuorumJson.QuorumNotDoneBody(kind, outcome.Reason ?? "The reason is not known.", AnswersOf(outcome));
+        if (outcome.IsOverLimit)
+            body = body with { Retryable = false };
+
         RegisterAnswer.SayRetry(http.Response);
-        return NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new QuorumJson.QuorumNotDoneBody(
-            outcome.Kind == OutcomeKind.Failed ? "failed" : "unknown", outcome.Reason ?? "The reason is not known.", AnswersOf(outcome)));
+        return NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, body);
     }
 
     private static void WriteHeaders(HttpResponse response, QuorumOutcome outcome, ReplicaRing ring)

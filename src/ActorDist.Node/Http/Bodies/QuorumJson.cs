@@ -23,7 +23,11 @@ public static class QuorumJson
     public sealed record AnswerBody(string Node, string? StandsFor, string Answer, bool Repaired);
 
     /// <summary>A request that failed (certainly nothing was written) or is unknown (it may be on some replicas).</summary>
-    public sealed record QuorumNotDoneBody(string Outcome, string Error, IReadOnlyList<AnswerBody> Replicas);
+    public sealed record QuorumNotDoneBody(string Outcome, string Error, IReadOnlyList<AnswerBody> Replicas)
+    {
+        /// <summary>False if repeating the request cannot help. Otherwise absent.</summary>
+        public bool? Retryable { get; init; }
+    }
 
     /// <summary>Each replica's copy of an object, with the key's preference list.</summary>
     public sealed record PlacementBody(
