@@ -23,8 +23,8 @@ public sealed class TimelineTruthSpec() : ClusterTest(RealCluster.Of(3, Downing.
         // The watch starts on n1, so it first hears the losing side.
         await CheckAsync(watch, "partition", Cluster.Node("n1"));
         await CheckAsync(watch, "pause", Cluster.Node("n3"));
-        foreach (var fault in Faults.Concat(Faults).Shuffle())
-            await CheckAsync(watch, fault, Cluster.Nodes.Shuffle().First());
+        foreach (var fault in Faults.Concat(Faults).OrderBy(_ => Random.Shared.Next()))
+            await CheckAsync(watch, fault, Cluster.Nodes[Random.Shared.Next(Cluster.Nodes.Count)]);
     }
 
     private static void AssertTrue(IReadOnlyList<Step> steps, string fault, string victim, long brokenAt, long restartedAt)
