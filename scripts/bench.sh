@@ -31,6 +31,7 @@
 #   bench.sh autoscale [options]     scaling throughput, convergence, failover and idle cost
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+. "$root/scripts/dotnet-root.env"
 
 micro() {
   dotnet build "$root/tests/ActorDist.Benchmarks" -c Release -v quiet --nologo >&2

@@ -26,6 +26,22 @@ public sealed class PipeSpec
     }
 
     [Fact]
+    public async Task A_stream_continues_if_it_is_redirected_to_a_file()
+    {
+        await using var host = await DoorHost.StartAsync();
+        using var folder = new TemporaryDirectory();
+
+        var (_, output, _) = await ShellAsync($"""
+            cd '{folder.Path}'; touch lines
+            '{Pbm}' {host.Address} --json phi tail -i 200ms >lines &
+            while kill -0 $! && [ $(wc -l <lines) -lt 3 ]; do sleep 0.1; done
+            kill $! && echo streaming
+            """);
+
+        Assert.Equal("streaming\n", output);
+    }
+
+    [Fact]
     public async Task Users_text_reaches_the_terminal_escaped_and_in_its_row()
     {
         await using var host = await DoorHost.StartAsync(more: new SayPalette());
@@ -37,7 +53,7 @@ public sealed class PipeSpec
 
     private static async Task<(int Code, string Output, string Errors)> ShellAsync(string line)
     {
-        using var shell = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", line])
+        using var shell = Process.Start(new ProcessStartInfo(Posix.Program("/bin/sh"), ["-c", line])
         {
             UseShellExecute = false,
             RedirectStandardOutput = true,

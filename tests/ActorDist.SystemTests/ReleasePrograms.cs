@@ -11,6 +11,9 @@ public sealed class ReleasePrograms : IAsyncLifetime
 {
     public async ValueTask InitializeAsync()
     {
+        // On Windows, the tests of scripts skip.
+        if (OperatingSystem.IsWindows())
+            return;
         if (typeof(ReleasePrograms).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration is "Release")
             return;
         using var build = Script.Start("scripts/build-lab.sh", Path.GetTempPath(), "--check", "ActorDist.sln");

@@ -44,7 +44,7 @@ internal sealed class Script : IDisposable
     /// <param name="arguments">What it is asked.</param>
     public static Script Start(string name, string home, IReadOnlyDictionary<string, string?> environment, params string[] arguments)
     {
-        var start = new ProcessStartInfo(Path.Combine(Root, name), arguments)
+        var start = new ProcessStartInfo(ProgramFor(name), arguments)
         {
             UseShellExecute = false,
             RedirectStandardOutput = true,
@@ -74,7 +74,9 @@ internal sealed class Script : IDisposable
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         bound.CancelAfter(within ?? Deadline);
         await _process.WaitForExitAsync(bound.Token);
-        return new Result(_process.ExitCode, await _output, await _error);
+        return new Result(_process.ExitCode, WithUnixLines(await _output), WithUnixLines(await _error));
+
+        static string WithUnixLines(string text) => text.Replace(Environment.NewLine, "\n", StringComparison.Ordinal);
     }
 
     /// <inheritdoc />
@@ -87,6 +89,16 @@ internal sealed class Script : IDisposable
         }
 
         _process.Dispose();
+    }
+
+    /// <summary>Windows runs no shell scripts. It starts pbm directly, and skips a test of any other script.</summary>
+    private static string ProgramFor(string name)
+    {
+        if (OperatingSystem.IsWindows() && name is "scripts/pbm")
+            return Installation.Current.Find("ActorDist.Pbm", "pbm");
+
+        var path = Path.Combine(Root, name);
+        return Path.GetExtension(path) is ".exe" ? path : Posix.Program(path);
     }
 
     /// <summary>What it said.</summary>

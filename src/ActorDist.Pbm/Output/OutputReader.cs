@@ -10,6 +10,11 @@ internal static class OutputReader
 {
     private const int StandardOutput = 1;
 
+    // EINTR, POLLERR and POLLHUP have the same values on Linux and macOS.
+    private const int Interrupted = 4;
+    private const short Error = 0x8;
+    private const short HangUp = 0x10;
+
     private static readonly Lazy<CancellationToken> Leaving = new(Watch);
 
     /// <summary>Cancelled when the output pipe closes. Never cancelled on Windows.</summary>
@@ -22,20 +27,20 @@ internal static class OutputReader
         var gone = new CancellationTokenSource();
         new Thread(() =>
         {
-            // With no events requested, poll returns only on an error or hang-up. Neither occurs for a regular file.
-            var output = new PollDescriptor { Descriptor = StandardOutput };
+            // Linux always reports a hang-up, but macOS does so only on request.
+            var output = new PollDescriptor { Descriptor = StandardOutput, Events = HangUp };
             int told;
             do
                 told = Poll(ref output, 1, Timeout.Infinite);
             while (told == 0 || (told < 0 && Marshal.GetLastPInvokeError() == Interrupted));
-            if (told > 0)
+
+            // macOS answers POLLNVAL for an output that it cannot watch, such as /dev/null. That output is still open.
+            if (told > 0 && (output.Returned & (Error | HangUp)) != 0)
                 gone.Cancel();
         })
         { IsBackground = true }.Start();
         return gone.Token;
     }
-
-    private const int Interrupted = 4;
 
     [DllImport("libc", EntryPoint = "poll", SetLastError = true)]
     private static extern int Poll(ref PollDescriptor descriptors, nuint count, int timeout);

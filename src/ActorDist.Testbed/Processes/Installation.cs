@@ -7,7 +7,7 @@ namespace ActorDist.Testbed.Processes;
 internal sealed partial class Installation(string folder)
 {
     private readonly DirectoryInfo _own = new(Path.TrimEndingDirectorySeparator(folder));
-    private readonly bool _hasScripts = !OperatingSystem.IsWindows() && File.Exists(Path.Combine(folder, "../../../../scripts/lab.sh"));
+    private readonly bool _hasScripts = File.Exists(Path.Combine(folder, "../../../../scripts/lab.sh"));
 
     public static Installation Current { get; } = new(AppContext.BaseDirectory);
 
@@ -17,22 +17,52 @@ internal sealed partial class Installation(string folder)
     /// <summary>The cluster's folder, if the user passed <c>--home</c>. Advice without it would act on another cluster.</summary>
     public string? Home { get; set; }
 
+    /// <summary>Whether the user types commands into PowerShell instead of a POSIX shell.</summary>
+    public bool UsesPowerShell { get; init; } = OperatingSystem.IsWindows();
+
     /// <summary>Rewrites the commands in a text so that the user can paste them.</summary>
     public string Hint(string text) => Script().Replace(text, match =>
     {
         var name = match.Groups["name"].Value;
-        var command = !_hasScripts ? ToolCommand(name) : Scripts is null ? match.Value : $"{Quote(Scripts)}/{name}";
+        var command = CommandFor(name, written: match.Value);
         var hasHome = text.AsSpan(match.Index + match.Length).StartsWith("--home ", StringComparison.Ordinal)
             || text.AsSpan(0, match.Index).EndsWith($"={Quote(Home ?? "")} ", StringComparison.Ordinal);
-        return Home is null || hasHome ? command
-            : name is "cluster.sh " ? $"{command}--home {Quote(Home)} "
-            : name is "pbm " && !OperatingSystem.IsWindows() ? $"ACTORDIST_HOME={Quote(Home)} {command}"
-            : command;
+        if (Home is null || hasHome)
+            return command;
+
+        return name switch
+        {
+            "cluster.sh " => $"{command}--home {Quote(Home)} ",
+            "pbm " when !UsesPowerShell => $"ACTORDIST_HOME={Quote(Home)} {command}",
+            _ => command,
+        };
     });
 
-    private static string Quote(string path) => path.All(letter => char.IsLetterOrDigit(letter) || letter is '/' or '.' or '_' or '-')
-        ? path
-        : $"'{path.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    private string CommandFor(string script, string written)
+    {
+        if (!_hasScripts)
+            return ToolCommand(script);
+        if (UsesPowerShell)
+            return $"./scripts/{PowerShellWrapper(script)}";
+        return Scripts is null ? written : $"{Quote(Scripts)}/{script}";
+    }
+
+    private string Quote(string path)
+    {
+        if (path.All(letter => char.IsLetterOrDigit(letter) || letter is '/' or '.' or '_' or '-'))
+            return path;
+
+        var escapedQuote = UsesPowerShell ? "''" : @"'\''";
+        return $"'{path.Replace("'", escapedQuote, StringComparison.Ordinal)}'";
+    }
+
+    private static string PowerShellWrapper(string script) => script switch
+    {
+        "pbm " => "pbm.ps1 ",
+        "bench.sh crdt " => "lab.ps1 bench-crdt-",
+        "bench.sh " => "lab.ps1 bench-",
+        _ => script.Replace(".sh", ".ps1", StringComparison.Ordinal),
+    };
 
     private static string ToolCommand(string script) => script switch
     {

@@ -31,7 +31,7 @@ public sealed class NodeProgramSpec
     [Fact]
     public void Should_find_a_program_on_the_path_and_say_where_it_looked_for_another()
     {
-        Assert.EndsWith("/bash", NodeProgram.Find("bash"), StringComparison.Ordinal);
+        Assert.EndsWith("/bash", NodeProgram.Find(Posix.Program("bash")), StringComparison.Ordinal);
         Assert.Contains(Path.GetFullPath("./no-such-node"), Assert.Throws<ClusterException>(() => NodeProgram.Find("./no-such-node")).Message, StringComparison.Ordinal);
         Assert.Contains("is a directory", Assert.Throws<ClusterException>(() => NodeProgram.Find("/tmp")).Message, StringComparison.Ordinal);
     }

@@ -81,7 +81,7 @@ public sealed class ProcessIdentitySpec
         await EndAsync(process);
     }
 
-    private static Process Sleeper() => Process.Start("/bin/sleep", ["600"]);
+    private static Process Sleeper() => Process.Start(Posix.Program("/bin/sleep"), ["600"]);
 
     private static async Task<int> ExitCodeAsync(Process process)
     {

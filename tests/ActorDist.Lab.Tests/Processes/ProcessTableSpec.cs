@@ -10,6 +10,8 @@ public sealed class ProcessTableSpec : IDisposable
 {
     private readonly TemporaryDirectory _folder = new();
 
+    private static string Shell => Posix.Program("/bin/sh");
+
     private string Log => _folder["the output.log"];
 
     public void Dispose() => _folder.Dispose();
@@ -23,7 +25,7 @@ public sealed class ProcessTableSpec : IDisposable
     {
         Assert.SkipUnless(portable || OperatingSystem.IsLinux(), "Requires Linux.");
         ProcessTable table = portable ? new PortableProcessTable() : new LinuxProcessTable();
-        var (started, exitCode) = table.Start("/bin/sh", ["-c", "echo \"$0\"; echo error >&2; exec sleep 300", "a $b 'c'"], Log);
+        var (started, exitCode) = table.Start(Shell, ["-c", "echo \"$0\"; echo error >&2; exec sleep 300", "a $b 'c'"], Log);
         var process = started!.Value;
         await Eventually.HoldsAsync(() => LoggedProcess.Tail(Log, 5) is ["a $b 'c'", "error"]);
         Assert.Null(table.StateOf(process with { StartTicks = process.StartTicks - TimeSpan.TicksPerMinute }));
@@ -43,7 +45,7 @@ public sealed class ProcessTableSpec : IDisposable
     public async Task Should_count_a_process_as_ended_before_its_parent_collects_it()
     {
         var table = new PortableProcessTable();
-        var parent = table.Start("/bin/sh", ["-c", "sleep 300 & echo $!; exec sleep 300"], Log).Identity!.Value;
+        var parent = table.Start(Shell, ["-c", "sleep 300 & echo $!; exec sleep 300"], Log).Identity!.Value;
         await Eventually.HoldsAsync(() => LoggedProcess.Tail(Log, 1).Count == 1);
         var child = table.Find(int.Parse(LoggedProcess.Tail(Log, 1)[0]))!.Value;
 
@@ -57,7 +59,7 @@ public sealed class ProcessTableSpec : IDisposable
     {
         foreach (var script in (string[])["echo first", "echo second >&2"])
         {
-            var (process, logged) = LoggedProcess.Start(new ProcessStartInfo("/bin/sh", ["-c", script]) { UseShellExecute = false }, Log);
+            var (process, logged) = LoggedProcess.Start(new ProcessStartInfo(Shell, ["-c", script]) { UseShellExecute = false }, Log);
             using (process)
                 await logged.WaitAsync(Eventually.Patience, TestContext.Current.CancellationToken);
         }
