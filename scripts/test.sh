@@ -2,7 +2,7 @@
 # Builds in Release and runs tests.
 #   test.sh                             the default tier and the format check; needs only the .NET SDK
 #   test.sh --full                      the full tier: every test that the default tier leaves out
-#   test.sh --full --shard 2/4          the second quarter of the full tier
+#   test.sh --full --shard 2/4          the second quarter of the full tier, by the times that test-shards.sh has recorded
 #   test.sh --full --install            first installs the tools that the full tier uses (apt-get as root, and npm)
 #   test.sh --fast                      the default tier without processes and actor systems
 #   test.sh Cluster                     both tiers of one project: Architecture, Autoscale, Cluster, Coordination, Core,
@@ -71,8 +71,9 @@ done
 
 [[ -z $install ]] || scripts/install-test-tools.sh
 
-# Write protection of compiled code slows the start of each process and guards nothing in a test.
+. scripts/dotnet-root.env
 . scripts/short-lived.env
+# Write protection of compiled code slows the start of each process and guards nothing in a test.
 export DOTNET_EnableWriteXorExecute=${DOTNET_EnableWriteXorExecute:-0}
 
 step "build"
@@ -98,12 +99,16 @@ case $tier in
   full) selection+=(--filter-trait tier=full) ;;
 esac
 
-# Classes are dealt to the shards in turn, so the tests that share a class fixture stay together.
+# methods_of PROJECT FILTER...: the full names of the matching test methods, sorted.
+methods_of() {
+  "artifacts/bin/$1/release/$1" --xunit-list methods --no-ansi "${@:2}" --ignore-exit-code 8 |
+    sed -nE 's/^ *([^[:space:]]+\.[^[:space:].]+)[[:space:]]*$/\1/p' | sort -u
+}
+
 if [[ -n $shard ]]; then
   for name in ${projects[@]+"${projects[@]}"}; do
-    "artifacts/bin/$name/release/$name" --xunit-list classes --no-ansi ${selection[@]+"${selection[@]}"} --ignore-exit-code 8
-  done | sed -nE 's/^ *(ActorDist\.[A-Za-z0-9_.+]+)$/\1/p' | LC_ALL=C sort -u |
-    awk -v shard="$shard" -v shards="$shards" 'NR % shards == shard % shards' >"$results/classes.txt"
+    methods_of "$name" ${selection[@]+"${selection[@]}"}
+  done | scripts/test-shards.sh "$shard" "$shards" >"$results/classes.txt"
   classes=()
   while IFS= read -r name; do classes+=("$name"); done <"$results/classes.txt"
   [[ ${#classes[@]} -gt 0 ]] || refuse "Shard $shard/$shards has no tests. Use fewer shards."
@@ -126,19 +131,47 @@ within() {
   )
 }
 
+# run PROJECT[-PART] OPTION...: each part of a project has its own report.
 run() {
-  local name=$1 status=0 limit=240 with_actors='Autoscale|Cluster|Node' options=(${selection[@]+"${selection[@]}"} "${@:2}")
+  local name=${1%-*} status=0 limit=240 with_actors='Autoscale|Cluster|Node' options=(${selection[@]+"${selection[@]}"} "${@:2}")
   # In these projects, the classes named "Spec" start actor systems.
   [[ $tier != fast || ! $name =~ $with_actors ]] || options+=(--filter-not-class '*Spec')
   # Exit code 8 means that no test matched. Only the default tier has tests in every project.
   if [[ $tier == default ]]; then limit=20; else options+=(--ignore-exit-code 8); fi
   within "$limit" nice -n "${niceness:-0}" "artifacts/bin/$name/release/$name" --progress off --no-ansi --long-running 600 \
-    --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename "$name.xml" "${options[@]}" 2>&1 || status=$?
-  echo "$status" >"$results/$name.status"
+    --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename "$1.xml" "${options[@]}" 2>&1 || status=$?
+  echo "$status" >"$results/$1.status"
 }
 run_quietly() {
   run "$1" >"$results/$1.log"
   step "$1 finished"
+}
+run_verbosely() {
+  run "$@" --output Detailed | tee "$results/$1.log" | while IFS= read -r line; do
+    case ${line%% ActorDist.*} in passed | failed | skipped) echo "   ${line/ActorDist./}" ;; esac
+  done
+  step "$1 finished"
+}
+
+# A busy machine cannot disturb virtual time, so the simulated system tests run in parallel, before those with real nodes.
+run_system_tests() {
+  local method threads simulated=()
+  # xunit joins two filters on traits with "or", so the tier and this trait are listed separately.
+  methods_of "$1" ${selection[@]+"${selection[@]}"} >"$results/selected.txt"
+  methods_of "$1" --filter-trait time=simulated | comm -12 - "$results/selected.txt" >"$results/simulated.txt"
+  while IFS= read -r method; do simulated+=("$method"); done <"$results/simulated.txt"
+  if [[ ${#simulated[@]} -gt 0 ]]; then
+    # Each simulation holds a whole cluster in memory.
+    threads=$(getconf _NPROCESSORS_ONLN)
+    ((threads <= 8)) || threads=8
+    (
+      selection=(--filter-method ${simulated[@]+"${simulated[@]}"})
+      run_verbosely "$1-simulated" --parallel all --max-threads "$threads"
+    )
+    run_verbosely "$1" --filter-not-method ${simulated[@]+"${simulated[@]}"}
+  else
+    run_verbosely "$1"
+  fi
 }
 
 # Tests of actors mostly wait, so several such projects run at a time, but only two if the full tier's load tests are among them. Those that
@@ -176,10 +209,7 @@ done
   wait
 )
 for name in ${alone[@]+"${alone[@]}"}; do
-  run "$name" --output Detailed | tee "$results/$name.log" | while IFS= read -r line; do
-    case ${line%% ActorDist.*} in passed | failed | skipped) echo "   ${line/ActorDist./}" ;; esac
-  done
-  step "$name finished"
+  if [[ $name == *SystemTests && $tier != default ]]; then run_system_tests "$name"; else run_verbosely "$name"; fi
 done
 wait
 

@@ -2,11 +2,13 @@
 # Builds the packages and tests them from a local feed in an empty directory: installs the tools, runs the demo and a
 # cluster with them, and compiles and runs examples/parts.
 #   try-packages.sh [FEED]      the folder for the packages (default: one that is removed at the end)
-#   try-packages.sh --from URL  packs a clone of this git URL, such as file:///srv/git/actordist.git, instead of the working tree
+#   try-packages.sh --from URL  packs a clone of this git URL, such as file:///srv/git/actordist.git, instead of the working tree.
+#                               The packages of the last such commit are kept in artifacts/packed, and reused
 #   try-packages.sh --quick     leaves out the node and the lab, and the example that needs them
 #   try-packages.sh --pack-only FEED   only builds the packages
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. scripts/dotnet-root.env
 sources=$PWD
 feed='' pack_only='' url='' tools=(Pbm Node Lab)
 while [[ $# -gt 0 ]]; do
@@ -45,22 +47,37 @@ if [[ -n $url ]]; then
 fi
 
 step "pack"
-machine=$(dotnet --info | sed -nE 's/^ *RID: *//p' | head -1)
-# From within: settings of whatever folder this was called in have no part in it. Analysers change nothing in a package.
-pack() { (cd "$sources" && dotnet pack "$1" -c Release -v quiet -nologo -o "$feed" -p:PackageRuntimes="$machine" -p:RunAnalyzers=false); }
-for tool in "${tools[@]}"; do
-  pack "src/ActorDist.$tool"
-done
-# All libraries at once, so that what they share is built once.
-mkdir -p "$sources/artifacts"
-projects=''
-for project in "$sources"/src/*/*.csproj; do
-  if grep -q Package.props "$project" && ! grep -q '<OutputType>Exe' "$project"; then
-    projects+="<Project Path=\"../${project#"$sources"/}\" />"
+# The SDK of a Linux distribution calls its platform ubuntu.24.04-x64, for example. No compiler package has such a name.
+machine=$(dotnet msbuild src/ActorDist.Pbm -getProperty:NETCoreSdkPortableRuntimeIdentifier)
+# pack PROJECT FOLDER: runs inside the sources, so that their global.json applies.
+pack() { (cd "$sources" && dotnet pack "$1" -c Release -v quiet -nologo -o "$2" -p:PackageRuntimes="$machine" -p:RunAnalyzers=false); }
+pack_all() {
+  local tool project projects=''
+  for tool in "${tools[@]}"; do
+    pack "src/ActorDist.$tool" "$1"
+  done
+  # All libraries at once, so that their shared projects are built once.
+  mkdir -p "$sources/artifacts"
+  for project in "$sources"/src/*/*.csproj; do
+    if grep -q Package.props "$project" && ! grep -q '<OutputType>Exe' "$project"; then
+      projects+="<Project Path=\"../${project#"$sources"/}\" />"
+    fi
+  done
+  echo "<Solution>$projects</Solution>" >"$sources/artifacts/libraries.slnx"
+  pack artifacts/libraries.slnx "$1"
+}
+if [[ -n $url ]]; then
+  cached=$PWD/artifacts/packed/$(git -C "$sources" rev-parse HEAD)-$(dotnet --version)-$machine-${#tools[@]}
+  if [[ ! -d $cached ]]; then
+    rm -rf artifacts/packed
+    pack_all "$cached.partial"
+    mv "$cached.partial" "$cached"
   fi
-done
-echo "<Solution>$projects</Solution>" >"$sources/artifacts/libraries.slnx"
-pack artifacts/libraries.slnx
+  mkdir -p "$feed"
+  cp "$cached"/* "$feed"
+else
+  pack_all "$feed"
+fi
 ls "$feed"
 [[ -z $pack_only ]] || exit 0
 

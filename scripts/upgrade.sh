@@ -2,7 +2,7 @@
 # Tests a rolling upgrade and rollback under load. No acknowledged write may be lost, and requests may fail only while a node
 # is restarting.
 #   upgrade.sh OLD [NEW] [--one-way]   OLD and NEW are commits, branches or tags. NEW defaults to the working tree
-# --one-way skips the rollback, for an older version that cannot read the newer one's data. Builds go to a temporary directory.
+# --one-way skips the rollback, for an older version that cannot read the newer one's data. Builds are kept in ~/.cache/actordist.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 usage() { sed -n '2,/^set /{s/^# \{0,1\}//p}' scripts/upgrade.sh; }
@@ -23,12 +23,9 @@ if [[ ${#versions[@]} -lt 1 || ${#versions[@]} -gt 2 ]]; then
   exit 2
 fi
 
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-
 scripts/build-lab.sh
-old=$(scripts/build-version.sh "${versions[0]}" "$work/old")
+old=$(scripts/build-version.sh "${versions[0]}")
 new=$PWD/artifacts/bin/ActorDist.Node/release/actordist
-[[ ${#versions[@]} -eq 1 ]] || new=$(scripts/build-version.sh "${versions[1]}" "$work/new")
+[[ ${#versions[@]} -eq 1 ]] || new=$(scripts/build-version.sh "${versions[1]}")
 . scripts/short-lived.env
 dotnet artifacts/bin/ActorDist.Lab/release/lab.dll upgrade --from "$old" --to "$new" "${options[@]}"

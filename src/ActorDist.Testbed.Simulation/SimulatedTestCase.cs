@@ -19,7 +19,13 @@ internal sealed class SimulatedTestCase : XunitTestCase, ISelfExecutingXunitTest
             inner.TestMethod, inner.TestCaseDisplayName, inner.UniqueID, inner.Explicit, testLabel: null, inner.DisableParallelization,
             inner.SkipExceptions, inner.SkipReason, inner.SkipType, inner.SkipUnless, inner.SkipWhen,
             inner.Traits.ToDictionary(trait => trait.Key, trait => trait.Value.ToHashSet(StringComparer.Ordinal), StringComparer.Ordinal),
-            testMethodArguments: null, inner.SourceFilePath, inner.SourceLineNumber, inner.Timeout) => _inner = inner;
+            testMethodArguments: null, inner.SourceFilePath, inner.SourceLineNumber, inner.Timeout)
+    {
+        _inner = inner;
+        // Lets a runner select the tests that tolerate a busy machine.
+        Traits.TryAdd("time", new HashSet<string>(StringComparer.Ordinal));
+        Traits["time"].Add("simulated");
+    }
 
     public async ValueTask<RunSummary> Run(
         ExplicitOption explicitOption, IMessageBus messageBus, object?[] constructorArguments, ExceptionAggregator aggregator,

@@ -7,7 +7,10 @@ namespace ActorDist.Lab.Tests.Processes;
 public sealed class PortableScriptsSpec
 {
     private static readonly string[] Scripts =
-        ["build-archive.sh", "demo.sh", "cluster.sh", "lab.sh", "pbm", "build-lab.sh", "precompile.sh", "try-packages.sh", "test.sh", "test-report.sh"];
+    [
+        "build-archive.sh", "demo.sh", "cluster.sh", "lab.sh", "pbm", "build-lab.sh", "precompile.sh", "try-packages.sh", "test.sh",
+        "test-report.sh", "test-shards.sh", "dotnet-root.env",
+    ];
 
     [Theory]
     [InlineData(@"\b(mapfile|readarray|coproc|wait -n|(declare|local) -[An])\b|\$\{\w+(,|\^)|&>>|\|&", "requires bash 4")]
