@@ -46,7 +46,7 @@ public static class NodeCommand
 
     private static readonly Option<string> Profile = new("--profile")
     {
-        Description = "The settings on top of actordist.conf: demo, production, lab or stage.",
+        Description = "The settings on top of actordist.conf: demo, production, lab, stage or debug.",
         DefaultValueFactory = _ => "production",
     };
 

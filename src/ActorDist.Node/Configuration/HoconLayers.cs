@@ -12,12 +12,13 @@ namespace ActorDist.Node.Configuration;
 public static class HoconLayers
 {
     /// <summary>The profiles that ship beside actordist.conf.</summary>
-    public static readonly IReadOnlyList<string> Profiles = ["demo", "production", "lab", Stage];
+    public static readonly IReadOnlyList<string> Profiles = ["demo", "production", "lab", Stage, Debug];
 
     /// <summary>The directory of the bundled HOCON files.</summary>
     internal static readonly string Shipped = Path.Combine(AppContext.BaseDirectory, "hocon");
 
     private const string Stage = "stage";
+    private const string Debug = "debug";
 
     /// <summary>
     /// Settings that hold paths. In a node's settings file they are relative to that file, so that its folder can be moved.
@@ -46,8 +47,13 @@ public static class HoconLayers
             throw new SettingException($"--profile must be one of {string.Join(", ", Profiles)}; it is '{options.Profile}'.");
         }
 
-        // The stage profile extends the lab profile with different downing rules.
-        string[] files = options.Profile is Stage ? ["lab.conf", "stage.conf"] : [options.Profile + ".conf"];
+        // These two profiles change the downing rules of another.
+        string[] files = options.Profile switch
+        {
+            Stage => ["lab.conf", "stage.conf"],
+            Debug => ["demo.conf", "debug.conf"],
+            _ => [options.Profile + ".conf"],
+        };
         var settings = Layer(folder, files, options, environment);
         return OpenStackSelectors.Any(path => settings.GetString(path) is { Length: > 0 })
             ? Layer(folder, [.. files, "openstack.conf"], options, environment)

@@ -42,7 +42,7 @@ public sealed record NodeOptions
     /// <summary>A deliberate offset of the last-write-wins clock, such as 250ms.</summary>
     public string? ClockSkew { get; init; }
 
-    /// <summary>The settings profile: demo, production, lab or stage.</summary>
+    /// <summary>The settings profile: demo, production, lab, stage or debug.</summary>
     public string Profile { get; init; } = "production";
 
     /// <summary>Settings as path=value, which override all other sources.</summary>

@@ -15,7 +15,7 @@ internal sealed record ClusterSpec(
     private const int SeedCount = 3;
 
     /// <summary>The available HOCON profiles.</summary>
-    public static IReadOnlyList<string> Profiles { get; } = ["demo", "production", "lab", "stage"];
+    public static IReadOnlyList<string> Profiles { get; } = ["demo", "production", "lab", "stage", "debug"];
 
     /// <summary>The simulated cloud that runs with the nodes; null for none.</summary>
     public CloudSpec? Cloud { get; init; }
