@@ -1,35 +1,41 @@
 #!/usr/bin/env bash
 # The checks before a release, beside both test tiers.
-#   check-release.sh old-tests [CLASS...]   runs the last release's HTTP and pbm system tests, unchanged, against this node and pbm
-#   check-release.sh seeds [COUNT]          simulates new seeds (default: 300), and keeps the minimized plan of a violation
+#   check-release.sh old-tests [CLASS...]    runs the last release's tests, unchanged, against this node, pbm, client and launcher
+#   check-release.sh experiments [NAME...]   runs every experiment that `lab.sh list` shows
+#   check-release.sh seeds [COUNT]           simulates new seeds (default: 300), and keeps the minimized plan of a violation
+#   check-release.sh awkward [STEP...]       follows the README on an awkward machine. See try-awkward-machine.sh --help
 # tests/release-differences.txt lists the old tests that are expected to fail, each with its upgrade note.
-# Exit code 0: passed. 1: failed. 2: bad options, or the clone lacks the release. 3: an old test was skipped, or a seed is unknown.
+# Exit code 0: passed. 1: failed. 2: bad options, or the clone lacks the release. 3: an old test was skipped, or a verdict is unknown.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-release=fd468a0a
+release=346c75ae
+old=$PWD/artifacts/old-tests
+old_projects=(ActorDist.SystemTests ActorDist.Lab.Tests)
 
-build_release() {
-  git cat-file -e "$release^{commit}" 2>/dev/null || {
-    echo "This clone lacks the release $release. Run: git fetch --unshallow" >&2
-    exit 2
-  }
+# Lays out the release's tests beside today's programs. The cached build of the release stays unchanged.
+mix_versions() {
+  local built project file folder
+  built=$(scripts/build-version.sh "$release" --tests)
   rm -rf "$old"
-  mkdir -p "$old"
+  mkdir -p "$old/artifacts/bin"
   git archive "$release" | tar -x -C "$old"
-  RunAnalyzers=false "$old/scripts/build-lab.sh" --check ActorDist.sln
-  touch "$old/built"
-}
+  cp -R artifacts/bin/ActorDist.{Node,Pbm,Lab,Mutants} "$old/artifacts/bin/"
+  cp scripts/{cluster.sh,demo.sh,lab.sh,pbm,*.env} "$old/scripts/"
+  # A build would bring the old programs back.
+  echo '#!/bin/sh' >"$old/scripts/build-lab.sh"
 
-replace_programs() {
-  local program
-  for program in Node Pbm; do
-    rm -rf "$old/artifacts/bin/ActorDist.$program"
-    cp -R "artifacts/bin/ActorDist.$program" "$old/artifacts/bin/"
+  # Tests load the client into their own process, and simulated tests the node too.
+  for project in "${old_projects[@]}" ActorDist.SimulationHost; do
+    cp -R "$built/artifacts/bin/$project" "$old/artifacts/bin/"
+    folder=$old/artifacts/bin/$project/release
+    for file in artifacts/bin/ActorDist.Node/release/{*.dll,hocon} artifacts/bin/ActorDist.Lab/release/ActorDist.Client.dll; do
+      [[ ! -e $folder/${file##*/} ]] || cp -R "$file" "$folder/"
+    done
   done
-  # Simulated tests load the node into their own process.
-  cp -R artifacts/bin/ActorDist.Node/release/{ActorDist.*.dll,actordist.dll,hocon} "$old/artifacts/bin/ActorDist.SimulationHost/release/"
-  for program in artifacts/bin/ActorDist.Node/release/{ActorDist.*.dll,hocon}; do
-    [[ ! -e $old_tests/${program##*/} ]] || cp -R "$program" "$old_tests/"
+
+  # The old browser tests would skip themselves without the packages that install-test-tools.sh put in this checkout.
+  for folder in tests/ActorDist.SystemTests/*/node_modules; do
+    [[ ! -d $folder || ! -d $old/${folder%/*} ]] || ln -s "$PWD/$folder" "$old/$folder"
   done
 }
 
@@ -66,33 +72,31 @@ reject_unexpected_passes() {
 }
 
 run_old_tests() {
-  old=$PWD/artifacts/releases/$release
-  old_tests=$old/artifacts/bin/ActorDist.SystemTests/release
-  local results=$PWD/artifacts/test-results/release-$release status=0 name classes=()
+  local results=$PWD/artifacts/test-results/release-$release status name project classes=()
   [[ $# -gt 0 ]] || set -- Autoscaling.Otter Clients. Crdts. Documents.DocumentSpec Doors. MainJob. Quorum. Recipes. Registers. \
     Transactions. DoctorSpec Health.OpenAccessSpec Health.PbmFailoverSpec Machines.ThreeMachinesSpec ReleasedBehaviourSpec \
-    Disks.BackupSpec Disks.RestoreUnderLoadSpec Faults.FaultSwitchSpec OpenApi.SecuredHttpSpec
-  for name; do classes+=("ActorDist.SystemTests.$name*"); done
+    Disks.BackupSpec Disks.RestoreUnderLoadSpec Faults.FaultSwitchSpec OpenApi.SecuredHttpSpec \
+    ClusterScriptSpec DemoScriptSpec InstalledLabSpec
+  for name; do classes+=("ActorDist.SystemTests.$name*" "ActorDist.Lab.Tests.$name*"); done
   scripts/build-lab.sh
-  [[ -e $old/built ]] || build_release
-  replace_programs
-  # The old browser tests would skip themselves without the packages that install-test-tools.sh put in this checkout.
-  for name in tests/ActorDist.SystemTests/*/node_modules; do
-    [[ ! -d $name || ! -d $old/${name%/*} ]] || ln -sfn "$PWD/$name" "$old/$name"
-  done
+  mix_versions
   rm -rf "$results"
   mkdir -p "$results"
   . scripts/short-lived.env
-  # The excluded method is a benchmark.
-  ACTORDIST_TEST_RESULTS=$results timeout 2h "$old_tests/ActorDist.SystemTests" --progress off --no-ansi --output Detailed \
-    --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename ActorDist.SystemTests.xml \
-    --filter-not-method '*Should_restore_about_as_fast*' --filter-class "${classes[@]}" 2>&1 |
-    tee "$results/ActorDist.SystemTests.log" | sed -nE '/^(passed|failed|skipped) /p' || status=$?
-  echo "$status" >"$results/ActorDist.SystemTests.status"
+  . scripts/dotnet-root.env
+  for project in "${old_projects[@]}"; do
+    status=0
+    # The excluded method is a benchmark, and the excluded classes test internal types, which may change. Exit code 8 means no match.
+    ACTORDIST_TEST_RESULTS=$results timeout 2h "$old/artifacts/bin/$project/release/$project" --progress off --no-ansi --output Detailed \
+      --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename "$project.xml" --ignore-exit-code 8 \
+      --filter-not-method '*Should_restore_about_as_fast*' --filter-not-class '*.RetryScheduleTests' '*.ShardOwnersTests' \
+      --filter-class "${classes[@]}" 2>&1 | tee "$results/$project.log" | sed -nE '/^(passed|failed|skipped) /p' || status=$?
+    echo "$status" >"$results/$project.status"
+  done
   scripts/test-report.sh "$results" || explain_failures "$results/timings.tsv"
   reject_unexpected_passes "$results/timings.tsv"
   for name; do
-    grep -qiF $'\t'"ActorDist.SystemTests.$name" "$results/timings.tsv" || {
+    grep -qiF "Tests.$name" "$results/timings.tsv" || {
       echo "No test of the release matches '$name'." >&2
       exit 2
     }
@@ -103,7 +107,38 @@ run_old_tests() {
   fi
 }
 
+run_experiments() {
+  local results=$PWD/artifacts/test-results/experiments names=("$@") catalogue name status began verdict held=0 failed=0 unknown=0
+  catalogue=$(scripts/lab.sh list | cut -d ' ' -f 1)
+  [[ $# -gt 0 ]] || mapfile -t names <<<"$catalogue"
+  for name in "${names[@]}"; do
+    grep -qxF -- "$name" <<<"$catalogue" || {
+      echo "There is no experiment '$name'. List them with: ./scripts/lab.sh list" >&2
+      exit 2
+    }
+  done
+  mkdir -p "$results"
+  for name in "${names[@]}"; do
+    status=0 began=$SECONDS
+    rm -rf "${results:?}/$name"
+    timeout --foreground --kill-after 1m 20m scripts/lab.sh run "$name" --report "$results/$name" >"$results/$name.log" 2>&1 || status=$?
+    case $status in
+      0) verdict=held held=$((held + 1)) ;;
+      3) verdict=unknown unknown=$((unknown + 1)) ;;
+      130) exit 130 ;;
+      *) verdict="failed with exit code $status" failed=$((failed + 1)) ;;
+    esac
+    printf '%-24s %4d s  %s\n' "$name" "$((SECONDS - began))" "$verdict"
+  done
+  echo "Logs and reports: $results"
+  echo "$held held, $failed failed, $unknown unknown"
+  ((failed == 0)) || exit 1
+  ((unknown == 0)) || exit 3
+}
+
 case ${1:-} in
+  experiments) run_experiments "${@:2}" ;;
+  awkward) scripts/try-awkward-machine.sh "${@:2}" ;;
   old-tests) run_old_tests "${@:2}" ;;
   seeds)
     commit=$(git rev-parse HEAD)
