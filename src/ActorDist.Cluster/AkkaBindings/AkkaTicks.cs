@@ -5,7 +5,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.AkkaBindings;
 
 /// <summary>
-/// The timer messages of Akka.NET 1.5.74. Sending one early has the effect of a shorter interval without its idle cost. The types are
+/// The timer messages of Akka.NET 1.5. Sending one early has the effect of a shorter interval without its idle cost. The types are
 /// internal to Akka, so they are bound by name.
 /// </summary>
 internal static class AkkaTicks

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
+using Akka.Event;
 using Akka.Remote;
 
 namespace ActorDist.Cluster.Remoting;
@@ -21,6 +23,9 @@ internal sealed class IdentifiedPeers(ExtendedActorSystem system) : MinimalActor
 
     public static IdentifiedPeers Start(ActorSystem system)
     {
+        if (RemoteEndpoints.CheckAkka() is { } error)
+            Logging.GetLogger(system, typeof(IdentifiedPeers)).Warning("{0}", error);
+
         var peers = new IdentifiedPeers((ExtendedActorSystem)system);
         system.EventStream.Subscribe(peers, typeof(AssociatedEvent));
         return peers;
@@ -31,13 +36,11 @@ internal sealed class IdentifiedPeers(ExtendedActorSystem system) : MinimalActor
 
     protected override void TellInternal(object message, IActorRef sender)
     {
-        // The writer of one connection publishes this event. Its parent keeps the UID.
-        if (message is AssociatedEvent { IsInbound: false, RemoteAddress: var peer }
-            && sender is IInternalActorRef { Parent: ActorRefWithCell endpoint })
+        if (message is AssociatedEvent { IsInbound: false, RemoteAddress: var peer } && RemoteEndpoints.Of(sender) is { } endpoint)
         {
             foreach (var stopped in _endpoints.Where(each => each.Value.IsTerminated))
                 _endpoints.TryRemove(stopped);
-            _endpoints[(peer.Host, peer.Port)] = endpoint.Underlying;
+            _endpoints[(peer.Host, peer.Port)] = endpoint;
         }
     }
 }

@@ -15,7 +15,7 @@ namespace ActorDist.Cluster.Tls;
 
 /// <summary>
 /// An Akka.Remote transport with mutual TLS, using the same framing and scheme as Akka's own. That one terminates the actor system if a
-/// peer disconnects during a handshake, never reloads its certificate, and sends no chain.
+/// peer disconnects during a handshake.
 /// </summary>
 public sealed class TlsTransport : AkkaTransport
 {

@@ -5,7 +5,7 @@ using Akka.Remote;
 namespace ActorDist.Cluster.Membership;
 
 /// <summary>
-/// Reads phi from the cluster's failure detectors by reflection. Akka.NET 1.5.74 keeps phi, the per-member detector and the last heartbeat
+/// Reads phi from the cluster's failure detectors by reflection. Akka.NET 1.5 keeps phi, the per-member detector and the last heartbeat
 /// time internal. A subclass could not see phi either, and a second detector might disagree with Akka's. If an upgrade renames one of the
 /// getters, phi is reported as missing.
 /// </summary>

@@ -14,6 +14,9 @@ public sealed class IdentifiedPeersSpec
         akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 }
         """;
 
+    [Fact]
+    public void Akka_has_the_endpoints_that_are_followed() => Assert.Null(AkkaBindings.RemoteEndpoints.CheckAkka());
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
