@@ -25,8 +25,8 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
 
     private async Task<(int Code, string Output, string Errors)> Pbm(params string[] arguments)
     {
-        using var output = new StringWriter();
-        using var errors = new StringWriter();
+        using var output = new StringWriter { NewLine = "\n" };
+        using var errors = new StringWriter { NewLine = "\n" };
         var code = await PbmApp.RunAsync([fixture.Door.Address, .. arguments], output, errors, Cancel);
         return (code, output.ToString(), errors.ToString());
     }
@@ -120,7 +120,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     {
         using var interrupted = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         using var output = new SignallingWriter("| up");
-        using var errors = new StringWriter();
+        using var errors = new StringWriter { NewLine = "\n" };
         var run = PbmApp.RunAsync([fixture.Door.Address, "cluster", "tail"], output, errors, interrupted.Token);
         await output.Seen.WaitAsync(TimeSpan.FromSeconds(10), Cancel);
         await interrupted.CancelAsync();
@@ -133,7 +133,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     {
         using var interrupted = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         using var output = new SignallingWriter("first line");
-        using var errors = new StringWriter();
+        using var errors = new StringWriter { NewLine = "\n" };
         var log = Akka.Event.Logging.GetLogger(fixture.Door.System, "watched");
         log.Info("first line");
         var run = PbmApp.RunAsync([fixture.Door.Address, "--watch=0.1", "log", "peek", "-n", "1000"], output, errors, interrupted.Token);
@@ -281,7 +281,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
         await using var host = await DoorHost.StartAsync(new CommandDoorOptions { Token = "secret" });
         foreach (var line in (string[][])[["--token", "secret", host.Address, "cluster", "status"], [host.Address, "cluster", "status", "--token", "secret"]])
             Assert.Equal(0, await PbmApp.RunAsync(line, TextWriter.Null, TextWriter.Null, Cancel));
-        using var errors = new StringWriter();
+        using var errors = new StringWriter { NewLine = "\n" };
         Assert.Equal(3, await PbmApp.RunAsync([host.Address, "cluster", "status", "--token", "wrong"], TextWriter.Null, errors, Cancel));
         Assert.Contains("the token is missing or wrong", errors.ToString(), StringComparison.Ordinal);
     }
@@ -298,7 +298,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     [Fact]
     public async Task Nobody_at_the_address_exits_with_3()
     {
-        using var errors = new StringWriter();
+        using var errors = new StringWriter { NewLine = "\n" };
         Assert.Equal(3, await PbmApp.RunAsync(["127.0.0.1:1", "cluster", "show"], TextWriter.Null, errors, Cancel));
         Assert.Contains("cannot connect to 127.0.0.1:1", errors.ToString(), StringComparison.Ordinal);
     }

@@ -13,8 +13,8 @@ namespace ActorDist.Pbm.Tests;
 public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDisposable
 {
     private readonly TemporaryDirectory _home = new();
-    private readonly StringWriter _output = new();
-    private readonly StringWriter _errors = new();
+    private readonly StringWriter _output = new() { NewLine = "\n" };
+    private readonly StringWriter _errors = new() { NewLine = "\n" };
 
     /// <summary>Bound but not listening, so connections to it are refused.</summary>
     private readonly Socket _first = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

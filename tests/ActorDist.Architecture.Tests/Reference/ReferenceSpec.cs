@@ -15,7 +15,11 @@ public sealed class ReferenceSpec
     public void Should_list_the_current_pbm_commands() => AssertCurrent("pbm.md", CommandReference.OfPalettes());
 
     [Fact]
-    public void Should_list_the_current_lab_commands() => AssertCurrent("lab.md", CommandReference.Of("lab", LabCommand.Create()));
+    public void Should_list_the_current_lab_commands()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "On Windows, the help names the PowerShell wrappers instead of the scripts.");
+        AssertCurrent("lab.md", CommandReference.Of("lab", LabCommand.Create()));
+    }
 
     [Fact]
     public void Should_list_the_current_node_options() =>

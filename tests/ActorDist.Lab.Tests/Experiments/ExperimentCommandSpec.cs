@@ -17,7 +17,8 @@ public sealed class ExperimentCommandSpec : IDisposable
         Assert.Equal(0, await RunAsync("phi", "--seed", "5", "--report", _folder, "--json"));
         var (run, histories) = new RunFolder(_folder).Read();
         Assert.Equal(("phi", "simulated", 5, Verdict.Held), (run.Experiment, run.World, run.Seed, run.Verdict));
-        Assert.Equal("./scripts/lab.sh run phi --world simulated --seed 5", run.Command);
+        var script = OperatingSystem.IsWindows() ? "lab.ps1" : "lab.sh";
+        Assert.Equal($"./scripts/{script} run phi --world simulated --seed 5", run.Command);
         Assert.Empty(run.Nodes);
         Assert.Empty(histories);
         var table = Assert.Single(run.Tables);

@@ -200,8 +200,8 @@ public sealed class InitSpec : IDisposable
 
     internal static async Task<(int Code, string Output, string Error)> RunAsync(params string[] arguments)
     {
-        using var output = new StringWriter();
-        using var error = new StringWriter();
+        using var output = new StringWriter { NewLine = "\n" };
+        using var error = new StringWriter { NewLine = "\n" };
         var command = NodeCommand.Create((_, _) => throw new InvalidOperationException("No node was to be started."));
         var code = await command.Parse(arguments).InvokeAsync(new InvocationConfiguration { Output = output, Error = error }, Cancel);
         return (code, output.ToString(), error.ToString());
