@@ -14,7 +14,7 @@ internal sealed class ClientRecoveryCheck(SimulatedNode node, FaultInjector faul
 
     private const string Key = "recovery";
 
-    private static readonly string[] Faults = ["pause", "pause", "power-loss", "kill", "cut"];
+    private static readonly string[] OtherFaults = ["power-loss", "kill", "cut"];
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan AttemptTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(8);
@@ -44,6 +44,13 @@ internal sealed class ClientRecoveryCheck(SimulatedNode node, FaultInjector faul
     /// <summary>Returns the violation, or null.</summary>
     public async Task<string?> RunAsync()
     {
+        // A pause is the hardest case, because the node still accepts connections.
+        var other = OtherFaults[Random.Shared.Next(OtherFaults.Length)];
+        return await CheckAsync("pause") ?? await CheckAsync(other);
+    }
+
+    private async Task<string?> CheckAsync(string kind)
+    {
         var options = new ClientOptions(node.Spec.Http) { Timeout = AttemptTimeout, Patience = Patience };
         var clients = Calls.Keys.ToDictionary(call => call, _ => new ClusterClient(options), StringComparer.Ordinal);
         try
@@ -51,7 +58,7 @@ internal sealed class ClientRecoveryCheck(SimulatedNode node, FaultInjector faul
             if (await CallAllAsync(clients, "in a healthy cluster") is { } unhealthy)
                 return unhealthy;
 
-            var fault = new ScheduledFault(Faults[Random.Shared.Next(Faults.Length)], At: 0, For: 0, [node.Name]);
+            var fault = new ScheduledFault(kind, At: 0, For: 0, [node.Name]);
             string? problem = null;
             await faults.ApplyAsync(fault, async () => problem = await CallAllAsync(clients, $"during '{fault.Label}'"));
             await faults.HealAsync(CancellationToken.None);
