@@ -16,10 +16,11 @@ internal sealed class GroupStore
     {
         (_time, _effects, Convergence) = (time, effects, convergence);
         Reads = new GroupReads(consensus);
-        Writes = new GroupWrites(consensus, convergence, Reads, time, version);
+        var fixedNames = new FixedNames(consensus, Reads, time, () => version?.Allows(RenameMarkStateMachine.SinceClusterVersion) == true);
+        Writes = new GroupWrites(consensus, convergence, Reads, fixedNames, time, version);
         Creator = new GroupCreator(consensus, Reads, Writes, time);
         Webhooks = new GroupWebhooks(consensus, Reads, Writes);
-        Finder = new GroupFinder(Reads, time);
+        Finder = new GroupFinder(Reads, fixedNames, time);
         Addressees = new AddresseeFinder(Finder, Reads, effects);
         Names = new GroupNames(Finder, Creator, time);
     }

@@ -12,7 +12,7 @@ namespace ActorDist.Autoscale.GroupAccess;
 
 /// <summary>Sends commands to a group's register, and wakes the group's owner afterwards.</summary>
 internal sealed class GroupWrites(
-    IConsensus consensus, IConvergence convergence, GroupReads reads, TimeProvider time, ClusterVersion? version)
+    IConsensus consensus, IConvergence convergence, GroupReads reads, FixedNames names, TimeProvider time, ClusterVersion? version)
 {
     private readonly ConcurrentDictionary<(string Scope, string Key), byte> _deciding = new();
 
@@ -60,6 +60,9 @@ internal sealed class GroupWrites(
 
     public async Task<GroupAnswer> ExecuteAsync(string group, GroupCommand command, OperationOptions options)
     {
+        if (command is GroupCommand.Configure { Configuration.Name: var name } && await names.PrepareAsync(group, name) is { } error)
+            return new GroupAnswer(group, OutcomeKind.Failed, null, error);
+
         // The command carries the decision, because the state machine must give the same result on every node.
         if (command is GroupCommand.Configure configure && version?.Allows(NodeDescription.WireOfAddedFields) == true)
             command = configure with { Added = configure.Added.With(AddedField.KeepsFormerName) };

@@ -13,8 +13,10 @@ internal static class FormerNames
     private const int MaxNames = 8;
     private const int HashBytes = 8;
 
+    public static bool HasFormerNames(this GroupState group) => group.Added.Has(AddedField.FormerNames);
+
     public static bool WasNamed(this GroupState group, string name) =>
-        group.Added.Has(AddedField.FormerNames) && group.Added[AddedField.FormerNames].Span.IndexOf(Hash(name)) >= 0;
+        group.HasFormerNames() && group.Added[AddedField.FormerNames].Span.IndexOf(Hash(name)) >= 0;
 
     /// <summary>The group's added fields after a command that may rename it.</summary>
     public static AddedFields After(GroupState group, GroupCommand.Configure command)

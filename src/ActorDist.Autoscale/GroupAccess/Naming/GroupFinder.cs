@@ -7,11 +7,11 @@ namespace ActorDist.Autoscale.GroupAccess;
 /// <summary>
 /// Finds a group by name or ID. It tries the index first, and reads all candidates if that yields no unique, verified match.
 /// </summary>
-internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
+internal sealed class GroupFinder(GroupReads reads, FixedNames fixedNames, TimeProvider time)
 {
     private const int ReadsAtOnce = 32;
 
-    private readonly GroupIndex _index = new(reads, time);
+    private readonly GroupIndex _index = new(reads, fixedNames, time);
 
     /// <summary>
     /// Resolves a group from the index alone, so the cost does not grow with the number of groups. Returns null if a full search is needed.
@@ -81,8 +81,19 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
     private async Task<string?> ConfirmAsync(string[] hits, string name) =>
         hits is [var only] && await HasNameAsync(only, name) ? only : null;
 
-    private async Task<Found> SearchAsync(IEnumerable<string> groups, string called)
+    /// <summary>Leaves out the groups that are known to have another name.</summary>
+    private async Task<List<string>> CandidatesAsync(List<string> groups, string called)
     {
+        if (Guid.TryParse(called, out _))
+            return groups;
+
+        var known = await fixedNames.KnownAsync(groups);
+        return groups.FindAll(group => !known.TryGetValue(group, out var name) || string.Equals(name, called, StringComparison.Ordinal));
+    }
+
+    private async Task<Found> SearchAsync(IEnumerable<string> all, string called)
+    {
+        var groups = await CandidatesAsync([.. all], called);
         var peeked = await AllAsync(groups, async group => Named(group, await reads.PeekAsync(group), called));
         if (peeked.FindAll(one => Among([one]) is not null) is [var only] && await HasNameAsync(only.Group, only.Name))
             return new Found(only.Group);
@@ -103,7 +114,7 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
     private static NamedGroup? Named(string group, GroupState? state, string called) =>
         state is { Status: not GroupStatus.Deleting } ? new NamedGroup(group, state.Configuration.Name, state.WasNamed(called)) : null;
 
-    private async Task<NamedGroup?> ReadAsync(string group, string called) => Named(group, await reads.ReadAsync(group), called);
+    private async Task<NamedGroup?> ReadAsync(string group, string called) => Named(group, await fixedNames.ReadAsync(group), called);
 
     private Task<List<string>> ListAllAsync() => reads.ListAllAsync(ScalingGroupStateMachine.KindName);
 

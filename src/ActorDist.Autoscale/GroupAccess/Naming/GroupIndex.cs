@@ -8,7 +8,7 @@ namespace ActorDist.Autoscale.GroupAccess;
 /// This node's index from group names to IDs. Creating, configuring and removing a group raises its tenant's version, so one read
 /// shows whether the tenant's index is current. Callers confirm a hit with the group itself.
 /// </summary>
-internal sealed class GroupIndex(GroupReads reads, TimeProvider time)
+internal sealed class GroupIndex(GroupReads reads, FixedNames fixedNames, TimeProvider time)
 {
     private const int MaxTenants = 10_000;
     private const int ReadsAtOnce = 32;
@@ -73,7 +73,11 @@ internal sealed class GroupIndex(GroupReads reads, TimeProvider time)
             return known;
         }
 
-        var groups = await ReadAllAsync(TenantState.Decode(listing).Groups.Select(group => $"{tenant}/{group.Id}"));
+        var listed = TenantState.Decode(listing).Groups.Select(group => $"{tenant}/{group.Id}").ToList();
+        var unchanged = await fixedNames.KnownAsync(listed);
+        var groups = await ReadAllAsync(listed.Where(group => !unchanged.ContainsKey(group)));
+        foreach (var (group, name) in unchanged)
+            groups.Add((group, (name, GroupStatus.Active)));
         return new Names(
             version,
             time.GetTimestamp(),
@@ -87,7 +91,7 @@ internal sealed class GroupIndex(GroupReads reads, TimeProvider time)
         List<(string, (string, GroupStatus)?)> all = [];
         foreach (var some in groups.Chunk(ReadsAtOnce))
         {
-            foreach (var (key, state) in some.Zip(await Task.WhenAll(some.Select(reads.ReadAsync))))
+            foreach (var (key, state) in some.Zip(await Task.WhenAll(some.Select(fixedNames.ReadAsync))))
                 all.Add((key, state is null ? null : (state.Configuration.Name, state.Status)));
         }
 

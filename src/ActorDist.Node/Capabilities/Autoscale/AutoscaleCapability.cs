@@ -3,6 +3,7 @@ using ActorDist.Autoscale.Cloud.Palettes;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Doors.Palettes;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Tenants;
@@ -31,6 +32,7 @@ internal sealed class AutoscaleCapability(Config config) : Capability
     public override IEnumerable<IStateMachine> StateMachines =>
     [
         new EffectStateMachine(), new RequestTargetStateMachine(), new ScalingGroupStateMachine(), new TenantStateMachine(), new WebhookStateMachine(),
+        new RenameMarkStateMachine(),
     ];
 
     /// <inheritdoc/>

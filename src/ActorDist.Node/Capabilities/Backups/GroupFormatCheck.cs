@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Membership;
@@ -11,8 +12,15 @@ internal sealed class GroupFormatCheck(ActorSystem system) : IRestoreCheck
 {
     public void Check(RegisterKey key, ReadOnlyMemory<byte> content)
     {
-        if (key.Kind is ScalingGroupStateMachine.KindName && !ClusterVersion.Get(system).Allows(NodeDescription.WireOfAddedFields)
-            && GroupStateEncoding.Decode(content).HasAddedFields)
+        var version = ClusterVersion.Get(system);
+        var isTooNew = key.Kind switch
+        {
+            ScalingGroupStateMachine.KindName =>
+                !version.Allows(NodeDescription.WireOfAddedFields) && GroupStateEncoding.Decode(content).HasAddedFields,
+            RenameMarkStateMachine.KindName => !version.Allows(RenameMarkStateMachine.SinceClusterVersion),
+            _ => false,
+        };
+        if (isTooNew)
         {
             throw new BackupException(
                 $"Nothing was restored: {key} has a format that older versions cannot read. Run 'cluster finalize-upgrade' first.");
