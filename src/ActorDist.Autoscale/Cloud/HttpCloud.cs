@@ -12,6 +12,7 @@ namespace ActorDist.Autoscale.Cloud;
 public sealed class HttpCloud : ICloud, IDisposable
 {
     private const string Draining = "DRAINING";
+    private const int DefaultPort = 80;
     private const int Page = 1000;
     private const int MostPages = 8;
     private const int MostInventoryPages = 1000;
@@ -45,7 +46,7 @@ public sealed class HttpCloud : ICloud, IDisposable
 
     private sealed record ServerBody(
         string Id, string Group, string Name, string Status, string Token, DateTimeOffset Created, string Label,
-        IReadOnlyList<NodeBody>? Nodes);
+        IReadOnlyList<NodeBody>? Nodes, JsonElement Fault, string? DefaultBalancer);
 
     private sealed record ListBody(IReadOnlyList<ServerBody> Servers, string? Next);
 
@@ -167,7 +168,8 @@ public sealed class HttpCloud : ICloud, IDisposable
         {
             Group = body.Group,
             Name = body.Name,
-            Balancing = label.Balancing,
+            Fault = FaultOf(body.Fault),
+            Balancing = BalancingOf(label, body.DefaultBalancer),
             Nodes = [.. (body.Nodes ?? []).Select(node => new BalancerNode(
                 node.Balancer,
                 node.Port,
@@ -175,6 +177,22 @@ public sealed class HttpCloud : ICloud, IDisposable
                 node.Changed.ToUnixTimeMilliseconds(),
                 node.Connections))],
         };
+    }
+
+    /// <summary>Accepts a text, or an object with a message as Nova sends it.</summary>
+    private static string FaultOf(JsonElement fault) => fault.ValueKind switch
+    {
+        JsonValueKind.String => fault.ToString(),
+        JsonValueKind.Object when fault.TryGetProperty("message", out var message) => message.ToString(),
+        _ => "",
+    };
+
+    private static LoadBalancing BalancingOf(ServerLabel label, string? defaultBalancer)
+    {
+        if (label.Balancing.Balancers.Count > 0 || string.IsNullOrEmpty(defaultBalancer))
+            return label.Balancing;
+
+        return new LoadBalancing([new LoadBalancer(defaultBalancer, DefaultPort)], LoadBalancing.MinDrainingSeconds);
     }
 
     private static async Task<string> ErrorOfAsync(HttpResponseMessage reply, CancellationToken cancellation)

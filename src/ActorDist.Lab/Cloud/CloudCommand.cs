@@ -68,7 +68,7 @@ internal static class CloudCommand
         ? host
         : throw new ClusterException($"--host takes a loopback address, because the cloud has no authentication; got '{text}'.");
 
-    private static TimeSpan BuildTime(string text) =>
+    public static TimeSpan BuildTime(string text) =>
         DurationText.TryParse(text, out var time) && time >= TimeSpan.Zero && time <= CloudOptions.MaxBuildTime
             ? time
             : throw new ClusterException($"--build-time takes 0 to {DurationText.Format(CloudOptions.MaxBuildTime)}, such as 500ms; got '{text}'.");

@@ -57,12 +57,12 @@ internal sealed class CloudHost : IAsyncDisposable
         if (ledger.Fleet is not null)
             app.UseStageGuard();
         app.UseRouting();
-        new CloudRoutes(writer, new CloudFaults(), time).Map(app);
+        new CloudRoutes(writer, new CloudFaults(), new FaultEffects(ledger, time), time).Map(app);
         try
         {
             if (ledger.Fleet is { } fleet)
             {
-                host._balancer = LoadBalancerHost.Create(options.Servers!.BalancerPort, fleet.Backends);
+                host._balancer = LoadBalancerHost.Create(options.Servers!.BalancerPort, fleet.Backends, fleet.Health);
                 await host._balancer.StartAsync(cancellation);
                 await ledger.RebootAsync(cancellation);
             }

@@ -83,7 +83,8 @@ internal sealed partial class CloudLedger
     /// <summary>Lists a load balancer's nodes, including those that an operator added.</summary>
     public CloudReply Nodes(string balancer) => new(StatusCodes.Status200OK, new { nodes = NodesWhere("balancer = $a", balancer) });
 
-    private CloudServer WithNodes(CloudServer server) => server with { Nodes = NodesWhere("number = $a AND number > 0", NumberOf(server.Id)) };
+    public CloudServer WithNodes(CloudServer server) =>
+        server with { Nodes = NodesWhere("number = $a AND number > 0", NumberOf(server.Id)) };
 
     /// <summary>A group's nodes by server. The query visits every server that the group ever had, so it runs only if nodes exist.</summary>
     private ILookup<string, CloudNode> NodesOf(string group) =>

@@ -19,6 +19,16 @@ internal sealed partial class CloudLedger
     /// <summary>Starts and kills processes to match the committed servers.</summary>
     public Task MatchProcessesAsync() => Fleet?.MatchAsync(Existing()) ?? Task.CompletedTask;
 
+    /// <summary>Logs the servers that have failed since the last call, so that an audit expects their replacements.</summary>
+    public void RecordFailedProcesses()
+    {
+        foreach (var id in Fleet?.TakeFailures() ?? [])
+        {
+            if (Find(id) is { Fault: { } reason } server)
+                RecordFault(server.Group, id, reason);
+        }
+    }
+
     /// <summary>Runs before the commit, so that no listing shows a draining node that still gets requests.</summary>
     private void Reroute() => Fleet?.Backends.Enable(NodesWhere("condition = $a", Enabled));
 

@@ -7,10 +7,8 @@ using Microsoft.AspNetCore.Http;
 namespace ActorDist.Lab.Cloud;
 
 /// <summary>The cloud's HTTP routes. Invalid requests get 400 and change nothing.</summary>
-internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeProvider time)
+internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, FaultEffects effects, TimeProvider time)
 {
-    private sealed record CreateBody(string Group, string Name, string Token, long Epoch, string Label, string Launch);
-
     private sealed record FenceBody(string Group, long Epoch);
 
     private sealed record StatusBody(string Status);
@@ -29,7 +27,7 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
         app.MapGet("/v1/servers/{id}", context => ExecuteAsync(context, ledger =>
             Query(context, "group") is { Length: > 0 } group ? ledger.Show(Id(context), group) : ledger.Show(Id(context))));
         app.MapDelete("/v1/servers/{id}", context =>
-            FencedAsync(context, "delete", (ledger, group, epoch, trouble) => ledger.Delete(group, Id(context), epoch, trouble)));
+            FencedAsync(context, "delete", (_, group, epoch, trouble) => effects.Delete(group, Id(context), epoch, trouble)));
         app.MapPost("/v1/servers/{id}/disown", context =>
             FencedAsync(context, "disown", (ledger, group, epoch, _) => ledger.Disown(group, Id(context), epoch)));
         app.MapPost("/v1/servers/{id}/adopt", context =>
@@ -42,6 +40,8 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
         app.MapPut("/v1/fence", FenceAsync);
         app.MapGet("/v1/ledger", ReadAsync);
         app.MapGet("/v1/totals", context => ExecuteAsync(context, ledger => ledger.Totals(Volatile.Read(ref _calls))));
+        app.MapGet("/v1/operator/servers", context => ExecuteAsync(context, ledger => ledger.Inventory(marker: "", CloudLimits.Page)));
+        app.MapPost("/v1/operator/finish-builds", context => ExecuteAsync(context, ledger => ledger.FinishBuilds()));
         app.MapDelete("/v1/operator/servers/{id}", context => ExecuteAsync(context, ledger => ledger.DeleteByOperator(Id(context))));
         app.MapPut("/v1/operator/servers/{id}/status", SetStatusAsync);
         app.MapPut("/v1/operator/load-balancers/{balancer}/nodes/{id}", PutNodeByOperatorAsync);
@@ -58,13 +58,12 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
 
     private async Task CreateAsync(HttpContext context)
     {
-        if (await BodyAsync<CreateBody>(context) is { } body
+        if (await BodyAsync<NewServer>(context) is { } body
             && await InOrderAsync(context, Text("group", body.Group) ?? Text("name", body.Name) ?? Text("token", body.Token) ?? Text("label", body.Label)
                 ?? Epoch(body.Epoch)
                 ?? (body.Launch.Length > CloudLimits.Launch ? $"launch has {body.Launch.Length} characters; the limit is {CloudLimits.Launch}." : null)))
         {
-            await DoAsync(context, "create", body.Group, (ledger, trouble) =>
-                ledger.Create(body.Group, body.Name, body.Token, body.Epoch, body.Label, body.Launch, trouble));
+            await DoAsync(context, "create", body.Group, (_, trouble) => effects.Create(body, trouble));
         }
     }
 
@@ -81,8 +80,8 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
         var (group, limit) = (Query(context, "group"), Number(context, "limit", CloudLimits.Page));
         if (await InOrderAsync(context, Text("group", group) ?? Range("limit", limit, 1, CloudLimits.Page)))
         {
-            await DoAsync(context, "list", group, (ledger, trouble) =>
-                ledger.List(group, context.Request.Query["marker"], Math.Min((int)limit!, trouble.Page ?? CloudLimits.Page)));
+            await DoAsync(context, "list", group, (_, trouble) =>
+                effects.List(group, context.Request.Query["marker"], (int)limit!, trouble));
         }
     }
 
@@ -145,7 +144,7 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
     {
         if (await BodyAsync<StatusBody>(context) is { } body && await InOrderAsync(context, Text("status", body.Status)))
         {
-            await ExecuteAsync(context, ledger => ledger.SetStatus(Id(context), body.Status));
+            await ExecuteAsync(context, _ => effects.SetStatus(Id(context), body.Status));
         }
     }
 

@@ -49,6 +49,7 @@ internal sealed class LedgerWriter : IAsyncDisposable
             while (await _calls.Reader.WaitToReadAsync())
             {
                 _ledger.Begin();
+                _ledger.RecordFailedProcesses();
                 while (batch.Count < CloudLimits.Batch && _calls.Reader.TryRead(out var call))
                 {
                     batch.Add((call, call.Work(_ledger)));

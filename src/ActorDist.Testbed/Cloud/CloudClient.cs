@@ -76,6 +76,19 @@ internal sealed class CloudClient(Uri address)
         return servers;
     }
 
+    /// <summary>The first 1,000 servers of all groups. Injected faults do not affect this call.</summary>
+    /// <exception cref="HttpRequestException">It did not answer.</exception>
+    public async Task<IReadOnlyList<CloudServer>> AllServersAsync(CancellationToken cancellation) =>
+        (await Http.GetFromJsonAsync<ListBody>(new Uri(address, "v1/operator/servers"), Format, cancellation))!.Servers;
+
+    /// <summary>Ends the builds that the fault "stuck" has stalled.</summary>
+    /// <exception cref="HttpRequestException">It did not answer.</exception>
+    public async Task FinishBuildsAsync(CancellationToken cancellation)
+    {
+        using var reply = await Http.PostAsync(new Uri(address, "v1/operator/finish-builds"), content: null, cancellation);
+        reply.EnsureSuccessStatusCode();
+    }
+
     /// <summary>Deletes a server as a cloud operator would, without telling the autoscaler.</summary>
     /// <exception cref="HttpRequestException">It did not answer, or has no such server.</exception>
     public async Task DeleteByOperatorAsync(string server, CancellationToken cancellation)

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorDist.Testbed.Cloud;
 
 /// <summary>A server as the cloud lists it.</summary>
@@ -14,6 +16,22 @@ internal sealed record CloudServer(
 {
     /// <summary>Its nodes at load balancers.</summary>
     public IReadOnlyList<CloudNode> Nodes { get; init; } = [];
+
+    /// <summary>Why a real server has failed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Fault { get; init; }
+
+    /// <summary>A real server's process.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Pid { get; init; }
+
+    /// <summary>The web requests that a real server has answered since its process started.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Requests { get; init; }
+
+    /// <summary>The load balancer that a real server should join, because it has no launch configuration.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? DefaultBalancer { get; init; }
 }
 
 /// <summary>A backend of a load balancer.</summary>

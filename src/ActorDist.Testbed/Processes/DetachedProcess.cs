@@ -24,9 +24,11 @@ internal static class DetachedProcess
             ? [executable, .. arguments]
             : ["/bin/sh", "-c", Launcher, "sh", outputFile, executable, .. arguments];
         var start = new ProcessStartInfo(words[0], words[1..]) { UseShellExecute = false };
-
-        // A .NET executable searches only the default locations for the runtime, so point it to the one in use.
-        start.Environment.TryAdd("DOTNET_ROOT", Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../..")));
+        UseOwnRuntime(start);
         return OperatingSystem.IsWindows() ? LoggedProcess.Start(start, outputFile).Process : Process.Start(start)!;
     }
+
+    /// <summary>A .NET executable searches only the default locations for the runtime, so this points it to the one in use.</summary>
+    public static void UseOwnRuntime(ProcessStartInfo start) =>
+        start.Environment.TryAdd("DOTNET_ROOT", Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../..")));
 }

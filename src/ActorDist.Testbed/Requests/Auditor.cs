@@ -112,21 +112,26 @@ internal sealed class Auditor
 
     private async Task ReadCloudAsync(string group, NodeClient node, CloudClient cloud, CancellationToken cancellation)
     {
-        var (created, deleted, isConverged, stalled) = (0, 0, false, Stopwatch.StartNew());
+        var ledger = new LedgerTally(0, 0);
+        var isConverged = false;
+        var stalled = Stopwatch.StartNew();
         while (_seen.TryGetValue(group, out var seen) && stalled.Elapsed < FinalTimeout)
         {
-            var ledger = await cloud.LedgerAsync(seen.Key, cancellation);
-            var before = created - deleted;
-            (created, deleted) = (ledger.Count(entry => entry.Action is "created"), ledger.Count(entry => entry.Action is "deleted"));
-            isConverged = seen.State.ActiveCapacity == seen.State.DesiredCapacity;
-            if (isConverged && created - deleted == seen.State.DesiredCapacity)
+            var before = ledger.Existing;
+            ledger = LedgerTally.Of(await cloud.LedgerAsync(seen.Key, cancellation));
+            var desired = seen.State.DesiredCapacity;
+            var inactive = desired - seen.State.ActiveCapacity;
+            isConverged = inactive == 0 && seen.State.Status is "ACTIVE";
+
+            // Do not wait for a server that the cloud has spoiled. A stuck build times out only after an hour.
+            if (ledger.Matches(desired) && inactive >= 0 && inactive <= ledger.SpoiledExisting)
                 break;
-            if (created > before && deleted == 0 && created < seen.State.DesiredCapacity)
+            if (ledger.Created > before && ledger.Deleted == 0 && ledger.Created < desired)
                 stalled.Restart();
             await Task.Delay(Interval, cancellation);
             await ReadAsync(group, () => node, FinalTimeout, cancellation);
         }
 
-        Audit.CloudShows(group, created, deleted, isConverged);
+        Audit.CloudShows(group, ledger, isConverged);
     }
 }

@@ -161,7 +161,8 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
         _acknowledged[request.RequestId] = new Acknowledgement(reply.Owner ?? "", sentAt, clock.Elapsed);
     }
 
-    private NodeClient NextTarget()
+    /// <summary>The next node in turn.</summary>
+    public NodeClient NextTarget()
     {
         var targets = _targets;
         return targets[(int)((uint)Interlocked.Increment(ref _turn) % targets.Length)];

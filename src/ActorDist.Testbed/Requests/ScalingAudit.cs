@@ -1,4 +1,5 @@
 using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Cloud;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 
@@ -95,21 +96,23 @@ internal sealed class ScalingAudit
 
     /// <summary>Checks the cloud's ledger of a group after the group's last read.</summary>
     /// <param name="groupId">The group.</param>
-    /// <param name="created">Servers that the cloud created.</param>
-    /// <param name="deleted">Servers that the cloud deleted.</param>
+    /// <param name="ledger">What the cloud did.</param>
     /// <param name="isConverged">Whether the group reports that it has its servers.</param>
-    public void CloudShows(string groupId, int created, int deleted, bool isConverged)
+    public void CloudShows(string groupId, LedgerTally ledger, bool isConverged)
     {
         lock (_gate)
         {
             var group = GroupOf(groupId);
-            group.Servers = created - deleted;
-            var shown = $"The cloud created {created} and deleted {deleted} servers of {groupId}";
-            if (created > group.Added || deleted > group.Removed)
+            group.Servers = ledger.Existing;
+            var shown = $"The cloud created {ledger.Created} and deleted {ledger.Deleted} servers of {groupId}";
+            if (ledger.Spoiled > 0)
+                shown += $" (its own faults hit {ledger.Spoiled})";
+
+            if (ledger.Created > group.Added + ledger.Spoiled || ledger.Deleted > group.Removed + ledger.Spoiled)
                 _violation ??= ("ledger", $"{shown}, but clients asked to add {group.Added} and remove {group.Removed}.");
-            else if (group.Servers != group.Size && isConverged)
+            else if (!ledger.Matches(group.Size) && isConverged)
                 _violation ??= ("ledger", $"{shown}, but the group reports {group.Size} active servers.");
-            else if (group.Servers != group.Size)
+            else if (!ledger.Matches(group.Size))
                 _gap ??= $"{shown}, and did not reach the group's size of {group.Size} in time.";
         }
     }

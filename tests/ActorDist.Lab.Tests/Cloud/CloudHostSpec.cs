@@ -134,6 +134,8 @@ public sealed class CloudHostSpec : IAsyncLifetime
     [Theory]
     [InlineData("twice", "create", "srv-000002")]
     [InlineData("listed-late", "create", "srv-000001")]
+    [InlineData("stuck", "create", "srv-000001")]
+    [InlineData("build-error", "create", "srv-000001")]
     [InlineData("half-deleted", "delete", "srv-000001")]
     [InlineData("refused", "delete", "srv-000001")]
     public async Task Should_record_the_server_that_a_fault_hit(string kind, string operation, string server)

@@ -71,6 +71,26 @@ public sealed class RealServersSpec : IAsyncDisposable
 
     [Fact]
     [FullTier]
+    public async Task A_hung_server_is_killed_and_reported_with_the_reason()
+    {
+        await StartAsync(limit: 2);
+        var id = await ServeAsync("t1");
+        var hanging = ProcessIdentity.Of(Assert.Single(await ProcessesAsync()))!.Value;
+        await ServeAsync("t2");
+
+        hanging.Send(Signal.Stop);
+
+        await Eventually.HoldsAsync(() => !hanging.IsAlive);
+        var answering = Assert.Single(await AnsweringAsync());
+        await Eventually.HoldsAsync(async () => await ServersAsync() is [{ Status: "ERROR" }, { Status: "ACTIVE", Requests: 4 }]);
+        var servers = await ServersAsync();
+        Assert.Contains("health checks", servers[0].Fault, StringComparison.Ordinal);
+        Assert.Equal(answering, servers[1].Pid);
+        Assert.Equal(id, Assert.Single(await Cloud.Client.LedgerAsync("g", Cancellation), entry => entry.Action is "faulted").Server);
+    }
+
+    [Fact]
+    [FullTier]
     public async Task Should_keep_the_limit_across_groups_and_disowned_servers()
     {
         await StartAsync(limit: 1);

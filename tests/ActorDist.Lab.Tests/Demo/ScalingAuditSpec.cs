@@ -1,4 +1,5 @@
 using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Requests;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
@@ -85,9 +86,30 @@ public sealed class ScalingAuditSpec
     {
         Send(3);
         await ReadAsync(3);
-        _audit.CloudShows(Web, created, deleted, isConverged);
+        _audit.CloudShows(Web, new LedgerTally(created, deleted), isConverged);
 
         Assert.Equal(expected, Verdict);
+    }
+
+    [Theory]
+    [InlineData("created a, build-error a, deleted a, created b", Verdict.Held)]
+    [InlineData("created a, created b, twice b, deleted a", Verdict.Held)]
+    [InlineData("created a, created b, twice b, refused a", Verdict.Held)]
+    [InlineData("created a, created b, twice b", Verdict.Violated)]
+    [InlineData("created a, build-error a, deleted a", Verdict.Violated)]
+    [InlineData("created a, build-error a, refused a, deleted a, created b, deleted b, created c", Verdict.Violated)]
+    public async Task A_server_that_the_cloud_spoiled_explains_exactly_one_replacement(string events, Verdict expected)
+    {
+        Send(1);
+        await ReadAsync(1);
+        var ledger = events.Split(", ").Select(each => each.Split(' ')).Select(words => Entry(words[0], words[1]));
+
+        _audit.CloudShows(Web, LedgerTally.Of([.. ledger]), isConverged: true);
+
+        Assert.Equal(expected, Verdict);
+
+        static LedgerEntry Entry(string kind, string server) =>
+            new(0, default, kind is "created" or "deleted" ? kind : "faulted", server, Web, "", Epoch: 1, Detail: kind);
     }
 
     [Theory]

@@ -18,9 +18,9 @@ internal sealed class CloudCommands : CommandHandlerActor
         Process("status", _ => Answer(console.TotalsAsync(), totals =>
             [$"{totals["servers"]} servers | {totals["created"]} ever created | {totals["groups"]} groups | {totals["refused"]} calls of replaced owners refused"],
             CloudTables.Totals));
-        Process("servers", (_, arguments) => Answer(GroupedAsync(arguments, group => console.ServersAsync(group!)), servers => Rows(
-            servers, "servers", "no servers", server =>
-                RowText.Of($"{server["id"]} | {server["status"]} | {server["name"]} | {server["created"]} | epoch {server["epoch"]}")),
+        Process("servers", (_, arguments) => Answer(
+            GroupedAsync(arguments, group => console.ServersAsync(group!)),
+            servers => Rows(servers, "servers", "no servers", ServerRow),
             CloudTables.Servers));
         Process("ledger", (command, arguments) =>
         {
@@ -35,6 +35,14 @@ internal sealed class CloudCommands : CommandHandlerActor
         });
         Process("faults", _ => Answer(console.FaultsAsync(), FaultRows));
         Process("heal", _ => Answer(console.HealAsync(), FaultRows));
+    }
+
+    private static string ServerRow(JsonNode server)
+    {
+        var row = RowText.Of($"{server["id"]} | {server["status"]} | {server["name"]} | {server["created"]} | epoch {server["epoch"]}");
+        if (server["pid"] is { } pid)
+            row += RowText.Of($" | pid {pid} | {server["requests"]} requests");
+        return row;
     }
 
     private static JsonObject With(JsonObject fault, string? group)

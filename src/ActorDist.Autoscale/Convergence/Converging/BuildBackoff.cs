@@ -1,15 +1,17 @@
 using ActorDist.Autoscale.Cloud;
+using ActorDist.Autoscale.Convergence.Planning;
 
 namespace ActorDist.Autoscale.Convergence.Converging;
 
 /// <summary>
 /// Slows creations down while the cloud accepts them but the builds fail. After a failure, servers are created one at a time with a
-/// doubling delay, until a build succeeds or the launch configuration changes.
+/// doubling delay, until a build succeeds or the launch configuration changes. The deaths in a crash loop count as failed builds.
 /// </summary>
 internal sealed class BuildBackoff(ConvergerLimits limits)
 {
     private const int LongestDelayInRetries = 6;
     private readonly HashSet<string> _building = new(StringComparer.Ordinal);
+    private EarlyDeaths _deaths = new();
     private long _launchVersion;
     private long _sinceMs;
     private int _failedAttempts;
@@ -17,32 +19,56 @@ internal sealed class BuildBackoff(ConvergerLimits limits)
     private string _fault = "";
 
     /// <summary>A single failed attempt is ordinary, and does not put the group into the error state.</summary>
-    public IEnumerable<string> Errors => _failedAttempts > 1 ? [$"Servers fail to build: {_fault}"] : [];
+    public IReadOnlyList<string> Errors
+    {
+        get
+        {
+            if (_deaths.IsCrashLoop)
+                return [$"Servers fail after starting: {_fault}"];
+            return _failedAttempts > 1 ? [$"Servers fail to build: {_fault}"] : [];
+        }
+    }
 
     public void Created(string token, long nowMs)
     {
         _building.Add(token);
-        (_sinceMs, _hasRetried) = (nowMs, true);
+        _sinceMs = nowMs;
+        _hasRetried = true;
     }
 
     /// <summary>Updates the backoff from the build results in a listing.</summary>
     /// <param name="servers">The group's servers.</param>
     /// <param name="unlisted">The tokens of created servers that are not among them yet.</param>
-    /// <param name="launchVersion">The current launch configuration.</param>
+    /// <param name="goal">The group's desired state.</param>
     /// <param name="nowMs">This node's time.</param>
-    public void Observe(IReadOnlyList<CloudServer> servers, IReadOnlySet<string> unlisted, long launchVersion, long nowMs)
+    public void Observe(IReadOnlyList<CloudServer> servers, IReadOnlySet<string> unlisted, ConvergenceGoal goal, long nowMs)
     {
-        var built = servers.Where(server => _building.Contains(server.Token) && server.LaunchVersion == launchVersion).ToList();
-        if (launchVersion != _launchVersion || built.Exists(server => server.Status is ServerStatus.Active))
-            Reset();
-        _launchVersion = launchVersion;
+        if (goal.LaunchVersion != _launchVersion)
+        {
+            _launchVersion = goal.LaunchVersion;
+            _failedAttempts = 0;
+            _deaths = new EarlyDeaths();
+        }
+
+        var built = servers.Where(server => _building.Contains(server.Token) && server.LaunchVersion == _launchVersion).ToList();
+        foreach (var server in built.Where(server => server.Status is ServerStatus.Active))
+        {
+            _failedAttempts = 0;
+            _deaths.Started(server, nowMs);
+        }
+
         if (built.Find(server => server.Status is ServerStatus.Error) is { } failed)
         {
             // The builds of one attempt may fail in different rounds.
-            _failedAttempts += _hasRetried || _failedAttempts == 0 ? 1 : 0;
-            (_sinceMs, _hasRetried) = (nowMs, false);
-            _fault = failed.Fault.Length > 0 ? failed.Fault : "the cloud gives no reason";
+            if (_hasRetried || _failedAttempts == 0)
+                _failedAttempts++;
+            _hasRetried = false;
+            RecordFailure(failed, nowMs);
         }
+
+        var wanted = servers.Where(server => !goal.Victims.Contains(server.Id));
+        if (_deaths.Observe(wanted, nowMs) is { } dead)
+            RecordFailure(dead, nowMs);
 
         _building.IntersectWith(unlisted);
         _building.UnionWith(servers.Where(server => server.Status is ServerStatus.Build).Select(server => server.Token));
@@ -50,10 +76,26 @@ internal sealed class BuildBackoff(ConvergerLimits limits)
 
     public int MaxCreates(long nowMs)
     {
-        var delayMs = Math.Min(
-            limits.Poll.TotalMilliseconds * Math.Pow(2, _failedAttempts), limits.LastRetry.TotalMilliseconds * LongestDelayInRetries);
-        return _failedAttempts == 0 ? limits.Plan.MaxCreates : Math.Abs(nowMs - _sinceMs) >= delayMs ? 1 : 0;
+        var failures = _failedAttempts;
+        if (_deaths.IsCrashLoop)
+            failures += _deaths.Generations;
+        if (failures == 0)
+            return limits.Plan.MaxCreates;
+
+        var longestMs = limits.LastRetry.TotalMilliseconds * LongestDelayInRetries;
+        var delayMs = Math.Min(limits.Poll.TotalMilliseconds * Math.Pow(2, failures), longestMs);
+        return Math.Abs(nowMs - _sinceMs) >= delayMs ? 1 : 0;
     }
 
-    public void Reset() => _failedAttempts = 0;
+    public void Converged()
+    {
+        _failedAttempts = 0;
+        _deaths.Converged();
+    }
+
+    private void RecordFailure(CloudServer server, long nowMs)
+    {
+        _sinceMs = nowMs;
+        _fault = server.Fault.Length > 0 ? server.Fault : "the cloud gives no reason";
+    }
 }

@@ -229,14 +229,15 @@ public sealed class Converger(ConvergerLimits limits)
     private IReadOnlyList<ConvergerOutput> Carry(bool wereVictimsRecorded)
     {
         var gap = _stuck.AddTo(_recent.Compare(_servers, _nowMs), _localMs);
-        _builds.Observe(_servers, gap.Created, _goal!.LaunchVersion, _localMs);
-        var plan = Planner.Plan(_goal, _servers, _spent, _nowMs, limits.Plan with { MaxCreates = _builds.MaxCreates(_localMs) }, gap);
+        _builds.Observe(_servers, gap.Created, _goal!, _localMs);
+        var plan = Planner.Plan(_goal!, _servers, _spent, _nowMs, limits.Plan with { MaxCreates = _builds.MaxCreates(_localMs) }, gap);
         _stuck.KeepOnly(plan.Unsettled);
         if (plan.IsConverged)
         {
-            _builds.Reset();
-            var isOutdated = _goal.IsDirty || _goal.HasErrors || _goal.Servers.Count > _servers.Count;
-            return isOutdated || IsNews([]) ? Settle([], isConverged: true, TimeSpan.Zero) : Rest();
+            // A crash loop stays reported while its latest servers happen to run. Reconciliation wakes a group that has errors.
+            _builds.Converged();
+            var isOutdated = _goal!.IsDirty || _goal.HasErrors || _goal.Servers.Count > _servers.Count;
+            return isOutdated || IsNews(_builds.Errors) ? Settle(_builds.Errors, isConverged: true, TimeSpan.Zero) : Rest();
         }
 
         if (!_goal!.IsDirty)
@@ -432,9 +433,20 @@ public sealed class Converger(ConvergerLimits limits)
         .. ofRound,
         .. _builds.Errors,
         .. _stuck.Errors,
+        .. _servers.Where(HasJustFailed).Select(server => $"{server.Id} failed: {server.Fault}"),
         .. _servers.Where(server => server.IsUnreachable)
             .Select(server => $"The state of server {server.Id} is unknown, so it is not replaced: {server.Fault}"),
     ];
+
+    /// <summary>Whether the group still counts a failed server as active. Reporting that once puts the reason into its history.</summary>
+    private bool HasJustFailed(CloudServer server)
+    {
+        if (server is not { Status: ServerStatus.Error, Fault.Length: > 0, IsUnreachable: false })
+            return false;
+
+        var recorded = _goal!.Servers.FirstOrDefault(each => string.Equals(each.Id, server.Id, StringComparison.Ordinal));
+        return recorded?.Status is ServerStatus.Active;
+    }
 
     private bool IsNews(IReadOnlyList<string> errors) => !string.Equals(_reported, ReportOf(errors), StringComparison.Ordinal);
 

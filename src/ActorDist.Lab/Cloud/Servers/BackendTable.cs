@@ -6,8 +6,8 @@ namespace ActorDist.Lab.Cloud.Servers;
 /// Chooses a server for each web request and counts the open requests. One lock covers both, so a draining node that reports no
 /// connections never gets another.
 /// </summary>
-/// <param name="portOf">The port of a server, or null if it does not listen.</param>
-internal sealed class BackendTable(Func<string, int?> portOf)
+/// <param name="find">Returns a server, or null if it is not active.</param>
+internal sealed class BackendTable(Func<string, ServerProcess?> find)
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<(string Balancer, string Server), int> _open = [];
@@ -23,25 +23,17 @@ internal sealed class BackendTable(Func<string, int?> portOf)
         }
     }
 
-    /// <summary>Opens a request on the next listening server, round robin. Returns null if there is none.</summary>
-    public (CloudNode Node, int Port)? Open(string balancer)
+    /// <summary>
+    /// Opens a request on the next active server, round robin. One that missed its health check is the last resort. Returns null if there
+    /// is none.
+    /// </summary>
+    public (CloudNode Node, ServerProcess Server)? Open(string balancer)
     {
         lock (_gate)
         {
             if (!_enabled.TryGetValue(balancer, out var turns))
                 return null;
-            for (var tried = 0; tried < turns.Count; tried++)
-            {
-                var node = turns.Dequeue();
-                turns.Enqueue(node);
-                if (portOf(node.Server) is { } port)
-                {
-                    _open[(node.Balancer, node.Server)] = Connections(node) + 1;
-                    return (node, port);
-                }
-            }
-
-            return null;
+            return OpenNext(turns, server => server.IsResponsive) ?? OpenNext(turns, _ => true);
         }
     }
 
@@ -58,5 +50,21 @@ internal sealed class BackendTable(Func<string, int?> portOf)
     {
         lock (_gate)
             return _open.GetValueOrDefault((node.Balancer, node.Server));
+    }
+
+    private (CloudNode Node, ServerProcess Server)? OpenNext(Queue<CloudNode> turns, Func<ServerProcess, bool> isEligible)
+    {
+        for (var tried = 0; tried < turns.Count; tried++)
+        {
+            var node = turns.Dequeue();
+            turns.Enqueue(node);
+            if (find(node.Server) is { } server && isEligible(server))
+            {
+                _open[(node.Balancer, node.Server)] = Connections(node) + 1;
+                return (node, server);
+            }
+        }
+
+        return null;
     }
 }

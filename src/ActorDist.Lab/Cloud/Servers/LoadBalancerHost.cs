@@ -4,7 +4,9 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using Yarp.ReverseProxy.Configuration;
 using Yarp.ReverseProxy.Forwarder;
+using Yarp.ReverseProxy.Health;
 
 namespace ActorDist.Lab.Cloud.Servers;
 
@@ -16,15 +18,20 @@ internal static class LoadBalancerHost
 
     private const string Domain = ".localhost";
 
-    public static WebApplication Create(int port, BackendTable backends)
+    public static WebApplication Create(int port, BackendTable backends, ServerHealthChecks health)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ApplicationName = "actordist-balancer" });
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port));
         builder.Services.AddRoutingCore();
-        builder.Services.AddHttpForwarder();
+        builder.Services.AddReverseProxy();
+        builder.Services.AddSingleton<IProxyConfigProvider>(health.Configuration);
+        builder.Services.AddSingleton<IActiveHealthCheckPolicy>(health);
         builder.Services.AddSingleton(_ =>
             new HttpMessageInvoker(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, UseCookies = false }));
         var app = builder.Build();
+
+        // This starts the health checks. YARP gets no routes, because draining requires the backend table to choose the server.
+        app.MapReverseProxy();
         app.Run(http => ForwardAsync(http, backends));
         return app;
     }
@@ -45,15 +52,20 @@ internal static class LoadBalancerHost
         if (backends.Open(balancer) is not { } backend)
         {
             await RejectAsync(http, StatusCodes.Status503ServiceUnavailable, $"Load balancer '{balancer}' has no active server. "
-                + "Name it in args.loadBalancers of a group's launch configuration, and then add servers.");
+                + "See whether servers are building or failing with: pbm autoscale groups\n"
+                + $"A group's servers join the load balancers in args.loadBalancers, or '{DefaultId}' if it has no launch configuration.");
             return;
         }
 
         try
         {
-            await http.RequestServices.GetRequiredService<IHttpForwarder>().SendAsync(
-                http, $"http://{NodeSpec.Loopback}:{backend.Port}/", http.RequestServices.GetRequiredService<HttpMessageInvoker>(),
-                ForwarderRequestConfig.Empty, OriginalHost.Instance, http.RequestAborted);
+            var forwarder = http.RequestServices.GetRequiredService<IHttpForwarder>();
+            var client = http.RequestServices.GetRequiredService<HttpMessageInvoker>();
+            var address = $"http://{NodeSpec.Loopback}:{backend.Server.Port}/";
+            var error = await forwarder.SendAsync(
+                http, address, client, ForwarderRequestConfig.Empty, OriginalHost.Instance, http.RequestAborted);
+            if (error == ForwarderError.None || http.Response.HasStarted)
+                backend.Server.CountRequest();
         }
         finally
         {

@@ -1,7 +1,6 @@
 using System.CommandLine.Parsing;
 using System.Diagnostics;
 using System.Globalization;
-using System.Runtime.InteropServices;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Cloud.Servers;
@@ -63,7 +62,10 @@ internal sealed class ServerProgram(string executable, string[] arguments, strin
             WorkingDirectory = directory,
             Environment = { [IdVariable] = id, ["PORT"] = number, ["ASPNETCORE_URLS"] = $"http://{NodeSpec.Loopback}:{number}" },
         };
-        start.Environment.TryAdd("DOTNET_ROOT", Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../..")));
+
+        // "dotnet run" overwrites ASPNETCORE_URLS from launchSettings.json. WebApplication prefers this variable.
+        start.Environment["DOTNET_URLS"] = start.Environment["ASPNETCORE_URLS"];
+        DetachedProcess.UseOwnRuntime(start);
         return Tool.Start(start);
     }
 

@@ -51,7 +51,7 @@ internal sealed record ServerLife(string Id, double Created)
         "detached" => this with { Detached = at },
         "deleted" => this with { Deleted = at },
         "disowned" => this with { Disowned = at },
-        "faulted" => this with { Faults = [.. Faults, at] },
+        "faulted" when LedgerTally.ExplainsSurplus(entry) => this with { Faults = [.. Faults, at] },
         _ => this,
     };
 }
