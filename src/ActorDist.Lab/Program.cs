@@ -24,5 +24,5 @@ Installation.Current.Home = ClusterCommand.TypedHome(parsed);
 CompilerSettings.Export(args);
 
 // Ctrl+C: a command ends the processes that it started before it returns.
-var exitCode = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(60) });
+var exitCode = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(90) });
 return parsed.Errors.Count > 0 ? CommandAction.BadUsage : exitCode;

@@ -73,6 +73,10 @@ internal sealed class DemoTimeline
             Demo.Verdict.Violated => "red",
             _ => "yellow",
         };
+
+        // Scripts look for the verdict at the start of the last line, so it must not wrap.
+        if (_console is { Profile.Out.IsTerminal: false })
+            _console.Profile.Width = PlainWidth + (reason?.Length ?? 0);
         _console?.MarkupLine(
             $"[bold {color}]{verdict.ToString().ToLowerInvariant()}[/]{(reason is null ? "" : ": " + reason.EscapeMarkup())}");
     }

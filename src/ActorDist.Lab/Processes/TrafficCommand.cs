@@ -75,9 +75,10 @@ internal static class TrafficCommand
             Console.WriteLine("second  sent  done  waiting  retries  p50 ms  max ms  checked  lost  twice");
         var (now, audit) = (status.Samples[^1], status.Audit);
         var notes = faults.Select(fault => $"  <- {string.Join(' ', fault.Nodes.Prepend(fault.Action))}");
-        var isFull = now.Waiting + audit.Acknowledged - audit.Checked > TrafficGroups.MaxGroups * 0.9 && now.Sent < status.Rate;
+        if (now.Skipped > 0)
+            notes = notes.Append($"  ({now.Skipped} skipped: too many open requests)");
         Console.WriteLine($"{row,6}{now.Sent,6}{now.Acknowledged,6}{now.Waiting,9}{now.Retries,9}{Ms(now.MedianMs),8}{Ms(now.MaxMs),8}"
-            + $"{audit.Checked,9}{audit.Lost,6}{audit.Repeated,7}{string.Concat(notes)}{(isFull ? "  (too many open requests)" : "")}");
+            + $"{audit.Checked,9}{audit.Lost,6}{audit.Repeated,7}{string.Concat(notes)}");
 
         static string Ms(double? latency) => latency?.ToString("0") ?? "-";
     }

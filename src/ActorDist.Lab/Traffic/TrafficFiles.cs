@@ -6,7 +6,7 @@ namespace ActorDist.Lab.Traffic;
 internal static class TrafficFiles
 {
     private const string StatusFile = "traffic.json";
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(70);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(90);
 
     /// <summary>The current or last run. Null if there was none.</summary>
     public static TrafficStatus? Read(ClusterHome home)
@@ -28,7 +28,7 @@ internal static class TrafficFiles
             AtomicFile.WriteAllText(StopFile(home), "");
         return await Polling.UntilAsync(_ => Task.FromResult(HasEnded()), StopTimeout, TimeSpan.FromMilliseconds(200), cancellation);
 
-        bool HasEnded() => Read(home) is null or { State: "ended" };
+        bool HasEnded() => !IsClaimed(home);
     }
 
     /// <summary>Excludes other runs until disposed.</summary>
@@ -62,7 +62,7 @@ internal static class TrafficFiles
         }
         catch (IOException e)
         {
-            return e is not FileNotFoundException;
+            return e is not (FileNotFoundException or DirectoryNotFoundException);
         }
     }
 

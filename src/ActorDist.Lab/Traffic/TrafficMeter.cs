@@ -17,7 +17,7 @@ internal sealed class TrafficMeter
     private readonly Queue<TrafficRequest> _others = new();
     private readonly Queue<TrafficSample> _samples = new();
     private readonly List<double> _latencies = [];
-    private int _sent, _retries;
+    private int _sent, _retries, _queued, _skipped;
     private int _acknowledged, _checked, _lost, _repeated, _added, _removed;
 
     public void Sent(ScalingRequest request, DateTimeOffset now)
@@ -27,6 +27,19 @@ internal sealed class TrafficMeter
             _sent++;
             _open[request.RequestId] = new TrafficRequest(request.RequestId, request.GroupId, request.Change, now, null, null, []);
         }
+    }
+
+    /// <summary>Sets the number of requests that are due, but wait for an idle group.</summary>
+    public void Queued(int requests)
+    {
+        lock (_gate)
+            _queued = requests;
+    }
+
+    public void Skipped()
+    {
+        lock (_gate)
+            _skipped++;
     }
 
     public void Attempted(string requestId, string via, SubmitReply reply, DateTimeOffset began, DateTimeOffset now)
@@ -69,8 +82,19 @@ internal sealed class TrafficMeter
         {
             _latencies.Sort();
             var (median, max) = _latencies.Count == 0 ? default((double?, double?)) : (_latencies[_latencies.Count / 2], _latencies[^1]);
-            Keep(_samples, new TrafficSample(now, _sent, _latencies.Count, _open.Count, _retries, median, max), KeptSamples);
-            (_sent, _retries) = (0, 0);
+            var sample = new TrafficSample(now, _sent, _latencies.Count, _open.Count + _queued, _retries, median, max, _skipped);
+            Keep(_samples, sample, KeptSamples);
+            BeginSecond();
+        }
+    }
+
+    public void BeginSecond()
+    {
+        lock (_gate)
+        {
+            _sent = 0;
+            _retries = 0;
+            _skipped = 0;
             _latencies.Clear();
         }
     }

@@ -12,25 +12,31 @@ internal sealed class TrafficRun
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// How long open requests get to finish. With <c>AuditTimeout</c>, it must fit in the 60 s that a command gets after Ctrl+C.
+    /// How long open requests get to finish. With the audit and the cleanup, it must fit in the 90 s that a command gets after Ctrl+C.
     /// </summary>
     private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(20);
 
-    private static readonly TimeSpan AuditTimeout = TimeSpan.FromSeconds(35);
+    /// <summary>It exceeds the 30 s for which a group waits if the cloud keeps listing a deleted server.</summary>
+    private static readonly TimeSpan AuditTimeout = TimeSpan.FromSeconds(45);
 
     private readonly ClusterHome _home;
     private readonly TrafficOptions _options;
     private readonly DateTimeOffset _startedAt = DateTimeOffset.UtcNow;
     private readonly Auditor _auditor = new() { OutageTimeout = TimeSpan.MaxValue };
-    private readonly TrafficGroups _groups = new($"t{Random.Shared.Next():x8}");
+    private readonly string _name = $"t{Random.Shared.Next():x8}";
+    private readonly TrafficGroups _groups;
+    private readonly TrafficTenant _tenant;
+    private readonly TrafficPacer _pacer;
     private readonly TrafficMeter _meter = new();
     private readonly ConcurrentDictionary<Uri, string> _names = new();
     private readonly RequestFlow _flow;
+    private readonly List<Task> _open = [];
     private string? _wrongAnswer;
 
     public TrafficRun(ClusterHome home, TrafficOptions options)
     {
-        (_home, _options) = (home, options);
+        _home = home;
+        _options = options;
         _flow = new RequestFlow([], Stopwatch.StartNew())
         {
             Auditor = _auditor,
@@ -38,6 +44,9 @@ internal sealed class TrafficRun
             Attempted = (request, node, reply, took) =>
                 _meter.Attempted(request.RequestId, _names[node.Address], reply, DateTimeOffset.UtcNow - took, DateTimeOffset.UtcNow),
         };
+        _groups = new TrafficGroups(_name);
+        _tenant = new TrafficTenant(_flow.NextTarget);
+        _pacer = new TrafficPacer(_name, options, _groups, _tenant, _meter);
     }
 
     private string? Violation =>
@@ -46,17 +55,23 @@ internal sealed class TrafficRun
     /// <summary>Sends until the duration is over, a stop is requested or the audit fails. Returns the final audit in each case.</summary>
     /// <param name="report">Called each second, and once more when the final audit begins.</param>
     /// <param name="stop">Ends the sending.</param>
-    /// <exception cref="ClusterException">No node is ready, or traffic is already running.</exception>
+    /// <exception cref="ClusterException">No node is ready, the cloud is full, or traffic is already running.</exception>
     public async Task<TrafficStatus> RunAsync(Action<TrafficStatus>? report, CancellationToken stop)
     {
         _ = _home.Spec;
         using var claim = TrafficFiles.Claim(_home);
         if ((await UseReadyNodesAsync(stop)).Count == 0)
             throw new ClusterException("No node is ready for requests. Start the nodes with: cluster.sh up");
+        await Console.Error.WriteLineAsync($"Preparing the groups of the tenant {TrafficTenant.Name} ...");
+        await _tenant.DeleteGroupsAsync(stop);
+        await _pacer.PrepareAsync(await TrafficTenant.CapacityAsync(_home.Cloud, stop), stop);
         Publish("running");
 
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        var (sending, balancing) = (SendAsync(enough.Token), Task.CompletedTask);
+        using var abandon = new CancellationTokenSource();
+        await _pacer.WarmUpAsync((request, dueAt) => Start(request, dueAt, abandon.Token), stop);
+        var sending = SendAsync(abandon, enough.Token);
+        var balancing = Task.CompletedTask;
         using var seconds = new PeriodicTimer(Second);
         while (!sending.IsCompleted)
         {
@@ -73,7 +88,12 @@ internal sealed class TrafficRun
         if (Violation is not null)
             return Publish("ended");
         Report("auditing");
-        return Publish("ended", await AuditAsync());
+        var judged = await AuditAsync();
+
+        // Real servers are scarce. Simulated ones, and the evidence of a violation, stay for inspection until the next run.
+        if (Violation is null && _home.Cloud?.Spec.Servers is not null)
+            await _tenant.DeleteGroupsAsync(CancellationToken.None);
+        return Publish("ended", judged);
 
         void Report(string state)
         {
@@ -102,29 +122,22 @@ internal sealed class TrafficRun
     }
 
     /// <summary>An open loop: a request that waits for its shard does not delay the next one.</summary>
-    private async Task SendAsync(CancellationToken enough)
+    private async Task SendAsync(CancellationTokenSource abandon, CancellationToken enough)
     {
-        using var abandon = new CancellationTokenSource();
-        var (clock, open) = (Stopwatch.StartNew(), new List<Task>());
-        var total = _options.Duration?.TotalSeconds * _options.Rate ?? double.PositiveInfinity;
-        for (var turn = 0L; turn < total && !enough.IsCancellationRequested; turn++)
-        {
-            // Offset by half an interval, so that requests do not fall on the boundaries of the one-second samples.
-            var wait = TimeSpan.FromSeconds((turn + 0.5) / _options.Rate) - clock.Elapsed;
-            if (wait > TimeSpan.Zero)
-                await Task.Delay(wait, CancellationToken.None);
-            open.RemoveAll(task => task.IsCompletedSuccessfully);
-            if (_groups.Next() is { } request)
-                open.Add(SendAsync(request, abandon.Token));
-        }
-
+        await _pacer.RunAsync((request, dueAt) => Start(request, dueAt, abandon.Token), enough);
         abandon.CancelAfter(DrainTimeout);
-        await Task.WhenAll(open);
+        await Task.WhenAll(_open);
+    }
+
+    private void Start(ScalingRequest request, DateTimeOffset dueAt, CancellationToken abandon)
+    {
+        _open.RemoveAll(task => task.IsCompletedSuccessfully);
+        _meter.Sent(request, dueAt);
+        _open.Add(SendAsync(request, abandon));
     }
 
     private async Task SendAsync(ScalingRequest request, CancellationToken abandon)
     {
-        _meter.Sent(request, DateTimeOffset.UtcNow);
         try
         {
             await _flow.SendAsync(request, abandon);
@@ -162,7 +175,7 @@ internal sealed class TrafficRun
         }
         catch (OperationCanceledException)
         {
-            _auditor.Audit.Missed("The nodes and the cloud did not confirm the final sizes in time.");
+            _auditor.Audit.Missed("The nodes and the cloud did not confirm the final sizes in time. Is a cloud fault still on?");
         }
         catch (HttpRequestException e)
         {
@@ -173,7 +186,12 @@ internal sealed class TrafficRun
             _meter.Checked(request, _auditor.Audit.SurplusOf(request.GroupId), isResent: true);
         var result = _auditor.Audit.Result();
         var verdict = result.Judgement.Verdict.ToString().ToLowerInvariant();
-        return (verdict, verdict is "held" ? $"{result.Judgement.Sentence} {result.Totals}." : result.Judgement.Sentence);
+        var sentence = result.Judgement.Sentence;
+        if (verdict is "held")
+            sentence += $" {result.Totals}.";
+        if (_pacer.Shortfall() is { } shortfall)
+            sentence += $" {shortfall}";
+        return (verdict, sentence);
     }
 
     private async Task ResendAsync(ScalingRequest request, CancellationToken cancellation)

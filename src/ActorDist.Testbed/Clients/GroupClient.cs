@@ -37,6 +37,19 @@ internal sealed class GroupClient(Uri node, string tenant)
         ScalingPolicies = changes.Select(change => new { Name = $"by {change:+0;-0}", Type = "webhook", Cooldown = 0, Change = change }),
     };
 
+    /// <summary>The IDs of the tenant's first groups, including those that are being deleted.</summary>
+    /// <exception cref="HttpRequestException">The node did not answer in time.</exception>
+    public async Task<IReadOnlyList<string>> ListAsync(CancellationToken cancellation) =>
+        [.. (await NodeHttp.GetAsync<ListBody>(_groups, ChangeTimeout, cancellation)).Groups.Select(group => group.Id)];
+
+    /// <summary>Begins to delete a group with all its servers, unless it is gone already.</summary>
+    /// <exception cref="HttpRequestException">The request timed out or was rejected.</exception>
+    public async Task DeleteAsync(string id, CancellationToken cancellation)
+    {
+        var at = new Uri($"{_groups}/{id}?force=true");
+        (await NodeHttp.SendAsync(HttpMethod.Delete, at, body: null, ChangeTimeout, cancellation)).Demand(at, 404);
+    }
+
     /// <summary>Executes a policy, without retrying.</summary>
     public async Task<SubmitReply> ExecuteAsync(GroupHandle group, int change, string key, TimeSpan timeout, CancellationToken cancellation) =>
         SubmitReply.Of(await PostAsync(new Uri($"{_groups}/{group.Id}/policies/{group.Policies[change]}/execute"), body: null, key, timeout, cancellation));
@@ -53,6 +66,10 @@ internal sealed class GroupClient(Uri node, string tenant)
 
     private static Task<Reply> PostAsync(Uri at, HttpContent? body, string key, TimeSpan timeout, CancellationToken cancellation) =>
         NodeHttp.SendAsync(HttpMethod.Post, at, body, timeout, cancellation, ("Idempotency-Key", key));
+
+    private sealed record ListBody(IReadOnlyList<ListedGroup> Groups);
+
+    private sealed record ListedGroup(string Id);
 
     private sealed record CreatedBody(CreatedGroup Group);
 

@@ -19,9 +19,10 @@ public sealed class TrafficSpec
         for (var faults = 0; faults < 1 << 12; faults++)
         {
             var (groups, audit, size, late) = (new TrafficGroups("run"), new ScalingAudit(), 0, 0);
+            groups.Add("t/a");
             for (var turn = 0; turn < 7; turn++)
             {
-                var (request, fault) = (groups.Next()!, (faults >> (2 * turn)) & 3);
+                var (request, fault) = (groups.Next(TimeSpan.Zero)!, (faults >> (2 * turn)) & 3);
                 audit.Sent(request);
                 size = Math.Max(0, Math.Max(0, size + late) + (request.Change * (fault == 1 ? 0 : fault == 2 ? 2 : 1)));
                 late = fault == 3 ? request.Change : 0;
@@ -38,10 +39,29 @@ public sealed class TrafficSpec
     public void Open_requests_are_bounded_and_never_share_a_group()
     {
         var groups = new TrafficGroups("run");
-        groups.Release(groups.Next()!);
-        var open = Enumerable.Range(0, 1000).Select(_ => groups.Next()?.GroupId).OfType<string>().ToList();
+        groups.Add("t/a");
+        groups.Add("t/b");
+        groups.Release(groups.Next(TimeSpan.Zero)!);
+        var open = Enumerable.Range(0, 1000).Select(_ => groups.Next(TimeSpan.Zero)?.GroupId).OfType<string>();
 
-        Assert.Equal((128, 128), (open.Count, open.Distinct(StringComparer.Ordinal).Count()));
+        Assert.Equal("t/b t/a", string.Join(' ', open));
+        Assert.Equal(2, groups.Usable(TimeSpan.FromSeconds(0.5)));
+        Assert.Equal(0, groups.Usable(TimeSpan.FromSeconds(2)));
+    }
+
+    [Fact]
+    public void A_group_never_needs_more_servers_than_were_reserved_for_it()
+    {
+        var groups = new TrafficGroups("run");
+        groups.Add("t/a");
+        var size = 0;
+        for (var turn = 0; turn < 20; turn++)
+        {
+            var request = groups.Next(TimeSpan.Zero)!;
+            size += request.Change;
+            Assert.InRange(size, 1, TrafficGroups.MaxSize);
+            groups.Release(request);
+        }
     }
 
     [Theory]

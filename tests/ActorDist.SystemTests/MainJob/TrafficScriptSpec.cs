@@ -1,5 +1,7 @@
 using System.Text.Json;
 using ActorDist.Lab.Traffic;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -33,6 +35,31 @@ public sealed class TrafficScriptSpec
             var before = TrafficFiles.Read(cluster.Home)?.Audit.Checked ?? 0;
             return Eventually.HoldsAsync(() => TrafficFiles.Read(cluster.Home)?.Audit.Checked > before + 30);
         }
+    }
+
+    [Fact]
+    public async Task Traffic_holds_under_every_cloud_fault_and_each_run_deletes_the_groups_of_the_last()
+    {
+        await using var cluster = await StartAsync(1, mutant: null);
+        var cloud = cluster.Home.Cloud!.Client;
+        var groups = new GroupClient(cluster.Node("n1").Spec.Http, TrafficTenant.Name);
+        foreach (var kind in CloudFault.Kinds.Keys)
+        {
+            var earlier = await groups.ListAsync(Cancellation);
+            var fault = new CloudFault(kind, CloudFault.OperationOf(kind) ?? "create", Times: 2, Delay: "300ms", Limit: 1);
+            Task? injection = null;
+
+            // The fault begins after the first second, so the deletion of the earlier groups does not use it up.
+            var run = new TrafficRun(cluster.Home, new TrafficOptions(Rate: 2, TimeSpan.FromSeconds(3)));
+            var status = await run.RunAsync(_ => injection ??= cloud.AddFaultAsync(fault, Cancellation), Cancellation);
+
+            await injection!;
+            Assert.True(status.Audit.Verdict is "held", $"{kind}: {status.Audit.Sentence}");
+            Assert.Empty(earlier.Intersect(await groups.ListAsync(Cancellation), StringComparer.Ordinal));
+            await cloud.ClearFaultsAsync(Cancellation);
+        }
+
+        Assert.True(LedgerTally.Of(await cloud.LedgerAsync(group: null, Cancellation)).Spoiled > 0, "No fault hit a server.");
     }
 
     [Theory]
@@ -71,7 +98,9 @@ public sealed class TrafficScriptSpec
     private static async Task<RealCluster> StartAsync(int nodes, string? mutant)
     {
         var cloud = CloudSpec.Of(freePort: true, "50ms");
-        var cluster = new RealCluster(RealCluster.Of(nodes, Downing.OnCrash) with { Mutant = mutant, Cloud = cloud });
+        const string Convergence = "actordist.autoscale.convergence";
+        var spec = RealCluster.Of(nodes, Downing.OnCrash, $"{Convergence}.listing-lag=2s", $"{Convergence}.last-retry=1s");
+        var cluster = new RealCluster(spec with { Mutant = mutant, Cloud = cloud });
         await cluster.ResetAsync(Cancellation);
         return cluster;
     }
