@@ -1,10 +1,15 @@
 #!/usr/bin/env bash
 # Runs a cluster of node processes and a simulated cloud on this machine, until `cluster.sh down`:
-#   cluster.sh up N | status | traffic | kill NAME... | stop NAME | start NAME | pause NAME | resume NAME | logs NAME | down
+#   cluster.sh up N [--fresh] | status | traffic | kill NAME... | stop NAME | start NAME... | pause NAME | resume NAME | logs NAME | down
 # For details, run cluster.sh --help or cluster.sh COMMAND --help.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-"$root/scripts/build-lab.sh"
+lab=$root/artifacts/bin/ActorDist.Lab/release/lab.dll
+# Only a new process needs new code. The other commands must also work while the source does not compile.
+starts=' (up|start) '
+if [[ ! -e $lab || " ${*:-} " =~ $starts ]]; then
+  "$root/scripts/build-lab.sh"
+fi
 . "$root/scripts/local-cluster.env"
 export ACTORDIST_HOME="${ACTORDIST_HOME:-$root/.actordist}"
-ACTORDIST_SCRIPTS=$(dirname "$0") exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" cluster "$@"
+ACTORDIST_SCRIPTS=$(dirname "$0") exec dotnet "$lab" cluster "$@"

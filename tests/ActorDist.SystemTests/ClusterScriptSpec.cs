@@ -71,8 +71,8 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
             ["up", "1", .. Options]);
         Assert.Empty(Home.Alive);
         await DoneAsync("n2 is running and waiting for its peers", "start", "n2");
-        await DoneAsync("Started n1, n3.", "up");
-        await DoneAsync("3 nodes ended", "down");
+        await DoneAsync("Started n1, n3, n4.", "up");
+        await DoneAsync("4 nodes ended", "down");
         await DoneAsync("2 of 3 replicas are available", ["up", "2", .. Options]);
         await DoneAsync("Unavailable: registers", "kill", "n2");
         var unreported = await Script.RunAsync("scripts/cluster.sh", _home, "kill", "n1", "--no-wait");

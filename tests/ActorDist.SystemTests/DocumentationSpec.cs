@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ActorDist.SystemTests.Documentation;
 using Xunit;
 
@@ -29,10 +30,29 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
         var canShare = examples.Any(StartsSharedCluster) && examples.All(example => StartsSharedCluster(example) || !ChangesCluster(example));
         await using var own = canShare ? null : new ReaderShell();
         foreach (var example in examples)
-            await (own ?? shared).CheckAsync(example);
+        {
+            var keepsData = canShare && StartsSharedCluster(example);
+            await (own ?? shared).CheckAsync(keepsData ? example with { Command = ReaderShell.Up + "5" } : example);
+        }
     }
 
-    private static bool StartsSharedCluster(Example example) => example is { Command: ReaderShell.Up + "5", Shown: null };
+    /// <summary>Nothing cleans up between the pages. All guides take long, so they run only with ACTORDIST_ALL_GUIDES=1.</summary>
+    [Fact]
+    public async Task The_guides_work_in_the_folder_that_the_readme_leaves()
+    {
+        var readme = await File.ReadAllTextAsync(Path.Combine(Script.Root, "README.md"), TestContext.Current.CancellationToken);
+        var links = Regex.Matches(readme, @"docs/[\w-]+\.md", RegexOptions.None, TimeSpan.FromMinutes(1)).Select(link => link.Value);
+        var guides = links.Intersect(Pages.Select(row => row.Data), StringComparer.Ordinal);
+        if (Environment.GetEnvironmentVariable("ACTORDIST_ALL_GUIDES") is not "1")
+            guides = ["docs/local-cloud.md"];
+
+        await using var reader = new ReaderShell();
+        foreach (var example in guides.Prepend("README.md").SelectMany(Examples))
+            await reader.CheckAsync(example);
+    }
+
+    private static bool StartsSharedCluster(Example example) =>
+        example is { Command: ReaderShell.Up + "5" or ReaderShell.Up + "5 --fresh", Shown: null };
 
     private static bool ChangesCluster(Example example) =>
         example.Command.Split(' ') is ["./scripts/cluster.sh", not ("status" or "logs"), ..] or [_, "replicas", not "show", ..];

@@ -52,7 +52,7 @@ public sealed class InstalledLabSpec : IDisposable
         var pbm = Installation.Current.Find("ActorDist.Pbm", "pbm");
         try
         {
-            await RunInAsync("empty", _lab, "cluster down", 1, "There is no cluster");
+            await RunInAsync("empty", _lab, "cluster down", 0, "No node is running");
             await RunInAsync("first", _lab, "cluster up 1 --free-ports");
             var pid = Assert.Single(Home("first").Alive).Identity!.Value.Pid;
             if (OperatingSystem.IsLinux())
@@ -62,8 +62,8 @@ public sealed class InstalledLabSpec : IDisposable
             await RunInAsync("second", _lab, "cluster up 1 --free-ports");
             await RunInAsync("empty", _lab, "cluster down", 1, "Several clusters");
             await RunInAsync("second", _lab, "cluster down", 0, "1 nodes ended");
-            await RunInAsync("second", _lab, "cluster down", 1, Home("first").Folder);
-            await RunInAsync("empty", _lab, "cluster down --home ../first", 1, Home("first").Folder);
+            await RunInAsync("second", _lab, "cluster down", 0, Home("first").Folder);
+            await RunInAsync("empty", _lab, "cluster down --home ../first", 0, "No node is running");
             Assert.Single(Home("first").Alive);
 
             await RunInAsync("empty", _lab, "cluster down", 0, Home("first").Folder);

@@ -12,50 +12,75 @@ namespace ActorDist.Lab.LocalDashboard;
 /// <param name="shutdown">Ends the actions. Closing the page does not.</param>
 internal sealed class ClusterButtons(string folder, CancellationToken shutdown)
 {
-    public async Task ChangeNodeAsync(string name, string verb)
+    /// <summary>Without <paramref name="waits"/>, a start returns after the launch instead of when the node is ready.</summary>
+    public async Task ChangeNodeAsync(string name, string verb, bool waits)
     {
         var home = new ClusterHome(folder);
-        using var change = home.Lock();
-        var node = home.Node(name);
-        Func<Task> act = (verb, node.State) switch
+        if (verb is "start")
         {
-            ("kill", not NodeState.Ended) => () => node.KillAsync(shutdown),
-            ("stop", NodeState.Running) => () => node.StopAsync(ClusterControl.LeaveTimeout, shutdown),
-            ("pause", NodeState.Running) => () => node.PauseAsync(shutdown),
-            ("resume", NodeState.Paused) => () => node.ResumeAsync(shutdown),
-            ("start", NodeState.Ended) => () => StartAsync(home, name),
-            _ => throw new ClusterException($"Cannot {verb} {name}, whose process is {node.State.ToString().ToLowerInvariant()}."),
-        };
-        FaultLog.Append(home, verb, name);
-        await act();
+            await StartAsync(home, () => home.Node(name).Name, waits);
+            return;
+        }
+
+        Task ending;
+        using (await home.LockAsync(shutdown))
+        {
+            var node = home.Node(name);
+            Func<Task> signal = (verb, node.State) switch
+            {
+                ("kill", not NodeState.Ended) => () => node.KillAsync(shutdown),
+                ("stop", NodeState.Running) => () => node.StopAsync(ClusterControl.LeaveTimeout, shutdown),
+                ("pause", NodeState.Running) => () => node.PauseAsync(shutdown),
+                ("resume", NodeState.Paused) => () => node.ResumeAsync(shutdown),
+                _ => throw Impossible(verb, node),
+            };
+            FaultLog.Append(home, verb, name);
+            ending = signal();
+        }
+
+        await ending;
     }
 
-    public async Task AddNodeAsync()
+    public Task AddNodeAsync(bool waits)
     {
         var home = new ClusterHome(folder);
-        using var change = home.Lock();
-        var number = Enumerable.Range(1, NodeSpec.MaxNodes).Except(home.Nodes.Select(node => node.Spec.Number)).FirstOrDefault();
-        if (number == 0)
-            throw new ClusterException($"A local cluster has at most {NodeSpec.MaxNodes} nodes.");
-        FaultLog.Append(home, "start", $"n{number}");
-        await StartAsync(home, $"n{number}");
+        return StartAsync(home, UnusedName, waits);
+
+        string UnusedName()
+        {
+            var number = Enumerable.Range(1, NodeSpec.MaxNodes).Except(home.Nodes.Select(node => node.Spec.Number)).FirstOrDefault();
+            return number > 0 ? $"n{number}" : throw new ClusterException($"A local cluster has at most {NodeSpec.MaxNodes} nodes.");
+        }
     }
 
-    public Task PartitionAsync(string[] side)
+    /// <summary>Undoes every fault, and returns when all nodes are ready.</summary>
+    public async Task RepairAsync()
+    {
+        var repair = new ClusterRepair(new ClusterHome(folder), count: null);
+        await repair.ResumeAsync(shutdown);
+        await repair.HealAsync(shutdown);
+        var starter = await repair.LaunchAsync(shutdown);
+        if (!await starter.WaitAsync(new Progress<string>(), shutdown))
+            throw new ClusterException("Not all nodes are ready. If you caused another fault meanwhile, press Repair again.");
+    }
+
+    public async Task PartitionAsync(string[] side)
     {
         var home = new ClusterHome(folder);
         string[] others = [.. home.Alive.Except(side.Select(home.Node)).Select(node => node.Name)];
         if (others.Length == 0)
             throw new ClusterException($"Cannot cut off {Names.Of(side)}: no node is left on the other side.");
-        FaultLog.Append(home, "partition", side);
-        return new FaultSwitchLinks(() => home.Nodes).BreakAsync(new LinkFault.Partition(side, others), shutdown);
+        using (await home.LockAsync(shutdown))
+            FaultLog.Append(home, "partition", side);
+        await new FaultSwitchLinks(() => home.Nodes).BreakAsync(new LinkFault.Partition(side, others), shutdown);
     }
 
-    public Task HealAsync()
+    public async Task HealAsync()
     {
         var home = new ClusterHome(folder);
-        FaultLog.Append(home, "heal");
-        return new FaultSwitchLinks(() => home.Nodes).HealAsync(shutdown);
+        using (await home.LockAsync(shutdown))
+            FaultLog.Append(home, "heal");
+        await new FaultSwitchLinks(() => home.Nodes).HealAsync(shutdown);
     }
 
     /// <summary>Returns after the first second of traffic, which continues in the background.</summary>
@@ -83,9 +108,40 @@ internal sealed class ClusterButtons(string folder, CancellationToken shutdown)
 
     public Task StopTrafficAsync() => TrafficFiles.StopAsync(new ClusterHome(folder), shutdown);
 
-    private async Task StartAsync(ClusterHome home, string node)
+    private static ClusterException Impossible(string verb, NodeProcess node) =>
+        new($"Cannot {verb} {node.Name}, whose process is {node.State.ToString().ToLowerInvariant()}.");
+
+    /// <summary>The node is chosen under the lock, so that two clicks cannot add the same one.</summary>
+    private async Task StartAsync(ClusterHome home, Func<string> chooseNode, bool waits)
     {
-        if (!await new NodeStarter(home, new Progress<string>()).StartAsync([node], withReplicas: false, shutdown))
-            throw new ClusterException($"{node} is running, but waits for its peers. Heal the links and restart the other nodes.");
+        NodeStarter starter;
+        using (await home.LockAsync(shutdown))
+        {
+            var name = chooseNode();
+            starter = new NodeStarter(home, [name]);
+            starter.Prepare();
+            if (home.Node(name) is { State: not NodeState.Ended } alive)
+                throw Impossible("start", alive);
+            FaultLog.Append(home, "start", name);
+            await starter.LaunchAsync(shutdown);
+        }
+
+        if (!waits)
+            _ = SuperviseAsync(starter);
+        else if (!await starter.WaitAsync(new Progress<string>(), shutdown))
+            throw new ClusterException($"{Names.Of(starter.Started)} was started, but is not ready. Press Repair.");
+    }
+
+    private async Task SuperviseAsync(NodeStarter starter)
+    {
+        try
+        {
+            await starter.WaitAsync(new Progress<string>(), shutdown);
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            // The request has been answered. The page shows the node's state.
+            await Console.Error.WriteLineAsync($"A start failed: {e.Message}");
+        }
     }
 }

@@ -16,6 +16,12 @@ internal static class DashboardCommand
 
     private static async Task<int> RunAsync(ClusterHome home, CancellationToken cancellation)
     {
+        await new OrphanGuard(home.Folder).RunAsync(token => ServeAsync(home, token), cancellation);
+        return CommandAction.Done;
+    }
+
+    private static async Task ServeAsync(ClusterHome home, CancellationToken cancellation)
+    {
         if (home.Spec.DashboardPort is not { } port || !FreePorts.IsFree(port))
             throw new ClusterException("The dashboard has no free port. To start it or to see its address, run: cluster.sh up");
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -30,6 +36,5 @@ internal static class DashboardCommand
         var ended = await Task.WhenAny(recorder.RunAsync(stop.Token), host.WaitForShutdownAsync(stop.Token));
         await stop.CancelAsync();
         await ended;
-        return CommandAction.Done;
     }
 }

@@ -28,16 +28,22 @@ internal static class DashboardHost
             await StageJson.WriteAsync(http, overview);
         });
         app.MapGet("/lab/history", http => StageJson.WriteAsync(http, recorder.After(Time(http, "frames"), Time(http, "seconds"))));
-        app.MapPost("/lab/nodes", http => StageJson.DoAsync(http, buttons.AddNodeAsync));
+        app.MapPost("/lab/nodes", http => StageJson.DoAsync(http, () => buttons.AddNodeAsync(Waits(http))));
         app.MapPost("/lab/nodes/{name}/{verb}", http => StageJson.DoAsync(
-            http, () => buttons.ChangeNodeAsync($"{http.Request.RouteValues["name"]}", $"{http.Request.RouteValues["verb"]}")));
+            http,
+            () => buttons.ChangeNodeAsync($"{http.Request.RouteValues["name"]}", $"{http.Request.RouteValues["verb"]}", Waits(http))));
+        app.MapPost("/lab/repair", http => StageJson.DoAsync(http, buttons.RepairAsync));
         app.MapPost("/lab/partition", http => StageJson.DoAsync(
             http, () => buttons.PartitionAsync($"{http.Request.Query["nodes"]}".Split(','))));
         app.MapDelete("/lab/partition", http => StageJson.DoAsync(http, buttons.HealAsync));
         app.MapPost("/lab/traffic", http => StageJson.DoAsync(http, () => buttons.StartTrafficAsync($"{http.Request.Query["rate"]}")));
         app.MapDelete("/lab/traffic", http => StageJson.DoAsync(http, buttons.StopTrafficAsync));
+        app.MapGet("/lab/servers", async http =>
+            await StageJson.WriteAsync(http, await ServerPanel.ReadAsync(recorder.Scene.Home, http.RequestAborted)));
         return app;
     }
+
+    private static bool Waits(HttpContext http) => $"{http.Request.Query["wait"]}" is not "false";
 
     private static long Time(HttpContext http, string name) =>
         long.TryParse(http.Request.Query[name], NumberStyles.None, CultureInfo.InvariantCulture, out var time) ? time : 0;

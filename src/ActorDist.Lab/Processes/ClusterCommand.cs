@@ -22,7 +22,7 @@ internal static class ClusterCommand
         TrafficCommand.Create(),
         KillCommand.Create(),
         NodeVerbs.Stop(),
-        NodeVerbs.Start(),
+        StartCommand.Create(),
         NodeVerbs.Pause(),
         NodeVerbs.Resume(),
         NodeVerbs.Logs(),

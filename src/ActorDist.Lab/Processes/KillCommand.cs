@@ -36,7 +36,7 @@ internal static class KillCommand
             var home = ClusterCommand.OpenHome(parsed);
             var victims = await ChooseAsync(home, parsed.GetValue(names) ?? [], parsed.GetValue(owner), cancellation);
             await using var report = new ChangeReport(home, "kill", victims, isShown: !parsed.GetValue(noWait));
-            using (home.Lock())
+            using (await home.LockAsync(cancellation))
             {
                 if (Array.Find(victims, victim => victim.State == NodeState.Ended) is { } dead)
                     throw new ClusterException($"{dead.Name} does not run. Start it with: cluster.sh start {dead.Name}");

@@ -1,10 +1,15 @@
 using System.Diagnostics;
+using ActorDist.Lab.Timelines;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Processes;
 
-/// <summary>Starts nodes of an existing cluster. A node that cannot become ready keeps running, because the next one may need it for a majority.</summary>
-internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
+/// <summary>
+/// Starts nodes of an existing cluster. It waits without the cluster's lock, so other commands work meanwhile. A node that cannot become
+/// ready keeps running, because the next one may need it for a majority.
+/// </summary>
+internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
 {
     /// <summary>
     /// The start attempts per node. Several may be needed, because a node that was downed may shut down only after the others have started.
@@ -19,57 +24,140 @@ internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
     /// </summary>
     private static readonly TimeSpan StrandedTimeout = TimeSpan.FromSeconds(10);
 
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    private readonly SortedSet<string> _wanted = new(names, StringComparer.Ordinal);
+    private readonly HashSet<string> _interrupted = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _starts = new(StringComparer.Ordinal);
+    private readonly Stopwatch _blocked = new();
     private Dictionary<string, long> _strandedSince = new(StringComparer.Ordinal);
+    private HashSet<DateTimeOffset> _earlierFaults = [];
+    private string? _earlierShutdown;
+
+    /// <summary>Whether to also start the replicas that an earlier, smaller <c>up</c> left out.</summary>
+    public bool IncludesReplicas { get; init; }
 
     /// <summary>The nodes that were started.</summary>
     public IReadOnlyCollection<string> Started => _starts.Keys;
 
-    /// <summary>Starts those of the nodes that have ended or are stranded, and waits until all of them are ready.</summary>
-    /// <param name="names">The nodes.</param>
-    /// <param name="withReplicas">Also starts the replicas that an earlier, smaller <c>up</c> left out.</param>
-    /// <param name="cancellation">Cancels the wait.</param>
-    /// <returns>False if they wait for other nodes, or for a partition to heal.</returns>
-    /// <exception cref="ClusterException">A node cannot start, or is not ready for no visible reason.</exception>
-    public async Task<bool> StartAsync(IEnumerable<string> names, bool withReplicas, CancellationToken cancellation)
+    /// <summary>Adds the new nodes to the cluster's spec. The caller must hold the lock.</summary>
+    /// <exception cref="ClusterException">A name or the skew is invalid, or a port is taken. Nothing was changed.</exception>
+    public void Prepare(string? clockSkew = null)
     {
-        var wanted = new SortedSet<string>(names, StringComparer.Ordinal);
-        var (waited, blocked, waiting) = (Stopwatch.StartNew(), new Stopwatch(), (IReadOnlyList<string>)[]);
-        var isOver = await Polling.UntilAsync(
-            async _ =>
-            {
-                foreach (var name in wanted)
-                    StartIfEnded(name);
-                var health = await ClusterHealth.ReadAsync(home, cancellation);
-                await EndStrandedAsync(health.Stranded().Where(wanted.Contains), cancellation);
-                var seen = health.Views.SelectMany(view => view.Nodes).ToList();
-                var replicas = seen.Where(node => node.IsReplica).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
-                if (withReplicas && replicas.Count(name => Directory.Exists(Path.Combine(home.Folder, name)) && wanted.Add(name)) > 0)
-                    return false;
+        var spec = home.Spec;
+        foreach (var name in _wanted.Except(home.Nodes.Select(node => node.Name), StringComparer.Ordinal))
+            spec = spec.With(name);
+        if (clockSkew is not null)
+            spec = _wanted.Aggregate(spec, (skewed, name) => skewed.WithClockSkew(name, clockSkew));
 
-                waiting = await ClusterControl.NotUpAsync([.. wanted.Select(home.Node)], cancellation);
-                progress.Report(waiting.Count == 0 ? "ready"
-                    : await ClusterControl.DescribeWaitAsync([.. waiting.Select(home.Node)], waited.Elapsed, cancellation));
-                var expected = home.Running.Select(node => node.Name).Concat(wanted).ToHashSet(StringComparer.Ordinal);
-                if (health.HasCutLinks || seen.Exists(node => node.State is "unreachable" && !expected.Contains(node.Name)))
-                    blocked.Start();
-                else
-                    blocked.Reset();
-                var lacksMajority = health.Views.All(view => view.Nodes.Where(node => node.IsReplica).ToList() is [_, ..] set
-                    && set.Count(node => expected.Contains(node.Name)) * 2 <= set.Count);
-                return waiting.Count == 0
-                    || (wanted.IsSubsetOf(health.Views.Select(view => view.Node).Except(health.Stranded(), StringComparer.Ordinal))
-                        && (lacksMajority || blocked.Elapsed > BlockedTimeout));
-            },
-            2 * ClusterControl.StartTimeout,
-            TimeSpan.FromMilliseconds(250),
-            cancellation);
-        return isOver ? waiting.Count == 0 : throw new ClusterException(
-            $"Still not ready: {Names.Of(waiting)}. To restart all nodes with their data, run: cluster.sh down; cluster.sh up"
-            + $"{Environment.NewLine}{await ClusterHealth.ReadAsync(home, cancellation)}");
+        var ended = _wanted.Except(home.Alive.Select(node => node.Name), StringComparer.Ordinal);
+        foreach (var node in spec.Nodes.IntersectBy(ended, node => node.Name, StringComparer.Ordinal))
+            FreePorts.Require(node.Name, node.Ports);
+        home.Save(spec);
     }
 
-    private async Task EndStrandedAsync(IEnumerable<string> stranded, CancellationToken cancellation)
+    /// <summary>Launches the nodes that have ended. The caller must hold the lock.</summary>
+    public async Task LaunchAsync(CancellationToken cancellation)
+    {
+        _earlierFaults = [.. FaultLog.Read(home).Select(fault => fault.At)];
+        _earlierShutdown = HomeContents.LastShutdown(home);
+        foreach (var name in _wanted)
+            StartIfEnded(name);
+
+        // The dashboard's process ends the nodes if their folder is deleted.
+        await SideProcesses.StartDashboardAsync(home, cancellation);
+    }
+
+    /// <summary>Waits until all the nodes are ready, and restarts those that end or are stranded.</summary>
+    /// <returns>False if they wait for other nodes or for a partition to heal, or if the user has killed, stopped or paused one.</returns>
+    /// <exception cref="ClusterException">A node cannot start, or is not ready for no visible reason.</exception>
+    public async Task<bool> WaitAsync(IProgress<string> progress, CancellationToken cancellation)
+    {
+        var waited = Stopwatch.StartNew();
+        while (true)
+        {
+            await RestartEndedAsync(cancellation);
+            var health = await ClusterHealth.ReadAsync(home, cancellation);
+            await EndStrandedAsync(health.Stranded().Where(_wanted.Contains), progress, cancellation);
+            if (IncludesReplicas && AddMissingReplicas(health))
+                continue;
+
+            var waiting = await ClusterControl.NotUpAsync([.. _wanted.Select(home.Node)], cancellation);
+            if (waiting.Count == 0)
+                return _interrupted.Count == 0;
+
+            progress.Report(await ClusterControl.DescribeWaitAsync([.. waiting.Select(home.Node)], waited.Elapsed, cancellation));
+            if (NeedsTheUser(health))
+                return false;
+            if (waited.Elapsed > 2 * ClusterControl.StartTimeout)
+            {
+                throw new ClusterException(
+                    $"Still not ready: {Names.Of(waiting)}. To restart all nodes with their data, run: cluster.sh down; cluster.sh up"
+                    + $"{Environment.NewLine}{health}");
+            }
+
+            await Task.Delay(Interval, cancellation);
+        }
+    }
+
+    private async Task RestartEndedAsync(CancellationToken cancellation)
+    {
+        YieldToOtherCommands();
+        if (_wanted.IsSubsetOf(home.Alive.Select(node => node.Name)))
+            return;
+
+        using var change = await home.LockAsync(cancellation);
+        YieldToOtherCommands();
+        foreach (var name in _wanted)
+            StartIfEnded(name);
+    }
+
+    /// <summary>The later command wins: a node that the user kills during its start stays dead.</summary>
+    private void YieldToOtherCommands()
+    {
+        var wasShutDown = !string.Equals(HomeContents.LastShutdown(home), _earlierShutdown, StringComparison.Ordinal);
+        if (wasShutDown || !File.Exists(home.SpecFile))
+            throw new ClusterException($"The cluster was stopped during the start of {Names.Of(_wanted)}.");
+
+        home.Reload();
+        var newFaults = FaultLog.Read(home).Where(fault => !_earlierFaults.Contains(fault.At));
+        var broken = newFaults.Where(fault => fault.Action is "kill" or "stop" or "pause").SelectMany(fault => fault.Nodes);
+        _interrupted.UnionWith(broken.Where(_wanted.Contains));
+        _wanted.ExceptWith(_interrupted);
+    }
+
+    private bool AddMissingReplicas(ClusterHealth health)
+    {
+        var before = _wanted.Count;
+        var replicas = health.Views.SelectMany(view => view.Nodes).Where(node => node.IsReplica).Select(node => node.Name);
+        _wanted.UnionWith(replicas.Where(name => !_interrupted.Contains(name) && Directory.Exists(Path.Combine(home.Folder, name))));
+        return _wanted.Count > before;
+    }
+
+    /// <summary>Whether the nodes run, but cannot become ready until the user starts others or heals the links.</summary>
+    private bool NeedsTheUser(ClusterHealth health)
+    {
+        var expected = home.Running.Select(node => node.Name).Concat(_wanted).ToHashSet(StringComparer.Ordinal);
+        var seen = health.Views.SelectMany(view => view.Nodes);
+        var awaitsDowning = seen.Any(node => node.State is "unreachable" && !expected.Contains(node.Name));
+        if (health.HasCutLinks || awaitsDowning)
+            _blocked.Start();
+        else
+            _blocked.Reset();
+
+        var answering = health.Views.Select(view => view.Node).Except(health.Stranded(), StringComparer.Ordinal);
+        if (!_wanted.IsSubsetOf(answering))
+            return false;
+        return health.Views.All(LacksMajority) || _blocked.Elapsed > BlockedTimeout;
+
+        bool LacksMajority(HealthView view)
+        {
+            var replicas = view.Nodes.Where(node => node.IsReplica).ToList();
+            return replicas.Count > 0 && replicas.Count(node => expected.Contains(node.Name)) * 2 <= replicas.Count;
+        }
+    }
+
+    private async Task EndStrandedAsync(IEnumerable<string> stranded, IProgress<string> progress, CancellationToken cancellation)
     {
         _strandedSince = stranded.ToDictionary(name => name, name => _strandedSince.GetValueOrDefault(name, Stopwatch.GetTimestamp()), StringComparer.Ordinal);
         foreach (var (name, _) in _strandedSince.Where(each => Stopwatch.GetElapsedTime(each.Value) > StrandedTimeout).ToList())

@@ -10,6 +10,8 @@ internal static class NodeVerbs
 {
     private const int LogLines = 50;
 
+    private static readonly TimeSpan CloudStopTimeout = TimeSpan.FromSeconds(10);
+
     public static Command Stop()
     {
         var (name, noWait) = (NameArgument(), NoWaitOption());
@@ -19,9 +21,13 @@ internal static class NodeVerbs
         }.WithAction(async (parsed, cancellation) =>
         {
             var home = ClusterCommand.OpenHome(parsed);
-            var node = home.Node(parsed.GetRequiredValue(name));
+            var process = home.Process(parsed.GetRequiredValue(name));
+            if (process is not NodeProcess node)
+                return await StopCloudAsync(home, process, cancellation);
+
             await using var report = new ChangeReport(home, "stop", [node], isShown: !parsed.GetValue(noWait));
-            using (home.Lock())
+            Task leaving;
+            using (await home.LockAsync(cancellation))
             {
                 if (node.State == NodeState.Running)
                 {
@@ -29,62 +35,12 @@ internal static class NodeVerbs
                     Console.Error.WriteLine($"{node.Name} is leaving ...");
                 }
 
-                await node.StopAsync(ClusterControl.LeaveTimeout, cancellation);
+                leaving = node.StopAsync(ClusterControl.LeaveTimeout, cancellation);
             }
 
+            await leaving;
             var health = await report.ShowAsync(cancellation);
             Console.WriteLine($"{node.Name} has left.");
-            return Done(health);
-        });
-    }
-
-    public static Command Start()
-    {
-        var (name, noWait) = (NameArgument(), NoWaitOption());
-        var clockSkew = new Option<string?>("--clock-skew")
-        {
-            Description = "Skew the node's last-write-wins clock, for example by 250ms or -5s. 0 removes the skew.",
-        };
-        return new Command(
-            "start",
-            "Restart a node with its old ports and data, or add a new node, and show the shards that move to it. "
-            + "Without a majority, it keeps waiting for its peers. Example: cluster.sh start n6")
-        {
-            name, clockSkew, noWait,
-        }.WithAction(async (parsed, cancellation) =>
-        {
-            var home = ClusterCommand.OpenHome(parsed);
-            using var change = home.Lock();
-            var node = parsed.GetRequiredValue(name);
-            if (home.Cloud is { } cloud && string.Equals(node, CloudSpec.Name, StringComparison.Ordinal))
-            {
-                await cloud.StartAsync(cancellation);
-                Console.WriteLine($"The cloud is up: {cloud.Spec.Http}");
-                return CommandAction.Done;
-            }
-
-            new ClusterControl(home).Place(node);
-            if (home.Node(node) is { State: not NodeState.Ended } alive)
-            {
-                throw new ClusterException(alive.State == NodeState.Paused
-                    ? $"{node} is paused. Run: cluster.sh resume {node}"
-                    : $"{node} runs already (pid {alive.Identity?.Pid}).");
-            }
-
-            if (parsed.GetValue(clockSkew) is { } skew)
-                home.Save(home.Spec.WithClockSkew(node, skew));
-
-            await using var report = new ChangeReport(home, "start", [home.Node(node)], isShown: !parsed.GetValue(noWait));
-            await report.BeginAsync(cancellation);
-            var isReady = false;
-            await StartProgress.ShowAsync(
-                $"starting {node}",
-                async progress => isReady = await new NodeStarter(home, progress).StartAsync([node], withReplicas: false, cancellation));
-
-            // Release the lock, so that other commands can change the cluster while this one only watches.
-            change.Dispose();
-            var health = isReady ? await report.ShowAsync(cancellation) : await ClusterHealth.SettledAsync(home, cancellation);
-            Console.WriteLine(isReady ? $"{node} is up: {home.Node(node).Spec.Http}" : $"{node} is running and waiting for its peers.");
             return Done(health);
         });
     }
@@ -103,7 +59,7 @@ internal static class NodeVerbs
             var home = ClusterCommand.OpenHome(parsed);
             var process = home.Process(parsed.GetRequiredValue(name));
             await using var report = new ChangeReport(home, "pause", [process], isShown: parsed.GetValue(watch));
-            using (home.Lock())
+            using (await home.LockAsync(cancellation))
             {
                 if (process.State == NodeState.Running)
                     await report.BeginAsync(cancellation);
@@ -124,7 +80,7 @@ internal static class NodeVerbs
         {
             var home = ClusterCommand.OpenHome(parsed);
             var process = home.Process(parsed.GetRequiredValue(name));
-            using (home.Lock())
+            using (await home.LockAsync(cancellation))
             {
                 if (process.State == NodeState.Paused)
                     FaultLog.Append(home, "resume", process.Name);
@@ -154,6 +110,18 @@ internal static class NodeVerbs
     }
 
     public static Option<bool> NoWaitOption() => new("--no-wait") { Description = "Skip the timeline and the wait for the shards." };
+
+    private static async Task<int> StopCloudAsync(ClusterHome home, OwnedProcess cloud, CancellationToken cancellation)
+    {
+        using var change = await home.LockAsync(cancellation);
+        if (cloud.State == NodeState.Ended)
+            throw new ClusterException("The cloud does not run. Start it with: cluster.sh start cloud");
+
+        FaultLog.Append(home, "stop", cloud.Name);
+        await cloud.EndAsync(CloudStopTimeout, cancellation);
+        Console.WriteLine(Installation.Current.Hint("The cloud has stopped. Bring it back with: cluster.sh start cloud"));
+        return CommandAction.Done;
+    }
 
     private static int Done(ClusterHealth? health)
     {

@@ -28,7 +28,8 @@ internal static class StatusCommand
                 var cloud = await ClusterStatus.ReadCloudAsync(home, cancellation);
                 if (parsed.GetValue(json))
                 {
-                    Console.WriteLine(JsonSerializer.Serialize(new { home = home.Folder, nodes, cloud, health }, Format));
+                    var dashboard = home.Dashboard is { State: NodeState.Running } running ? running.Http : null;
+                    Console.WriteLine(JsonSerializer.Serialize(new { home = home.Folder, nodes, cloud, health, dashboard }, Format));
                 }
                 else
                 {
@@ -42,6 +43,7 @@ internal static class StatusCommand
                         Console.WriteLine(cloud);
                     }
 
+                    SideProcesses.PrintDashboard(home);
                     Console.WriteLine(health);
                 }
 

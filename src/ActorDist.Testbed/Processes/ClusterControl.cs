@@ -161,8 +161,7 @@ internal sealed class ClusterControl(ClusterHome home)
         var last = replicas.Max(NodeSpec.NumberOf);
         throw new ClusterException(
             $"{home.Folder} holds a cluster of {replicas.Count} replicas, {Names.Of(replicas)}, and more than half of them must run; "
-            + $"{Names.Of(here)} would. Start them all: cluster.sh up {last}. For a new cluster take another folder "
-            + "(ACTORDIST_HOME), or remove this one.");
+            + $"{Names.Of(here)} would. Start them all: cluster.sh up {last}. To delete the data and start a new cluster, add --fresh.");
 
         async Task<ReplicasView?> ReplicasAsync(NodeProcess node)
         {

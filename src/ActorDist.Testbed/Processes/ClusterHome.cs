@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Json;
 
 namespace ActorDist.Testbed.Processes;
@@ -14,6 +15,9 @@ internal sealed class ClusterHome
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
     };
+
+    private static readonly TimeSpan LockTimeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan LockInterval = TimeSpan.FromMilliseconds(50);
 
     private ClusterSpec? _spec;
 
@@ -51,31 +55,62 @@ internal sealed class ClusterHome
 
     public string SpecFile => Path.Combine(Folder, "cluster.json");
 
-    /// <summary>Keeps other commands from changing the cluster until disposed.</summary>
+    /// <summary>The nodes, the cloud and the dashboard.</summary>
+    public IEnumerable<OwnedProcess> Processes => Nodes.Concat(new OwnedProcess?[] { Cloud, Dashboard }.OfType<OwnedProcess>());
+
+    /// <summary>Keeps other commands from changing the cluster until disposed, and reads the spec that they left.</summary>
     /// <exception cref="ClusterException">Another command is changing it.</exception>
     public IDisposable Lock()
     {
         Directory.CreateDirectory(Folder);
+        FileStream held;
         try
         {
-            return new FileStream(Path.Combine(Folder, "lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            held = new FileStream(Path.Combine(Folder, "lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
         catch (IOException e)
         {
             throw new ClusterException($"Another command is changing the cluster in {Folder}; wait for it to end.", e);
         }
+
+        try
+        {
+            Reload();
+            return held;
+        }
+        catch
+        {
+            held.Dispose();
+            throw;
+        }
     }
+
+    /// <summary>Like <see cref="Lock"/>, but waits for its turn. Most commands hold the lock only to launch or signal a process.</summary>
+    public async Task<IDisposable> LockAsync(CancellationToken cancellation)
+    {
+        var waited = Stopwatch.StartNew();
+        while (true)
+        {
+            try
+            {
+                return Lock();
+            }
+            catch (ClusterException e) when (e.InnerException is IOException && waited.Elapsed < LockTimeout)
+            {
+                await Task.Delay(LockInterval, cancellation);
+            }
+        }
+    }
+
+    /// <summary>Reads the spec again, because another command may have changed it.</summary>
+    public void Reload() => Use(ReadSpec());
 
     /// <summary>Saves a new spec. The nodes' data is kept.</summary>
     public void Save(ClusterSpec spec)
     {
         Directory.CreateDirectory(Folder);
         AtomicFile.WriteAllText(SpecFile, JsonSerializer.Serialize(spec, Format));
-
-        var known = Nodes.ToDictionary(node => node.Spec);
-        _spec = spec;
-        Nodes = [.. NodesOf(spec).Select(node => known.GetValueOrDefault(node.Spec, node))];
-        Cloud = Cloud?.Spec == spec.Cloud ? Cloud : CloudOf(spec);
+        Use(spec);
     }
 
     /// <summary>The node of a name.</summary>
@@ -89,6 +124,18 @@ internal sealed class ClusterHome
     public OwnedProcess Process(string name) =>
         Cloud is not null && string.Equals(name, CloudSpec.Name, StringComparison.Ordinal) ? Cloud : Node(name);
 
+    /// <summary>An unchanged node keeps its object, which knows the exit code of the process that it launched.</summary>
+    private void Use(ClusterSpec? spec)
+    {
+        var known = Nodes.ToDictionary(Describe, StringComparer.Ordinal);
+        _spec = spec;
+        Nodes = [.. NodesOf(spec).Select(node => known.GetValueOrDefault(Describe(node), node))];
+        if (Cloud?.Spec != spec?.Cloud)
+            Cloud = CloudOf(spec);
+
+        static string Describe(NodeProcess node) => JsonSerializer.Serialize(node.Spec, Format);
+    }
+
     private ClusterSpec? ReadSpec()
     {
         if (!File.Exists(SpecFile))
@@ -99,6 +146,11 @@ internal sealed class ClusterHome
         try
         {
             return JsonSerializer.Deserialize<ClusterSpec>(File.ReadAllText(SpecFile), Format);
+        }
+        catch (IOException e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            // The folder is being deleted.
+            return null;
         }
         catch (JsonException e)
         {

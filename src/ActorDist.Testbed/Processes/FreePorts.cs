@@ -36,6 +36,17 @@ internal static class FreePorts
         throw new ClusterException($"No port from {First} to {Last} is free on {NodeSpec.Loopback}; end what listens there.");
     }
 
+    /// <summary>Checks the ports of a process before it starts.</summary>
+    /// <exception cref="ClusterException">One of them is taken.</exception>
+    public static void Require(string process, IEnumerable<int> ports)
+    {
+        if (ports.Where(port => !IsFree(port)).ToList() is [var taken, ..])
+        {
+            throw new ClusterException($"{process} cannot start: another process listens on {NodeSpec.Loopback}:{taken}. End it, or give "
+                + "the cluster other ports: cluster.sh up N --free-ports");
+        }
+    }
+
     /// <summary>Whether a loopback port can be bound.</summary>
     public static bool IsFree(int port)
     {

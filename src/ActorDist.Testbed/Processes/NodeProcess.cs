@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
 using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Testbed.Processes;
@@ -37,8 +39,27 @@ internal sealed class NodeProcess : OwnedProcess
     public void Start(ClusterSpec cluster, IEnumerable<NodeSpec> seeds, IReadOnlyList<string>? through = null) => Launch(
         cluster.Mutant is null ? Spec.Program ?? Executable : MutantExecutable,
         [.. cluster.Mutant is { } mutant ? (string[])[mutant] : [], .. Arguments(cluster, seeds)],
-        [Spec.Port, Spec.HttpPort, Spec.Http2Port, Spec.PbmPort],
+        Spec.Ports,
         [.. Spec.Namespace is { } name ? (string[])["ip", "netns", "exec", name] : [], .. through ?? []]);
+
+    /// <summary>Runs <c>actordist check</c>, and returns why the node would reject its settings, or null.</summary>
+    /// <exception cref="ClusterException">The node's program cannot be run.</exception>
+    public async Task<string?> CheckSettingsAsync(ClusterSpec cluster, CancellationToken cancellation)
+    {
+        var start = new ProcessStartInfo(Executable, ["check", "--json", .. Arguments(cluster, cluster.Seeds())])
+        {
+            RedirectStandardOutput = true,
+        };
+        DetachedProcess.UseOwnRuntime(start);
+        using var check = Tool.Start(start);
+        var output = await check.StandardOutput.ReadToEndAsync(cancellation);
+        await check.WaitForExitAsync(cancellation);
+        if (output.Split('\n').LastOrDefault(line => line.StartsWith('{')) is not { } report)
+            return $"'actordist check' ended with exit code {check.ExitCode}.";
+
+        var settings = JsonNode.Parse(report)!["findings"]!.AsArray().First(finding => $"{finding!["about"]}" is "settings")!;
+        return $"{settings["verdict"]}" is "fault" ? $"{settings["text"]}" : null;
+    }
 
     /// <summary>Deletes the node's data, to simulate a new disk. The node must be stopped.</summary>
     /// <exception cref="ClusterException">The node is running.</exception>

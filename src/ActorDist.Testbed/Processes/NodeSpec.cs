@@ -54,6 +54,10 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     [JsonIgnore]
     public int Number => NumberOf(Name);
 
+    /// <summary>All its listening ports.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<int> Ports => [Port, HttpPort, Http2Port, PbmPort];
+
     private string Scheme => Tls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
 
     /// <summary>The number in a node's name.</summary>

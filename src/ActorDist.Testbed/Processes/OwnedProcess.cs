@@ -10,6 +10,9 @@ internal abstract class OwnedProcess(string folder, string name)
 
     private Func<int>? _exitCode;
 
+    /// <summary>Lets a command end the process that it launched, even if the folder has been deleted since.</summary>
+    private ProcessIdentity? _launched;
+
     public string Name => name;
 
     /// <summary>The file with the console output of all its starts.</summary>
@@ -19,7 +22,7 @@ internal abstract class OwnedProcess(string folder, string name)
     public string DataFolder => Path.Combine(folder, "data");
 
     /// <summary>The process that was started last, whether it still runs or not; null before the first start.</summary>
-    public ProcessIdentity? Identity => File.Exists(PidFile) ? ProcessIdentity.Parse(File.ReadAllText(PidFile)) : null;
+    public ProcessIdentity? Identity => ReadPidFile() ?? _launched;
 
     /// <summary>Whether it runs now.</summary>
     public NodeState State => Identity?.State switch
@@ -108,19 +111,11 @@ internal abstract class OwnedProcess(string folder, string name)
                 $"{Name} cannot start: {executable} does not exist and is not on PATH. {Installation.Current.NodeAdvice}");
         }
 
-        foreach (var port in ports)
-        {
-            if (!FreePorts.IsFree(port))
-            {
-                throw new ClusterException($"{Name} cannot start: another process listens on {NodeSpec.Loopback}:{port}. End it, or give "
-                    + "the cluster other ports: cluster.sh up N --free-ports");
-            }
-        }
-
+        FreePorts.Require(Name, ports);
         Directory.CreateDirectory(folder);
         string[] words = [.. through ?? [], executable, .. arguments];
-        (var started, _exitCode) = ProcessTable.Current.Start(words[0], words[1..], ConsoleLog);
-        if (started is { } identity)
+        (_launched, _exitCode) = ProcessTable.Current.Start(words[0], words[1..], ConsoleLog);
+        if (_launched is { } identity)
         {
             AtomicFile.WriteAllText(PidFile, identity.ToString());
         }
@@ -140,6 +135,21 @@ internal abstract class OwnedProcess(string folder, string name)
         if (!await Polling.UntilAsync(condition, timeout, cancellation))
         {
             throw new ClusterException($"{Name} {otherwise} ({timeout.TotalSeconds:0} s). Its log: {ConsoleLog}");
+        }
+    }
+
+    private ProcessIdentity? ReadPidFile()
+    {
+        try
+        {
+            // A power failure can leave an empty file.
+            var text = File.Exists(PidFile) ? File.ReadAllText(PidFile) : "";
+            return text.Length > 0 ? ProcessIdentity.Parse(text) : null;
+        }
+        catch (IOException e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            // The folder is being deleted.
+            return null;
         }
     }
 }

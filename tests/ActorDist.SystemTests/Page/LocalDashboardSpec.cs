@@ -61,6 +61,25 @@ public sealed class LocalDashboardSpec : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_page_lists_the_serving_processes_and_repair_brings_them_back()
+    {
+        await using var browser = await Browser.StartAsync();
+        await using var user = new Launcher.Presenter();
+        await user.TypeAsync(Launcher.Presenter.Up("1 --real-servers"));
+        await user.TypeAsync("pbm autoscale submit -i order-1 -g web -c 2");
+        await user.TypeAsync("cluster.sh kill n1 cloud --no-wait");
+        await OpenAsync(browser, user.Home.Dashboard!.Http);
+
+        await _page.ClickAsync("#fault-repair");
+
+        var servers = await user.ServingAsync(2);
+        await Browser.ViewAsync(_page, "autoscaling");
+        foreach (var server in servers)
+            await ShowsAsync($"#servers tr[data-pid='{server.Pid}']:has-text('active') td:last-child:text-matches('^[1-9]')");
+        await Browser.PictureAsync(_page, "real-servers");
+    }
+
+    [Fact]
     public async Task Should_refuse_other_sites_outlive_every_node_and_end_with_down()
     {
         await UpAsync(1);

@@ -8,6 +8,8 @@ import { whileShown } from './views.js';
 
 /** @typedef {[method: string, path: string, body?: object]} Call */
 
+const errorShownMs = 20_000;
+
 export class Faults {
   /** The node that the buttons act on. */
   selected = '';
@@ -15,7 +17,8 @@ export class Faults {
   #isOneWay = false;
   #rate = '10';
   #error = '';
-  /** The actions in progress, by button. @type {Map<string, string>} */
+  #errorAt = 0;
+  /** The actions in progress, by call. @type {Map<string, string>} */
   #pending = new Map();
   #source;
   #connection;
@@ -39,13 +42,17 @@ export class Faults {
 
   draw() {
     const { isLab, problem, history: { last: { states } } } = this.#source;
+    if (Date.now() - this.#errorAt > errorShownMs) this.#error = '';
     const names = Object.keys(states).sort(byName);
     if (!names.includes(this.selected)) this.selected = names[1] ?? names[0] ?? '';
     const group = (/** @type {import('./render.js').Child[]} */ children) => h('div', { class: 'group' }, children);
     render(find('#actions'), !this.isOffered || names.length === 0 ? [] : [
       isLab && group(this.#trafficButtons()),
       group([choice('fault-node', 'Node', names, this.selected, node => { this.selected = node; }), ...this.#nodeButtons(states)]),
-      isLab && group([this.#button('add', 'Add a node', 'Adding a node', ['POST', '/lab/nodes'])]),
+      isLab && group([
+        this.#button('add', 'Add a node', 'Adding a node', ['POST', '/lab/nodes?wait=false']),
+        this.#button('repair', 'Repair', 'Healing all faults and restarting all processes', ['POST', '/lab/repair']),
+      ]),
       this.#hasFaults && group(this.#networkButtons(names.filter(name => !isAbsent(states[name])))),
       h('p', { id: 'fault-result', role: 'status', class: problem || this.#error ? 'violated' : 'quiet' },
         problem || this.#error || [...this.#pending.values()].map(doing => `${doing} …`).join(' ')),
@@ -68,7 +75,7 @@ export class Faults {
     const [{ isLab, model }, node] = [this.#source, this.selected];
     const [isAlive, isPaused] = [!isAbsent(states[node]), states[node] === 'paused'];
     /** @type {(verb: string, otherwise?: Call) => Call} */
-    const call = (verb, otherwise) => (!isLab && otherwise ? otherwise : ['POST', `/lab/nodes/${node}/${verb}`]);
+    const call = (verb, otherwise) => (!isLab && otherwise ? otherwise : ['POST', `/lab/nodes/${node}/${verb}?wait=false`]);
     const pause = call('pause', ['POST', '/v1/faults/process', { node, fault: 'pause', for: '5s' }]);
     return [
       this.#button('kill', 'Kill', `Killing ${node}`, call('kill', ['POST', '/v1/faults/process', { node, fault: 'kill' }]), isAlive),
@@ -110,8 +117,10 @@ export class Faults {
 
   /** @param {string} id @param {string} label @param {string} doing @param {Call} call */
   #button(id, label, doing, call, isPossible = true) {
-    const disabled = !isPossible || this.#pending.has(id) || this.#connection.isElsewhere;
-    return h('button', { id: `fault-${id}`, type: 'button', title: doing, disabled, onclick: () => this.#send(id, doing, call) }, label);
+    const disabled = !isPossible || this.#pending.has(JSON.stringify(call)) || this.#connection.isElsewhere;
+    // The reply can come before the second half of a double click, which must not add a second node.
+    const onclick = (/** @type {MouseEvent} */ event) => event.detail < 2 && this.#send(JSON.stringify(call), doing, call);
+    return h('button', { id: `fault-${id}`, type: 'button', title: doing, disabled, onclick }, label);
   }
 
   /** @param {string} id @param {string} doing @param {Call} call */
@@ -130,6 +139,7 @@ export class Faults {
     } catch {
       this.#error = `${doing} got no reply. The outcome is unknown.`;
     }
+    this.#errorAt = Date.now();
     this.#pending.delete(id);
   }
 }
