@@ -16,6 +16,8 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
 
     private const string Up = "cluster.sh up";
 
+    private static readonly string[] Launchers = ["cluster.sh ", "cluster.ps1 ", "lab cluster "];
+
     /// <summary>The command that starts the missing nodes, as a HOCON string.</summary>
     public static string QuotedStartCommand => $"\"{JavaScriptEncoder.UnsafeRelaxedJsonEscaping.Encode(Installation.Current.Hint(Up))}\"";
 
@@ -79,7 +81,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
     public override string ToString() => Installation.Current.Hint(string.Join(Environment.NewLine, Lines()));
 
     private static bool IsStart(string command) => command.EndsWith(" up", StringComparison.Ordinal)
-        && (command.Contains("cluster.sh ", StringComparison.Ordinal) || command.StartsWith("lab cluster ", StringComparison.Ordinal));
+        && Launchers.Any(launcher => command.Contains(launcher, StringComparison.Ordinal));
 
     /// <summary>
     /// Removes the folders from script paths. Nodes report the paths as typed at start-up, and the user may have changed directory since.
