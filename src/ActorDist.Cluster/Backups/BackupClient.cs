@@ -112,7 +112,7 @@ internal sealed class BackupClient(
 
     private void RequireReady()
     {
-        if (engine.WaitingFor is { } reason)
+        if ((engine.WaitingFor ?? stores.Objects?.WaitingForJoins) is { } reason)
             throw new BackupException($"The node is not ready: {reason}.");
     }
 }

@@ -57,7 +57,7 @@ internal sealed class ClusterDoctor(
     {
         var probe = local.ProbeAsync();
         if (_reports is not { IsFresh: true } reports)
-            _reports = reports = new([.. Reachable.ByDisk().Values.Select(ExamineAsync)], Environment.TickCount64 + ReportLifetimeMs);
+            _reports = reports = new([.. Reachable.Serving().Values.Select(ExamineAsync)], Environment.TickCount64 + ReportLifetimeMs);
 
         // Do not wait long for the reports. A late one only adds detail, and is cached for the next call.
         await Task.WhenAny(Task.WhenAll(reports.Value), Task.Delay(SummaryTimeout));
@@ -81,7 +81,7 @@ internal sealed class ClusterDoctor(
 
     private ExaminedNode[] Detected(ExaminedNode[] reported) =>
     [
-        .. Reachable.ByDisk().OrderBy(node => node.Value.Name, StringComparer.Ordinal).Select(node =>
+        .. Reachable.Serving().OrderBy(node => node.Value.Name, StringComparer.Ordinal).Select(node =>
             Array.Find(reported, each => each.Answers && each.Disk == node.Key) ?? new ExaminedNode(node.Value.Name, node.Key, Answers: true, Report: null)),
     ];
 
@@ -98,7 +98,7 @@ internal sealed class ClusterDoctor(
         var findings = ClusterChecks.Of(nodes, configuration, quorum.Ring.Members, bucket, settings.MaxClockSkew);
         var up = state.Members.Count(member => member.Status is Akka.Cluster.MemberStatus.Up);
         var stalls = shards.Regions.Where(region => region.IsStalled).Select(region => region.Finding(up, _cluster.Settings.MinNrOfMembers));
-        return new Assessment(local.Name, [.. members], nodes, configuration, [.. findings, .. stalls])
+        return new Assessment(local.Name, [.. members], nodes, configuration, [.. findings, .. stalls, .. ShardHealth.CheckRole(_cluster)])
         {
             Bucket = bucket,
             Probe = probe,

@@ -18,6 +18,22 @@ internal sealed class ShardHealth
     /// <summary>Empty until this member is Up.</summary>
     public IEnumerable<RegionHealth> Regions => _regions.Values.OrderBy(region => region.Type, StringComparer.Ordinal);
 
+    /// <summary>Without the role, a node starts only a proxy, so there is no region to probe.</summary>
+    public static IEnumerable<HealthFinding> CheckRole(Akka.Cluster.Cluster cluster)
+    {
+        const string Setting = "akka.cluster.sharding.role";
+        var role = cluster.System.Settings.Config.GetString(Setting, "");
+        var members = cluster.State.Members;
+        if (string.IsNullOrEmpty(role) || members.IsEmpty || members.Any(member => member.HasRole(role)))
+            yield break;
+
+        yield return new HealthFinding(
+            "sharding",
+            HealthStatus.Critical,
+            $"No member can host the shards, because none has the role '{role}'. Scaling groups get no servers.",
+            $"Remove {Setting}, and restart the nodes.");
+    }
+
     public void Start(ActorSystem system) => system.ActorOf(Props.Create(() => new Prober(this)).WithDeploy(Deploy.Local), "shard-health");
 
     private static async Task<RegionHealth> ProbeAsync(IActorRef region, string type, string[] shards, Address self)

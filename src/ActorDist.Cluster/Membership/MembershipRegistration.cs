@@ -4,6 +4,7 @@ using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Hurry;
 using ActorDist.Core.Membership;
+using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
 using Akka.Hosting;
@@ -40,7 +41,7 @@ public static class MembershipRegistration
             var self = EvidenceActor.KeyOf(Akka.Cluster.Cluster.Get(system).SelfUniqueAddress);
             board.Uid = self.Uid;
             if (settings.EarlyMinorityAfter is { } after)
-                system.ActorOf(EarlyMinorityActor.Props(after), EarlyMinorityActor.Name);
+                StartEarlyMinority(system, after);
             var hurries = settings.Hurries && CanHurry(system.Log);
             if (hurries)
                 system.ActorOf(ShardAccelerator.Props(), "shard-hurry");
@@ -59,6 +60,19 @@ public static class MembershipRegistration
         if (error is not null)
             log.Warning("{0} Until then, failover waits for Akka's own timers", error);
         return error is null;
+    }
+
+    /// <summary>If the resolver kept the smaller side and that side stopped early, no node would be left.</summary>
+    private static void StartEarlyMinority(ActorSystem system, TimeSpan after)
+    {
+        if (ReplicaMembership.KeepsMajority(system))
+        {
+            system.ActorOf(EarlyMinorityActor.Props(after), EarlyMinorityActor.Name);
+            return;
+        }
+
+        system.Log.Warning("Early minority shutdown is off, because the downing strategy may keep a minority. Such a side cannot write "
+            + "to registers. To keep the side that can, remove your settings of the downing provider and strategy");
     }
 
     private static HelloListener Listen(IPEndPoint endPoint, MemberKey self, ILoggingAdapter log)

@@ -14,6 +14,7 @@ public sealed class MembershipSerializer : ProtobufSerializer
         : base(system)
     {
         Bind("nd", Schema.NodeDescription.Parser, Encode, Decode);
+        Bind("gr", Schema.Greeting.Parser, Encode, Decode);
         Bind("ev", Schema.EvidenceVote.Parser, Encode, Decode);
         Bind<EvidenceMessages.AreYouThere, Schema.AreYouThere>(
             "ea",
@@ -70,6 +71,21 @@ public sealed class MembershipSerializer : ProtobufSerializer
             SharedSettings = node.SharedSettings,
             ClusterId = node.ClusterId,
         };
+
+    private static Schema.Greeting Encode(Greeting greeting) => new()
+    {
+        Node = Encode(greeting.Node),
+        IsAnswer = greeting.IsAnswer,
+        IsVoting = greeting.IsVoting,
+        Members = { greeting.Members },
+        Reaches = { greeting.Reaches },
+    };
+
+    private static Greeting Decode(Schema.Greeting greeting)
+    {
+        var node = greeting.Node ?? throw new SerializationException("A greeting names no node.");
+        return new Greeting(Decode(node), greeting.IsAnswer, greeting.IsVoting, [.. greeting.Members], [.. greeting.Reaches]);
+    }
 
     private static Schema.MemberKey Encode(MemberKey key) => new() { Address = key.Address, Uid = key.Uid };
 

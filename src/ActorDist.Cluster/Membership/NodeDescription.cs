@@ -52,6 +52,9 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     /// <summary>From this version on, a node reads the overlay of a text.</summary>
     internal const int WireOfTextOverlays = 9;
 
+    /// <summary>From this version on, a node answers a <see cref="Greeting"/>, and counts replicas that are not members.</summary>
+    internal const int WireOfGreetings = 10;
+
     /// <summary>
     /// The newest wire version that the node supports. Raise it for a change that an older node would misinterpret. New messages and fields
     /// do not need that, because older nodes ignore them.

@@ -11,16 +11,20 @@ public sealed class NodeDirectory : INodeNames
 {
     private const int MostFormer = 100;
 
-    private ImmutableSortedDictionary<string, NodeDescription> _byAddress =
+    private static readonly ImmutableSortedDictionary<string, NodeDescription> None =
         ImmutableSortedDictionary.Create<string, NodeDescription>(StringComparer.Ordinal);
 
+    private readonly Lock _writing = new();
+    private volatile ImmutableSortedDictionary<string, NodeDescription> _members = None;
+    private volatile IReadOnlyList<Greeting> _contacts = [];
+    private ImmutableSortedDictionary<string, NodeDescription> _byAddress = None;
     private NodeDescription[] _former = [];
     private long _version;
 
     /// <summary>A remote message, serialized by <see cref="MembershipSerializer"/>.</summary>
     public interface IMessage;
 
-    /// <summary>The known members, by address.</summary>
+    /// <summary>The known members, and the restarted nodes that serve before they have joined, by address.</summary>
     public IEnumerable<NodeDescription> Nodes => Volatile.Read(ref _byAddress).Values;
 
     /// <summary>The last 100 removed members.</summary>
@@ -28,6 +32,12 @@ public sealed class NodeDirectory : INodeNames
 
     /// <summary>Changes with every change of <see cref="Nodes"/>.</summary>
     public long Version => Volatile.Read(ref _version);
+
+    /// <summary>The nodes that introduced themselves as members. A dead process stays here until Akka removes it.</summary>
+    internal IEnumerable<NodeDescription> Members => _members.Values;
+
+    /// <summary>The latest greeting of each peer that this node has a working link to, while one of the two is not Up.</summary>
+    internal IReadOnlyList<Greeting> Contacts => _contacts;
 
     /// <summary>Whether every known member supports this wire version.</summary>
     public bool AllSpeak(int wire)
@@ -53,23 +63,47 @@ public sealed class NodeDirectory : INodeNames
     public static void Announce(ActorSystem system, NodeDescription self) =>
         system.ActorSelection("/user/" + Keeper.Name).Tell(self);
 
+    internal NodeDescription? At(Address address) => Volatile.Read(ref _byAddress).GetValueOrDefault(address.ToString());
+
+    internal void SetContacts(IReadOnlyList<Greeting> contacts)
+    {
+        _contacts = contacts;
+        Publish(haveMembersChanged: false);
+    }
+
     private void Put(NodeDescription node)
     {
-        if (_byAddress.GetValueOrDefault(node.Address) != node)
-            Replace(_byAddress.SetItem(node.Address, node));
+        if (_members.GetValueOrDefault(node.Address) == node)
+            return;
+        _members = _members.SetItem(node.Address, node);
+        Publish(haveMembersChanged: true);
     }
 
     private void Remove(string address)
     {
-        if (_byAddress.TryGetValue(address, out var gone))
+        if (_members.TryGetValue(address, out var gone))
             Volatile.Write(ref _former, [.. _former.TakeLast(MostFormer - 1), gone]);
-        Replace(_byAddress.Remove(address));
+        _members = _members.Remove(address);
+        Publish(haveMembersChanged: true);
     }
 
-    private void Replace(ImmutableSortedDictionary<string, NodeDescription> nodes)
+    /// <summary>A contact hides the dead process at its address, which Akka cannot remove while another member is unreachable.</summary>
+    private void Publish(bool haveMembersChanged)
     {
-        Volatile.Write(ref _byAddress, nodes);
-        Interlocked.Increment(ref _version);
+        lock (_writing)
+        {
+            var nodes = _members;
+            foreach (var contact in _contacts.Select(greeting => greeting.Node))
+            {
+                if (nodes.GetValueOrDefault(contact.Address)?.Uid != contact.Uid)
+                    nodes = nodes.SetItem(contact.Address, contact);
+            }
+
+            if (!haveMembersChanged && nodes.Values.SequenceEqual(_byAddress.Values))
+                return;
+            Volatile.Write(ref _byAddress, nodes);
+            Interlocked.Increment(ref _version);
+        }
     }
 
     /// <summary>

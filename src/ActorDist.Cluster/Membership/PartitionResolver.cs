@@ -15,9 +15,14 @@ internal sealed class PartitionResolver(Akka.Cluster.Cluster cluster, TimeSpan s
     /// <summary>Every node keeps the timers, because it may become the leader.</summary>
     public void Tick()
     {
-        var (partition, now) = (SeenPartition.Of(cluster), time.GetTimestamp());
+        var partition = SeenPartition.Of(cluster);
+        var now = time.GetTimestamp();
         _losingSince = (partition?.Losers ?? []).ToDictionary(member => member, member => _losingSince.GetValueOrDefault(member, now));
-        if (partition is null || !cluster.SelfAddress.Equals(cluster.State.Leader) || cluster.SelfMember.Status is MemberStatus.Joining)
+        if (partition is null || !cluster.SelfAddress.Equals(cluster.State.Leader))
+            return;
+
+        // A joining node leads only if it reaches no member that is Up. It may take over only with a majority of the replicas.
+        if (cluster.SelfMember.Status is MemberStatus.Joining && !partition.CountsOutsiders)
             return;
 
         // Down this node last, or it might stop before it has told the others.

@@ -29,7 +29,7 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
             // Match disks to members by UID as well as address, because a node can return at the same address with another disk. Embedded
             // nodes announce no UID, so they match by address alone.
             var disks =
-                from disk in source.ByDisk(source.Directory.Nodes)
+                from disk in source.ByDisk(source.Directory.Members)
                 from member in members
                 where member.Address.Equals(Address.Parse(disk.Value.Address))
                     && (disk.Value.Uid == 0 || disk.Value.Uid == member.UniqueAddress.Uid)
@@ -54,10 +54,34 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
         system.Settings.Config.GetString("akka.cluster.split-brain-resolver.active-strategy") is "keep-majority"
         && string.IsNullOrEmpty(system.Settings.Config.GetString("akka.cluster.split-brain-resolver.keep-majority.role"));
 
+    /// <summary>Whether the downing provider, if there is one, never chooses the smaller side.</summary>
+    public static bool KeepsMajority(ActorSystem system) => Akka.Cluster.Cluster.Get(system).DowningProvider switch
+    {
+        NoDowning => true,
+        MonotonicDowningProvider or Akka.Cluster.SBR.SplitBrainResolverProvider => HasDefaultStrategy(system),
+        _ => false,
+    };
+
     public static ReplicaMembership Get(ActorSystem system) => system.WithExtension<ReplicaMembership, Provider>();
 
     /// <inheritdoc cref="NodeDirectory.AllSpeak"/>
     public bool AllSpeak(int wire) => _source?.Directory.AllSpeak(wire) == true;
+
+    /// <summary>The contacts that vote as replicas, although they are not members of this node's Akka cluster.</summary>
+    public List<(ReplicaId Disk, Greeting Greeting)> Outsiders()
+    {
+        if (_source is not { } source)
+            return [];
+
+        var members = Akka.Cluster.Cluster.Get(system).State.Members;
+        var outsiders =
+            from contact in source.Directory.Contacts
+            where contact.IsVoting && !members.Any(member => member.UniqueAddress.Uid == contact.Node.Uid)
+            from disk in source.ByDisk([contact.Node]).Keys
+            where source.Replicas().IndexOf(disk) >= 0
+            select (disk, contact);
+        return [.. outsiders];
+    }
 
     /// <summary>Called when the registers start.</summary>
     public void Follow(Source source) => _source = source;

@@ -155,6 +155,7 @@ public static class RegisterHosting
                     engine, directory, services.GetService<PeersFile>()!, new PlainMembers(disk.Directory.Path),
                     options.Node, seeds, options.OnFatal)),
                 RejoiningActor.Name);
+            system.ActorOf(GreetingActor.Props(engine, directory, services.GetService<PeersFile>()!), GreetingActor.Name);
             if (options.Settings.CollectAfter > TimeSpan.Zero)
                 system.ActorOf(TombstoneCollector.Props(engine, store, directory, options, receipts, EndAsync), "tombstone-collector");
 

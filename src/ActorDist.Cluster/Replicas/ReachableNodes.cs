@@ -11,9 +11,43 @@ internal sealed class ReachableNodes(Akka.Cluster.Cluster cluster, NodeDirectory
 {
     private volatile Snapshot? _last;
 
-    /// <summary>Returns the reachable nodes, including this one, by replica ID.</summary>
+    /// <summary>Returns the reachable members, including this one, by replica ID.</summary>
     public Dictionary<ReplicaId, NodeDescription> ByDisk() =>
         Known().Where(each => IsReachable(each.Address)).ToDictionary(each => each.Disk, each => each.Node);
+
+    /// <summary>Like <see cref="ByDisk"/>, but adds the nodes that serve without being members. This node may be one of them.</summary>
+    public Dictionary<ReplicaId, NodeDescription> Serving()
+    {
+        var nodes = ByDisk();
+        foreach (var contact in directory.Contacts.Where(contact => contact.IsVoting))
+        {
+            nodes[ReplicaNodes.IdOf(contact.Node)] = contact.Node;
+            if (directory.At(cluster.SelfAddress) is { } self)
+                nodes[ReplicaNodes.IdOf(self)] = self;
+        }
+
+        return nodes;
+    }
+
+    /// <summary>
+    /// Whether the reachable members include a majority of the replicas. Work that must see all stores requires this, because
+    /// DistributedData replicates only between members.
+    /// </summary>
+    public bool HasJoinedMajority(Configuration replicas)
+    {
+        var indexes = ByDisk().Keys.Select(replicas.IndexOf).Where(index => index >= 0);
+        return replicas.IsMajority(indexes.Aggregate(0u, (votes, index) => votes | 1u << index));
+    }
+
+    /// <summary>Why a backup or a replica change cannot start here although the registers may work, or null.</summary>
+    public string? WaitingForJoins(Configuration replicas)
+    {
+        if (cluster.State.Members.IsEmpty)
+            return "this node has not joined the cluster yet. Wait until it is ready, or use another node";
+        if (directory.Contacts.Count > 0 && !HasJoinedMajority(replicas))
+            return "a majority of the replicas has not joined the cluster yet. Wait until they are ready";
+        return null;
+    }
 
     /// <summary>Returns the replica IDs of unreachable members, excluding those that have left or were removed.</summary>
     public IReadOnlyCollection<ReplicaId> Silent() => [.. Known().Where(each => !IsReachable(each.Address)).Select(each => each.Disk)];
@@ -37,7 +71,7 @@ internal sealed class ReachableNodes(Akka.Cluster.Cluster cluster, NodeDirectory
         if (_last is { } last && last.Version == version)
             return last.Nodes;
         KnownNode[] nodes =
-            [.. ReplicaNodes.ByDisk(directory.Nodes).Select(each => new KnownNode(each.Key, each.Value, Address.Parse(each.Value.Address)))];
+            [.. ReplicaNodes.ByDisk(directory.Members).Select(each => new KnownNode(each.Key, each.Value, Address.Parse(each.Value.Address)))];
         _last = new Snapshot(version, nodes);
         return nodes;
     }

@@ -23,6 +23,9 @@ internal sealed class PartitionView(
     public IEnumerable<(int Observer, int Subject)> ConfirmedLinks =>
         reports.Where(report => report.Observer < report.Subject && IsConfirmed(report)).Order();
 
+    /// <summary>Whether a replica majority continues even if none of its nodes is Up.</summary>
+    public bool CountsOutsiders { get; private init; }
+
     private IEnumerable<int> All => Enumerable.Range(0, members.Count);
 
     /// <summary>The members that continue, in ascending order. Empty if all must stop.</summary>
@@ -48,6 +51,42 @@ internal sealed class PartitionView(
         return IsUp(self) && unproven.Any() && !ConfirmedLinks.Any() && Survivors().Contains(self)
             ? new PartitionView(members, replicas, reports.Concat(unproven.Select(index => (self, index))).ToHashSet())
             : this;
+    }
+
+    /// <summary>
+    /// Adds the replicas that vote without being members, if only they complete a majority. Their indices follow the members'.
+    /// </summary>
+    public PartitionView WithOutsiders(IReadOnlyList<Outsider> outsiders)
+    {
+        if (HasReplicaMajority(Survivors()))
+            return this;
+
+        List<PartitionMember> all = [.. members, .. outsiders.Select(Describe)];
+        var links = reports.ToHashSet();
+        foreach (var (number, outsider) in outsiders.Index())
+        {
+            // A silent member that answers an outsider is alive and may count on it too. Both sides must then break the tie alike.
+            foreach (var report in reports.Where(report => outsider.Reaches.Contains(report.Subject)))
+                links.Add((report.Subject, report.Observer));
+
+            var index = members.Count + number;
+            foreach (var unreached in Enumerable.Range(0, all.Count).Where(other => other != index && !outsider.Reaches.Contains(other)))
+            {
+                links.Add((index, unreached));
+                if (all[unreached].IsHeard)
+                    links.Add((unreached, index));
+            }
+        }
+
+        var extended = new PartitionView(all, replicas, links) { CountsOutsiders = true };
+        return extended.HasReplicaMajority(extended.Survivors()) ? extended : this;
+
+        PartitionMember Describe(Outsider outsider)
+        {
+            var hasJoinedOtherSide = outsider.HasJoined && reports.Any(report => outsider.Reaches.Contains(report.Subject));
+            var disk = hasJoinedOtherSide ? default : outsider.Disk;
+            return new PartitionMember(disk, MemberPhase.Joining, AddressOrder: int.MaxValue, IsHeard: true);
+        }
     }
 
     public bool HasReplicaMajority(IEnumerable<int> group) =>
@@ -91,8 +130,10 @@ internal sealed class PartitionView(
     private bool IsQuorum(int[] group)
     {
         int[] own = [.. group.Where(IsUp)];
-        if (own.Length == 0 || HasReplicaMajority(group))
-            return own.Length > 0;
+        if (HasReplicaMajority(group))
+            return own.Length > 0 || CountsOutsiders;
+        if (own.Length == 0)
+            return false;
 
         // Joining and departing members count against the group, because the other side may see them as Up.
         int[] others = [.. All.Except(group)];
@@ -122,6 +163,12 @@ internal sealed class PartitionView(
 /// <param name="IsIntroduced">Whether it has described itself to this node directly.</param>
 internal sealed record PartitionMember(
     ReplicaId Disk, MemberPhase Phase, int AddressOrder, bool IsHeard, bool IsLeaving = false, bool IsIntroduced = true);
+
+/// <summary>A replica that votes together with this node, but is not a member of its Akka cluster.</summary>
+/// <param name="Disk">Its replica ID.</param>
+/// <param name="Reaches">The indices of the members and other outsiders that answer it.</param>
+/// <param name="HasJoined">Whether some member has admitted it.</param>
+internal sealed record Outsider(ReplicaId Disk, IReadOnlySet<int> Reaches, bool HasJoined = false);
 
 internal enum MemberPhase
 {

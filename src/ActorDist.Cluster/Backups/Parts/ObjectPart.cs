@@ -34,6 +34,9 @@ internal sealed class ObjectPart(
     public IReadOnlyList<string> Missing =>
         [.. registers.Replica!.Configuration.Members.ExceptBy(_nodes.ByDisk().Keys, member => member.Id).Select(member => member.Name)];
 
+    /// <inheritdoc cref="ReachableNodes.WaitingForJoins"/>
+    public string? WaitingForJoins => _nodes.WaitingForJoins(registers.Replica!.Configuration);
+
     /// <inheritdoc/>
     public int RestoresAtOnce => 256;
 

@@ -194,7 +194,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     }
 
     /// <summary>Finds a member's description by address and UID. The address is not enough, because a restarted node reuses it.</summary>
-    private NodeDescription? DescriptionOf(MemberKey member) => _directory.Nodes.FirstOrDefault(node =>
+    private NodeDescription? DescriptionOf(MemberKey member) => _directory.Members.FirstOrDefault(node =>
         string.Equals(node.Address, member.Address, StringComparison.Ordinal) && node.Uid == member.Uid);
 
     private void StepMembers() => Step(new EvidenceProtocol.MembersChanged(

@@ -50,7 +50,7 @@ internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Check), new Check(), Interval);
 
     /// <summary>Lists the settings that differ. One that only one side reports comes from another version, and is ignored.</summary>
-    private static IEnumerable<string> Differences(string own, NodeDescription other) =>
+    internal static IEnumerable<string> Differences(string own, NodeDescription other) =>
         from mine in own.Split('\n').Select(line => line.Split('=', 2))
         from theirs in other.SharedSettings.Split('\n').Select(line => line.Split('=', 2))
         where string.Equals(mine[0], theirs[0], StringComparison.Ordinal) && !string.Equals(mine[^1], theirs[^1], StringComparison.Ordinal)

@@ -39,7 +39,7 @@ internal sealed class RingKeeper : ReceiveActor, IWithTimers
         var placement = configuration.Epoch > _node.Placement.Epoch ? PlacementOf(configuration) : _node.Placement;
         if (placement.Epoch == 0 || _registers.Cluster is not { } cluster)
             return;
-        var reachable = _nodes.ByDisk();
+        var reachable = _nodes.Serving();
         var unreachable = placement.Members.Select(member => member.Id).Where(id => id != _node.Self.Id && !reachable.ContainsKey(id)).ToImmutableHashSet();
         var changed = placement.Members.Where(member => _node.IsReachable(member.Id) == unreachable.Contains(member.Id)).ToArray();
         foreach (var member in changed)

@@ -169,7 +169,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     private bool IsMine(string group)
     {
         var (self, unreachable) = (_cluster.SelfAddress.ToString(), _cluster.State.Unreachable);
-        var sweeper = _directory.Nodes.Select(node => node.Address)
+        var sweeper = _directory.Members.Select(node => node.Address)
             .Where(address => !unreachable.Any(member => string.Equals(member.Address.ToString(), address, StringComparison.Ordinal)))
             .DefaultIfEmpty(self)
             .MaxBy(address => (uint)MurmurHash.StringHash($"{group}|{address}"));

@@ -71,6 +71,13 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
             return;
         }
 
+        // Replicas that vote without being members could commit the change, but would hand over no state-based CRDTs.
+        if (!_nodes.HasJoinedMajority(configuration))
+        {
+            Say(new HandOverStep { WaitsFor = "a majority of the replicas to join the cluster" });
+            return;
+        }
+
         if (_handOver?.Joint.Epoch != configuration.Epoch)
             _handOver = new StoreHandOver(configuration, (long)Patience.TotalMilliseconds);
         var nodes = _nodes.ByDisk();

@@ -67,6 +67,8 @@ internal sealed class ReplicaAdministration(
         if (engine.WaitingFor is { } reason)
             throw new ReplicaChangeException(reason);
         var configuration = engine.Replica!.Configuration;
+        if (new ReachableNodes(Akka.Cluster.Cluster.Get(system), directory).WaitingForJoins(configuration) is { } joins)
+            throw new ReplicaChangeException($"Nothing was changed: {joins}.");
         var target = Target(change, configuration);
         if (configuration is { IsJoint: true } joint && !Configuration.AreSame(target, joint.New) && !Configuration.AreSame(target, joint.Old))
         {
@@ -128,11 +130,11 @@ internal sealed class ReplicaAdministration(
         foreach (var name in change.Add)
         {
             // A node that restarted with a new disk and address may still have its old directory entry too.
-            var named = directory.Nodes.Where(node => string.Equals(node.Name, name, StringComparison.Ordinal)).ToList();
+            var named = directory.Members.Where(node => string.Equals(node.Name, name, StringComparison.Ordinal)).ToList();
             if (named.Count == 0)
             {
                 throw new ReplicaChangeException(
-                    $"Node '{name}' is not up; nodes up are {string.Join(", ", directory.Nodes.Select(other => other.Name))}.");
+                    $"Node '{name}' is not up; nodes up are {string.Join(", ", directory.Members.Select(other => other.Name))}.");
             }
 
             if (named.Find(node => !old.Exists(member => member.Id == ReplicaNodes.IdOf(node))) is not { } added)

@@ -31,7 +31,10 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
     {
         await WaitForDirectoryAsync(cancellation);
         HashSet<string> live = new(StringComparer.Ordinal);
-        var questions = directory.Nodes.Where(node => current.Concat(target).Any(member => member.Id == ReplicaNodes.IdOf(node)))
+        // Only members hand over their data, so a replica that has not joined counts as silent.
+        var restarted = directory.Nodes.Except(directory.Members).Select(node => node.Address);
+        var questions = directory.Members.ExceptBy(restarted, node => node.Address, StringComparer.Ordinal)
+            .Where(node => current.Concat(target).Any(member => member.Id == ReplicaNodes.IdOf(node)))
             .Select(node => _survey.AskAsync<Report>(node, AskReport.Instance, AnswerTimeout));
         await foreach (var question in Task.WhenEach(questions).WithCancellation(cancellation))
         {
@@ -94,7 +97,7 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
     private async Task WaitForDirectoryAsync(CancellationToken cancellation)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);
-        for (var poll = 0; poll < DirectoryPolls && directory.Nodes.Count() < Expected(); poll++)
+        for (var poll = 0; poll < DirectoryPolls && directory.Members.Count() < Expected(); poll++)
             await Task.Delay(PollInterval, cancellation);
 
         int Expected() => cluster.State.Members.Count(member => cluster.IsParticipant(member, directory));

@@ -135,7 +135,9 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
 
     private IEnumerable<ActorSelection> Peers() => _cluster.State.Members
         .Where(member => !member.Address.Equals(_cluster.SelfAddress) && _cluster.IsParticipant(member, _parts.Nodes))
-        .Select(member => Context.ActorSelection(new RootActorPath(member.Address) / "user" / Name));
+        .Select(member => member.Address)
+        .Union(_parts.Nodes.Contacts.Select(contact => Address.Parse(contact.Node.Address)))
+        .Select(address => Context.ActorSelection(new RootActorPath(address) / "user" / Name));
 
     private void Save()
     {

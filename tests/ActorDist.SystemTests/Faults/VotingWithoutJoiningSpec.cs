@@ -1,0 +1,68 @@
+using ActorDist.SystemTests.Doors;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Faults;
+
+/// <summary>Downing is off, so Akka never admits the restarted n3 while n1 is paused. Every majority then needs n3.</summary>
+[FullTier]
+public sealed class VotingWithoutJoiningSpec() : ClusterTest(RealCluster.Of(3))
+{
+    private NodeProcess Member => Home.Node("n2");
+
+    private NodeProcess Restarted => Home.Node("n3");
+
+    [Fact]
+    public async Task A_restarted_replica_serves_but_starts_no_work_that_needs_all_stores()
+    {
+        await RestartBesidePausedNodeAsync(whileDown: () => { });
+
+        foreach (var node in (NodeProcess[])[Member, Restarted])
+        {
+            await SucceedsAsync(node, $"v1/registers/{node.Name}");
+            await SucceedsAsync(node, $"v1/quorum/{node.Name}?w=2");
+            await SucceedsAsync(node, $"v1/requests/{node.Name}");
+            using var pbm = await PbmSocket.ConnectAsync(node.Spec.PbmPort, Cancellation);
+            foreach (var command in (string[])["replicas remove -n n1", "backup create -f early.backup"])
+            {
+                await Eventually.HoldsAsync(async () => (await Member.Client.MembersAsync(Cancellation)).Unreachable.Count == 2);
+                var (text, _) = await pbm.RunAsync(command.Split(' '), isStreaming: false, Cancellation);
+                Assert.Contains("has not joined the cluster yet", text, StringComparison.Ordinal);
+            }
+        }
+
+        Assert.Equal(2, (await Restarted.Client.GroupAsync("shop/web", Cancellation))!.State.DesiredCapacity);
+        Assert.Contains("has not joined", string.Concat(await Restarted.Client.ReasonsAsync(Cancellation)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_old_copy_of_a_disk_is_refused_before_it_joins()
+    {
+        await Restarted.KillAsync(Cancellation);
+        Restarted.CopyDisk();
+        await Cluster.RestoreAsync(Cancellation);
+        await SucceedsAsync(Restarted, "v1/registers/after-the-copy");
+
+        await RestartBesidePausedNodeAsync(whileDown: Restarted.PutCopyBack);
+
+        await Eventually.HoldsAsync(() => Restarted.State == NodeState.Ended);
+        Assert.Contains("is an older copy", string.Concat(Restarted.LogTail(3)), StringComparison.Ordinal);
+    }
+
+    private static Task SucceedsAsync(NodeProcess node, string route) => Eventually.HoldsAsync(
+        async () =>
+        {
+            var body = NodeHttp.Json(new { GroupId = "shop/web", Change = 1 });
+            return (await NodeHttp.SendAsync(HttpMethod.Put, new Uri(node.Spec.Http, route), body, RealCluster.Deadline, Cancellation)).IsDone;
+        },
+        $"PUT /{route} succeeds on {node.Name}");
+
+    private async Task RestartBesidePausedNodeAsync(Action whileDown)
+    {
+        await Home.Node("n1").PauseAsync(Cancellation);
+        await Restarted.KillAsync(Cancellation);
+        whileDown();
+        Restarted.Start(Home.Spec, Home.Spec.Seeds());
+    }
+}
