@@ -18,7 +18,11 @@ internal sealed partial class AutoscaleCommands
     private void ProcessRequests(ScalingRequestSettings settings, RequestTelemetry telemetry, GroupEffectStore? effects, RequestLoad.Admit? admit)
     {
         var region = ClusterSharding.Get(Context.System).ShardRegion(ScalingRequestRegistration.TypeName);
-        var requests = new ScalingRequestClient(region, settings, telemetry) { Removals = Removals.Get(Context.System) };
+        var requests = new ScalingRequestClient(region, settings, telemetry)
+        {
+            Removals = Removals.Get(Context.System),
+            Bypass = OwnerBypass.Of(Context.System),
+        };
         var shards = new ScalingRequestExtractor(settings.Shards);
         Process("submit", (_, arguments) =>
         {
@@ -74,7 +78,11 @@ internal sealed partial class AutoscaleCommands
         var data = JsonSerializer.SerializeToNode(row.Data, JsonSerializerOptions.Web)!;
         (data["requestId"], data["shard"], data["owner"]) = (request.RequestId, shard, reply.Owner);
         (data["sizeBefore"], data["sizeAfter"], data["isRepeat"]) = (report.Before, report.After, report.IsRepeat);
-        var (table, note) = (AutoscaleTables.Request(effect, report, shard, reply.Owner), limit?.Message);
+        if (reply.BypassedOwner)
+            data["bypassedOwner"] = true;
+        var owner = reply.BypassedOwner ? $"{reply.Owner} (bypassed the silent owner)" : reply.Owner;
+        var table = AutoscaleTables.Request(effect, report, shard, owner);
+        var note = limit?.Message;
         return row is ErroredCommandResponse { Fault: var fault }
             ? new ErroredCommandResponse(row.Msg, data: data) { Fault = fault }.OnTerminal(() => $"{note ?? "nothing changed"}\n{table}")
             : new CommandResponse(row.Msg, data: data).OnTerminal(() => TextTable.Lines(table, note is null ? null : $"note: {note}"));

@@ -19,6 +19,10 @@ internal sealed class RequestEntities(string owner, IEffectStore store, ScalingR
     public Props PropsOf(string requestId) =>
         Props.CreateBy(new Producer(() => new ScalingRequestActor(requestId, owner, store, settings, events) { Entities = this }));
 
+    /// <summary>An entity outside any shard. Its creator stops it.</summary>
+    public Props StandInPropsOf(string requestId) =>
+        Props.CreateBy(new Producer(() => new ScalingRequestActor(requestId, owner, store, settings, events) { IsStandIn = true }));
+
     private sealed class Producer(Func<ActorBase> create) : IIndirectActorProducer
     {
         public Type ActorType => typeof(ScalingRequestActor);

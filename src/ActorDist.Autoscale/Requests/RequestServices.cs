@@ -32,6 +32,7 @@ internal static class RequestServices
             node.Get<IRequiredActor<ScalingRequestActor>>().ActorRef, settings, node.Get<RequestTelemetry>())
         {
             Removals = Removals.Get(node.Get<ActorSystem>()),
+            Bypass = OwnerBypass.Of(node.Get<ActorSystem>()),
         })
         .AddSingleton<IEffectStore>(node => settings.WriteToMajority
             ? node.Get<GroupEffectStore>()
@@ -47,13 +48,15 @@ internal static class RequestServices
             return ActivatorUtilities.CreateInstance<GroupEffectStore>(node);
         var features = RequestFeatures.Of(
             node.Get<ActorSystem>(), node.Get<NodeDirectory>(), node.Get<IReplicas>(), node.Get<ScalingRequestSettings>());
-        var (consensus, time) = (node.Get<IConsensus>(), node.Get<TimeProvider>());
+        var consensus = node.Get<IConsensus>();
+        var time = node.Get<TimeProvider>();
         return new GroupEffectStore(node.Get<RegisterEffectStore>(), groups, consensus, node.Get<RegisterSettings>(), time, features);
     }
 
     private static ScalingGroups CreateGroups(IServiceProvider node)
     {
-        var (consensus, time) = (node.Get<IConsensus>(), node.Get<TimeProvider>());
+        var consensus = node.Get<IConsensus>();
+        var time = node.Get<TimeProvider>();
         var groups = new GroupStore(
             consensus, node.Get<IConvergence>(), time, node.Get<NamedEffects>(), ClusterVersion.Get(node.Get<ActorSystem>()));
         return new ScalingGroups(groups, new RequestIdGuard(groups, consensus, time, SubmitAsync).CheckAsync);

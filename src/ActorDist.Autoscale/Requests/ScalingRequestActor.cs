@@ -32,6 +32,9 @@ public sealed class ScalingRequestActor : UntypedActor
     /// <summary>Counts this node's entities. Null if their number is not limited.</summary>
     internal RequestEntities? Entities { get; init; }
 
+    /// <summary>Whether it runs outside any shard, in place of a silent owner.</summary>
+    internal bool IsStandIn { get; init; }
+
     /// <summary>Creates the entity's props. <paramref name="owner"/> is the name of the hosting node.</summary>
     public static Props Props(string requestId, string owner, IEffectStore store, ScalingRequestSettings settings, NodeEventLog events) =>
         Akka.Actor.Props.Create(() => new ScalingRequestActor(requestId, owner, store, settings, events));
@@ -45,7 +48,7 @@ public sealed class ScalingRequestActor : UntypedActor
                 Sender.Tell(settled);
                 break;
             case Submit submit:
-                _telemetry.Received(submit, Sender, shard: Context.Parent, knowsAnswer: _machine.Settled is not null);
+                _telemetry.Received(submit, Sender, shard: IsStandIn ? null : Context.Parent, knowsAnswer: _machine.Settled is not null);
                 Do(_machine.Submit(submit.Request, Sender));
                 break;
             case Show:
@@ -55,7 +58,8 @@ public sealed class ScalingRequestActor : UntypedActor
                 Do(_machine.OnRead(read));
                 break;
             case EffectWrite write:
-                if (write.Status is not (EffectWriteStatus.Written or EffectWriteStatus.Conflict))
+                // A stand-in is retried several times a second, and its failure is not the request's.
+                if (!IsStandIn && write.Status is not (EffectWriteStatus.Written or EffectWriteStatus.Conflict))
                 {
                     Context.GetLogger().Warning("Request {RequestId}: write {Status}: {Error}", _requestId, write.Status, write.Error);
                 }

@@ -8,9 +8,13 @@ namespace ActorDist.Autoscale.Requests;
 public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSettings settings, RequestTelemetry telemetry) : IScalingRequests
 {
     private readonly ResendBudget _resends = new(TimeProvider.System);
+    private readonly ResendBudget _standIns = new(TimeProvider.System);
 
     /// <summary>If set, unanswered requests are resent as soon as a cluster member is removed.</summary>
     public Removals? Removals { get; init; }
+
+    /// <summary>If set, a submission does not wait for a silent owner. A lookup does, because callers use it to find the owner.</summary>
+    internal OwnerBypass? Bypass { get; init; }
 
     /// <inheritdoc />
     public Task<Reply> SubmitAsync(ScalingRequest request, CancellationToken cancellation) =>
@@ -39,44 +43,33 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
     {
         Outcome = Outcome.Unknown,
         Cause = FailureCause.None,
-        Error = $"Whether request {failed.RequestId} was executed is unknown: it was sent more than once, and only one copy is known to have failed. {failed.Error}",
+        Error = $"Whether request {failed.RequestId} was executed is unknown: it was sent more than once, and only one copy is known to "
+            + $"have failed. {failed.Error}",
     };
 
-    /// <summary>
-    /// Resends a message until it is answered or times out. A message can be lost if its destination leaves or crashes, and the request ID
-    /// makes resending safe.
-    /// </summary>
+    private static async Task WaitAsync(Task task, TimeSpan timeout) =>
+        await task.WaitAsync(timeout, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+    /// <summary>Sends copies of a message until one is answered or the time is up. The request ID makes that safe.</summary>
     private async Task<Reply> AskAsync(IToScalingRequest message, CancellationToken cancellation)
     {
-        var (asker, copies) = (ActorRefs.NoSender, 1);
-        telemetry.Traces?.Sent("", RequestTrace.Describe(message));
-        var answer = region.Ask<Reply>(
-            sender =>
-            {
-                asker = sender;
-                return message;
-            },
-            settings.AnswerTimeout,
-            cancellation);
+        var call = new Call(message);
+        var bypass = message is Submit ? Bypass : null;
+        var skipsOwner = bypass?.IsOwnerSilent(message.RequestId) == true;
+        if (!skipsOwner)
+            NoteSent(call);
+        call.Start(skipsOwner ? bypass!.Nobody : region, settings.AnswerTimeout, cancellation);
 
-        // Whichever copy is answered first ends the wait.
-        while (!answer.IsCompleted)
-        {
-            var removal = Removals?.Next ?? answer;
-            Task next = Task.WhenAny(answer, removal).WaitAsync(settings.RetryAfter, CancellationToken.None);
-            await next.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (answer.IsCompleted || !(removal.IsCompleted || _resends.TryTake()))
-                continue;
-            telemetry.Traces?.Sent("", RequestTrace.Describe(message));
-            region.Tell(message, asker);
-            copies++;
-        }
+        // A region would buffer a message for a silent owner, and deliver it needlessly after the failover.
+        if (skipsOwner && !await StandInAsync(call, bypass!))
+            SendToOwner(call);
+        await Task.WhenAll(ResendAsync(call), bypass is null ? Task.CompletedTask : BypassAsync(call, bypass));
 
         try
         {
-            var reply = await answer;
+            var reply = await call.Answer;
             telemetry.Traces?.Received(reply.Owner, RequestTrace.Describe(reply));
-            return copies > 1 && reply.Cause == FailureCause.Unavailable ? InDoubt(reply) : reply;
+            return call.Copies > 1 && reply.Cause == FailureCause.Unavailable ? InDoubt(reply) : reply;
         }
         catch (AskTimeoutException)
         {
@@ -84,5 +77,92 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
                 $"No owner answered within {settings.AnswerTimeout.TotalSeconds:0.#} s; whether request {message.RequestId} was executed "
                 + "is unknown. Submit it again.");
         }
+    }
+
+    /// <summary>A message is lost if its destination leaves or crashes.</summary>
+    private async Task ResendAsync(Call call)
+    {
+        while (!call.Answer.IsCompleted)
+        {
+            var removal = Removals?.Next ?? call.Answer;
+            await WaitAsync(Task.WhenAny(call.Answer, removal), settings.RetryAfter);
+            if (call.Answer.IsCompleted)
+                break;
+
+            var ownerMayHaveMoved = removal.IsCompleted;
+            if (ownerMayHaveMoved || _resends.TryTake())
+                SendToOwner(call);
+        }
+    }
+
+    private async Task BypassAsync(Call call, OwnerBypass bypass)
+    {
+        await BypassIfSilentAsync(call, bypass, OwnerBypass.PingAfter, bypass.Shards.PingAsync);
+        while (!call.Answer.IsCompleted)
+            await BypassIfSilentAsync(call, bypass, OwnerBypass.LookUpEvery, bypass.Shards.LookUpAsync);
+    }
+
+    private async Task BypassIfSilentAsync(Call call, OwnerBypass bypass, TimeSpan after, Func<string, Task<bool>> probe)
+    {
+        await WaitAsync(call.Answer, after);
+        if (call.Answer.IsCompleted)
+            return;
+
+        var isSilent = probe(call.Message.RequestId);
+        await Task.WhenAny(call.Answer, isSilent);
+        if (call.Answer.IsCompleted)
+            return;
+
+        // The owner has a copy too, so the budget limits the work that a wrong suspicion can double.
+        if (await isSilent && _standIns.TryTake())
+            await StandInAsync(call, bypass);
+    }
+
+    /// <summary>Returns whether the call has ended. If the stand-in fails, the owner may still succeed.</summary>
+    private async Task<bool> StandInAsync(Call call, OwnerBypass bypass)
+    {
+        NoteSent(call);
+        var outcome = bypass.ExecuteAsync((Submit)call.Message, settings.AnswerTimeout);
+        await Task.WhenAny((Task)call.Answer, outcome);
+        if (!call.Answer.IsCompleted && await outcome is { } reply)
+            call.Asker.Tell(reply);
+        return call.Answer.IsCompleted;
+    }
+
+    private void SendToOwner(Call call)
+    {
+        NoteSent(call);
+        region.Tell(call.Message, call.Asker);
+    }
+
+    private void NoteSent(Call call)
+    {
+        call.CountCopy();
+        telemetry.Traces?.Sent("", RequestTrace.Describe(call.Message));
+    }
+
+    /// <summary>A message that awaits its answer. All copies have one sender, so the first reply ends the wait.</summary>
+    private sealed class Call(IToScalingRequest message)
+    {
+        private int _copies;
+
+        public IToScalingRequest Message => message;
+
+        public int Copies => Volatile.Read(ref _copies);
+
+        public IActorRef Asker { get; private set; } = ActorRefs.Nobody;
+
+        public Task<Reply> Answer { get; private set; } = null!;
+
+        public void CountCopy() => Interlocked.Increment(ref _copies);
+
+        public void Start(IActorRef receiver, TimeSpan timeout, CancellationToken cancellation) => Answer = receiver.Ask<Reply>(
+            sender =>
+            {
+                Asker = sender;
+                return message;
+            },
+            timeout,
+            cancellation);
     }
 }

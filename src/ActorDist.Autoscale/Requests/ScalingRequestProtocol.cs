@@ -67,7 +67,7 @@ public static class ScalingRequestProtocol
     /// <param name="RequestId">The request ID.</param>
     /// <param name="Outcome">The request's outcome.</param>
     /// <param name="Effect">The effect, if the request was executed.</param>
-    /// <param name="Owner">The responding node, which owns the ID.</param>
+    /// <param name="Owner">The responding node. It owns the ID, unless <see cref="BypassedOwner"/> is true.</param>
     /// <param name="Cause">The reason for a failure.</param>
     /// <param name="Error">The error message for a failed or unknown outcome.</param>
     public sealed record Reply(
@@ -80,5 +80,8 @@ public static class ScalingRequestProtocol
     {
         /// <summary>The event that the owner recorded for this outcome, if the submission was sampled.</summary>
         public EventStamp CausedBy { get; init; }
+
+        /// <summary>Whether the receiving node ran the request itself, because the owner was silent or the shard had none.</summary>
+        public bool BypassedOwner { get; init; }
     }
 }

@@ -31,14 +31,19 @@ public static class ScalingRequestRegistration
         {
             var store = services.GetService<IEffectStore>()!;
             RequestTrace.AddDescribers(events.Traces);
+            var entities = new RequestEntities(owner, store, settings, events);
             // WithShardRegion cannot be used, because its options accept no allocation strategy.
-            registry.Register<ScalingRequestActor>(ClusterSharding.Get(system).Start(
+            var region = ClusterSharding.Get(system).Start(
                 TypeName,
-                new RequestEntities(owner, store, settings, events).PropsOf,
+                entities.PropsOf,
                 ClusterShardingSettings.Create(system),
                 new ScalingRequestExtractor(settings.Shards),
                 new RecordedAllocation(TypeName, events),
-                PoisonPill.Instance));
+                PoisonPill.Instance);
+            // With local writes, only the owner's memory knows of a recent request.
+            if (settings is { BypassesSilentOwner: true, WriteToMajority: true })
+                new OwnerBypass(system, new SilentShards(region, settings.Shards), entities.StandInPropsOf).Register();
+            registry.Register<ScalingRequestActor>(region);
             system.KeepShardsAllocated(TypeName, settings.Shards);
             if (services.GetService<GroupEffectStore>() is { } groups && services.GetService<NodeDirectory>() is { } directory)
                 system.ActorOf(Props.Create<RollbackSweep>(groups.Claimed, directory), "rollback-sweep");

@@ -24,6 +24,9 @@ public sealed record ScalingRequestSettings(
     /// <summary>Whether a request takes one register. If false, its effect goes into a second one, which 0.1.635 can read.</summary>
     public bool SingleRecord { get; init; }
 
+    /// <summary>Whether the receiving node runs a request itself if the owner is silent.</summary>
+    internal bool BypassesSilentOwner { get; init; }
+
     /// <summary>Reads the settings.</summary>
     /// <exception cref="ConfigurationException">A setting is invalid.</exception>
     public static ScalingRequestSettings From(Config root)
@@ -44,6 +47,7 @@ public sealed record ScalingRequestSettings(
         {
             Retention = RetentionFrom(root),
             SingleRecord = requests.HasPath("single-record") && root.Switch("actordist.requests.single-record"),
+            BypassesSilentOwner = requests.HasPath("bypass-silent-owner") && root.Switch("actordist.requests.bypass-silent-owner"),
         };
     }
 

@@ -99,7 +99,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         timeline.Event("drained", $"{flow.Acknowledged.Count} of {requests.Count} requests acknowledged, {flow.Retries} retries under the same ID");
         var interrupted = caught.Count(extra.Acknowledged.ContainsKey);
         if (timing.Sent > 0)
-            timeline.Event("interrupted", $"{interrupted} requests after their group had applied them; new owners answered their retries");
+            timeline.Event("interrupted", $"{interrupted} requests after their group had applied them; other nodes answered their retries");
 
         groups?.Finish();
         var scaled = scaling is null ? [] : await scaling;

@@ -11,7 +11,7 @@ namespace ActorDist.Lab.Demo;
 /// </summary>
 /// <param name="victim">The node to freeze.</param>
 /// <param name="witness">A survivor.</param>
-/// <param name="flow">Sends the extra requests to survivors.</param>
+/// <param name="flow">Sends the extra requests, and no others.</param>
 internal sealed class KillTiming(NodeProcess victim, NodeClient witness, RequestFlow flow)
 {
     private const int Burst = 8;
@@ -37,7 +37,10 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
             if (burst.Length < Burst)
                 return [];
             var before = await SizesAsync(burst, cancellation);
+            // A survivor would bypass the paused owner, and finish the requests before they are seen. It gets only the retries.
+            flow.UseOnly([victim.Client]);
             Send(burst, spread, cancellation);
+            flow.UseOnly([witness]);
 
             // The first burst creates the groups, and the second measures how long a request takes on this machine.
             if (attempt < 2)

@@ -117,6 +117,9 @@ public static class NodeJson
     {
         /// <summary>The shard that the ID belongs to. Only a read returns it.</summary>
         public string? Shard { get; init; }
+
+        /// <summary>True if the owner was silent. <c>Owner</c> then names the node that ran the request instead.</summary>
+        public bool? BypassedOwner { get; init; }
     }
 
     /// <summary>A page of executed requests. <c>Next</c> is null on the last page.</summary>

@@ -113,7 +113,16 @@ internal sealed class NodeClient(Uri node)
     {
         var at = At($"v1/requests/{Uri.EscapeDataString(request.RequestId)}");
         var reply = await NodeHttp.SendAsync(HttpMethod.Put, at, NodeHttp.Json(new { request.GroupId, request.Change }), timeout, cancellation);
-        return !reply.IsDone ? SubmitReply.Of(reply) : SubmitReply.Of(reply) with { Effect = reply.Read<ScalingRequest>(at), Owner = reply.Text("owner") };
+        if (!reply.IsDone)
+            return SubmitReply.Of(reply);
+
+        var executor = reply.Read<Executor>(at);
+        return SubmitReply.Of(reply) with
+        {
+            Effect = reply.Read<ScalingRequest>(at),
+            Owner = executor.Owner,
+            BypassedOwner = executor.BypassedOwner,
+        };
     }
 
     private Task<Reply> AskAsync(string route, TimeSpan timeout, CancellationToken cancellation) =>
@@ -125,6 +134,8 @@ internal sealed class NodeClient(Uri node)
         NodeHttp.GetAsync<T>(At(route), timeout, cancellation);
 
     private Uri At(string route) => new(node, route);
+
+    private sealed record Executor(string? Owner = null, bool BypassedOwner = false);
 
     private sealed record ManifestBody(Manifest Group);
 

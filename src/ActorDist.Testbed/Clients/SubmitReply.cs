@@ -9,6 +9,9 @@ namespace ActorDist.Testbed.Clients;
 /// <param name="Error">The reason for any outcome other than executed.</param>
 internal sealed record SubmitReply(SubmitOutcome Outcome, ScalingRequest? Effect = null, string? Owner = null, string? Error = null)
 {
+    /// <summary>Whether <see cref="Owner"/> only stood in for a silent owner.</summary>
+    public bool BypassedOwner { get; init; }
+
     /// <summary>Classifies an HTTP reply.</summary>
     internal static SubmitReply Of(Reply reply) => reply.IsDone ? new(SubmitOutcome.Executed) : new(
         reply.Outcome switch

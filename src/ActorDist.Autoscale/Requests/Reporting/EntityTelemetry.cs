@@ -12,12 +12,13 @@ internal sealed class EntityTelemetry(string requestId, NodeEventLog events) : I
     private EventStamp _acceptance;
     private bool _isStartRecorded;
 
-    public void Received(Submit submit, IActorRef sender, IActorRef shard, bool knowsAnswer)
+    public void Received(Submit submit, IActorRef sender, IActorRef? shard, bool knowsAnswer)
     {
         if (events.Traces is { IsOn: true } traces)
         {
             traces.Received(sender.Path.Address.ToString(), RequestTrace.Describe(submit));
-            traces.Note(RequestTrace.SubjectOf(requestId), $"owns shard {shard.Path.Name}{(knowsAnswer ? RequestTrace.KnowsAnswer : "")}");
+            var role = shard is null ? "bypasses the silent owner" : $"owns shard {shard.Path.Name}";
+            traces.Note(RequestTrace.SubjectOf(requestId), knowsAnswer ? role + RequestTrace.KnowsAnswer : role);
         }
 
         _span ??= RequestTelemetry.StartOwned(submit);

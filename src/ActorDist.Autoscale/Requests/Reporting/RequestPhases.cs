@@ -13,7 +13,7 @@ internal static class RequestPhases
     {
         if (rows.LastOrDefault(row => row.To is TraceRecorder.Client) is not { } reply
             || rows.FirstOrDefault(row => row is { Text: "executed" or "failed", Received: not null }) is not { } answer
-            || rows.FirstOrDefault(row => Same(row.From, answer.From) && Is(row, "owns")) is not { } owns)
+            || rows.FirstOrDefault(row => Same(row.From, answer.From) && (Is(row, "owns") || Is(row, "bypasses"))) is not { } owns)
         {
             return [];
         }

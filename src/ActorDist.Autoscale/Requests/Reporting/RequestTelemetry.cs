@@ -105,6 +105,8 @@ public sealed class RequestTelemetry : IDisposable
             Interlocked.Increment(ref telemetry._answered);
             telemetry._duration.Record(Stopwatch.GetElapsedTime(_startedAt).TotalSeconds, OutcomeTags[(int)reply.Outcome]);
             _span?.SetTag(OutcomeTag, NameOf(reply.Outcome));
+            if (reply.BypassedOwner)
+                _span?.SetTag("actordist.request.bypassed_owner", true);
             if (!Message.CausedBy.IsNone)
             {
                 telemetry._events.Record(

@@ -75,7 +75,7 @@ internal sealed class RemoveTwo : IClusterExperiment
                 {
                     copies += nodes.Count;
                     replies = await Task.WhenAll(nodes.Select(node => node.Client.SubmitAsync(request, Patience, token)));
-                    return Array.TrueForAll(replies, reply => reply.Outcome == SubmitOutcome.Executed);
+                    return Array.TrueForAll(replies, reply => reply is { Outcome: SubmitOutcome.Executed, BypassedOwner: false });
                 },
                 "every running node acknowledges the request",
                 cancellation);

@@ -70,7 +70,8 @@ public static class RequestRoutes
             : await requests.SubmitAsync(new ScalingRequest(RequestId(http), body.GroupId, body.Change), http.RequestAborted);
 
         // Lets a client send the shard's next request straight to its owner.
-        if (reply.Owner.Length > 0 && ShardCount(http) is var shards and > 0 && http.RequestServices.GetService<NodeEventLog>() is { } log)
+        var namesOwner = reply.Owner.Length > 0 && !reply.BypassedOwner;
+        if (namesOwner && ShardCount(http) is var shards and > 0 && http.RequestServices.GetService<NodeEventLog>() is { } log)
             http.Response.Headers["Shard-Hint"] = $"{shards} {Uri.EscapeDataString(reply.Owner)} {Uri.EscapeDataString(log.Node)}";
         await WriteAsync(http, reply);
     }
@@ -146,7 +147,7 @@ public static class RequestRoutes
             reply.Effect?.Change,
             reply.Owner.Length > 0 ? reply.Owner : null,
             reply.Error.Length > 0 ? reply.Error : null)
-        { Shard = shard });
+        { Shard = shard, BypassedOwner = reply.BypassedOwner ? true : null });
 
     private static string RequestId(HttpContext http) => RegisterName.Of(http, "requestId", Prefix);
 

@@ -1,0 +1,64 @@
+using Akka.Actor;
+using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>
+/// Runs a request on this node if its owner is silent. A stand-in is the same entity as on the owner, and the group's ledger makes a
+/// second one harmless.
+/// </summary>
+/// <param name="system">The node's actor system.</param>
+/// <param name="shards">Finds the silent owners.</param>
+/// <param name="standIn">Creates the props of the entity for a request ID.</param>
+internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, Func<string, Props> standIn) : IExtension
+{
+    /// <summary>Most requests are answered sooner, and so cause no probe.</summary>
+    public static readonly TimeSpan PingAfter = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>A lookup is a quorum read, so it is used only for the few requests that wait this much longer.</summary>
+    public static readonly TimeSpan LookUpEvery = TimeSpan.FromMilliseconds(500);
+
+    private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
+
+    public SilentShards Shards => shards;
+
+    /// <summary>Drops every message. Asking it creates a sender that can await the answers to later copies.</summary>
+    public IActorRef Nobody => system.IgnoreRef;
+
+    /// <summary>The node's instance, which HTTP and pbm share. Null if requests wait for their owners.</summary>
+    public static OwnerBypass? Of(ActorSystem system) => system.TryGetExtension<OwnerBypass>(out var bypass) ? bypass : null;
+
+    public void Register() => system.RegisterExtension(new Provider(this));
+
+    /// <summary>Whether sending the request to its owner is known to be useless. A node that has not joined reaches no owner.</summary>
+    public bool IsOwnerSilent(string requestId) => _cluster.State.Members.IsEmpty || shards.IsSilent(requestId);
+
+    /// <summary>Returns the request's final outcome, or null if this node could not reach one in time.</summary>
+    public async Task<Reply?> ExecuteAsync(Submit submit, TimeSpan timeout)
+    {
+        // A node that is shutting down cannot start actors.
+        if (_cluster.IsTerminated)
+            return null;
+
+        var entity = system.ActorOf(standIn(submit.RequestId));
+        try
+        {
+            var reply = await entity.Ask<Reply>(submit, timeout);
+            var isFinal = reply.Outcome == Outcome.Executed || reply.Cause == FailureCause.Conflict;
+            return isFinal ? reply with { BypassedOwner = true } : null;
+        }
+        catch (AskTimeoutException)
+        {
+            return null;
+        }
+        finally
+        {
+            system.Stop(entity);
+        }
+    }
+
+    private sealed class Provider(OwnerBypass bypass) : ExtensionIdProvider<OwnerBypass>
+    {
+        public override OwnerBypass CreateExtension(ExtendedActorSystem system) => bypass;
+    }
+}
