@@ -1,6 +1,8 @@
 using System.CommandLine;
+using System.Text.Json;
 using ActorDist.Bench.Commands;
 using ActorDist.Bench.Registers.Output;
+using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 using static ActorDist.Bench.Commands.BoundedOption;
 
@@ -33,6 +35,12 @@ internal static class BenchFailoverCommand
         DefaultValueFactory = _ => "demo",
     }.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
 
+    private static readonly Option<bool> ClientWait = new("--client-wait")
+    {
+        Description = "Instead measure a client's longest wait after a kill, a pause and isolations, on three nodes beside etcd. "
+            + "--kills sets the rounds, of about five minutes each. Requires root, ip and iptables.",
+    };
+
     private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of a table." };
 
     /// <summary>Builds the command.</summary>
@@ -44,10 +52,13 @@ internal static class BenchFailoverCommand
             + "Akka's defaults. Exit code 0: success, 3: a failover did not finish or a live node was downed. "
             + "Example: bench.sh takeover --kills 5 --case plain --case oldest --system evidence")
         {
-            Kills, Nodes, Case, System, Rate, Busy, Profile, Json,
+            Kills, Nodes, Case, System, Rate, Busy, Profile, ClientWait, Json,
         };
         command.Validators.Add(result =>
         {
+            Option[] ofStages = [Nodes, Case, System, Rate, Busy];
+            if (result.GetValue(ClientWait) && Array.Find(ofStages, option => result.GetResult(option) is { Implicit: false }) is { } other)
+                result.AddError($"--client-wait cannot be combined with {other.Name}.");
             var most = Chosen(result.GetValue(Case)).Select(what => what.Victims + (what.HasPausedMember ? 1 : 0)).DefaultIfEmpty().Max();
             var nodes = result.GetResult(Nodes)?.GetValueOrDefault<int>() ?? 5;
             if (nodes - most <= nodes / 2)
@@ -58,6 +69,9 @@ internal static class BenchFailoverCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
+        if (parsed.GetValue(ClientWait))
+            return OwnNamespace.IsEntered ? await MeasureWaitsAsync(parsed, cancellation) : await OwnNamespace.RunAgainAsync(cancellation);
+
         var systems = parsed.GetValue(System)!;
         var options = new FailoverOptions(
             parsed.GetValue(Nodes),
@@ -76,6 +90,24 @@ internal static class BenchFailoverCommand
         else
             report.Print();
         return report.IsClean ? CommandAction.Done : CommandAction.NotClean;
+    }
+
+    private static async Task<int> MeasureWaitsAsync(ParseResult parsed, CancellationToken cancellation)
+    {
+        var machine = BenchMachine.Here();
+        var waits = await ClientWaitRun.RunAsync(parsed.GetRequiredValue(Profile), parsed.GetValue(Kills), new BenchTimeline(), cancellation);
+        if (parsed.GetValue(Json))
+        {
+            Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Waits = waits }, JsonSerializerOptions.Web));
+            return CommandAction.Done;
+        }
+
+        Console.WriteLine($"{machine}; the longest wait of a round in seconds, p50 / p95 / max");
+        var table = new MarkdownTable(["fault", .. waits.Select(row => row.System).Distinct(StringComparer.Ordinal)]);
+        foreach (var fault in waits.GroupBy(row => row.Fault, StringComparer.Ordinal))
+            table.Add([fault.Key, .. fault.Select(row => $"{row.LongestWait}")]);
+        table.Print();
+        return CommandAction.Done;
     }
 
     private static IReadOnlyList<FailoverCase> Chosen(string[]? names) => names is null or []

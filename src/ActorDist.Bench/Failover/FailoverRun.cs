@@ -76,7 +76,7 @@ internal sealed class FailoverRun(FailoverOptions options, BenchTimeline timelin
     /// <summary>
     /// Restarts dead nodes and waits until all are Up and host shards. Killing a node without shards would measure nothing.
     /// </summary>
-    private static async Task RestoreAsync(
+    public static async Task RestoreAsync(
         ClusterHome home, ClusterControl control, IProgress<string> progress, CancellationToken cancellation)
     {
         foreach (var node in home.Nodes.Where(node => node.State == NodeState.Ended))

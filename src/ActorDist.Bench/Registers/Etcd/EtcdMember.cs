@@ -25,7 +25,9 @@ internal sealed class EtcdMember(string executable, string folder, EtcdPlace pla
     public void Start()
     {
         Directory.CreateDirectory(folder);
-        using var started = DetachedProcess.Start(executable, Arguments(), Log);
+        using var started = place.Namespace is { } name
+            ? DetachedProcess.Start("ip", ["netns", "exec", name, executable, .. Arguments()], Log)
+            : DetachedProcess.Start(executable, Arguments(), Log);
         _process = ProcessIdentity.Of(started.Id);
     }
 
@@ -76,6 +78,6 @@ internal sealed class EtcdMember(string executable, string folder, EtcdPlace pla
         "--initial-cluster", cluster,
         "--initial-cluster-state", "new",
         "--initial-cluster-token", "actordist-bench",
-        .. place.Tls ? TlsArguments(LabCredentials.Write(folder, Name, NodeSpec.Loopback)) : [],
+        .. place.Tls ? TlsArguments(LabCredentials.Write(folder, Name, place.Host)) : [],
     ];
 }

@@ -12,6 +12,11 @@ internal sealed record EtcdPlace(string Name, int ClientPort, int PeerPort, bool
     /// <summary>The port of a proxy in front of <see cref="PeerPort"/>, or null for none.</summary>
     public int? ProxyPort { get; init; }
 
+    public string Host { get; init; } = NodeSpec.Loopback;
+
+    /// <summary>The network namespace that has <see cref="Host"/>, or null for the lab's own.</summary>
+    public string? Namespace { get; init; }
+
     /// <summary>For clients.</summary>
     public string ClientUrl => Url(ClientPort);
 
@@ -21,5 +26,5 @@ internal sealed record EtcdPlace(string Name, int ClientPort, int PeerPort, bool
     /// <summary>The URL that its peers connect to.</summary>
     public string PeerUrl => Url(ProxyPort ?? PeerPort);
 
-    private string Url(int port) => $"{(Tls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp)}://{NodeSpec.Loopback}:{port}";
+    private string Url(int port) => $"{(Tls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp)}://{Host}:{port}";
 }
