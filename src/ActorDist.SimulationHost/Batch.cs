@@ -25,7 +25,7 @@ internal static class Batch
                 : await RunAsync(plan.Bug, () => new Scenario(plan, folder, log, ports).RunAsync(reportIfHeld: first.Then.Count == 0));
             if (plan.Bug is not null && outcome.Catches(plan.Bug))
                 caught.Add(plan.Bug);
-            if (isLast || (outcome.Verdict != Verdict.Held && plan.Bug is null))
+            if (isLast || outcome.FailsWithout(plan.Bug) || (outcome.Verdict != Verdict.Held && plan.Bug is null))
                 return outcome;
             earlier.Add(outcome);
             Simulator.ExtendTimeout();

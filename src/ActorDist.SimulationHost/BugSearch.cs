@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorDist.Lab.Demo;
+using ActorDist.Lab.Simulation.Failover;
 using ActorDist.Lab.Simulation.WholeNode;
 
 namespace ActorDist.SimulationHost;
@@ -10,6 +11,9 @@ internal sealed class BugSearch(string folder)
 {
     private const int Unreliable = 3;
 
+    /// <summary>The violations in runs that never reached their bug.</summary>
+    private readonly List<ClusterOutcome> _unexplained = [];
+
     /// <summary>Prints a line for each bug, and returns the exit code.</summary>
     public async Task<int> RunAsync(IReadOnlyList<SeededBug> bugs, IReadOnlyList<int> seeds, int tries)
     {
@@ -17,10 +21,21 @@ internal sealed class BugSearch(string folder)
         var spent = await SearchAsync(bugs, clean.FindAll(run => run.Verdict == Verdict.Held), tries);
         Console.WriteLine($"CPU time: {spent:0} s with bugs, and {clean.Sum(run => run.CpuSeconds):0} s for {clean.Count} seeds without. "
             + $"Their median is {clean.Select(run => run.CpuSeconds).Order().ElementAt(clean.Count / 2):0.0} s.");
-        var violated = clean.FindAll(run => run.Verdict == Verdict.Violated);
-        violated.ForEach(run => Console.WriteLine($"The result is not reliable. Seed {run.Seed} fails without a bug: {run.Reason}"));
+        List<ClusterOutcome> violated = [.. clean.Where(run => run.FailsWithout(bug: null)), .. _unexplained];
+        foreach (var run in violated)
+        {
+            Console.WriteLine($"The result is not reliable. Seed {run.Seed} fails without a bug: {run.Reason}");
+            Console.WriteLine($"Its plan and logs are in {Path.GetDirectoryName(run.Plan)}");
+        }
+
         return violated.Count > 0 ? Unreliable : 0;
     }
+
+    /// <summary>Only written plans check times and tie-breaks.</summary>
+    private static IEnumerable<ClusterPlan> PlansToTry(SeededBug bug, List<ClusterOutcome> clean, int tries) =>
+        bug.Checks.Contains(Expectation.Check, StringComparer.Ordinal)
+            ? RegressionPlans.All.Where(plan => plan.Expect.Count > 0).OrderByDescending(plan => plan.Expect.Count)
+            : bug.SeedsToTry(clean).Take(tries).Select(ClusterPlan.Of);
 
     private static void Print(string bug, List<ClusterOutcome> runs)
     {
@@ -50,11 +65,15 @@ internal sealed class BugSearch(string folder)
         var runs = bugs.ToDictionary(bug => bug.Name, _ => new List<ClusterOutcome>(), StringComparer.Ordinal);
         // Every bug gets its first seed before any gets a second, so that few places in a batch go to a bug that is caught already.
         var left = bugs
-            .SelectMany(bug => bug.SeedsToTry(clean).Take(tries).Select(seed => ClusterPlan.Of(seed) with { Bug = bug.Name }).Index())
+            .SelectMany(bug => PlansToTry(bug, clean, tries).Select(plan => plan with { Bug = bug.Name }).Index())
             .OrderBy(each => each.Index).Select(each => each.Item).ToList();
         while (left.Take(ClusterPlan.MostPerProcess).ToList() is [_, ..] batch)
         {
-            var last = await SimulationHostProcess.RunAsync(ClusterPlan.Batch(batch), Path.Combine(folder, "bugs"), CancellationToken.None);
+            // A batch ends at an unexplained violation, and the next one gets another folder.
+            var own = Path.Combine(folder, $"bugs-{_unexplained.Count}");
+            var last = await SimulationHostProcess.RunAsync(ClusterPlan.Batch(batch), own, CancellationToken.None);
+            if (last.FailsWithout(batch[last.Earlier?.Count ?? 0].Bug))
+                _unexplained.Add(last with { Plan = Path.Combine(own, ClusterOutcome.PlanFile) });
             foreach (var (plan, run) in batch.Zip([.. last.Earlier ?? [], last]).Where(each => left.Contains(each.First)))
             {
                 runs[plan.Bug!].Add(run);

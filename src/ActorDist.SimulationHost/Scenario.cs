@@ -3,6 +3,7 @@ using ActorDist.Core;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Simulation.Failover;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Lab.Soak;
 using ActorDist.Lab.Soak.Workloads;
@@ -27,7 +28,7 @@ internal sealed class Scenario
     private const string Claim = "No acknowledged operation is lost, repeated or reordered, and the cluster serves again after the faults end.";
 
     private static readonly string[] OwnChecks =
-        ["copies", "health", "exit", "failover", FailoverMonitor.EarlyStop, JoinMonitor.Check, "shards", "evidence", "minority"];
+        ["copies", "health", MajorityStaysRule.Check, MajorityAnswersRule.Check, SingleOwnerRule.Check, Expectation.Check, "minority"];
     private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan ObserveInterval = TimeSpan.FromSeconds(2);
@@ -83,7 +84,7 @@ internal sealed class Scenario
         };
         _disks = new DiskAudit(_place, _nodes) { ReadsObjects = !plan.HasAntiEntropy };
         _backups = new BackupOperator(_place, _nodes, _disks);
-        _faults = new FaultInjector(plan, _nodes, _operator, _backups, _place);
+        _faults = new FaultInjector(plan, _nodes, _operator, _backups, _place) { Alongside = _monitor.Failover.CheckExpectationsAsync };
         _workloads = [.. SoakWorkloads.Create(plan.Workloads, _place), (DiskAudit.Name, _disks)];
         _runner = new WorkloadRun(_faults, _workloads, _run, Console.WriteLine);
     }
@@ -251,7 +252,7 @@ internal sealed class Scenario
             ("blackout", _plan.EndsWithBlackout, () => BlackoutCheck.RunAsync(_nodes, _disks, _faults)),
             ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run, _checks).RunAsync(_faults)),
             ("replicas", true, () => ReplicaCheck.RunAsync(replicas)),
-            ("owners", true, _monitor.Failover.AwaitSingleOwnersAsync),
+            ("owners", true, _monitor.Failover.AwaitEvenSpreadAsync),
             ("retention", _plan.ShortRetention, async () => await new LeakCheck(replicas, _faults).RunAsync() is { } leak ? $"leak: {leak}" : null),
             ("recover", _plan.RecoverFrom is not null, () => disaster.RecoverAsync(_nodes[NodeSpec.NumberOf(_plan.RecoverFrom!) - 1])),
             ("restore", _backups.Point is not null && _plan.Faults.Any(fault => fault.Nemesis.Name is "backup"), () => disaster.RestoreAsync(_backups)),

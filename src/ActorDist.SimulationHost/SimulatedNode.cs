@@ -33,6 +33,7 @@ internal sealed class SimulatedNode
     private readonly bool _hasRequests;
     private readonly int _replicas;
     private readonly Action<int> _exited;
+    private readonly Action _stopping;
     private string _data = "data";
     private CancellationTokenSource? _terminate;
     private IServiceProvider? _services;
@@ -42,7 +43,7 @@ internal sealed class SimulatedNode
         (Spec, _tinyLimit, _replicas) = (spec, plan.TinyLimit, plan.Replicas);
         IsInService = !IsSpare;
         _exited = code => monitor.Exited(this, code, log.LastLineOf(Name));
-        _exited += code => monitor.Failover.CheckExitCode(this, code);
+        _stopping = () => monitor.Failover.NoteStop(this);
         _hasRequests = plan.SendsRequests;
         Client = new NodeClient(spec.Http);
         Machine = new Machine(spec.Name) { Crashed = exception => monitor.Crashed(this, exception) };
@@ -187,6 +188,7 @@ internal sealed class SimulatedNode
         {
             lifetime.ApplicationStarted.Register(() => _services = provider);
             lifetime.ApplicationStopping.Register(() => _services = null);
+            lifetime.ApplicationStopping.Register(_stopping);
             return lifetime;
         });
     }

@@ -36,18 +36,18 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterHome home, FaultWindow
         if (code == SimulatedNode.CannotStart && node.Starts == 1 && run.Faults.Count == 0)
             RejectedSettings ??= lastLine;
         Checks.Add("exit");
-        var isExplained = code switch
+        if (code is SimulatedNode.CannotStart or SimulatedNode.Failed)
         {
-            SimulatedNode.CannotStart => faults.Waives(node.IsDamaged ? Exemption.RefusedStart : Exemption.FailedStorage, node.Name),
-            SimulatedNode.Failed => node.IsTerminating && faults.Waives(Exemption.FailedStorage, node.Name),
-            _ => Failover.MayStop(node),
-        };
-        if (!isExplained)
-            Report("exit", node.Name, $"exited with code {code}. Its log ends with: {lastLine}");
-        Downed(node.Name);
-    }
+            if (!IsExplainedByDisk(node, code))
+                Report("exit", node.Name, $"exited with code {code}. Its log ends with: {lastLine}");
+        }
+        else if (!node.IsTerminating)
+        {
+            Failover.CheckExit(node, code, lastLine);
+        }
 
-    public void Downed(string node) => faults.Begin(Exemption.Downed, node).Dispose();
+        faults.Begin(Exemption.Downed, node.Name).Dispose();
+    }
 
     /// <summary>Receives each error on the machine that logs it.</summary>
     public void Emit(LogEvent logEvent)
@@ -66,5 +66,14 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterHome home, FaultWindow
             Report("error", node, $"logged in {error.Source ?? "its host"}: {line}");
     }
 
-    public void Report(string check, string node, string what) => _violations.Add($"{check}: at {run.Now / 1e9:0.000} s, {node} {what}");
+    public void Report(string check, string node, string what) => Report(check, $"{node} {what}");
+
+    public void Report(string check, string what) => _violations.Add($"{check}: at {run.Now / 1e9:0.000} s, {what}");
+
+    private bool IsExplainedByDisk(SimulatedNode node, int code)
+    {
+        if (code == SimulatedNode.Failed)
+            return node.IsTerminating && faults.Waives(Exemption.FailedStorage, node.Name);
+        return faults.Waives(node.IsDamaged ? Exemption.RefusedStart : Exemption.FailedStorage, node.Name);
+    }
 }

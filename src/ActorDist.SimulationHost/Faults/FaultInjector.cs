@@ -24,6 +24,9 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
     private long? _began;
     private int _injected;
 
+    /// <summary>Starts with the schedule. The fault phase lasts at least until it ends.</summary>
+    public required Func<Task> Alongside { get; init; }
+
     public TimeSpan ProgressTimeout => Operator.RecoveryTimeout;
 
     /// <summary>The time until a client's next step, given its pace in the soak.</summary>
@@ -37,7 +40,8 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
     public async Task InjectAsync(Func<Func<bool>> watch, CancellationToken stop)
     {
         _began = _run.Now;
-        var faults = Task.WhenAll([.. plan.Faults.Select(InjectAsync), .. plan.Bursts.Select(burst => MachineFaults.SleepAsync(burst.At + burst.For))]);
+        var bursts = plan.Bursts.Select(burst => MachineFaults.SleepAsync(burst.At + burst.For));
+        var faults = Task.WhenAll([.. plan.Faults.Select(InjectAsync), .. bursts, Alongside()]);
         if (plan.GrowsFromOne)
         {
             // The single replica gets some data first.

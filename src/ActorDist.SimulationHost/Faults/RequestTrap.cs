@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
+using ActorDist.SimulationHost.Checks.Failover;
 
 namespace ActorDist.SimulationHost.Faults;
 
@@ -23,11 +24,18 @@ internal sealed class RequestTrap(IConsensus own) : IConsensus
 
     public bool HasCaught { get; private set; }
 
-    public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) =>
-        key.Kind is not ScalingGroupStateMachine.KindName || !ScaleBatch.Is(body.Span) ? own.ExecuteAsync(key, body, options)
-        : IsArmed ? HoldAsync(own.ExecuteAsync(key, body, options))
-        : LinkFaults > 0 && Random.Shared.Next(LateOneIn) == 0 ? DelayAsync(() => own.ExecuteAsync(key, body, options))
-        : own.ExecuteAsync(key, body, options);
+    public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
+    {
+        // The probes measure the node's own delay.
+        var isBatch = key.Kind is ScalingGroupStateMachine.KindName && ScaleBatch.Is(body.Span);
+        if (!isBatch || key.Text.Contains(ProbeClient.Tenant, StringComparison.Ordinal))
+            return Execute();
+        if (IsArmed)
+            return HoldAsync(Execute());
+        return LinkFaults > 0 && Random.Shared.Next(LateOneIn) == 0 ? DelayAsync(Execute) : Execute();
+
+        Task<ConsensusAnswer> Execute() => own.ExecuteAsync(key, body, options);
+    }
 
     public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => own.ListAsync(kind, after, limit);
 

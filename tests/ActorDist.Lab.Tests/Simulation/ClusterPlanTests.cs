@@ -40,6 +40,48 @@ public sealed class ClusterPlanTests
         100,
         200);
 
+    [Fact]
+    public void Any_forty_consecutive_seeds_scale_under_failover_restore_in_each_way_and_reach_size_and_age()
+    {
+        var plans = Enumerable.Range(1, 800).Select(ClusterPlan.Of).ToList();
+
+        Assert.All(Enumerable.Range(0, plans.Count - 40).Select(first => plans.GetRange(first, 40)), forty =>
+        {
+            var withGroups = forty.FindAll(plan => plan.Runs("group-lifecycle"));
+            Assert.Contains(withGroups, plan => plan.Faults.Any(fault => fault.For > 30));
+            Assert.Contains(withGroups, plan => plan.Faults.Any(fault => fault.Kind is "backup"));
+            Assert.Contains(withGroups, plan => plan.RecoverFrom is not null);
+            Assert.Contains(forty, plan => plan.Faults.Any(fault => fault.Kind is "restore"));
+            Assert.Contains(forty, plan => plan.ShortRetention);
+            Assert.Contains(forty, plan => plan.TinyLimit == 2 && plan.Bursts.Any(burst => burst.For >= 4));
+        });
+    }
+
+    [Fact]
+    public void Seeds_vary_every_regression_plan()
+    {
+        var drawn = Enumerable.Range(0, 10 * RegressionPlans.All.Count).Select(ClusterPlan.Of).ToList();
+
+        Assert.NotEmpty(RegressionPlans.All);
+        Assert.All(RegressionPlans.All.Where(plan => plan.Faults.Count > 0), plan =>
+        {
+            var varied = Assert.Single(drawn, each => ReferenceEquals(each.Workloads, plan.Workloads));
+            Assert.Equal(plan.Faults.Count, varied.Faults.Count);
+            Assert.NotEqual(plan.Faults, varied.Faults);
+        });
+    }
+
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData("never-reached", true)]
+    [InlineData("reached", false)]
+    public void A_violation_is_real_unless_the_run_reached_its_seeded_bug(string? bug, bool isReal)
+    {
+        var switches = new Dictionary<string, int>(StringComparer.Ordinal) { ["reached"] = 1 };
+
+        Assert.Equal(isReal, new ClusterOutcome(1, Verdict.Violated, "exit: early") { Switches = switches }.FailsWithout(bug));
+    }
+
     [Theory]
     [InlineData("delay", "n1", "no effect")]
     [InlineData("clock-step", "n1", "no effect")]

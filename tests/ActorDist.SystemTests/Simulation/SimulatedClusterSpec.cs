@@ -102,15 +102,30 @@ public sealed class SimulatedClusterSpec : SimulationTest
     [Theory]
     [FullTier]
     [InlineData("cut-off-is-dead", "cut", "exit: ")]
-    [InlineData("silent-stays-member", "cut", "failover: ")]
+    [InlineData("silent-stays-member", "cut", "shards: ")]
     [InlineData("silent-stays-member", "kill", "shards: ")]
     public async Task A_failover_that_is_early_or_late_is_violated(string mutant, string fault, string check)
     {
         // The slow disk of another node must excuse nothing.
-        ScheduledFault[] faults = [new("slow-disk", At: 0, For: 2.5, ["n2"], Amount: 0.01), new(fault, At: 6, For: 25, ["n3"])];
+        ScheduledFault[] faults = [new("slow-disk", At: 0, For: 2.5, ["n2"], Amount: 0.01), new(fault, At: 6, For: 32, ["n3"])];
         var plan = Blackout with { Faults = faults, Think = 2, RegisterClients = 3, Mutant = mutant };
 
         var run = await SimulateAsync([], 1, "--plan", await SaveAsync(plan));
+
+        Assert.StartsWith(check, (string?)run["reason"], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [FullTier]
+    [InlineData("actordist.requests.bypass-silent-owner=off", "failover: ")]
+    [InlineData("akka.cluster.sharding.rebalance-interval=24h", "shards: 30 s after the repair")]
+    [InlineData("actordist.takeover.early-minority.enabled=off", "expect: ")]
+    [InlineData("actordist.takeover.evidence=off", "expect: ")]
+    public async Task A_failover_without_one_of_its_mechanisms_is_violated(string setting, string check)
+    {
+        var plan = Path.Combine(Script.Root, "tests/simulation-plans/times-production.json");
+
+        var run = await SimulateAsync([], 1, "--plan", plan, "--set", setting);
 
         Assert.StartsWith(check, (string?)run["reason"], StringComparison.Ordinal);
     }

@@ -54,6 +54,9 @@ internal sealed record ClusterOutcome(int Seed, Verdict Verdict, string? Reason)
 
     public bool Catches(string bug) => Verdict == Verdict.Violated && Switches?.ContainsKey(bug) is true;
 
+    /// <summary>Whether it is a violation that no seeded bug can explain, because the run had none or never reached it.</summary>
+    public bool FailsWithout(string? bug) => Verdict == Verdict.Violated && (bug is null || !Catches(bug));
+
     public bool FailsLike(ClusterOutcome other) => (Seed, Verdict, Check) == (other.Seed, other.Verdict, other.Check);
 
     /// <summary>The plan names a mutant, a profile or a setting that the node does not accept.</summary>

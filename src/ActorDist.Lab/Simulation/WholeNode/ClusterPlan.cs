@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorDist.Lab.Simulation.Failover;
 using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Testbed.Processes;
 
@@ -62,6 +63,9 @@ internal sealed record ClusterPlan(
 
     public IReadOnlyList<Burst> Bursts { get; init; } = [];
 
+    /// <summary>The exits and shard placements that a written plan requires.</summary>
+    public IReadOnlyList<Expectation> Expect { get; init; } = [];
+
     /// <inheritdoc cref="WorkloadPlace.RegisterClients"/>
     public int? RegisterClients { get; init; }
 
@@ -121,6 +125,8 @@ internal sealed record ClusterPlan(
         : Spares < 0 || Replicas < 3 ? $"spares must be from 0 to {Nodes - 3}, but is {Spares}"
         : RegisterClients is < 1 or > 256 ? $"registerClients must be from 1 to 256, but is {RegisterClients}"
         : Bursts.Any(burst => burst is not { At: >= 0 and <= 86_400, For: > 0 and <= 600 }) ? "each burst requires 'at' from 0 to 86400, and 'for' above 0 and at most 600"
+        : Expect.Any(each => each?.IsValid(Names) != true)
+            ? $"each expectation requires 'at' from 0 to 86400, and 'exited' or 'shardsOn' with nodes from n1 to n{Nodes}"
         : Faults.Contains(null) ? "a fault is null"
         : Faults.Append(Outage).FirstOrDefault(fault => fault?.Problem(this) is not null) is { } wrong ? $"the fault '{wrong}' {wrong.Problem(this)}"
         : Outage is not null && (Outage.Nemesis.Name is not ("cut" or "kill" or "pause" or "power-loss")

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorDist.Lab.Demo;
 
@@ -8,6 +9,8 @@ namespace ActorDist.Lab.Simulation.WholeNode;
 /// <param name="progress">Gets a line for each run.</param>
 internal sealed class ClusterSweep(string folder, TextWriter progress)
 {
+    private readonly ConcurrentDictionary<int, int> _seedUses = new();
+
     /// <summary>The number of plans that share a process.</summary>
     public int BatchSize { get; init; } = 1;
 
@@ -61,7 +64,9 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
     /// <summary>Returns the outcomes up to the first that did not hold.</summary>
     private async Task<List<ClusterOutcome>> RunBatchAsync(List<ClusterPlan> plans, bool keepIfHeld, CancellationToken cancellation)
     {
-        var own = Path.Combine(folder, $"seed-{plans[0].Seed}");
+        // Written plans may share a seed, and a later one must not replace the folder of an earlier failure.
+        var uses = _seedUses.AddOrUpdate(plans[0].Seed, 1, (_, earlier) => earlier + 1);
+        var own = Path.Combine(folder, uses == 1 ? $"seed-{plans[0].Seed}" : $"seed-{plans[0].Seed}-{uses}");
         var last = await RunAsync(ClusterPlan.Batch(plans), own, cancellation);
         if (last.Verdict == Verdict.Held && !keepIfHeld)
         {

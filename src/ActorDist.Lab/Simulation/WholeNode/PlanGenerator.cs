@@ -1,12 +1,13 @@
 using System.Security.Cryptography;
 using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Simulation.Failover;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 
 /// <summary>
 /// Draws the plan of a seed. A mixed plan has a few bursts of load, each with many short faults and the start of one or two long ones.
 /// A subject plan is shorter, and has only the workloads of one <see cref="Subject"/>.
-/// A failover plan has few clients, and a fault that outlasts the resolver.
+/// A failover plan has few clients, and a fault that outlasts the bound for shards. One seed in ten varies a regression plan.
 /// </summary>
 internal sealed class PlanGenerator(int seed)
 {
@@ -25,6 +26,9 @@ internal sealed class PlanGenerator(int seed)
     ];
 
     private const double BurstSeconds = 1.5;
+
+    /// <summary>How long the simulated supervisor may take to start a node.</summary>
+    private const double RestartSeconds = 2;
 
     /// <summary>The last digits of the seeds that have a subject.</summary>
     private static readonly int[] SubjectDigits = [0, 4, 5, 7, 9];
@@ -64,7 +68,17 @@ internal sealed class PlanGenerator(int seed)
     // System.Random gives correlated numbers for consecutive seeds.
     private readonly Random _random = new(BitConverter.ToInt32(SHA256.HashData(BitConverter.GetBytes(seed))));
 
-    public ClusterPlan Draw() => seed % 5 is 1 or 3 ? DrawFailover() : seed % 10 == 2 ? DrawMixed() : DrawSubject();
+    public ClusterPlan Draw() => seed switch
+    {
+        _ when seed % 20 is 8 or 12 => DrawVariation(),
+        _ when seed % 5 is 1 or 3 => DrawFailover(),
+        _ when seed % 10 == 2 => DrawMixed(),
+        _ => DrawSubject(),
+    };
+
+    /// <summary>Takes the regression plans in turn.</summary>
+    private ClusterPlan DrawVariation() =>
+        RegressionPlans.Vary(RegressionPlans.All[seed / 10 % RegressionPlans.All.Count], _random) with { Seed = seed };
 
     private ClusterPlan DrawSubject()
     {
@@ -84,14 +98,14 @@ internal sealed class PlanGenerator(int seed)
         var (replicas, spares) = OneIn(4) ? Any((3, 1), (3, 2), (3, 2), (4, 0), (5, 0)) : (3, 0);
         var (profile, resolver) = OneIn(4) ? ("demo", 9.0) : ("production", 15.0);
         string[] settings = [.. Costs.Select(choice => choice.Usual), $"actordist.requests.shards={(OneIn(6) ? 50 : 6)}"];
-        var plan = new ClusterPlan(seed, replicas + spares, GrowsFromOne: false, profile, settings, ["requests", "registers"], [])
+        string[] workloads = ["requests", "registers", "group-lifecycle"];
+        var plan = new ClusterPlan(seed, replicas + spares, GrowsFromOne: false, profile, settings, workloads, [])
         {
-            Settings = OneIn(2) ? settings : [.. settings, ClusterPlan.NoReconciliation],
             Spares = spares,
             Think = 3,
             RegisterClients = 3,
         };
-        var outage = Fault(Outages, LogUniform(1, 12), resolver * LogUniform(2.25, 2.5));
+        var outage = Fault(Outages, LogUniform(1, 12), SingleOwnerRule.BoundSeconds + 1);
         // Most members, but a minority of the replicas.
         if (spares == 2 && !OneIn(4))
             outage = outage with { Kind = "cut", Nodes = plan.Names[2..], Aim = null };
@@ -100,10 +114,13 @@ internal sealed class PlanGenerator(int seed)
             OneIn(4) ? Outages : ["kill", "kill", "restart", "stop"], LogUniform(1, outage.For * 0.75), resolver * LogUniform(0.3, 1.2));
         var period = second.For + LogUniform(1, 8);
         var repeats = Enumerable.Range(0, Any(0, 1, 1, 1, 3))
-            .Select(number => second with { At = Math.Round(second.At + (number * period), 3) });
+            .Select(number => second with { At = Math.Round(second.At + (number * period), 3) }).ToList();
+        // Each change of the majority restarts the bound, so the outage lasts until it is due after the last one.
+        var lastChange = repeats.Select(fault => fault.At + fault.For + RestartSeconds).Append(outage.At).Max();
+        outage = outage with { For = Math.Round(outage.For + lastChange - outage.At, 3) };
         // The timeouts must not depend on the wall clock.
         ScheduledFault[] clocks = OneIn(6) ? [new("jump", outage.At, resolver / 2, plan.Names, Amount: 6)] : [];
-        // Only a crash in a healthy cluster has the short deadline of crash evidence.
+        // An earlier crash lets the outage meet a node that has only just returned.
         ScheduledFault[] crash = outage.At > 6 ? [new("kill", At: 0, For: 7, Some(plan.Names, 1))] : [];
         ScheduledFault[] faults = [outage, .. repeats, .. clocks, .. crash];
         return plan with { Faults = [.. faults.OrderBy(fault => fault.At)], Bursts = [new(outage.At - 0.25, 0.5)] };
@@ -117,7 +134,7 @@ internal sealed class PlanGenerator(int seed)
 
     private ClusterPlan DrawMixed()
     {
-        var plan = OneIn(16)
+        var plan = OneIn(8)
             ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], [])
             : DrawCluster();
         return WithEnding(WithFaults(plan, lastingKind: null, burstCount: 3), rarity: 1);

@@ -14,7 +14,7 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
 
     /// <summary>Conditions that the lab causes or observes, and that count as faults.</summary>
     public const string Downed = "downed", ClockError = "clock-error", OtherReplicas = "other-replicas", OtherTimeouts = "other-timeouts",
-        Disaster = "disaster", NoReserve = "no-reserve", OutlivedMajority = "outlived-majority";
+        Disaster = "disaster", NoReserve = "no-reserve";
 
     /// <summary>The seconds after which a node may itself resend a scaling request, or forward a put to a second primary.</summary>
     public const double EarliestResend = 0.1, ForwardTimeout = 0.2;
@@ -77,26 +77,17 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     /// <summary>If a restored grant is read after its lease, a lost one looks like a released one.</summary>
     public static Exemption ExpiredGrant { get; } = new("expired grant", [], 0, Scope.Node);
 
-    /// <summary>The documented failover times assume a profile's own timeouts, and a cluster that is not being replaced.</summary>
-    public static Exemption NoDeadlines { get; } = new("no deadlines", [OtherTimeouts, Disaster], 0, Scope.Cluster);
-
-    /// <summary>Moving a shard takes about ten round trips.</summary>
-    public static Exemption LaggingLink { get; } = new("lagging link", ["delay", "throttle"], 0, Scope.Peer);
-
-    /// <summary>A survivor may be unable to answer for its shards in time.</summary>
-    public static Exemption StalledDisk { get; } = new("stalled disk", ["slow-disk", "full-disk"], 0, Scope.Node);
-
-    /// <summary>A paused process cannot shut down.</summary>
-    public static Exemption PausedNode { get; } = new("paused node", ["pause", "stutter"], 0, Scope.Node);
-
-    /// <summary>After SIGTERM, a node finishes its requests as an ordinary member, so a peer may still yield to it.</summary>
-    public static Exemption DrainingPeer { get; } = new("draining peer", ["stop", "replace"], 0, Scope.Peer);
-
     /// <summary>
-    /// A shard's allocation is in the memory of a majority. If that crashes, the next coordinator may start the shards of a remaining
-    /// node elsewhere. That node must stop them within the time for a shard's move.
+    /// The bound for shards assumes a profile's own timeouts, and a cluster that is not being replaced. A slow node keeps its shards.
     /// </summary>
-    public static Exemption LostAllocation { get; } = new("lost allocation", [OutlivedMajority], 60, Scope.Node);
+    public static Exemption NoDeadlines { get; } =
+        new("no deadlines", [OtherTimeouts, Disaster, "delay", "throttle", "full-disk"], 0, Scope.Cluster);
+
+    /// <summary>A write waits for the disks of a majority.</summary>
+    public static Exemption SlowDisk { get; } = new("slow disk", ["slow-disk"], 0, Scope.Cluster);
+
+    /// <summary>A scaling request bypasses only a silent owner. It waits for one that answers, but has a bad link or disk.</summary>
+    public static Exemption SlowOwner { get; } = new("slow owner", ["delay", "throttle", "slow-disk", "full-disk"], 0, Scope.Cluster);
 
     /// <summary>
     /// A group may replace a server that a cloud fault has duplicated, hidden or left behind. This covers that server until it is

@@ -1,0 +1,67 @@
+namespace ActorDist.Lab.Simulation.Failover;
+
+/// <summary>A node that stayed inside the only connected majority of the replicas does not exit.</summary>
+/// <param name="toleratedSeconds">A node that was outside for less than this still counts as having stayed.</param>
+internal sealed class MajorityStaysRule(double toleratedSeconds)
+{
+    public const string Check = "exit";
+
+    /// <summary>An absence explains no exit once the node has been back for this long.</summary>
+    private const double MemorySeconds = 15;
+
+    private readonly Dictionary<string, Absence> _absences = new(StringComparer.Ordinal);
+    private double _sampledAt;
+
+    /// <summary>The times of docs/takeover.md. They are not read from the nodes, so a wrong setting is a violation too.</summary>
+    public static MajorityStaysRule Of(string profile) => profile switch
+    {
+        "production" => new(toleratedSeconds: 5),
+        "demo" => new(toleratedSeconds: 2.5),
+        _ => new(toleratedSeconds: 1),
+    };
+
+    public void Observe(ClusterSample sample)
+    {
+        foreach (var node in sample.Nodes.Where(node => _absences.GetValueOrDefault(node.Name)?.Start != node.Start))
+            _absences[node.Name] = new Absence(node.Start);
+
+        var inside = Inside(sample).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
+        foreach (var (name, absence) in _absences)
+        {
+            if (!inside.Contains(name))
+            {
+                absence.Seconds += sample.At - _sampledAt;
+                absence.EndedAt = sample.At;
+            }
+            else if (sample.At - absence.EndedAt > MemorySeconds)
+            {
+                absence.Seconds = 0;
+            }
+        }
+
+        _sampledAt = sample.At;
+    }
+
+    public bool MayExit(string node) => _absences.TryGetValue(node, out var absence) && absence.Seconds >= toleratedSeconds;
+
+    /// <summary>If majorities overlap, only the nodes in all of them are inside, because the product may choose any one.</summary>
+    private static IEnumerable<NodeSample> Inside(ClusterSample sample)
+    {
+        var replicas = sample.Majorities(sample.AreLinked).SelectMany(majority => majority).ToList();
+        if (replicas.Count == 0)
+            return [];
+
+        // Of two non-replicas with a broken link between them, either may have to go.
+        var linked = sample.Nodes.Where(node => replicas.TrueForAll(replica => sample.AreLinked(node, replica))).ToList();
+        return linked.Where(node => sample.IsReplica(node) || linked.TrueForAll(other => sample.AreLinked(node, other)));
+    }
+
+    private sealed class Absence(int start)
+    {
+        public int Start => start;
+
+        public double Seconds { get; set; }
+
+        public double EndedAt { get; set; }
+    }
+}

@@ -1,0 +1,162 @@
+using ActorDist.Lab.Simulation.Failover;
+using Xunit;
+
+namespace ActorDist.Lab.Tests.Simulation;
+
+/// <summary>
+/// The replicas are a, b and c, and d is a spare. A state is written as the running nodes, the broken links such as "ab", and the
+/// owners of the only shard.
+/// </summary>
+public sealed class FailoverRuleTests
+{
+    private const string Shard = "request/0";
+
+    private readonly ConnectionHistory _history = new();
+    private readonly MajorityStaysRule _stays = new(toleratedSeconds: 5);
+    private readonly SingleOwnerRule _owners;
+    private string? _violation;
+    private int _now;
+
+    public FailoverRuleTests() => _owners = new SingleOwnerRule(_history);
+
+    [Theory]
+    [InlineData("abcd", "", "abc")]
+    [InlineData("ab", "", "ab")]
+    [InlineData("ad", "", "")]
+    [InlineData("abc", "ac", "abc")]
+    [InlineData("abc", "ab ca", "bc")]
+    public void Each_replica_of_a_connected_majority_must_answer(string running, string broken, string answering)
+    {
+        Run(seconds: 6, running, broken);
+
+        Assert.Equal(answering, MustAnswer(sentAt: _now));
+    }
+
+    [Fact]
+    public void A_majority_gets_five_seconds_after_a_restart()
+    {
+        Run(seconds: 10, "ab");
+        Run(seconds: 5, "ab", start: 2);
+        Assert.Equal("", MustAnswer(sentAt: _now));
+
+        Run(seconds: 1, "ab", start: 2);
+        Assert.Equal("ab", MustAnswer(sentAt: _now));
+    }
+
+    [Fact]
+    public void A_fault_during_an_operation_excuses_only_the_nodes_that_lose_their_majority()
+    {
+        Run(seconds: 10, "abc");
+        Run(seconds: 1, "abc", "ab ac");
+        Run(seconds: 1, "abc");
+
+        Assert.Equal("bc", MustAnswer(sentAt: _now - 2));
+    }
+
+    [Theory]
+    [InlineData("", 60, "")]
+    [InlineData("ab ac", 4, "")]
+    [InlineData("ab ac", 5, "a")]
+    [InlineData("ac", 5, "ac")]
+    [InlineData("cd", 5, "d")]
+    [InlineData("ab ac bc", 5, "abcd")]
+    public void Only_a_node_outside_some_majority_may_exit(string broken, int seconds, string mayExit)
+    {
+        Run(seconds, "abcd", broken);
+
+        Assert.Equal(mayExit, string.Concat("abcd".Where(node => _stays.MayExit($"{node}"))));
+    }
+
+    [Theory]
+    [InlineData(10, 1, true)]
+    [InlineData(16, 1, false)]
+    [InlineData(1, 2, false)]
+    public void An_absence_excuses_only_a_prompt_exit_of_the_same_process(int backFor, int start, bool mayExit)
+    {
+        Run(seconds: 10, "abc", "ab ac");
+        Run(backFor, "abc", start: start);
+
+        Assert.Equal(mayExit, _stays.MayExit("a"));
+    }
+
+    [Theory]
+    [InlineData("abc", "", "a", null)]
+    [InlineData("abcd", "", "d", null)]
+    [InlineData("a", "", "", null)]
+    [InlineData("abc", "", "", "has not run in the connected majority for 30 s")]
+    [InlineData("abc", "ab ac", "a", "has not run in the connected majority for 30 s")]
+    [InlineData("abc", "ab", "ab", "has run on a and b for 30 s")]
+    public void A_shard_must_have_one_owner_within_the_bound(string running, string broken, string owners, string? violation)
+    {
+        Run(seconds: 31, running, broken, owners);
+        Assert.Null(_violation);
+
+        Run(seconds: 1, running, broken, owners);
+        Assert.Equal(violation, _violation?.Replace($"the shard {Shard} ", "", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_link_that_flaps_outside_the_majority_does_not_extend_the_bound()
+    {
+        for (var flap = 0; flap < 4; flap++)
+        {
+            Run(seconds: 4, "abc", "ab ac");
+            Run(seconds: 4, "abc");
+        }
+
+        Assert.NotNull(_violation);
+    }
+
+    [Theory]
+    [InlineData("01", "2", null)]
+    [InlineData("012", "", "a runs 3 request shards, but b runs 0")]
+    [InlineData("01", "12", "the shard request/1 has 2 owners")]
+    [InlineData("0", "1", "the shard request/2 has 0 owners")]
+    public void An_even_spread_differs_by_at_most_one_shard(string onA, string onB, string? problem)
+    {
+        var sample = Sample("", "", "", start: 1) with { Nodes = [new("a", 1, "a", Shards(onA)), new("b", 1, "b", Shards(onB))] };
+
+        Assert.Equal(problem, EvenSpreadRule.Problem(sample, [.. Shards("012")]));
+    }
+
+    [Theory]
+    [InlineData("c", "a", true)]
+    [InlineData("", "a", false)]
+    [InlineData("cc", "a", false)]
+    [InlineData("c", "c", false)]
+    [InlineData("c", "ab", false)]
+    public void An_expectation_requires_exactly_its_exits_and_owners(string exited, string owners, bool holds)
+    {
+        var expectation = new Expectation(At: 0, Exited: ["c"], ShardsOn: ["a", "b"]);
+
+        var problem = expectation.Problem(Sample("abc", "", owners, start: 1), [Shard], exited.Select(node => $"{node}"));
+
+        Assert.Equal(holds, problem is null);
+    }
+
+    private static HashSet<string> Shards(string numbers) =>
+        numbers.Select(number => $"request/{number}").ToHashSet(StringComparer.Ordinal);
+
+    private string MustAnswer(int sentAt) =>
+        string.Concat("abcd".Where(node => new MajorityAnswersRule(_history).MustAnswer($"{node}", sentAt)));
+
+    private ClusterSample Sample(string running, string broken, string owners, int start)
+    {
+        var nodes = running.Select(node =>
+            new NodeSample($"{node}", start, Disk: $"{node}", Shards(owners.Contains(node, StringComparison.Ordinal) ? "0" : "")));
+        var links = broken.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(link => (link[..1], link[1..]));
+        return new ClusterSample(_now, [.. nodes], links.ToHashSet(), [["a", "b", "c"]]);
+    }
+
+    private void Run(int seconds, string running, string broken = "", string owners = "", int start = 1)
+    {
+        for (var second = 0; second < seconds; second++)
+        {
+            _now++;
+            var sample = Sample(running, broken, owners, start);
+            _history.Observe(sample);
+            _stays.Observe(sample);
+            _violation ??= _owners.Observe(sample, [Shard]);
+        }
+    }
+}
