@@ -2,7 +2,6 @@ using System.Diagnostics;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.Doors;
@@ -16,7 +15,6 @@ public sealed partial class GroupEffectStore : IEffectStore
     private readonly RequestRegisters _registers;
     private readonly GroupNames _names;
     private readonly TimeSpan _maxWait;
-    private readonly RequestFeatures _features;
     private readonly RequestCompatibility _compatibility;
 
     internal GroupEffectStore(
@@ -27,9 +25,11 @@ public sealed partial class GroupEffectStore : IEffectStore
         TimeProvider time,
         RequestFeatures features)
     {
-        (_registers, _names, _maxWait, _features) = (new RequestRegisters(consensus), groups.Names, settings.OperationTimeout, features);
+        _registers = new RequestRegisters(consensus);
+        _names = groups.Names;
+        _maxWait = settings.OperationTimeout;
         _compatibility = new RequestCompatibility(effects, groups, consensus, settings, time, features);
-        Claimed = new ClaimedRequests(_compatibility, groups, consensus, time, features);
+        Claimed = new ClaimedRequests(_compatibility, groups, consensus, time);
         Answers = new RequestAnswers(groups, consensus, time);
     }
 
@@ -45,11 +45,16 @@ public sealed partial class GroupEffectStore : IEffectStore
     {
         try
         {
-            // If the group is known, the claim doubles as the read. Otherwise the read comes first, because a retry must not create a
-            // group, or fail on a name that has become ambiguous.
-            return MayClaim(effect) && await _names.TryFindAsync(effect.GroupId, _features.MayCheckNames) is { } group
-                ? await StartAsync(effect, group, mayClaim: true)
-                : await ContinueAsync(effect, await _registers.ReadAsync(effect.RequestId));
+            if (!_compatibility.MayClaim(effect))
+                return await WriteKeyedAsync(effect);
+
+            // If the group is known, the claim doubles as the read.
+            if (await _names.TryFindAsync(effect.GroupId, _compatibility.ChecksNames) is { } group)
+                return await ClaimAsync(effect, group);
+
+            // Otherwise the read comes first, because a retry must not create a group, or fail on a name that has become ambiguous.
+            var record = await _registers.ReadAsync(effect.RequestId);
+            return await ContinueAsync(effect, record);
         }
         catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
         {
@@ -89,29 +94,31 @@ public sealed partial class GroupEffectStore : IEffectStore
         return (result, report.Answer);
     }
 
-    private async Task<EffectWrite> ContinueAsync(ScalingEffect effect, RequestRecord record) => record.State switch
+    private async Task<EffectWrite> ContinueAsync(ScalingEffect effect, RequestRecord record)
     {
-        RequestState.New => await BindAsync(effect, MayClaim(effect)),
-        RequestState.UsedAsKey => await Answers.FirstMeantAsync(effect, record) is { } group
-            ? await StartAsync(effect, group, mayClaim: false)
-            : await BindAsync(effect, mayClaim: false),
-        RequestState.Executed => EffectWrite.Replay(effect, record.Effect!),
-        _ when record.Target!.Effect != effect => new EffectWrite(EffectWriteStatus.Refused, record.Target.Effect.ConflictMessage),
-        RequestState.Rejected => record.Claim!.Replay!,
-        RequestState.Claimed => await Claimed.ResumeAsync(record.Claim!),
-        RequestState.Keyed => await _compatibility.ResumeAsync(record.Target),
-        _ => throw new UnreachableException(),
-    };
+        var isBound = record.State is RequestState.Claimed or RequestState.Rejected or RequestState.Keyed;
+        if (isBound && record.Target!.Effect != effect)
+            return new EffectWrite(EffectWriteStatus.Refused, record.Target.Effect.ConflictMessage);
 
-    private bool MayClaim(ScalingEffect effect) => _features.MayClaim() && !GeneratedKey.Is(effect.RequestId);
+        return record.State switch
+        {
+            RequestState.New => await WithGroupAsync(effect, ClaimAsync),
+            RequestState.Claimed => await Claimed.ResumeAsync(record.Claim!),
+            RequestState.Executed => EffectWrite.Replay(effect, record.Effect!),
+            RequestState.Rejected => record.Claim!.Replay!,
+            RequestState.Keyed or RequestState.UsedAsKey => await ContinueKeyedAsync(effect, record),
+            _ => throw new UnreachableException(),
+        };
+    }
 
-    private async Task<EffectWrite> StartAsync(ScalingEffect effect, string group, bool mayClaim)
+    private async Task<EffectWrite> ClaimAsync(ScalingEffect effect, string group)
     {
-        var (result, earlier) = await (mayClaim ? Claimed.StartAsync(effect, group, _maxWait) : _compatibility.StartAsync(effect, group));
+        var (result, earlier) = await Claimed.StartAsync(effect, group, _maxWait);
         return result ?? await ContinueAsync(effect, earlier!);
     }
 
-    private async Task<EffectWrite> BindAsync(ScalingEffect effect, bool mayClaim)
+    /// <summary>Finds or creates the group that a new request names, and starts the request there.</summary>
+    private async Task<EffectWrite> WithGroupAsync(ScalingEffect effect, Func<ScalingEffect, string, Task<EffectWrite>> start)
     {
         GroupAnswer found;
         try
@@ -124,8 +131,9 @@ public sealed partial class GroupEffectStore : IEffectStore
         }
 
         // A renamed group rejects the request itself, so that every retry gets the same answer.
-        return found.Kind == OutcomeKind.Done || (found.WasRenamed && _features.MayCheckNames())
-            ? await StartAsync(effect, found.Group, mayClaim)
-            : new EffectWrite(EffectWriteStatus.Failed, found.Error);
+        var rejectsItself = found.WasRenamed && _compatibility.ChecksNames();
+        if (found.Kind == OutcomeKind.Done || rejectsItself)
+            return await start(effect, found.Group);
+        return new EffectWrite(EffectWriteStatus.Failed, found.Error);
     }
 }

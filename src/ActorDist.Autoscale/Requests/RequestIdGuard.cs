@@ -25,7 +25,8 @@ internal sealed class RequestIdGuard(GroupStore groups, IConsensus consensus, Ti
     /// <returns>Null if the caller may send its command to the group.</returns>
     public async Task<GroupAnswer?> CheckAsync(string group, string key, GroupCommand.Scale command)
     {
-        var (change, name) = (command.Change, command.ExpectedName);
+        var change = command.Change;
+        var name = command.ExpectedName;
 
         // A generated key serves a single call, so it gets no marker. A request with such an ID is always keyed instead.
         if (GeneratedKey.Is(key) || new ScalingRequest(key, group, change).Validate() is not null)
@@ -51,11 +52,13 @@ internal sealed class RequestIdGuard(GroupStore groups, IConsensus consensus, Ti
             if (claimed.Effect.Change != change)
                 return new GroupAnswer(group, OutcomeKind.Done, new(GroupOutcome.KeyReused, 0, 0, RequestAnswers.ResponseId(key)), "");
             var error = record.State is RequestState.Claimed or RequestState.Keyed ? await finish(claimed.Effect) : null;
-            return await _registers.ReadEffectAsync(key) is { } standing && standing != claimed.Effect ? null
-                : await _answers.FindAsync(claimed.Effect, isRepeat: true) is { Answer: { } answer }
-                    && string.Equals(answer.Group, claimed.Group, StringComparison.Ordinal)
-                    ? answer
-                    : new GroupAnswer(group, OutcomeKind.Unknown, null, error is [_, ..] ? error : $"request {key} moved to another group");
+            if (await _registers.ReadEffectAsync(key) is { } standing && standing != claimed.Effect)
+                return null;
+
+            var report = await _answers.FindAsync(claimed.Effect, isRepeat: true);
+            if (report?.Answer is { } answer && string.Equals(answer.Group, claimed.Group, StringComparison.Ordinal))
+                return answer;
+            return new GroupAnswer(group, OutcomeKind.Unknown, null, error is [_, ..] ? error : $"request {key} moved to another group");
         }
         catch (QuorumUnavailableException e)
         {

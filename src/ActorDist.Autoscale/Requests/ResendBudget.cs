@@ -14,7 +14,11 @@ internal sealed class ResendBudget(TimeProvider time)
         lock (_gate)
         {
             if (time.GetElapsedTime(_since) >= TimeSpan.FromSeconds(1))
-                (_since, _taken) = (time.GetTimestamp(), 0);
+            {
+                _since = time.GetTimestamp();
+                _taken = 0;
+            }
+
             return ++_taken <= PerSecond;
         }
     }

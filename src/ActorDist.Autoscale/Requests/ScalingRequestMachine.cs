@@ -179,14 +179,16 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
             return Nothing;
         }
 
-        (_state, _readFor) = (State.Reading, _waiting.Count);
+        _state = State.Reading;
+        _readFor = _waiting.Count;
         return [new Output.Read()];
     }
 
     private IReadOnlyList<Output> Reread(TWaiter waiter)
     {
         _waiting.Add((waiter, null));
-        (_state, _readFor) = (State.Reading, _waiting.Count);
+        _state = State.Reading;
+        _readFor = _waiting.Count;
         return [new Output.Read()];
     }
 

@@ -54,7 +54,8 @@ public sealed record ScalingRequestSettings(
     private static TimeSpan RetentionFrom(Config root)
     {
         const string Setting = "actordist.requests.retention";
-        var (retention, least) = (root.HasPath(Setting) ? root.Time(Setting) : TimeSpan.Zero, ReceiptSettings.From(root).Remember);
+        var retention = root.HasPath(Setting) ? root.Time(Setting) : TimeSpan.Zero;
+        var least = ReceiptSettings.From(root).Remember;
         return retention == TimeSpan.Zero || retention >= least
             ? retention
             : throw new ConfigurationException(

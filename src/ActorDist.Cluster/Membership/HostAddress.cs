@@ -7,7 +7,11 @@ namespace ActorDist.Cluster.Membership;
 /// <summary>A DNS name or IP address with a port. A name stays a name until it is resolved, and the port is always written out.</summary>
 public sealed record HostAddress
 {
-    private HostAddress(string host, int port) => (Host, Port) = (host, port);
+    private HostAddress(string host, int port)
+    {
+        Host = host;
+        Port = port;
+    }
 
     /// <summary>The host as in a URL: a lower-case name, an IPv4 address, or an IPv6 address in brackets.</summary>
     public string Host { get; }

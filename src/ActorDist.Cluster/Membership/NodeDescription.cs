@@ -77,10 +77,14 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     internal string ClusterId { get; init; } = "";
 
     /// <summary>Returns the reason that two nodes are incompatible, or null if they are compatible.</summary>
-    public string? Refusal(NodeDescription other) =>
-        other.OldestWire > NewestWire ? $"{other.Name} runs a version that is too new for {Name}: upgrade {Name}"
-        : OldestWire > other.NewestWire ? $"{other.Name} runs a version that is too old for {Name}: upgrade {other.Name}"
-        : null;
+    public string? Refusal(NodeDescription other)
+    {
+        if (other.OldestWire > NewestWire)
+            return $"{other.Name} runs a version that is too new for {Name}: upgrade {Name}";
+        if (OldestWire > other.NewestWire)
+            return $"{other.Name} runs a version that is too old for {Name}: upgrade {other.Name}";
+        return null;
+    }
 
     /// <summary>The base URL of the node's HTTP API.</summary>
     public Uri HttpAddress => new($"{Scheme}://{Http}");

@@ -271,11 +271,14 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
     {
         MemberKey[] refusedBy = [.. Voters(Finding.Refused)];
         MemberKey[] vetoedBy = [.. Voters(Finding.Open), .. Voters(Finding.Alive)];
-        var state = open.DecidedBy is not null ? EvidenceState.Decided
-            : vetoedBy.Length > 0 ? EvidenceState.Vetoed
-            : refusedBy.Length > 0 ? EvidenceState.Refused
-            : open.HasFinishedARound ? EvidenceState.Ambiguous
-            : EvidenceState.Probing;
+        var state = open switch
+        {
+            { DecidedBy: not null } => EvidenceState.Decided,
+            _ when vetoedBy.Length > 0 => EvidenceState.Vetoed,
+            _ when refusedBy.Length > 0 => EvidenceState.Refused,
+            { HasFinishedARound: true } => EvidenceState.Ambiguous,
+            _ => EvidenceState.Probing,
+        };
         return new EvidenceReport(member, state, open.Reason!, refusedBy, vetoedBy, open.DecidedBy);
 
         IEnumerable<MemberKey> Voters(Finding finding) => _counted

@@ -61,7 +61,9 @@ internal sealed class EvidenceCase
     {
         Round++;
         IsInRound = true;
-        (Refusals, Silences, Resets) = (0, 0, 0);
+        Refusals = 0;
+        Silences = 0;
+        Resets = 0;
     }
 
     public void EndRound(Finding? own, TimeSpan now, TimeSpan next)
@@ -75,7 +77,11 @@ internal sealed class EvidenceCase
     }
 
     /// <summary>Marks the member as alive without waiting for the round to end.</summary>
-    public void Revive() => (Own, HasFinishedARound) = (Finding.Alive, true);
+    public void Revive()
+    {
+        Own = Finding.Alive;
+        HasFinishedARound = true;
+    }
 
     /// <remarks>A class, because LINQ is precompiled only for reference types. For a struct, the first failover would wait for the JIT.</remarks>
     public sealed record Vote(MemberKey From, Finding Finding, TimeSpan At);

@@ -21,15 +21,25 @@ public sealed class Gathering(string self, int enough, TimeSpan settled)
     {
         string[] all = [.. found.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
         if (!all.SequenceEqual(_found, StringComparer.Ordinal))
-            (_found, _since) = (all, now);
+        {
+            _found = all;
+            _since = now;
+        }
+
         string[] others = [.. all.Where(node => !string.Equals(node, self, StringComparison.Ordinal))];
-        var waits = others.Length == all.Length ? "this node is not among the discovered nodes"
-            : silent > 0 ? $"{silent} of {all.Length + silent} discovered nodes do not answer, and may already be in a cluster"
-            : all.Length < enough ? $"{all.Length} of {enough} nodes are present"
-            : !string.Equals(all[0], self, StringComparison.Ordinal) ? $"{all[0]} bootstraps the cluster"
-            : now - _since < settled ? "the set of discovered nodes has just changed"
-            : null;
-        return waits is null ? new GatheringStep([self, .. others], Waits: null) : new GatheringStep(others, waits);
+        if (others.Length == all.Length)
+            return Wait("this node is not among the discovered nodes");
+        if (silent > 0)
+            return Wait($"{silent} of {all.Length + silent} discovered nodes do not answer, and may already be in a cluster");
+        if (all.Length < enough)
+            return Wait($"{all.Length} of {enough} nodes are present");
+        if (!string.Equals(all[0], self, StringComparison.Ordinal))
+            return Wait($"{all[0]} bootstraps the cluster");
+        if (now - _since < settled)
+            return Wait("the set of discovered nodes has just changed");
+        return new GatheringStep([self, .. others], Waits: null);
+
+        GatheringStep Wait(string reason) => new(others, reason);
     }
 }
 

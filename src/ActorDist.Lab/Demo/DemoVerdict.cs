@@ -18,13 +18,23 @@ internal sealed record DemoVerdict(Verdict Verdict, string? Reason, int Lost)
     {
         var recorded = evidence.Recorded.Intersect(evidence.Requests).Select(request => request.RequestId);
         string[] lost = [.. evidence.Acknowledged.Except(recorded, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
-        var violation = lost.Length > 0 ? $"acknowledged and lost: {Some(lost)}"
-            : evidence.Audit.Judgement is { Verdict: Checked.Violated } audit ? audit.Sentence
-            : evidence.WrongAnswers.Count > 0 ? Some(evidence.WrongAnswers)
-            : evidence.Groups.Select(group => group.Violation).FirstOrDefault(wrong => wrong is not null);
-        var gap = violation is null ? Gap(evidence) : null;
-        var verdict = violation is not null ? Verdict.Violated : gap is not null ? Verdict.Unknown : Verdict.Held;
-        return new DemoVerdict(verdict, violation ?? gap, Math.Max(lost.Length, evidence.Audit.Lost));
+        var lostCount = Math.Max(lost.Length, evidence.Audit.Lost);
+        if (Violation(evidence, lost) is { } violation)
+            return new DemoVerdict(Verdict.Violated, violation, lostCount);
+        if (Gap(evidence) is { } gap)
+            return new DemoVerdict(Verdict.Unknown, gap, lostCount);
+        return new DemoVerdict(Verdict.Held, Reason: null, lostCount);
+    }
+
+    private static string? Violation(DemoEvidence evidence, string[] lost)
+    {
+        if (lost.Length > 0)
+            return $"acknowledged and lost: {Some(lost)}";
+        if (evidence.Audit.Judgement is { Verdict: Checked.Violated } audit)
+            return audit.Sentence;
+        if (evidence.WrongAnswers.Count > 0)
+            return Some(evidence.WrongAnswers);
+        return evidence.Groups.Select(group => group.Violation).FirstOrDefault(wrong => wrong is not null);
     }
 
     /// <summary>Returns why a run without violations is inconclusive, or null if it passed.</summary>
@@ -62,10 +72,14 @@ internal sealed record DemoVerdict(Verdict Verdict, string? Reason, int Lost)
         }
 
         // Check for unknown outcomes separately. The audit tolerates them, and the list above lacks the extra requests that timed the kill.
-        return evidence.Audit.Judgement.UnknownOperations is > 0 and var open ? $"{open} requests have an unknown outcome despite retries"
-            : evidence.Interrupted < 1 ? "the kill interrupted no request after its group had applied it"
-            : evidence.Audit.Judgement is { Verdict: Checked.Unknown } audit ? audit.Sentence
-            : evidence.Groups.Select(group => group.Gap).FirstOrDefault(gap => gap is not null);
+        var audit = evidence.Audit.Judgement;
+        if (audit.UnknownOperations > 0)
+            return $"{audit.UnknownOperations} requests have an unknown outcome despite retries";
+        if (evidence.Interrupted < 1)
+            return "the kill interrupted no request after its group had applied it";
+        if (audit.Verdict == Checked.Unknown)
+            return audit.Sentence;
+        return evidence.Groups.Select(group => group.Gap).FirstOrDefault(gap => gap is not null);
     }
 
     private static string Some(IReadOnlyCollection<string> what) =>

@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.Requests;
@@ -24,7 +25,19 @@ internal sealed class RequestCompatibility(
     private readonly KeyLifetime _lifetime = new(new RequestRegisters(consensus), settings.Idempotency, features.CountsUptime);
     private Task<IReadOnlyList<RegisterKey>>? _firstEffect;
 
+    /// <summary>Whether every node lets a group reject a request for a name that it does not have.</summary>
+    public Func<bool> ChecksNames => features.MayCheckNames;
+
+    /// <summary>Whether <see cref="RecordEffectAsync"/> must record an applied request, so that 0.1.635 can find it.</summary>
+    public bool KeepsEffectsApart => !features.SingleRecord;
+
     private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
+
+    /// <summary>Whether a request may use today's protocol.</summary>
+    public bool MayClaim(ScalingEffect effect) => features.MayClaim() && !GeneratedKey.Is(effect.RequestId);
+
+    /// <inheritdoc cref="RequestFeatures.ScaleCommand"/>
+    public GroupCommand.Scale ScaleCommand(RequestClaim claim) => features.ScaleCommand(groups.Writes.Stamp(claim.Id, []), claim.Target);
 
     /// <summary>
     /// Stores a claim unless the ID is bound. A new claim does not prove that a request is new, because 0.1.323 stored effects without
@@ -32,9 +45,12 @@ internal sealed class RequestCompatibility(
     /// </summary>
     public async Task<RequestRecord> ClaimAsync(RequestClaim claim)
     {
-        var effect = !features.SingleRecord ? _registers.PrepareEffectAsync(claim.Id)
-            : await HadEffectsAsync() ? _registers.ReadEffectAsync(claim.Id)
-            : null;
+        Task<ScalingEffect?>? effect = null;
+        if (KeepsEffectsApart)
+            effect = _registers.PrepareEffectAsync(claim.Id);
+        else if (await HadEffectsAsync())
+            effect = _registers.ReadEffectAsync(claim.Id);
+
         var (stored, version) = await _registers.ClaimAsync(claim);
         var record = RequestRecord.Of(claim.Id, effect: null, stored.Span);
         return effect is null && record.Claim == claim && version < FirstRestoredVersion
@@ -65,9 +81,14 @@ internal sealed class RequestCompatibility(
     }
 
     /// <summary>Continues a keyed request. Sending it again is safe only while the group's idempotency record cannot have expired.</summary>
-    public async Task<EffectWrite> ResumeAsync(RequestTarget target) => await _lifetime.MayResendAsync(target, NowMs) ? await SendAsync(target)
-        : await FindReplyAsync(target) is { } reply ? await RecordAsync(target, reply)
-        : new EffectWrite(EffectWriteStatus.Unknown, $"it is too old to resume, so check the history of group {target.Group}");
+    public async Task<EffectWrite> ResumeAsync(RequestTarget target)
+    {
+        if (await _lifetime.MayResendAsync(target, NowMs))
+            return await SendAsync(target);
+        if (await FindReplyAsync(target) is { } reply)
+            return await RecordAsync(target, reply);
+        return new EffectWrite(EffectWriteStatus.Unknown, $"it is too old to resume, so check the history of group {target.Group}");
+    }
 
     /// <summary>Records the effect if the group has applied a keyed request. It never applies the request.</summary>
     public async Task<EffectRead> ReadAsync(RequestTarget target) =>
@@ -87,12 +108,13 @@ internal sealed class RequestCompatibility(
 
     private async Task<EffectWrite> SendAsync(RequestTarget target)
     {
-        var (group, key) = (target.Group, target.Effect.RequestId);
+        var group = target.Group;
+        var key = target.Effect.RequestId;
         var answer = await groups.Writes.OnceAsync(
             group, key, () => groups.Writes.DecideAsync(group, key, stamp => features.ScaleCommand(stamp, target)));
-        return answer.Reply is { } reply
-            ? await RecordAsync(target, reply)
-            : new EffectWrite(answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown, answer.Error);
+        if (answer.Reply is { } reply)
+            return await RecordAsync(target, reply);
+        return new EffectWrite(answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown, answer.Error);
     }
 
     private async Task<EffectWrite> RecordAsync(RequestTarget target, GroupReply reply) => reply.Outcome is GroupOutcome.Done or GroupOutcome.NoChange

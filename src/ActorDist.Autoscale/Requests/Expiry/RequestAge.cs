@@ -17,16 +17,23 @@ internal sealed record RequestAge(TimeSpan Retention, TimeSpan PeriodLength, lon
     /// Returns the record stamped with the current period, or null if no stamp is needed now. Format 1 has no spare field, so the stamp
     /// overwrites the timestamp, but only once older nodes would consider the record expired anyway.
     /// </summary>
-    public byte[]? Stamp(RequestRecord record) => StampOf(record) is not null ? null
-        : record.Claim is { } claim ? (claim with { SeenInPeriod = Period }).Encode()
-        : IsOldByWallClock(record) ? (record.Target! with { AtMs = Period }).Encode()
-        : null;
+    public byte[]? Stamp(RequestRecord record)
+    {
+        if (StampOf(record) is not null)
+            return null;
+        if (record.Claim is { } claim)
+            return (claim with { SeenInPeriod = Period }).Encode();
+        return IsOldByWallClock(record) ? (record.Target! with { AtMs = Period }).Encode() : null;
+    }
 
     private bool IsOldByWallClock(RequestRecord record) => NowMs - record.Target!.AtMs >= Retention.TotalMilliseconds;
 
     /// <summary>
     /// Reads the stamp. A value above the current period is ignored: it is a wall-clock time, or comes from another cluster's backup.
     /// </summary>
-    private long? StampOf(RequestRecord record) =>
-        (record.Claim is { } claim ? claim.SeenInPeriod : record.Target!.AtMs) is { } seen && seen <= Period ? seen : null;
+    private long? StampOf(RequestRecord record)
+    {
+        var seen = record.Claim is { } claim ? claim.SeenInPeriod : record.Target!.AtMs;
+        return seen <= Period ? seen : null;
+    }
 }

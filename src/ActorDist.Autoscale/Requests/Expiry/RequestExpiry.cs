@@ -18,7 +18,10 @@ internal sealed class RequestExpiry : ReceiveActor, IWithTimers
 
     public RequestExpiry(IConsensus consensus, TimeSpan retention, TimeSpan periodLength, TimeProvider time)
     {
-        (_consensus, _retention, _periodLength, _time) = (consensus, retention, periodLength, time);
+        _consensus = consensus;
+        _retention = retention;
+        _periodLength = periodLength;
+        _time = time;
         ReceiveAsync<Sweep>(async sweep =>
         {
             if (await SweepPageAsync(sweep.After) is { } next)
@@ -71,7 +74,8 @@ internal sealed class RequestExpiry : ReceiveActor, IWithTimers
 
     private async Task ExpireAsync(string id, Outcome effect, Outcome target, RequestAge age)
     {
-        var (effectKey, targetKey) = (EffectStateMachine.KeyOf(id), RequestTargetStateMachine.KeyOf(id));
+        var effectKey = EffectStateMachine.KeyOf(id);
+        var targetKey = RequestTargetStateMachine.KeyOf(id);
         var record = RequestRecord.Of(id, effect: null, target.Reply.Span);
         if (age.Stamp(record) is { } stamped)
             await ExecuteAsync(targetKey, RequestTargetStateMachine.Swap(target.Reply, stamped), read: null);

@@ -42,9 +42,10 @@ public sealed class RegisterEffectStore(IConsensus consensus) : IEffectStore
         var keys = await consensus.ListAsync(EffectStateMachine.KindName, after, limit);
         var ids = keys.Select(key => key.Text[(EffectStateMachine.KindName.Length + 1)..]).ToArray();
         var reads = await Task.WhenAll(ids.Select(ReadAsync));
-        return Array.FindIndex(reads, read => read.Error is not null) is >= 0 and var unread
-            ? throw new QuorumUnavailableException($"Request {ids[unread]} could not be read: {reads[unread].Error}.")
-            : new EffectPage([.. reads.Select(read => read.Effect).OfType<ScalingEffect>()], ids.Length == limit ? ids[^1] : null);
+        var unread = Array.FindIndex(reads, read => read.Error is not null);
+        if (unread >= 0)
+            throw new QuorumUnavailableException($"Request {ids[unread]} could not be read: {reads[unread].Error}.");
+        return new EffectPage([.. reads.Select(read => read.Effect).OfType<ScalingEffect>()], ids.Length == limit ? ids[^1] : null);
     }
 
     private static string ReasonOf(in Outcome outcome) => outcome.Reason ?? "no reason is known";

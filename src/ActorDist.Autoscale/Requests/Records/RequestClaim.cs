@@ -31,9 +31,12 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
     public long? SeenInPeriod { get; init; }
 
     /// <summary>The answer to a retry, or null if this record has no outcome.</summary>
-    public EffectWrite? Replay => IsExecuted ? EffectWrite.Replay(Target.Effect, Target.Effect)
-        : Rejection is { } rejection ? EffectWrite.RejectedBy(Target.Group, rejection)
-        : null;
+    public EffectWrite? Replay => this switch
+    {
+        { IsExecuted: true } => EffectWrite.Replay(Target.Effect, Target.Effect),
+        { Rejection: { } rejection } => EffectWrite.RejectedBy(Target.Group, rejection),
+        _ => null,
+    };
 
     public string Id => Target.Effect.RequestId;
 
@@ -48,7 +51,9 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
             return null;
         var reader = new SpanReader(encoded);
         var format = reader.Byte("target format");
-        var (token, sequence, isShared) = (reader.Fixed64("token"), reader.NonNegative("sequence"), reader.Flag("shared"));
+        var token = reader.Fixed64("token");
+        var sequence = reader.NonNegative("sequence");
+        var isShared = reader.Flag("shared");
         var outcome = (GroupOutcome)reader.Byte("rejection");
         return new RequestClaim(RequestTarget.DecodeFormat1(requestId, encoded[reader.Bytes("target", encoded.Length)]), token, sequence)
         {

@@ -16,9 +16,14 @@ internal sealed record RequestRecord(ScalingEffect? Effect, RequestTarget? Targe
         _ => RequestState.New,
     };
 
-    public static RequestRecord Of(string id, ScalingEffect? effect, ReadOnlySpan<byte> target) => RequestClaim.Decode(id, target) is { } claim
-        ? new RequestRecord(effect ?? (claim.IsExecuted ? claim.Target.Effect : null), claim.Target, claim)
-        : new RequestRecord(effect, target.IsEmpty ? null : RequestTarget.DecodeFormat1(id, target), Claim: null);
+    public static RequestRecord Of(string id, ScalingEffect? effect, ReadOnlySpan<byte> target)
+    {
+        if (RequestClaim.Decode(id, target) is not { } claim)
+            return new RequestRecord(effect, target.IsEmpty ? null : RequestTarget.DecodeFormat1(id, target), Claim: null);
+
+        var effectInClaim = claim.IsExecuted ? claim.Target.Effect : null;
+        return new RequestRecord(effect ?? effectInClaim, claim.Target, claim);
+    }
 
     public static async Task<RequestRecord> OfAsync(string id, Task<ScalingEffect?> effect, Task<ReadOnlyMemory<byte>> target)
     {

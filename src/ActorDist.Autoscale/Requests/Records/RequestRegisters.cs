@@ -64,7 +64,8 @@ internal sealed class RequestRegisters(IConsensus consensus)
     public async Task<EffectPage> ListAsync(string after, int limit)
     {
         var lists = await Task.WhenAll(IdsAsync(EffectStateMachine.KindName), IdsAsync(RequestTargetStateMachine.KindName));
-        var (withEffect, withTarget) = (lists[0], lists[1]);
+        var withEffect = lists[0];
+        var withTarget = lists[1];
         var ids = withEffect.Union(withTarget, StringComparer.Ordinal).OrderBy(EffectStateMachine.KeyOf).Take(limit).ToArray();
         var effects = await Task.WhenAll(ids.Select(id => withEffect.Contains(id) ? FindAsync(id) : ReadClaimedEffectAsync(id)));
         return new EffectPage([.. effects.OfType<ScalingEffect>()], ids.Length == limit ? ids[^1] : null);

@@ -65,10 +65,16 @@ public sealed class RequestTargetStateMachine : IStateMachine
     }
 
     /// <inheritdoc/>
-    public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body) =>
-        RequestRemoval.Is(body.Span) ? RequestRemoval.Apply(current, body.Span)
-        : Writes(current, body.Span) ? Transition.Changed(body[ContentIn(body.Span)], body[ContentIn(body.Span)])
-        : Transition.Unchanged(current.Content);
+    public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body)
+    {
+        if (RequestRemoval.Is(body.Span))
+            return RequestRemoval.Apply(current, body.Span);
+        if (!Writes(current, body.Span))
+            return Transition.Unchanged(current.Content);
+
+        var content = body[ContentIn(body.Span)];
+        return Transition.Changed(content, content);
+    }
 
     private static Range ContentIn(ReadOnlySpan<byte> body) => body[1] == (byte)Operation.Swap ? ExpectedIn(body).End.. : HeadBytes..;
 

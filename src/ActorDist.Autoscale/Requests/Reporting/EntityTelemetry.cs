@@ -37,7 +37,8 @@ internal sealed class EntityTelemetry(string requestId, NodeEventLog events) : I
         _span?.Dispose();
         if (!_acceptance.IsNone && reply.Outcome == Outcome.Executed)
             cause = events.Record(wrote ? EventKind.RequestExecuted : EventKind.RequestReplayed, requestId, cause: _acceptance);
-        (_span, _acceptance) = (null, default);
+        _span = null;
+        _acceptance = default;
         if (events.Traces.IsOn)
             events.Traces.Sent(waiter.Path.Address.ToString(), RequestTrace.Describe(reply));
         return cause.IsNone ? reply : reply with { CausedBy = cause };

@@ -33,7 +33,8 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
     /// <summary>Created through <see cref="Props"/>.</summary>
     public GatheringActor(PeerSearch search, bool joins)
     {
-        (_search, _joins) = (search, joins);
+        _search = search;
+        _joins = joins;
         _gathering = new Gathering(_cluster.SelfAddress.ToString(), search.Enough, search.Settled);
         Receive<Tick>(_ => Look());
         Receive<Listing>(Join);

@@ -33,7 +33,8 @@ public sealed class KubernetesPeers(Uri api, string service, string account) : I
         try
         {
             // Read each time: Kubernetes renews the token every hour.
-            var (token, authority) = (await ReadAsync("token", cancellation), CertificateReader.ReadAll(await File.ReadAllBytesAsync(Path.Combine(account, "ca.crt"), cancellation)));
+            var token = await ReadAsync("token", cancellation);
+            var authority = CertificateReader.ReadAll(await File.ReadAllBytesAsync(Path.Combine(account, "ca.crt"), cancellation));
             using var handler = new SocketsHttpHandler { UseProxy = false };
             handler.SslOptions = TrustAnchors.ClientOptions(PeerCertificates.ServerCheck(() => authority));
             using var http = new HttpClient(handler) { BaseAddress = api, Timeout = Patience };

@@ -22,7 +22,8 @@ internal static class PeerHello
     {
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         bound.CancelAfter(Patience);
-        var (buffer, length) = (new byte[HelloText.MaxBytes], 0);
+        var buffer = new byte[HelloText.MaxBytes];
+        var length = 0;
         try
         {
             using var socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);

@@ -56,7 +56,8 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
         }
 
         var status = _cluster.SelfMember.Status;
-        var (isJoining, now) = (status is MemberStatus.Joining or MemberStatus.WeaklyUp, Stopwatch.GetElapsedTime(_startedAt));
+        var isJoining = status is MemberStatus.Joining or MemberStatus.WeaklyUp;
+        var now = Stopwatch.GetElapsedTime(_startedAt);
         if (!isJoining && status is not (MemberStatus.Up or MemberStatus.Leaving))
             return;
         var reason = ReplicaMembership.Get(Context.System).ResolvesPartitions ? CheckLinks(isJoining, now) : CountHeard(isJoining, now);

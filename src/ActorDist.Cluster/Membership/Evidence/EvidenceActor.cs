@@ -39,7 +39,9 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     /// <summary>Created through <see cref="Props"/>.</summary>
     public EvidenceActor(NodeDirectory directory, Func<string, bool> isConnectable, bool hurries)
     {
-        (_directory, _isConnectable, _hurries) = (directory, isConnectable, hurries);
+        _directory = directory;
+        _isConnectable = isConnectable;
+        _hurries = hurries;
         _self = KeyOf(_cluster.SelfUniqueAddress);
         _evidence = new CrashEvidence(_self, new EvidenceOptions()) { Voters = Voters };
         _rows = new EvidenceLog(EvidenceBoard.Get(Context.System), NameOf, _log, Context.System.EventStream.Publish);

@@ -27,7 +27,8 @@ internal sealed class HelloListener : IDisposable
     /// <exception cref="SocketException">The port is in use.</exception>
     public HelloListener(IPEndPoint endPoint, MemberKey self, ILoggingAdapter log)
     {
-        (_hello, _log) = (HelloText.Encode(self), log);
+        _hello = HelloText.Encode(self);
+        _log = log;
         _listener = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         if (endPoint.Address.Equals(IPAddress.IPv6Any))
             _listener.DualMode = true;

@@ -56,7 +56,9 @@ internal static class HelloProbe
         if (line.IsEmpty)
             return ProbeResult.Reset;
         var speaker = HelloText.Decode(line.Span);
-        return speaker is null ? ProbeResult.Ambiguous : speaker == member ? ProbeResult.Hello : ProbeResult.OtherIncarnation;
+        if (speaker is null)
+            return ProbeResult.Ambiguous;
+        return speaker == member ? ProbeResult.Hello : ProbeResult.OtherIncarnation;
     }
 
     /// <summary>Reads until a newline, the end of the stream or the size limit.</summary>

@@ -18,7 +18,8 @@ public sealed record TakeoverSettings(IPEndPoint? Hello, TimeSpan? EarlyMinority
 
     private static IPEndPoint? HelloFrom(Config root)
     {
-        var (port, host) = (root.Whole("actordist.takeover.hello-port"), root.GetString("akka.remote.dot-netty.tcp.hostname"));
+        var port = root.Whole("actordist.takeover.hello-port");
+        var host = root.GetString("akka.remote.dot-netty.tcp.hostname");
         if (port is < IPEndPoint.MinPort or > IPEndPoint.MaxPort)
             throw new ConfigurationException($"actordist.takeover.hello-port must be from 0 to {IPEndPoint.MaxPort}; it is {port}.");
         if (!IsOn(root, "actordist.takeover.evidence"))

@@ -28,7 +28,9 @@ internal sealed class JoinActor : ReceiveActor, IWithTimers
     /// <summary>Created through <see cref="Props"/>.</summary>
     public JoinActor(IReadOnlyList<Address> seeds, TimeSpan pause, bool asks)
     {
-        (_seeds, _pause, _asks) = (seeds, pause, asks);
+        _seeds = seeds;
+        _pause = pause;
+        _asks = asks;
         _board.Seeds = [.. seeds.Where(seed => !seed.Equals(_cluster.SelfAddress))];
         Receive<AssociationErrorEvent>(error => _board.Note(error.RemoteAddress, error.Cause.Message));
         Receive<Again>(_ => Ask());

@@ -30,12 +30,18 @@ public sealed class JoinBoard : IExtension
     public string Describe()
     {
         var others = Seeds.Select(seed => $"{seed.Host}:{seed.Port}{(_faults.TryGetValue(seed, out var fault) ? $" ({fault})" : "")}");
-        return Waits is { } waited ? "The node has not joined a cluster yet. Its disk belongs to an existing cluster, so it will not "
-            + $"bootstrap a new one. Waiting for {waited}. Contacting {string.Join(", ", others)}."
-            : Search is { } search ? $"The node has not joined a cluster yet. Discovering peers at {search}."
-            : Seeds.Count == 0 ? "The node has not joined a cluster."
-            : $"The node has not joined a cluster yet. Waiting for a reply from {string.Join(" or ", others)}. "
-                + "Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
+        if (Waits is { } waited)
+        {
+            return "The node has not joined a cluster yet. Its disk belongs to an existing cluster, so it will not "
+                + $"bootstrap a new one. Waiting for {waited}. Contacting {string.Join(", ", others)}.";
+        }
+
+        if (Search is { } search)
+            return $"The node has not joined a cluster yet. Discovering peers at {search}.";
+        if (Seeds.Count == 0)
+            return "The node has not joined a cluster.";
+        return $"The node has not joined a cluster yet. Waiting for a reply from {string.Join(" or ", others)}. "
+            + "Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
     }
 
     /// <summary>Records the latest connection error for a seed.</summary>

@@ -39,7 +39,8 @@ internal sealed class LostJoinActor : ReceiveActor, IWithTimers
 
     private bool IsIgnored()
     {
-        var (state, detector) = (_cluster.State, _cluster.FailureDetector);
+        var state = _cluster.State;
+        var detector = _cluster.FailureDetector;
         var answering = state.Members.Where(member => member.Status is MemberStatus.Up).Select(member => member.Address)
             .Where(address => detector.IsMonitoring(address) && detector.IsAvailable(address)).ToList();
         return _cluster.SelfMember.Status is MemberStatus.Joining or MemberStatus.WeaklyUp && answering.Count > 0 && !state.SeenBy.Overlaps(answering);

@@ -163,12 +163,15 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
 
         // Poll quickly during bootstrap, so that the peers' addresses are saved even if the node is killed right afterwards.
         var isFounding = IsMember && step.Says.Standing.Configuration.Epoch == 0;
-        var (shortest, longest, again) = isSettled
-            ? (SettledPause, LongestPause, missing.Count == 0 || !isKnown)
-            : (ShortestPause, JoinActor.LongestPause, isFounding || Environment.TickCount64 - _lastHeard < Core.Consensus.Rejoining.Fresh);
-        _pause = again ? shortest : _pause * 2 < longest ? _pause * 2 : longest;
+        var hasHeardLately = Environment.TickCount64 - _lastHeard < Core.Consensus.Rejoining.Fresh;
+        if (isSettled)
+            _pause = missing.Count == 0 || !isKnown ? SettledPause : DoubledPause(LongestPause);
+        else
+            _pause = isFounding || hasHeardLately ? ShortestPause : DoubledPause(JoinActor.LongestPause);
         Timers.StartSingleTimer(nameof(Tick), Tick.Instance, _pause);
     }
+
+    private TimeSpan DoubledPause(TimeSpan longest) => _pause * 2 < longest ? _pause * 2 : longest;
 
     /// <summary>The peer addresses to contact. A member with a majority uses only the saved addresses, not the seeds.</summary>
     private IEnumerable<Address> Known(bool isSettled) =>
@@ -177,10 +180,14 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
 
     private void Hear(Here here)
     {
-        var (other, now) = (here.Whereabouts, Environment.TickCount64);
+        var other = here.Whereabouts;
+        var now = Environment.TickCount64;
         _heard[other.Standing.Self.Id] = Sender.Path.Address;
         _gate.Hear(Sender.Path.Address, here, now);
-        _ = other.HasMajority ? _withMajority.Add(other.Standing.Self.Id) : _withMajority.Remove(other.Standing.Self.Id);
+        if (other.HasMajority)
+            _withMajority.Add(other.Standing.Self.Id);
+        else
+            _withMajority.Remove(other.Standing.Self.Id);
         if (_parts.Seeds.Concat(_board.Seeds).Contains(Sender.Path.Address))
             _rejoining.AddSeed(other.Standing.Self.Id);
         var isNews = _rejoining.Hear(other, now);

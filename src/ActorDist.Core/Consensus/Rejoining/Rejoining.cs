@@ -55,9 +55,11 @@ public sealed class Rejoining
         ArgumentNullException.ThrowIfNull(together);
         var others = _heard.Values.Where(heard => now - heard.At <= Fresh).Select(heard => heard.Said)
             .Where(other => other.Standing.Self.Id != self.Self.Id && !together.Contains(other.Standing.Self.Id)).ToList();
-        return isMember ? LookOutside(self, together, others, now)
-            : self.Configuration.Epoch > 0 ? LookForCluster(self, others, now)
-            : new RejoiningStep(new Whereabouts(self, IsMember: false, HasMajority: false, Follows: null));
+        if (isMember)
+            return LookOutside(self, together, others, now);
+        if (self.Configuration.Epoch > 0)
+            return LookForCluster(self, others, now);
+        return new RejoiningStep(new Whereabouts(self, IsMember: false, HasMajority: false, Follows: null));
     }
 
     /// <summary>Restarts a node without a majority, because the quarantine blocks the reports that would make it rejoin.</summary>
@@ -160,11 +162,13 @@ public sealed class Rejoining
 
         if (others.Where(other => other.IsMember).OrderByDescending(other => other.HasMajority).ThenBy(other => other.Standing.Self.Id).FirstOrDefault() is { } inside)
             return step with { Join = inside.Standing.Self.Id };
-        return isFollowed && (here.Count == configuration.Members.Length || now - _followedSince >= Settle) ? step with { Begin = true }
-            : leader is null ? step with
-            {
-                Waits = $"a majority of its replicas {Names(configuration.Members)} (present: {(here.Count == 0 ? "none" : Names(here))})"
-            }
-            : step with { Waits = $"the other nodes to agree that {leader.Value.Name} re-forms the cluster" };
+        var areAllPresent = here.Count == configuration.Members.Length;
+        if (isFollowed && (areAllPresent || now - _followedSince >= Settle))
+            return step with { Begin = true };
+        if (leader is not null)
+            return step with { Waits = $"the other nodes to agree that {leader.Value.Name} re-forms the cluster" };
+
+        var present = here.Count == 0 ? "none" : Names(here);
+        return step with { Waits = $"a majority of its replicas {Names(configuration.Members)} (present: {present})" };
     }
 }

@@ -1,0 +1,30 @@
+using ActorDist.Autoscale.Requests;
+
+namespace ActorDist.Autoscale.Doors;
+
+// A keyed request uses its ID as the group's idempotency key. See RequestCompatibility for when that is necessary.
+public sealed partial class GroupEffectStore
+{
+    private async Task<EffectWrite> WriteKeyedAsync(ScalingEffect effect)
+    {
+        var record = await _registers.ReadAsync(effect.RequestId);
+        if (record.State == RequestState.New)
+            return await WithGroupAsync(effect, StartKeyedAsync);
+        return await ContinueAsync(effect, record);
+    }
+
+    private async Task<EffectWrite> ContinueKeyedAsync(ScalingEffect effect, RequestRecord record)
+    {
+        if (record.State == RequestState.Keyed)
+            return await _compatibility.ResumeAsync(record.Target!);
+        if (await Answers.FirstMeantAsync(effect, record) is { } group)
+            return await StartKeyedAsync(effect, group);
+        return await WithGroupAsync(effect, StartKeyedAsync);
+    }
+
+    private async Task<EffectWrite> StartKeyedAsync(ScalingEffect effect, string group)
+    {
+        var (result, earlier) = await _compatibility.StartAsync(effect, group);
+        return result ?? await ContinueAsync(effect, earlier!);
+    }
+}
