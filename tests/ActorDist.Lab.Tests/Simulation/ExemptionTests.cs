@@ -84,7 +84,6 @@ public sealed class ExemptionTests
         [
             .. KnownNemeses.Catalogue.Select(each => each.Name),
             Exemption.Downed, Exemption.ClockError, Exemption.OtherReplicas, Exemption.OtherTimeouts, Exemption.Disaster, Exemption.NoReserve,
-            Exemption.OutlivedMajority,
         ],
         StringComparer.Ordinal));
 

@@ -21,7 +21,7 @@ public sealed class VotingWithoutJoiningSpec() : ClusterTest(RealCluster.Of(3))
         foreach (var node in (NodeProcess[])[Member, Restarted])
         {
             await SucceedsAsync(node, $"v1/registers/{node.Name}");
-            await SucceedsAsync(node, $"v1/quorum/{node.Name}?w=2");
+            await SucceedsAsync(node, $"v1/quorum/shop/{node.Name}?w=2");
             await SucceedsAsync(node, $"v1/requests/{node.Name}");
             using var pbm = await PbmSocket.ConnectAsync(node.Spec.PbmPort, Cancellation);
             foreach (var command in (string[])["replicas remove -n n1", "backup create -f early.backup"])
