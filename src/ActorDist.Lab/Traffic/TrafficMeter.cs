@@ -61,7 +61,7 @@ internal sealed class TrafficMeter
             _removed += Math.Max(0, -request.Change);
             _latencies.Add(Math.Round((now - request.SentAt).TotalMilliseconds, 1));
             var (queue, kept) = request.Attempts.Count > 1 || _latencies[^1] >= SlowMs ? (_delayed, KeptDelayed) : (_others, KeptOthers);
-            Keep(queue, request with { AnsweredAt = now, Owner = reply.Owner }, kept);
+            Keep(queue, request with { AnsweredAt = now, Owner = reply.Owner, BypassedOwner = reply.BypassedOwner }, kept);
         }
     }
 

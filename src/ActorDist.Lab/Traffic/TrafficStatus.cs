@@ -39,7 +39,8 @@ internal sealed record TrafficRequest(
     DateTimeOffset SentAt,
     DateTimeOffset? AnsweredAt,
     string? Owner,
-    IReadOnlyList<TrafficAttempt> Attempts);
+    IReadOnlyList<TrafficAttempt> Attempts,
+    bool BypassedOwner = false);
 
 /// <summary>One submission through the node <c>Via</c>. Its outcome is executed, failed, unknown or refused.</summary>
 internal sealed record TrafficAttempt(DateTimeOffset At, string Via, string Outcome, string? Error);

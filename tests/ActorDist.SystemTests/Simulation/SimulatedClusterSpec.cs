@@ -50,11 +50,15 @@ public sealed class SimulatedClusterSpec : SimulationTest
         var plans = Directory.GetFiles(Path.Combine(Script.Root, "tests/simulation-plans")).Order(StringComparer.Ordinal).Select(ClusterPlan.Read).ToList();
 
         Assert.NotEmpty(plans);
-        foreach (var batch in plans.Chunk(ClusterPlan.MostPerProcess))
+
+        // Each batch uses one core.
+        var batches = Math.Max(2, (plans.Count / ClusterPlan.MostPerProcess) + 1);
+        await Task.WhenAll(plans.Index().GroupBy(each => each.Index % batches, each => each.Item).Select(async batch =>
         {
-            var runs = (await SimulateAsync([], 0, "--plan", await SaveAsync(ClusterPlan.Batch(batch))))["runs"]!.AsArray();
-            Assert.Equal(batch.Length, runs.Count);
-        }
+            var file = await SaveAsync(ClusterPlan.Batch([.. batch]), $"plan-{batch.Key}.json");
+            var result = await SimulateAsync([], 0, "--plan", file, "--report", Folder[$"report-{batch.Key}"]);
+            Assert.Equal(batch.Count(), result["runs"]!.AsArray().Count);
+        }));
     }
 
     [Fact]
@@ -198,10 +202,10 @@ public sealed class SimulatedClusterSpec : SimulationTest
         Assert.Contains($"would have no effect with {ClusterPlan.NoJournal}", result.Error, StringComparison.Ordinal);
     }
 
-    private async Task<string> SaveAsync(ClusterPlan plan)
+    private async Task<string> SaveAsync(ClusterPlan plan, string file = "plan.json")
     {
-        await File.WriteAllTextAsync(Folder["plan.json"], JsonSerializer.Serialize(plan, ClusterPlan.Json), TestContext.Current.CancellationToken);
-        return Folder["plan.json"];
+        await File.WriteAllTextAsync(Folder[file], JsonSerializer.Serialize(plan, ClusterPlan.Json), TestContext.Current.CancellationToken);
+        return Folder[file];
     }
 
     private async Task<JsonNode> SimulateAsync(Dictionary<string, string?> environment, int exitCode, params string[] options)
