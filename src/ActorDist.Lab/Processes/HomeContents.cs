@@ -17,13 +17,15 @@ internal static class HomeContents
     public static bool HasData(ClusterHome home) => NodeNames.Any(node => File.Exists(Path.Combine(home.Folder, node, "data", "identity")));
 
     /// <summary>Deletes the data, logs and options, including those of nodes that a smaller <c>up</c> left out. Nothing may run.</summary>
-    /// <exception cref="ClusterException">A file cannot be deleted.</exception>
+    /// <exception cref="ClusterException">A file cannot be deleted, or is in use, or may not be the launcher's.</exception>
     public static void Delete(ClusterHome home)
     {
         try
         {
-            foreach (var process in NodeNames.Append(CloudSpec.Name).Append("dashboard"))
-                DeleteProcessFolder(Path.Combine(home.Folder, process));
+            // Check all folders before deleting any.
+            var folders = NodeNames.Append(CloudSpec.Name).Append("dashboard").Select(process => Path.Combine(home.Folder, process));
+            foreach (var folder in folders.Where(MayDelete).ToList())
+                DeleteProcessFolder(folder);
             if (File.Exists(home.SpecFile))
                 DeleteFiles(home.Folder, ClusterFiles);
         }
@@ -40,11 +42,32 @@ internal static class HomeContents
 
     public static string? LastShutdown(ClusterHome home) => HomeFile.Read<string>(home, ShutdownFile);
 
+    /// <summary>Only a pid file in the launcher's own format marks a folder as the launcher's.</summary>
+    private static bool MayDelete(string folder)
+    {
+        var process = LaunchedIn(folder);
+        if (process is { IsAlive: true, Pid: var pid })
+            throw new ClusterException($"Nothing was deleted, because process {pid} still uses {folder}. Stop it, and repeat the command.");
+        if (process is null && File.Exists(Path.Combine(folder, "data", "identity")))
+            throw new ClusterException($"Nothing was deleted, because the launcher has no record of the data in {folder}. Move it away.");
+        return process is not null;
+    }
+
+    private static ProcessIdentity? LaunchedIn(string folder)
+    {
+        var file = Path.Combine(folder, "pid");
+        try
+        {
+            return File.Exists(file) ? ProcessIdentity.Parse(File.ReadAllText(file)) : null;
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+    }
+
     private static void DeleteProcessFolder(string folder)
     {
-        if (!File.Exists(Path.Combine(folder, "pid")))
-            return;
-
         var data = new DirectoryInfo(Path.Combine(folder, "data"));
         if (data.Exists)
             data.Delete(recursive: true);
