@@ -2,6 +2,7 @@ using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Backups.Snapshots;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Crdts.CatchUp;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Registers;
@@ -53,7 +54,8 @@ public static class BackupHosting
             var (engine, clients) = (services.GetService<ReplicaEngine>()!, services.GetService<ConsensusClient>()!);
             registry.Register<SnapshotActor>(
                 system.ActorOf(SnapshotActor.Props(engine, services.GetService<NodeDisk>()!.Storage), SnapshotActor.Name));
-            system.ActorOf(KeyedWriteActor.Props(services.GetService<KeyedWrites>() ?? new KeyedWrites()), KeyedWriteActor.Name);
+            var writes = services.GetService<KeyedWrites>() ?? new KeyedWrites();
+            system.ActorOf(KeyedWriteActor.Props(writes, services.GetService<NodeDirectory>()!), KeyedWriteActor.Name);
             if (clients.AwaitsRestore)
                 system.ActorOf(RestoreWaiter.Props(clients, new RestoreNotes(clients, engine)), "restore-waiter");
         });

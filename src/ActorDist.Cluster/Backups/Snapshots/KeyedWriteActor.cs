@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using static ActorDist.Cluster.Backups.Snapshots.KeyedWriteRequest.Types;
 
@@ -11,21 +12,31 @@ internal sealed class KeyedWriteActor : ReceiveActor, IWithTimers
     public static readonly TimeSpan Lease = TimeSpan.FromSeconds(6);
 
     private readonly KeyedWrites _writes;
+    private readonly NodeDirectory _directory;
 
-    public KeyedWriteActor(KeyedWrites writes)
+    public KeyedWriteActor(KeyedWrites writes, NodeDirectory directory)
     {
         _writes = writes;
+        _directory = directory;
         Receive<KeyedWriteRequest>(Handle);
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(KeyedWrites writes) => Akka.Actor.Props.Create(() => new KeyedWriteActor(writes));
+    /// <summary>A node that has not joined may serve keyed writes through this one, unknown to the backup's coordinator.</summary>
+    private bool ServesUnjoinedNode => _directory.Contacts.Any(contact => contact is { IsVoting: true, Members.Count: 0 });
+
+    public static Props Props(KeyedWrites writes, NodeDirectory directory) =>
+        Akka.Actor.Props.Create(() => new KeyedWriteActor(writes, directory));
 
     private void Handle(KeyedWriteRequest request)
     {
         switch (request.Step)
         {
+            case Step.Watch or Step.Renew when ServesUnjoinedNode:
+                _writes.Close(request.Id);
+                Sender.Tell(new SnapshotReply { Error = "a node serves without having joined" });
+                break;
             case Step.Watch:
                 ReplyAfter(_writes.WatchAsync(request.Id, Context.ActorSelection(Sender.Path.Root / "user" / Name)));
                 Renew(request.Id);

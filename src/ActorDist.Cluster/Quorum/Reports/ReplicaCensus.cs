@@ -16,7 +16,7 @@ internal sealed class ReplicaCensus(ActorSystem system, ReplicaEngine registers,
     /// <inheritdoc/>
     public IReadOnlyList<ReplicaCount> Count()
     {
-        var reachable = _nodes.ByDisk();
+        var reachable = _nodes.Serving();
         var (configuration, ring) = (registers.Replica?.Configuration ?? Configuration.None, quorum.Ring.Members);
         return
         [
