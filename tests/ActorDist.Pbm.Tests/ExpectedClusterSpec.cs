@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 using ActorDist.Pbm.CommandLine;
-using ActorDist.Pbm.Protocol;
 using Xunit;
 
 namespace ActorDist.Pbm.Tests;

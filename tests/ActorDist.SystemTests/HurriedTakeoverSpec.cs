@@ -14,6 +14,7 @@ public sealed class HurriedTakeoverSpec() : ClusterTest(RealCluster.Of(3, Downin
         "akka.cluster.sharding.retry-interval=64s",
         "actordist.requests.retry-after=60s",
         "actordist.requests.answer-timeout=60s",
+        "actordist.requests.bypass-silent-owner=off",
     ];
 
     private static readonly TimeSpan BeforeAnyRound = TimeSpan.FromSeconds(5);

@@ -45,11 +45,8 @@ public sealed partial class GroupEffectStore : IEffectStore
     {
         try
         {
-            if (!_compatibility.MayClaim(effect))
-                return await WriteKeyedAsync(effect);
-
             // If the group is known, the claim doubles as the read.
-            if (await _names.TryFindAsync(effect.GroupId, _compatibility.ChecksNames) is { } group)
+            if (_compatibility.MayClaim(effect) && await _names.TryFindAsync(effect.GroupId, _compatibility.ChecksNames) is { } group)
                 return await ClaimAsync(effect, group);
 
             // Otherwise the read comes first, because a retry must not create a group, or fail on a name that has become ambiguous.
@@ -102,11 +99,11 @@ public sealed partial class GroupEffectStore : IEffectStore
 
         return record.State switch
         {
-            RequestState.New => await WithGroupAsync(effect, ClaimAsync),
+            RequestState.New when _compatibility.MayClaim(effect) => await WithGroupAsync(effect, ClaimAsync),
             RequestState.Claimed => await Claimed.ResumeAsync(record.Claim!),
             RequestState.Executed => EffectWrite.Replay(effect, record.Effect!),
             RequestState.Rejected => record.Claim!.Replay!,
-            RequestState.Keyed or RequestState.UsedAsKey => await ContinueKeyedAsync(effect, record),
+            RequestState.New or RequestState.Keyed or RequestState.UsedAsKey => await ContinueKeyedAsync(effect, record),
             _ => throw new UnreachableException(),
         };
     }

@@ -133,10 +133,10 @@ internal sealed class CrdtClient(
         if (name.Type is ReplicatedDataType type)
         {
             var parts = await PartsAsync(name, type, CrdtLevel.Local, cancellation);
-            var clock = parts.SelectMany(type.Progress)
+            var counters = parts.SelectMany(type.Progress)
                 .GroupBy(counter => counter.Key, counter => (decimal)counter.Value)
                 .Select(writer => FormattableString.Invariant($"{_cluster.NameOf(writer.Key)}:{writer.Sum()}"));
-            return (type.Value(parts), clock.ToArray());
+            return (type.Value(parts), counters.ToArray());
         }
 
         if (_forwarder.IsNeeded)

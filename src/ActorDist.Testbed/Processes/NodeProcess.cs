@@ -49,6 +49,7 @@ internal sealed class NodeProcess : OwnedProcess
         var start = new ProcessStartInfo(Executable, ["check", "--json", .. Arguments(cluster, cluster.Seeds())])
         {
             RedirectStandardOutput = true,
+            UseShellExecute = false,
         };
         DetachedProcess.UseOwnRuntime(start);
         using var check = Tool.Start(start);

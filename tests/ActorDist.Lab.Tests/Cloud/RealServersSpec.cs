@@ -21,6 +21,8 @@ public sealed class RealServersSpec : IAsyncDisposable
     private readonly TemporaryDirectory _folder = new();
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
 
+    public RealServersSpec() => Assert.SkipWhen(OperatingSystem.IsWindows(), "These tests list processes with ps. Use WSL.");
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private ClusterHome Home => new(_folder.Path);

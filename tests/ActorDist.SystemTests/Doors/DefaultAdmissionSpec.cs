@@ -5,7 +5,7 @@ namespace ActorDist.SystemTests.Doors;
 
 /// <summary>With its default settings, admission control rejects nothing on nodes that have capacity.</summary>
 [FullTier]
-public sealed class DefaultAdmissionSpec() : ClusterTest(RealCluster.Of(3))
+public sealed class DefaultAdmissionSpec() : ClusterTest(RealCluster.Of(3, Downing.Off, "actordist.requests.bypass-silent-owner=off"))
 {
     [SimulatedFact]
     public async Task A_burst_waits_for_its_turn()

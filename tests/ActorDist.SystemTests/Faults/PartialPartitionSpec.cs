@@ -31,7 +31,8 @@ public abstract class PartialPartitionSpec : ClusterTest
         foreach (var (node, request) in survivors.SelectMany(_ => Cluster.NewRequests(10), (node, request) => (node, request)))
         {
             await Eventually.HoldsAsync(async () =>
-                (await node.Client.SubmitAsync(request, TimeSpan.FromSeconds(5), Cancellation)).Outcome == SubmitOutcome.Executed);
+                await node.Client.SubmitAsync(request, TimeSpan.FromSeconds(5), Cancellation)
+                    is { Outcome: SubmitOutcome.Executed, BypassedOwner: false });
         }
     }
 

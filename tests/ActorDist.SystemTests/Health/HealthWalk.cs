@@ -184,7 +184,8 @@ public abstract class HealthWalk : ClusterTest
         return (service, state) switch
         {
             ("crdts", "unknown") => akka.Member(node) is null,
-            ("requests", "partial") => Home.Nodes.Any(other => akka.Suspects(other.Name) || akka.Member(other.Name) is { IsUp: false }),
+            ("requests", "partial") => akka.Member(node) is null
+                || Home.Nodes.Any(other => akka.Suspects(other.Name) || akka.Member(other.Name) is { IsUp: false }),
             _ => false,
         };
     }

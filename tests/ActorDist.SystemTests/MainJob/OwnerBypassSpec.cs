@@ -1,7 +1,6 @@
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

@@ -5,14 +5,6 @@ namespace ActorDist.Autoscale.Doors;
 // A keyed request uses its ID as the group's idempotency key. See RequestCompatibility for when that is necessary.
 public sealed partial class GroupEffectStore
 {
-    private async Task<EffectWrite> WriteKeyedAsync(ScalingEffect effect)
-    {
-        var record = await _registers.ReadAsync(effect.RequestId);
-        if (record.State == RequestState.New)
-            return await WithGroupAsync(effect, StartKeyedAsync);
-        return await ContinueAsync(effect, record);
-    }
-
     private async Task<EffectWrite> ContinueKeyedAsync(ScalingEffect effect, RequestRecord record)
     {
         if (record.State == RequestState.Keyed)

@@ -24,7 +24,8 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
         + "exactly once.";
 
     /// <inheritdoc/>
-    public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
+    /// <remarks>A bypass would hide requests that a hand-off leaves without an owner.</remarks>
+    public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, ["actordist.requests.bypass-silent-owner=off"]);
 
     /// <inheritdoc/>
     public bool NeedsSharedNetwork => true;

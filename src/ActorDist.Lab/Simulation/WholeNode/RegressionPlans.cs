@@ -16,7 +16,7 @@ internal static class RegressionPlans
     /// <summary>Shifts a plan against the nodes' timers. If it expects no particular outcome, each fault also moves by itself.</summary>
     public static ClusterPlan Vary(ClusterPlan plan, Random random)
     {
-        var shift = random.NextDouble();
+        var shift = random.Next(1, 1000) / 1000.0;
         var jitter = plan.Expect.Count == 0 ? 0.2 : 0;
         var faults = plan.Faults.Select(fault => fault with
         {

@@ -1,8 +1,5 @@
 namespace ActorDist.Cluster.Overview.Gossip;
 
-/// <summary>Asks a <see cref="GossipLog"/> for its current view and for those after a time, in Unix milliseconds.</summary>
-internal sealed record GossipQuery(long After) : OverviewProtocol.IOverviewMessage;
-
 /// <summary>One node's own views of the membership, and its failure detector.</summary>
 /// <param name="Node">The node's name.</param>
 /// <param name="Now">Its clock, in Unix milliseconds.</param>

@@ -73,7 +73,7 @@ internal sealed class FailoverMonitor
     {
         var bound = TimeSpan.FromSeconds(SingleOwnerRule.BoundSeconds);
         if (await Polling.UntilAsync(() => Problem() is null, bound, CancellationToken.None))
-            return null;
+            return await FindSilentOwnerAsync();
         return $"{SingleOwnerRule.Check}: {SingleOwnerRule.BoundSeconds} s after the repair, {Problem()}";
 
         string? Problem() => EvenSpreadRule.Problem(_sampler.Take(Now), _sampler.Shards);
@@ -82,7 +82,8 @@ internal sealed class FailoverMonitor
     /// <summary>Judges a shutdown when it begins, because its own duration must not count as an absence from the majority.</summary>
     public void NoteStop(SimulatedNode node)
     {
-        var isExpected = _plan.Expect.SelectMany(each => each.Exited ?? []).Contains(node.Name, StringComparer.Ordinal);
+        var earlierExits = _exited.Count(node.Name.Equals);
+        var isExpected = _plan.Expect.Any(each => each.Exited?.Count(node.Name.Equals) > earlierExits);
         if (!isExpected && !node.IsTerminating && !_stays.MayExit(node.Name))
             _wrongStops.Add((node.Name, node.Starts));
     }
@@ -97,6 +98,22 @@ internal sealed class FailoverMonitor
         // A supervisor may not restart a node that reports success.
         if ((byte)code != byte.MaxValue)
             _monitor.Report(MajorityStaysRule.Check, node.Name, $"was downed, but exited with code {code} instead of 255");
+    }
+
+    /// <summary>A submission would bypass broken routing. A lookup must reach the owner.</summary>
+    private async Task<string?> FindSilentOwnerAsync()
+    {
+        const int LookupsPerNode = 8;
+        foreach (var node in _nodes)
+        {
+            foreach (var id in Enumerable.Range(0, LookupsPerNode).Select(number => $"lookup-{node.Name}-{number}"))
+            {
+                if (!await node.Client.OwnerAnswersAsync(id, TimeSpan.FromSeconds(SingleOwnerRule.BoundSeconds), CancellationToken.None))
+                    return $"{SingleOwnerRule.Check}: after the repair, {node.Name} does not reach the owner of {id}";
+            }
+        }
+
+        return null;
     }
 
     private async Task SampleAsync()
