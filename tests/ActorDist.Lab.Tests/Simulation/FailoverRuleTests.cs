@@ -67,6 +67,15 @@ public sealed class FailoverRuleTests
         Assert.Equal(mayExit, string.Concat("abcd".Where(node => _stays.MayExit($"{node}"))));
     }
 
+    [Fact]
+    public void The_bootstrap_is_no_absence()
+    {
+        _now = 10;
+        _stays.Observe(Sample("abc", "", "", start: 1) with { ReplicaSets = [] });
+
+        Assert.False(_stays.MayExit("a"));
+    }
+
     [Theory]
     [InlineData(10, 1, true)]
     [InlineData(16, 1, false)]

@@ -105,13 +105,13 @@ public sealed class SimulatedClusterSpec : SimulationTest
 
     [Theory]
     [FullTier]
-    [InlineData("cut-off-is-dead", "cut", "exit: ")]
-    [InlineData("silent-stays-member", "cut", "shards: ")]
-    [InlineData("silent-stays-member", "kill", "shards: ")]
-    public async Task A_failover_that_is_early_or_late_is_violated(string mutant, string fault, string check)
+    [InlineData("cut-off-is-dead", "cut", 4.7, "exit: ")]
+    [InlineData("silent-stays-member", "cut", 32, "shards: ")]
+    [InlineData("silent-stays-member", "kill", 32, "shards: ")]
+    public async Task A_failover_that_is_early_or_late_is_violated(string mutant, string fault, double seconds, string check)
     {
         // The slow disk of another node must excuse nothing.
-        ScheduledFault[] faults = [new("slow-disk", At: 0, For: 2.5, ["n2"], Amount: 0.01), new(fault, At: 6, For: 32, ["n3"])];
+        ScheduledFault[] faults = [new("slow-disk", At: 0, For: 2.5, ["n2"], Amount: 0.01), new(fault, At: 6, seconds, ["n3"])];
         var plan = Blackout with { Faults = faults, Think = 2, RegisterClients = 3, Mutant = mutant };
 
         var run = await SimulateAsync([], 1, "--plan", await SaveAsync(plan));

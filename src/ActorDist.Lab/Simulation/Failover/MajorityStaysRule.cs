@@ -47,6 +47,10 @@ internal sealed class MajorityStaysRule(double toleratedSeconds)
     /// <summary>If majorities overlap, only the nodes in all of them are inside, because the product may choose any one.</summary>
     private static IEnumerable<NodeSample> Inside(ClusterSample sample)
     {
+        // The bootstrap must not use up the tolerance for the first fault.
+        if (sample.ReplicaSets.Count == 0)
+            return sample.Nodes;
+
         var replicas = sample.Majorities(sample.AreLinked).SelectMany(majority => majority).ToList();
         if (replicas.Count == 0)
             return [];
