@@ -7,7 +7,7 @@ namespace ActorDist.Lab.Upgrades;
 /// Checks that new formats appear only after an upgrade is finalized. It keeps renaming a group, because a rename then stores a field that
 /// older versions cannot read.
 /// </summary>
-internal sealed class FinalizationCheck(ClusterHome home)
+internal sealed class FinalizationCheck(ClusterHome home, string newerProgram)
 {
     private const string Route = "v1/upgrade/finalized";
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(15);
@@ -23,7 +23,9 @@ internal sealed class FinalizationCheck(ClusterHome home)
             throw new ClusterException($"Creating the group to rename got status {status}.");
         foreach (var node in home.Nodes)
         {
-            if (isMixed && await PutAsync(node, Route, body: null, cancellation) == 204)
+            // An older node rightly confirms that its own version is finalized.
+            var isUpgraded = string.Equals(node.Spec.Program, newerProgram, StringComparison.Ordinal);
+            if (isMixed && isUpgraded && await PutAsync(node, Route, body: null, cancellation) == 204)
                 Violation ??= $"{node.Name} finalized the upgrade while an older node was running";
             await RenameAsync(node, cancellation);
         }

@@ -39,7 +39,7 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var running = load.RunAsync(stop.Token);
         await Task.Delay(Between, cancellation);
-        var finalization = Finalizes ? new FinalizationCheck(home) : null;
+        var finalization = Finalizes ? new FinalizationCheck(home, to) : null;
         foreach (var program in oneWay ? (string[])[to] : Finalizes ? [to, from, to] : [to, from])
         {
             foreach (var (index, name) in home.Nodes.Select(node => node.Name).ToList().Index())

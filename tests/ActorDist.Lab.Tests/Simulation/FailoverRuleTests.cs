@@ -91,6 +91,8 @@ public sealed class FailoverRuleTests
     [Theory]
     [InlineData("abc", "", "a", null)]
     [InlineData("abcd", "", "d", null)]
+    [InlineData("abcd", "cd", "d", null)]
+    [InlineData("abcd", "bd cd", "d", "has not run in the connected majority for 30 s")]
     [InlineData("a", "", "", null)]
     [InlineData("abc", "", "", "has not run in the connected majority for 30 s")]
     [InlineData("abc", "ab ac", "a", "has not run in the connected majority for 30 s")]

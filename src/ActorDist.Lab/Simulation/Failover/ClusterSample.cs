@@ -37,7 +37,7 @@ internal sealed record ClusterSample(
         return groups.FindAll(IsMajority);
     }
 
-    private bool IsMajority(List<NodeSample> group)
+    public bool IsMajority(List<NodeSample> group)
     {
         var disks = group.Select(node => node.Disk).ToHashSet(StringComparer.Ordinal);
         return ReplicaSets.Count > 0 && ReplicaSets.All(set => 2 * set.Count(disks.Contains) > set.Count);

@@ -35,6 +35,6 @@ internal sealed class SingleOwnerRule(ConnectionHistory history)
         return null;
 
         bool IsBesideMajority(NodeSample owner) =>
-            majorities.Exists(majority => majority.TrueForAll(replica => sample.AreLinked(owner, replica)));
+            majorities.Exists(majority => sample.IsMajority(majority.FindAll(replica => sample.AreLinked(owner, replica))));
     }
 }
