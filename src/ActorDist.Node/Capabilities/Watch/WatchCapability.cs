@@ -10,6 +10,8 @@ namespace ActorDist.Node.Capabilities;
 /// <summary>Serves the dashboard's Membership and Key layers and its timeline. It does no work between requests.</summary>
 internal sealed class WatchCapability(Config config) : Capability
 {
+    private const int MaxNameLength = 255;
+
     private readonly bool _stopsMinority = config.GetBoolean("actordist.takeover.early-minority.enabled")
         || !string.IsNullOrEmpty(config.GetString("akka.cluster.downing-provider-class"));
 
@@ -62,6 +64,11 @@ internal sealed class WatchCapability(Config config) : Capability
         var text = (string?)http.Request.Query["after"] ?? "0";
         if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var after))
             throw RefusedRequestException.BadRequest($"after must be a time in Unix milliseconds; it is '{text}'.");
-        return new WatchJson.GossipBody(await survey.AskAsync($"{http.Request.Query["node"]}", after, http.RequestAborted));
+
+        // An unknown name is no error, because the page also asks for members that have just been removed.
+        var node = $"{http.Request.Query["node"]}";
+        if (node.Length > MaxNameLength)
+            throw RefusedRequestException.BadRequest($"node must be a member's name, such as n2; it has {node.Length} characters.");
+        return new WatchJson.GossipBody(await survey.AskAsync(node, after, http.RequestAborted));
     }
 }
