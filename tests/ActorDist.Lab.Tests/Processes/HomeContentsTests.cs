@@ -4,26 +4,69 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;
 
-public sealed class HomeContentsTests
+public sealed class HomeContentsTests : IDisposable
 {
+    private static readonly ProcessIdentity Running = ProcessIdentity.Of(Environment.ProcessId)!.Value;
+    private static readonly ProcessIdentity Ended = new(int.MaxValue, StartTicks: 1);
+
+    private readonly TemporaryDirectory _folder = new();
+    private readonly ClusterHome _home;
+
+    public HomeContentsTests()
+    {
+        _home = new ClusterHome(_folder.Path);
+        _home.Save(ClusterSpec.Of(1, "lab", freePorts: false, []));
+        Write($"{Ended}", "n1/pid", "n5/pid", "cloud/pid");
+        Write("", "n1/data/identity", "n5/data/identity", "cloud/data/cloud.db", "faults.json");
+    }
+
+    public void Dispose() => _folder.Dispose();
+
     [Fact]
     public void A_fresh_start_deletes_only_the_files_of_the_launcher()
     {
-        using var folder = new TemporaryDirectory();
-        var home = new ClusterHome(folder.Path);
-        home.Save(ClusterSpec.Of(1, "lab", freePorts: false, []));
-        string[] launchers =
-            ["n1/pid", "n1/data/identity", "n5/pid", "n5/data/identity", "cloud/pid", "cloud/data/cloud.db", "faults.json"];
-        string[] users = ["notes.txt", "n1/backup.tar", "n2/data/thesis.tex", "dashboard/data/sales.csv"];
-        foreach (var file in launchers.Concat(users))
+        string[] users = ["notes.txt", "n1/backup.tar", "n2/pid", "n2/data/thesis.tex", "dashboard/data/sales.csv"];
+        Write("4711", users);
+
+        HomeContents.Delete(_home);
+
+        Assert.Equivalent(users.Select(file => Path.GetFullPath(_folder[file])), Files(), strict: true);
+    }
+
+    [Fact]
+    public void Nothing_is_deleted_while_a_node_runs()
+    {
+        Write($"{Running}", "n5/pid");
+
+        AssertNothingIsDeleted($"process {Running.Pid} still uses");
+    }
+
+    [Fact]
+    public void Nothing_is_deleted_if_another_program_started_a_node()
+    {
+        Write("4711", "n5/pid");
+
+        AssertNothingIsDeleted("no record of the data");
+    }
+
+    private void AssertNothingIsDeleted(string reason)
+    {
+        var before = Files();
+
+        var refusal = Assert.Throws<ClusterException>(() => HomeContents.Delete(_home));
+
+        Assert.Contains(reason, refusal.Message, StringComparison.Ordinal);
+        Assert.Equivalent(before, Files(), strict: true);
+    }
+
+    private string[] Files() => Directory.GetFiles(_folder.Path, "*", SearchOption.AllDirectories);
+
+    private void Write(string text, params string[] files)
+    {
+        foreach (var file in files)
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(folder[file])!);
-            File.WriteAllText(folder[file], "");
+            Directory.CreateDirectory(Path.GetDirectoryName(_folder[file])!);
+            File.WriteAllText(_folder[file], text);
         }
-
-        HomeContents.Delete(home);
-
-        var left = Directory.GetFiles(folder.Path, "*", SearchOption.AllDirectories);
-        Assert.Equivalent(users.Select(file => Path.GetFullPath(folder[file])), left, strict: true);
     }
 }
