@@ -28,7 +28,9 @@ internal static class ExecutionDecisions
         var from = group.Desired;
         if (outcome == GroupOutcome.Done)
             group = group with { Desired = desired, TouchedMs = scale.Stamp.NowMs };
-        if (outcome is not (GroupOutcome.Done or GroupOutcome.NoChange) || desired - from == scale.Change)
+        var isApplied = outcome is GroupOutcome.Done or GroupOutcome.NoChange;
+        var isLimited = isApplied && desired - from != scale.Change;
+        if (!isLimited)
             return Logged(group, scale.Stamp, ActivityKind.ScaleAsked, from, outcome, Guid.Empty);
         var limit = scale.Change > 0 ? "maximum" : "minimum";
         var detail = $"limited by the {limit} of {desired}: {desired - from:+0;-0;0} of {scale.Change:+0;-0} applied";
@@ -55,7 +57,8 @@ internal static class ExecutionDecisions
     /// <summary>Advances a schedule without firing it, or rewinds a start time that lies in the future.</summary>
     private static GroupDecision Skip(GroupState group, ScalingPolicy policy, GroupCommand.FireSchedule skip, string note)
     {
-        var (toMs, startMs) = (skip.OccurrenceMs, SkippedRuns.StartOf(group, policy));
+        var toMs = skip.OccurrenceMs;
+        var startMs = SkippedRuns.StartOf(group, policy);
         if (toMs > policy.OccurrenceMs)
             group = SkippedRuns.Store(group, policy, [.. SkippedRuns.Of(group, policy), new(policy.OccurrenceMs, toMs)]);
         else if (startMs > skip.Stamp.NowMs + DesiredCapacity.MaxSkewMs)

@@ -93,7 +93,8 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
     public (long Newest, ScaleResult[] Results) DecodeReply(ReadOnlySpan<byte> reply)
     {
         var reader = new SpanReader(reply);
-        var (newest, results) = (reader.NonNegative("sequence"), new ScaleResult[Requests.Length]);
+        var newest = reader.NonNegative("sequence");
+        var results = new ScaleResult[Requests.Length];
         for (var i = 0; i < results.Length; i++)
             results[i] = ScaleResult.Read(ref reader);
         return (newest, results);

@@ -41,9 +41,9 @@ public sealed class AsynchronousEffectStore(IEffectStore replicas, TimeSpan lag,
         }
 
         // If the entry has just been removed, it is now in the replicated store.
-        return _waiting.TryGetValue(effect.RequestId, out var standing)
-            ? Task.FromResult(standing == effect ? EffectWrite.Written : EffectWrite.ConflictWith(standing))
-            : replicas.WriteAsync(effect);
+        if (!_waiting.TryGetValue(effect.RequestId, out var standing))
+            return replicas.WriteAsync(effect);
+        return Task.FromResult(standing == effect ? EffectWrite.Written : EffectWrite.ConflictWith(standing));
     }
 
     /// <inheritdoc />

@@ -72,7 +72,10 @@ public sealed record EffectWrite(EffectWriteStatus Status, string? Error = null,
     internal static EffectWrite Replay(ScalingEffect asked, ScalingEffect standing) =>
         asked == standing ? Written with { Standing = standing } : ConflictWith(standing);
 
-    internal static EffectWrite RejectedBy(string group, GroupOutcome outcome) =>
-        new(EffectWriteStatus.Refused, $"Group {group} refused it: {outcome}{(outcome == GroupOutcome.NoSuchGroup ? " (missing or renamed)" : "")}. "
-            + "Nothing was done; use a new ID for the next try.");
+    internal static EffectWrite RejectedBy(string group, GroupOutcome outcome)
+    {
+        var hint = outcome == GroupOutcome.NoSuchGroup ? " (missing or renamed)" : "";
+        return new EffectWrite(
+            EffectWriteStatus.Refused, $"Group {group} refused it: {outcome}{hint}. Nothing was done; use a new ID for the next try.");
+    }
 }

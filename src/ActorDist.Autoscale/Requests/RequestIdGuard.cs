@@ -40,9 +40,9 @@ internal sealed class RequestIdGuard(GroupStore groups, IConsensus consensus, Ti
 
             // On the same group, the idempotency key already deduplicates a keyed request, so only a claim needs handling here. On a
             // different group, the call is a retry if it used the same name and that name has since been reassigned.
-            var isRetry = string.Equals(claimed.Group, group, StringComparison.Ordinal)
-                ? record.Claim is not null
-                : name is not null && (claimed.Tenant, claimed.Name) == (group.Split('/')[0], name);
+            var isSameGroup = string.Equals(claimed.Group, group, StringComparison.Ordinal);
+            var isSameName = name is not null && (claimed.Tenant, claimed.Name) == (group.Split('/')[0], name);
+            var isRetry = isSameGroup ? record.Claim is not null : isSameName;
             if (!isRetry)
                 return null;
 

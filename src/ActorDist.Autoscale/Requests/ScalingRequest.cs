@@ -38,7 +38,8 @@ public sealed record ScalingRequest(string RequestId, string GroupId, int Change
     {
         null or "" => $"{field} is missing.",
         { Length: > MaxIdLength } => $"{field} has {id.Length} characters; the limit is {MaxIdLength}.",
-        _ when Encoding.UTF8.GetByteCount(id) is > MaxIdBytes and var bytes => $"{field} has {bytes} bytes of UTF-8; the limit is {MaxIdBytes}.",
+        _ when Encoding.UTF8.GetByteCount(id) is > MaxIdBytes and var bytes =>
+            $"{field} has {bytes} bytes of UTF-8; the limit is {MaxIdBytes}.",
         _ when id.EnumerateRunes().Any(rune => Rune.IsControl(rune) || rune == Rune.ReplacementChar) =>
             $"{field} contains a control character or invalid UTF-8.",
         _ when char.IsWhiteSpace(id[0]) || char.IsWhiteSpace(id[^1]) => $"{field} begins or ends with a space: '{id}'.",

@@ -140,8 +140,12 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         _waiting.RemoveAll(IsRejected);
         return [.. rejected.Select(one => new Output.Answer(one.Waiter, Fail(cause, error))), .. Replay(readFor: 0)];
 
-        bool IsRejected((TWaiter Waiter, ScalingRequest? Request) one) =>
-            one.Request is { } request && (cause == FailureCause.Unavailable || _effect!.IsOf(request));
+        bool IsRejected((TWaiter Waiter, ScalingRequest? Request) one)
+        {
+            if (one.Request is not { } request)
+                return false;
+            return cause == FailureCause.Unavailable || _effect!.IsOf(request);
+        }
     }
 
     private void Settle(ScalingEffect effect)
@@ -152,9 +156,12 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     }
 
     /// <summary>Returns the final reply, or a conflict if the caller submitted a different body.</summary>
-    private Reply SettledFor(ScalingRequest? request) => request is null || _effect!.IsOf(request)
-        ? Settled!
-        : Fail(FailureCause.Conflict, _effect.ConflictMessage);
+    private Reply SettledFor(ScalingRequest? request)
+    {
+        if (request is null || _effect!.IsOf(request))
+            return Settled!;
+        return Fail(FailureCause.Conflict, _effect.ConflictMessage);
+    }
 
     private IReadOnlyList<Output> Execute(ScalingRequest request, TWaiter waiter)
     {

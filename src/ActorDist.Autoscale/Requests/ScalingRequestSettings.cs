@@ -56,11 +56,11 @@ public sealed record ScalingRequestSettings(
         const string Setting = "actordist.requests.retention";
         var retention = root.HasPath(Setting) ? root.Time(Setting) : TimeSpan.Zero;
         var least = ReceiptSettings.From(root).Remember;
-        return retention == TimeSpan.Zero || retention >= least
-            ? retention
-            : throw new ConfigurationException(
-                $"{Setting} must be 0 or at least actordist.idempotency.remember ({least.TotalSeconds:0} s); "
-                + $"it is {retention.TotalSeconds:0.###} s.");
+        if (retention == TimeSpan.Zero || retention >= least)
+            return retention;
+        throw new ConfigurationException(
+            $"{Setting} must be 0 or at least actordist.idempotency.remember ({least.TotalSeconds:0} s); "
+            + $"it is {retention.TotalSeconds:0.###} s.");
     }
 
     private static int AtLeast(Config root, string setting, int least)

@@ -53,24 +53,35 @@ internal sealed class RequestCompatibility(
 
         var (stored, version) = await _registers.ClaimAsync(claim);
         var record = RequestRecord.Of(claim.Id, effect: null, stored.Span);
-        return effect is null && record.Claim == claim && version < FirstRestoredVersion
-            ? record
-            : RequestRecord.Of(claim.Id, await (effect ?? _registers.ReadEffectAsync(claim.Id)), stored.Span);
+        var isCertainlyNew = effect is null && record.Claim == claim && version < FirstRestoredVersion;
+        if (isCertainlyNew)
+            return record;
+
+        effect ??= _registers.ReadEffectAsync(claim.Id);
+        var storedEffect = await effect;
+        return RequestRecord.Of(claim.Id, storedEffect, stored.Span);
     }
 
     /// <summary>Stores the effect of an applied request in <c>request/ID</c>.</summary>
     public async Task<EffectWrite> RecordEffectAsync(ScalingEffect effect)
     {
         var write = await effects.WriteAsync(effect);
-        return write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown ? throw new QuorumUnavailableException(write.Error!) : write;
+        if (write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown)
+            throw new QuorumUnavailableException(write.Error!);
+        return write;
     }
 
-    /// <summary>Makes an ID <see cref="RequestState.Keyed"/> and executes it. If the ID was bound before, returns its record instead.</summary>
+    /// <summary>
+    /// Makes an ID <see cref="RequestState.Keyed"/> and executes it. If the ID was bound before, returns its record instead.
+    /// </summary>
     public async Task<(EffectWrite? Result, RequestRecord? Earlier)> StartAsync(ScalingEffect effect, string group)
     {
         var target = new RequestTarget(effect, group, NowMs);
         var record = await _registers.SettleAsync(target);
-        return record.State == RequestState.Keyed && record.Target == target ? (await ExecuteAsync(target), null) : (null, record);
+        var isOwnTarget = record.State == RequestState.Keyed && record.Target == target;
+        if (!isOwnTarget)
+            return (null, record);
+        return (await ExecuteAsync(target), null);
     }
 
     /// <summary>Executes a request that this attempt has made keyed.</summary>
@@ -80,7 +91,9 @@ internal sealed class RequestCompatibility(
         return await SendAsync(target);
     }
 
-    /// <summary>Continues a keyed request. Sending it again is safe only while the group's idempotency record cannot have expired.</summary>
+    /// <summary>
+    /// Continues a keyed request. Sending it again is safe only while the group's idempotency record cannot have expired.
+    /// </summary>
     public async Task<EffectWrite> ResumeAsync(RequestTarget target)
     {
         if (await _lifetime.MayResendAsync(target, NowMs))
@@ -91,10 +104,15 @@ internal sealed class RequestCompatibility(
     }
 
     /// <summary>Records the effect if the group has applied a keyed request. It never applies the request.</summary>
-    public async Task<EffectRead> ReadAsync(RequestTarget target) =>
-        await FindReplyAsync(target) is { Outcome: GroupOutcome.Done or GroupOutcome.NoChange }
-            ? new EffectRead((await RecordEffectAsync(target.Effect)).Standing ?? target.Effect)
-            : EffectRead.Absent;
+    public async Task<EffectRead> ReadAsync(RequestTarget target)
+    {
+        var reply = await FindReplyAsync(target);
+        if (reply is not { Outcome: GroupOutcome.Done or GroupOutcome.NoChange })
+            return EffectRead.Absent;
+
+        var write = await RecordEffectAsync(target.Effect);
+        return new EffectRead(write.Standing ?? target.Effect);
+    }
 
     /// <summary>
     /// Whether the cluster has any <c>request/ID</c> register. The check runs once in the background, and the result is true until it
@@ -102,7 +120,13 @@ internal sealed class RequestCompatibility(
     /// </summary>
     private async ValueTask<bool> HadEffectsAsync()
     {
-        var listing = _firstEffect is { IsFaulted: false } asked ? asked : _firstEffect = consensus.ListAsync(EffectStateMachine.KindName, "", 1);
+        var listing = _firstEffect;
+        if (listing is null || listing.IsFaulted)
+        {
+            listing = consensus.ListAsync(EffectStateMachine.KindName, "", 1);
+            _firstEffect = listing;
+        }
+
         return !listing.IsCompletedSuccessfully || (await listing).Count > 0;
     }
 
@@ -117,9 +141,12 @@ internal sealed class RequestCompatibility(
         return new EffectWrite(answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown, answer.Error);
     }
 
-    private async Task<EffectWrite> RecordAsync(RequestTarget target, GroupReply reply) => reply.Outcome is GroupOutcome.Done or GroupOutcome.NoChange
-        ? await RecordEffectAsync(target.Effect)
-        : EffectWrite.RejectedBy(target.Group, reply.Outcome);
+    private async Task<EffectWrite> RecordAsync(RequestTarget target, GroupReply reply)
+    {
+        if (reply.Outcome is GroupOutcome.Done or GroupOutcome.NoChange)
+            return await RecordEffectAsync(target.Effect);
+        return EffectWrite.RejectedBy(target.Group, reply.Outcome);
+    }
 
     private Task<GroupReply?> FindReplyAsync(RequestTarget target) =>
         groups.Reads.FindReplyAsync(target.Group, target.Effect.RequestId, target.Effect.Change);

@@ -12,10 +12,18 @@ internal sealed class UpgradeGate(ActorSystem system, NodeDirectory directory, I
     private const int Wire = NodeDescription.WireOfRequestBatches;
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
 
-    public bool IsOpen() =>
-        directory.AllSpeak(Wire)
-        && directory.Nodes.Count() >= _cluster.State.Members.Count
-        && (directory.Former.All(node => node.NewestWire >= Wire) || replicas.View.Configuration.Members.All(one => !WasOld(one.Name)));
+    public bool IsOpen()
+    {
+        if (!directory.AllSpeak(Wire))
+            return false;
+
+        var knowsEveryMember = directory.Nodes.Count() >= _cluster.State.Members.Count;
+        if (!knowsEveryMember)
+            return false;
+        if (directory.Former.All(node => node.NewestWire >= Wire))
+            return true;
+        return replicas.View.Configuration.Members.All(replica => !WasOld(replica.Name));
+    }
 
     /// <summary>A replica that is down may come back with the version that it had.</summary>
     private bool WasOld(string name) =>

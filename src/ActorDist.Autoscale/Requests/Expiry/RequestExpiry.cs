@@ -53,7 +53,8 @@ internal sealed class RequestExpiry : ReceiveActor, IWithTimers
             var page = await Task.WhenAll(ids.Select(ReadAsync));
             var period = await new RequestRegisters(_consensus).ReadPeriodAsync();
             var age = new RequestAge(_retention, _periodLength, period, _time.GetUtcNow().ToUnixTimeMilliseconds());
-            await Task.WhenAll(page.Where(one => !one.Target.Reply.IsEmpty).Select(one => ExpireAsync(one.Id, one.Effect, one.Target, age)));
+            var withTarget = page.Where(one => !one.Target.Reply.IsEmpty);
+            await Task.WhenAll(withTarget.Select(one => ExpireAsync(one.Id, one.Effect, one.Target, age)));
             return ids.LastOrDefault();
         }
         catch (QuorumUnavailableException e)

@@ -34,8 +34,9 @@ public static class EffectEncoding
         var group = Encoding.UTF8.GetString(encoded[reader.Bytes("groupId", ScalingRequest.MaxIdBytes)]);
         var change = reader.Signed("change");
         reader.End("effect");
-        return (ScalingRequest.ValidateId("groupId", group) ?? ScalingRequest.ValidateChange(change)) is { } error
-            ? throw new FormatException(error)
-            : new ScalingEffect(requestId, group, (int)change);
+        var error = ScalingRequest.ValidateId("groupId", group) ?? ScalingRequest.ValidateChange(change);
+        if (error is not null)
+            throw new FormatException(error);
+        return new ScalingEffect(requestId, group, (int)change);
     }
 }

@@ -26,14 +26,13 @@ public sealed class RegisterEffectStore(IConsensus consensus) : IEffectStore
         // The owner of a request is the only node that writes its register, and does so once.
         var answer = await consensus.ExecuteAsync(
             EffectStateMachine.KeyOf(effect.RequestId), EffectCommand.Record(effect), new OperationOptions(ProposeHere: true));
-        return answer.Outcome.Kind switch
-        {
-            OutcomeKind.Done => EffectStateMachine.Standing(effect.RequestId, answer.Outcome.Reply.Span) is { } standing && standing != effect
-                ? EffectWrite.ConflictWith(standing)
-                : EffectWrite.Written,
-            OutcomeKind.Failed => new EffectWrite(EffectWriteStatus.Failed, ReasonOf(answer.Outcome)),
-            _ => new EffectWrite(EffectWriteStatus.Unknown, ReasonOf(answer.Outcome)),
-        };
+        if (answer.Outcome.Kind == OutcomeKind.Failed)
+            return new EffectWrite(EffectWriteStatus.Failed, ReasonOf(answer.Outcome));
+        if (answer.Outcome.Kind != OutcomeKind.Done)
+            return new EffectWrite(EffectWriteStatus.Unknown, ReasonOf(answer.Outcome));
+        if (EffectStateMachine.Standing(effect.RequestId, answer.Outcome.Reply.Span) is { } standing && standing != effect)
+            return EffectWrite.ConflictWith(standing);
+        return EffectWrite.Written;
     }
 
     /// <inheritdoc />

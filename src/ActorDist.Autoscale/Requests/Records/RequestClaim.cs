@@ -55,15 +55,23 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
         var sequence = reader.NonNegative("sequence");
         var isShared = reader.Flag("shared");
         var outcome = (GroupOutcome)reader.Byte("rejection");
-        return new RequestClaim(RequestTarget.DecodeFormat1(requestId, encoded[reader.Bytes("target", encoded.Length)]), token, sequence)
+        var target = RequestTarget.DecodeFormat1(requestId, encoded[reader.Bytes("target", encoded.Length)]);
+
+        // Older nodes neither write nor read the last two fields.
+        ScaleResult? decision = null;
+        if (reader.Position < encoded.Length && reader.Flag("has decision"))
+            decision = ScaleResult.Read(ref reader);
+        long? period = null;
+        if (reader.Position < encoded.Length)
+            period = reader.NonNegative("period");
+
+        return new RequestClaim(target, token, sequence)
         {
             IsShared = isShared,
             IsExecuted = format == ExecutedFormat,
             Rejection = outcome == GroupOutcome.Done ? null : outcome,
-
-            // Older nodes neither write nor read these fields.
-            Decision = reader.Position < encoded.Length && reader.Flag("has decision") ? ScaleResult.Read(ref reader) : null,
-            SeenInPeriod = reader.Position < encoded.Length ? reader.NonNegative("period") : null,
+            Decision = decision,
+            SeenInPeriod = period,
         };
     }
 
@@ -82,6 +90,13 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
     });
 
     /// <summary>An outcome is final, and a shared claim stays shared.</summary>
-    public bool MayBecome(RequestClaim next) =>
-        next.Token == Token && !IsExecuted && Rejection is null && (next.IsShared || !IsShared) && next != this;
+    public bool MayBecome(RequestClaim next)
+    {
+        var hasOutcome = IsExecuted || Rejection is not null;
+        if (hasOutcome || next.Token != Token)
+            return false;
+        if (IsShared && !next.IsShared)
+            return false;
+        return next != this;
+    }
 }

@@ -24,20 +24,29 @@ internal sealed class RequestRegisters(IConsensus consensus)
     public Task<RequestRecord> ReadAsync(string id) => RequestRecord.OfAsync(id, ReadEffectAsync(id), ReadTargetAsync(id));
 
     /// <summary>The group that a request addressed by this name, or null if there was no such request.</summary>
-    public async Task<string?> FindGroupAsync(string id, string tenant, string name) =>
-        ScalingRequest.ValidateId(nameof(id), id) is null
-        && (await ReadAsync(id)).Target is { IsKeyMarker: false } target && (target.Tenant, target.Name) == (tenant, name)
-            ? target.Group
-            : null;
+    public async Task<string?> FindGroupAsync(string id, string tenant, string name)
+    {
+        if (ScalingRequest.ValidateId(nameof(id), id) is not null)
+            return null;
+
+        var record = await ReadAsync(id);
+        if (record.Target is not { IsKeyMarker: false } target)
+            return null;
+        return (target.Tenant, target.Name) == (tenant, name) ? target.Group : null;
+    }
 
     public Task<(ReadOnlyMemory<byte> Content, long? Version)> ClaimAsync(RequestClaim claim) =>
         ProposeAsync(RequestTargetStateMachine.KeyOf(claim.Id), RequestTargetStateMachine.Claim(claim), read: null);
 
-    public async Task<ReadOnlyMemory<byte>> ExecuteAsync(RegisterKey key, byte[] command, ReadMode? read) => (await ProposeAsync(key, command, read)).Reply;
+    public async Task<ReadOnlyMemory<byte>> ExecuteAsync(RegisterKey key, byte[] command, ReadMode? read) =>
+        (await ProposeAsync(key, command, read)).Reply;
 
     /// <summary>The cluster's uptime in periods of the idempotency ledger.</summary>
-    public async Task<long> ReadPeriodAsync() =>
-        ReceiptLedger.Decode((await ExecuteAsync(ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Get(), ReadMode.Linearizable)).Span).Period;
+    public async Task<long> ReadPeriodAsync()
+    {
+        var ledger = await ExecuteAsync(ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Get(), ReadMode.Linearizable);
+        return ReceiptLedger.Decode(ledger.Span).Period;
+    }
 
     /// <summary>Stores a target unless the ID is bound. The result does not include <c>request/ID</c>.</summary>
     public async Task<RequestRecord> SettleAsync(RequestTarget target)
@@ -85,6 +94,8 @@ internal sealed class RequestRegisters(IConsensus consensus)
     private async Task<(ReadOnlyMemory<byte> Reply, long? Version)> ProposeAsync(RegisterKey key, byte[] command, ReadMode? read)
     {
         var outcome = (await consensus.ExecuteAsync(key, command, new OperationOptions(read, ProposeHere: true))).Outcome;
-        return outcome.Kind == OutcomeKind.Done ? (outcome.Reply, outcome.Version) : throw new QuorumUnavailableException($"{key}: {outcome.Reason}");
+        if (outcome.Kind != OutcomeKind.Done)
+            throw new QuorumUnavailableException($"{key}: {outcome.Reason}");
+        return (outcome.Reply, outcome.Version);
     }
 }

@@ -88,12 +88,26 @@ public sealed class RequestTargetStateMachine : IStateMachine
 
     private static bool Writes(in Snapshot current, ReadOnlySpan<byte> body) => (Operation)body[1] switch
     {
-        // A key marker blocks a claim, but a plain target may overwrite it.
-        Operation.Settle => !current.Exists
-            || (RequestClaim.Decode("", body[HeadBytes..]) is null && RequestTarget.Decode("", current.Content.Span).IsKeyMarker),
+        Operation.Settle => MaySettle(current, body[HeadBytes..]),
         Operation.Swap => current.Exists && current.Content.Span.SequenceEqual(body[ExpectedIn(body)]),
-        Operation.Update => RequestClaim.Decode("", current.Content.Span) is { } claim
-            && RequestClaim.Decode("", body[HeadBytes..]) is { } next && claim.MayBecome(next),
+        Operation.Update => MayUpdate(current, body[HeadBytes..]),
         _ => false,
     };
+
+    private static bool MaySettle(in Snapshot current, ReadOnlySpan<byte> proposed)
+    {
+        if (!current.Exists)
+            return true;
+
+        // A key marker blocks a claim, but a plain target may overwrite it.
+        var isPlainTarget = RequestClaim.Decode("", proposed) is null;
+        return isPlainTarget && RequestTarget.Decode("", current.Content.Span).IsKeyMarker;
+    }
+
+    private static bool MayUpdate(in Snapshot current, ReadOnlySpan<byte> proposed)
+    {
+        if (RequestClaim.Decode("", current.Content.Span) is not { } claim)
+            return false;
+        return RequestClaim.Decode("", proposed) is { } next && claim.MayBecome(next);
+    }
 }

@@ -26,8 +26,11 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
     public Task<RequestReport> LookUpAsync(ScalingEffect effect) => TryAsync(async () =>
     {
         var record = await _registers.ReadAsync(effect.RequestId);
-        return await FindAsync(effect, record, isRepeat: true)
-            ?? new RequestReport { IsRepeat = record.State == RequestState.Claimed && await IsAppliedAsync(record.Claim!) };
+        if (await FindAsync(effect, record, isRepeat: true) is { } report)
+            return report;
+
+        var isApplied = record.State == RequestState.Claimed && await IsAppliedAsync(record.Claim!);
+        return new RequestReport { IsRepeat = isApplied };
     });
 
     /// <summary>
@@ -57,21 +60,33 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
     /// Checks the ledger first, because an owner may have crashed before recording the outcome. A ledger entry is dropped only after the
     /// outcome is recorded.
     /// </summary>
-    private async Task<bool> IsAppliedAsync(RequestClaim claim) =>
-        RequestLedger.Decode((await groups.Reads.ReadAsync(claim.Target.Group))?.Keys.Ledger ?? default)
-            .DecisionOf(claim.Token) is { } decision
-            ? decision.Outcome is GroupOutcome.Done or GroupOutcome.NoChange
-            : (await _registers.ReadAsync(claim.Id)).State == RequestState.Executed;
+    private async Task<bool> IsAppliedAsync(RequestClaim claim)
+    {
+        var group = await groups.Reads.ReadAsync(claim.Target.Group);
+        var ledger = RequestLedger.Decode(group?.Keys.Ledger ?? default);
+        if (ledger.DecisionOf(claim.Token) is { } decision)
+            return decision.Outcome is GroupOutcome.Done or GroupOutcome.NoChange;
+
+        var record = await _registers.ReadAsync(claim.Id);
+        return record.State == RequestState.Executed;
+    }
 
     public async Task<RequestReport?> FindAsync(ScalingEffect effect, bool? isRepeat) =>
         await FindAsync(effect, await _registers.ReadAsync(effect.RequestId), isRepeat);
 
     private async Task<RequestReport?> FindAsync(ScalingEffect effect, RequestRecord record, bool? isRepeat)
     {
-        var target = record.Target is { IsKeyMarker: false } bound ? bound : null;
-        if (record.State is RequestState.New or RequestState.Claimed || (record.Effect ?? target?.Effect ?? effect) != effect)
+        if (record.State is RequestState.New or RequestState.Claimed)
             return null;
-        var group = target?.Group ?? await FirstMeantAsync(effect, record) ?? await groups.Finder.FindAsync(effect.GroupId);
+
+        var target = record.Target is { IsKeyMarker: false } bound ? bound : null;
+        var storedEffect = record.Effect ?? target?.Effect;
+        if (storedEffect is not null && storedEffect != effect)
+            return null;
+
+        var group = target?.Group;
+        group ??= await FirstMeantAsync(effect, record);
+        group ??= await groups.Finder.FindAsync(effect.GroupId);
         var reply = group is not null && record.Claim is null
             ? await groups.Reads.FindReplyAsync(group, effect.RequestId, effect.Change)
             : null;
@@ -85,26 +100,32 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
             var decision = record.Claim is { } claim ? await DecisionAsync(claim, state) : null;
             after = decision?.Desired;
             var outcome = record.Claim?.Rejection ?? decision?.Outcome ?? GroupOutcome.Done;
-            reply = new GroupReply(outcome, after ?? state?.Desired ?? 0, state?.DirtyVersion ?? 0, ResponseId(effect.RequestId));
+            var desired = after ?? state?.Desired ?? 0;
+            reply = new GroupReply(outcome, desired, state?.DirtyVersion ?? 0, ResponseId(effect.RequestId));
         }
 
-        var waitMs = state is not null && reply.Outcome == GroupOutcome.CooldownNotMet
-            ? DesiredCapacity.CooldownLeftMs(state, time.GetUtcNow().ToUnixTimeMilliseconds())
-            : 0;
+        var waitMs = 0L;
+        if (state is not null && reply.Outcome == GroupOutcome.CooldownNotMet)
+            waitMs = DesiredCapacity.CooldownLeftMs(state, time.GetUtcNow().ToUnixTimeMilliseconds());
         var answer = new GroupAnswer(group ?? "", OutcomeKind.Done, reply with { IsReplay = isRepeat == true }, "")
         {
             RetryAfter = waitMs > 0 ? TimeSpan.FromMilliseconds(waitMs) : null,
         };
-        var before = after is null ? null
-            : RequestReport.SizeBefore(state, reply, effect.Change, record.Claim?.Target.AtMs, isRepeat == false);
+        int? before = null;
+        if (after is not null)
+            before = RequestReport.SizeBefore(state, reply, effect.Change, record.Claim?.Target.AtMs, isFresh: isRepeat == false);
         return new RequestReport(answer, before, after) { IsRepeat = isRepeat };
     }
 
     /// <summary>Without <c>single-record</c>, the decision is only in the ledger. It is copied to the claim for later retries.</summary>
     private async Task<ScaleResult?> DecisionAsync(RequestClaim claim, GroupState? group)
     {
-        if (claim.Decision is not null || RequestLedger.Decode(group?.Keys.Ledger ?? default).DecisionOf(claim.Token) is not { } decision)
+        if (claim.Decision is not null)
             return claim.Decision;
+
+        var ledger = RequestLedger.Decode(group?.Keys.Ledger ?? default);
+        if (ledger.DecisionOf(claim.Token) is not { } decision)
+            return null;
         await _registers.UpdateAsync(claim with { Decision = decision, IsShared = true });
         return decision;
     }

@@ -11,12 +11,14 @@ internal static class RequestPhases
     /// <returns>An empty list if the request has no recorded outcome. The individual messages are more useful in that case.</returns>
     public static IReadOnlyList<TracePhase> Of(IReadOnlyList<TraceRow> rows)
     {
-        if (rows.LastOrDefault(row => row.To is TraceRecorder.Client) is not { } reply
-            || rows.FirstOrDefault(row => row is { Text: "executed" or "failed", Received: not null }) is not { } answer
-            || rows.FirstOrDefault(row => Same(row.From, answer.From) && (Is(row, "owns") || Is(row, "bypasses"))) is not { } owns)
-        {
+        if (rows.LastOrDefault(row => row.To is TraceRecorder.Client) is not { } reply)
             return [];
-        }
+        if (rows.FirstOrDefault(row => row is { Text: "executed" or "failed", Received: not null }) is not { } answer)
+            return [];
+
+        var ownerRows = rows.Where(row => Same(row.From, answer.From));
+        if (ownerRows.FirstOrDefault(row => Is(row, "owns") || Is(row, "bypasses")) is not { } owns)
+            return [];
 
         var work = rows.Where(row => row.Sent > owns.Sent && row.Sent < answer.Sent).ToList();
         var writes = Writes(work, rows);
@@ -32,15 +34,17 @@ internal static class RequestPhases
         }
 
         var submit = rows.FirstOrDefault(row => Same(row.From, reply.From) && Is(row, "submit"));
-        return
+        var isForwarded = !Same(reply.From, owns.From);
+        List<TracePhase> phases =
         [
             new(Route, TraceRecorder.Client, reply.From, submit?.Text ?? "submit", 0),
-            new(Route, reply.From, Same(reply.From, owns.From) ? null : owns.From,
-                $"{owns.From} {owns.Text.Split(',')[0]}", submit?.SentMs),
+            new(Route, reply.From, isForwarded ? owns.From : null, $"{owns.From} {owns.Text.Split(',')[0]}", submit?.SentMs),
             .. writes,
-            .. Same(reply.From, owns.From) ? [] : (TracePhase[])[new("reply", owns.From, reply.From, answer.Text, answer.SentMs)],
-            new("reply", reply.From, TraceRecorder.Client, answer.Text, reply.SentMs),
         ];
+        if (isForwarded)
+            phases.Add(new TracePhase("reply", owns.From, reply.From, answer.Text, answer.SentMs));
+        phases.Add(new TracePhase("reply", reply.From, TraceRecorder.Client, answer.Text, reply.SentMs));
+        return phases;
     }
 
     /// <summary>The accept rounds that the owner waited for. If a phase took several, the last one stands for it.</summary>

@@ -30,8 +30,14 @@ internal sealed record RequestReport(GroupAnswer? Answer = null, int? Before = n
         var history = group.History.Activities.ToList();
         var logged = history.FindLast(entry => entry.Kind == ActivityKind.ScaleAsked && entry.To == reply.Desired
             && (entry.Subject == reply.RequestId || entry.RequestId == reply.RequestId));
+        if (logged?.From is { } loggedSize)
+            return loggedSize;
+
         var isComplete = history.Count < GroupLimits.MaxActivities || history[0].AtMs < claimedMs - DesiredCapacity.MaxSkewMs;
         var limit = change > 0 ? group.Configuration.MaxEntities : group.Configuration.MinEntities;
-        return logged?.From ?? (isComplete || (isFresh && reply.Desired != limit) ? reply.Desired - change : null);
+        var stoppedShortOfLimit = isFresh && reply.Desired != limit;
+        if (isComplete || stoppedShortOfLimit)
+            return reply.Desired - change;
+        return null;
     }
 }

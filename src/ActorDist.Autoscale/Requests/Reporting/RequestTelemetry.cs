@@ -67,10 +67,14 @@ public sealed class RequestTelemetry : IDisposable
     public void Dispose() => _meter.Dispose();
 
     /// <summary>Starts the owner's span. Returns null if the request is not traced.</summary>
-    internal static Activity? StartOwned(Submit submit) =>
-        submit.TraceParent is { } parent && ActivityContext.TryParse(parent, traceState: null, isRemote: true, out var context)
-            ? Spans.StartActivity("execute request", ActivityKind.Consumer, context)?.SetTag(IdTag, submit.RequestId)
-            : null;
+    internal static Activity? StartOwned(Submit submit)
+    {
+        if (submit.TraceParent is not { } parent)
+            return null;
+        if (!ActivityContext.TryParse(parent, traceState: null, isRemote: true, out var context))
+            return null;
+        return Spans.StartActivity("execute request", ActivityKind.Consumer, context)?.SetTag(IdTag, submit.RequestId);
+    }
 
     /// <summary>Tracks one request from submission to reply.</summary>
     public sealed class Submission : IDisposable
@@ -89,7 +93,8 @@ public sealed class RequestTelemetry : IDisposable
             Message = new Submit(request)
             {
                 CausedBy = events.TakesSample(EventKind.RequestAccepted)
-                    ? events.Record(EventKind.RequestAccepted, request.RequestId, detail: $"group {request.GroupId}, change {request.Change:+0;-0}")
+                    ? events.Record(
+                        EventKind.RequestAccepted, request.RequestId, detail: $"group {request.GroupId}, change {request.Change:+0;-0}")
                     : default,
                 TraceParent = (_span ?? Activity.Current)?.Id,
             };

@@ -13,8 +13,12 @@ internal static class RequestTrace
 
     public static string SubjectOf(string id) => $"{EffectStateMachine.KindName}/{id}";
 
-    public static TracedMessage Describe(IToScalingRequest message) => new(
-        SubjectOf(message.RequestId), SubjectOf(message.RequestId), $"{(message is Submit ? "submit" : "show")} {message.RequestId}", ExpectsReply: true);
+    public static TracedMessage Describe(IToScalingRequest message)
+    {
+        var subject = SubjectOf(message.RequestId);
+        var verb = message is Submit ? "submit" : "show";
+        return new TracedMessage(subject, subject, $"{verb} {message.RequestId}", ExpectsReply: true);
+    }
 
     public static TracedMessage Describe(Reply reply) => new("", SubjectOf(reply.RequestId), RequestTelemetry.NameOf(reply.Outcome));
 
@@ -24,7 +28,11 @@ internal static class RequestTrace
         traces.Describers[ScalingGroupStateMachine.KindName] = static (_, content) =>
             $"group size {GroupStateEncoding.Decode((ReadOnlyMemory<byte>)content).Desired}";
         traces.Describers[RequestTargetStateMachine.KindName] = static (key, content) =>
-            $"request {RequestRecord.Of(key.Split('/', 2)[1], effect: null, ((ReadOnlyMemory<byte>)content).Span).State.ToString().ToLowerInvariant()}";
+        {
+            var id = key.Split('/', 2)[1];
+            var record = RequestRecord.Of(id, effect: null, ((ReadOnlyMemory<byte>)content).Span);
+            return $"request {record.State.ToString().ToLowerInvariant()}";
+        };
     }
 
     /// <summary>The request's registers and its group's. If the group is not known yet, all groups are followed.</summary>
@@ -41,6 +49,7 @@ internal static class RequestTrace
             found = null;
         }
 
-        return [SubjectOf(id), $"{RequestTargetStateMachine.KindName}/{id}", $"{(found is null ? "*" : "")}{ScalingGroupStateMachine.KindName}/{found}"];
+        var wildcard = found is null ? "*" : "";
+        return [SubjectOf(id), $"{RequestTargetStateMachine.KindName}/{id}", $"{wildcard}{ScalingGroupStateMachine.KindName}/{found}"];
     }
 }
