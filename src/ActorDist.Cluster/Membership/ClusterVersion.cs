@@ -20,13 +20,19 @@ internal sealed class ClusterVersion(ActorSystem system) : IExtension
     public static ClusterVersion Get(ActorSystem system) => system.WithExtension<ClusterVersion, Provider>();
 
     /// <summary>
-    /// Whether to adopt a member's version. That cannot be undone, so every node must support it, and it must not come from another cluster's
-    /// disk. A new disk belongs to no cluster yet, so it goes by the other nodes.
+    /// Whether to adopt a member's version. That cannot be undone, so every node must support it, and it must not come from another
+    /// cluster's disk. A new disk belongs to no cluster yet, so it goes by the other nodes.
     /// </summary>
     public static bool MayAdopt(NodeDescription member, string ownClusterId, IEnumerable<NodeDescription> nodes)
     {
-        return Matches(ownClusterId)
-            && nodes.All(node => node.NewestWire >= member.OldestWire && (ownClusterId is not "" || Matches(node.ClusterId)));
+        return Matches(ownClusterId) && nodes.All(Agrees);
+
+        bool Agrees(NodeDescription node)
+        {
+            if (node.NewestWire < member.OldestWire)
+                return false;
+            return ownClusterId is not "" || Matches(node.ClusterId);
+        }
 
         bool Matches(string id) => id is "" || member.ClusterId is "" || string.Equals(member.ClusterId, id, StringComparison.Ordinal);
     }
@@ -40,11 +46,11 @@ internal sealed class ClusterVersion(ActorSystem system) : IExtension
     /// <summary>Durably raises the version, and tells the other members. Returns whether it was raised.</summary>
     public bool Raise(int version)
     {
-        if (version < NodeDescription.WireOfAddedFields || version > Newest || Allows(version)
-            || _storage?.RaiseClusterVersion(version) != true)
-        {
+        var isSupported = version >= NodeDescription.WireOfAddedFields && version <= Newest;
+        if (!isSupported || Allows(version))
             return false;
-        }
+        if (_storage?.RaiseClusterVersion(version) != true)
+            return false;
 
         system.EventStream.Publish(new Raised());
         return true;

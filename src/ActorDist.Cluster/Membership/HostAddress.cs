@@ -55,9 +55,9 @@ public sealed record HostAddress
         var hasPort = colon > 0 && (text[colon - 1] == ']' || text.IndexOf(':', StringComparison.Ordinal) == colon);
         if (!hasPort)
             return defaultPort is { } usual ? ParseHost(text, usual) : null;
-        return ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port > 0
-            ? ParseHost(text[..colon], port)
-            : null;
+        if (!ushort.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port) || port == 0)
+            return null;
+        return ParseHost(text[..colon], port);
     }
 
     /// <summary>Looks up the current IPv4 and IPv6 addresses. The result is empty if the name does not resolve now.</summary>

@@ -34,7 +34,10 @@ public static class MembershipRegistration
     /// <param name="settings">Selects the enabled features.</param>
     /// <param name="isConnectable">Returns false if an injected fault has cut the link to the named node.</param>
     public static AkkaConfigurationBuilder AddTakeover(
-        this AkkaConfigurationBuilder builder, NodeDirectory directory, TakeoverSettings settings, Func<string, bool> isConnectable) => builder
+        this AkkaConfigurationBuilder builder,
+        NodeDirectory directory,
+        TakeoverSettings settings,
+        Func<string, bool> isConnectable) => builder
         .WithActors((system, _) =>
         {
             var board = EvidenceBoard.Get(system);

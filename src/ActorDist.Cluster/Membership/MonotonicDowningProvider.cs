@@ -61,7 +61,8 @@ internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster
             {
                 if (AkkaResolver.IsTick(message))
                     own?.Tick();
-                var deadline = own is null && time.GetElapsedTime(stableSince) >= stableAfter ? Passed : NotPassed;
+                var akkaMayDecide = own is null && time.GetElapsedTime(stableSince) >= stableAfter;
+                var deadline = akkaMayDecide ? Passed : NotPassed;
                 resolver.StableDeadline = deadline;
                 var isHandled = receive(message);
 

@@ -9,7 +9,9 @@ namespace ActorDist.Cluster.Membership;
 /// quarantined it is removed, but Akka's <c>DiffReachable</c> skips that case. <c>Cluster.State</c>, the split-brain resolver and all
 /// other subscribers would treat the member as unreachable forever.
 /// </summary>
-/// <remarks>This has no mailbox. It runs inside Akka's event publisher, so its event cannot overtake a later change of reachability.</remarks>
+/// <remarks>
+/// This has no mailbox. It runs inside Akka's event publisher, so its event cannot overtake a later change of reachability.
+/// </remarks>
 [SuppressMessage("Design", "MA0097", Justification = "The ordering is inherited from Akka's actor references.")]
 internal sealed class ReachabilityRepair(Akka.Cluster.Cluster cluster) : MinimalActorRef
 {
@@ -23,7 +25,10 @@ internal sealed class ReachabilityRepair(Akka.Cluster.Cluster cluster) : Minimal
     {
         var cluster = Akka.Cluster.Cluster.Get(system);
         cluster.Subscribe(
-            new ReachabilityRepair(cluster), ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.IReachabilityEvent), typeof(ClusterEvent.MemberRemoved));
+            new ReachabilityRepair(cluster),
+            ClusterEvent.InitialStateAsEvents,
+            typeof(ClusterEvent.IReachabilityEvent),
+            typeof(ClusterEvent.MemberRemoved));
     }
 
     protected override void TellInternal(object message, IActorRef sender)

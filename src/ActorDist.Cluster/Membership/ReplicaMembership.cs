@@ -47,8 +47,17 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
     public bool ResolvesPartitions => _hasDefaultStrategy && Akka.Cluster.Cluster.Get(system).DowningProvider is MonotonicDowningProvider;
 
     /// <summary>Null if an older member or another resolver counts members. With two rules, both sides could continue or stop.</summary>
-    public ReplicaQuorum? ForDowning => AllSpeak(WireOfReplicaDowning)
-        && (ResolvesPartitions || Akka.Cluster.Cluster.Get(system).DowningProvider is NoDowning) ? Current : null;
+    public ReplicaQuorum? ForDowning
+    {
+        get
+        {
+            if (!AllSpeak(WireOfReplicaDowning))
+                return null;
+
+            var hasNoOtherResolver = ResolvesPartitions || Akka.Cluster.Cluster.Get(system).DowningProvider is NoDowning;
+            return hasNoOtherResolver ? Current : null;
+        }
+    }
 
     public static bool HasDefaultStrategy(ActorSystem system) =>
         system.Settings.Config.GetString("akka.cluster.split-brain-resolver.active-strategy") is "keep-majority"

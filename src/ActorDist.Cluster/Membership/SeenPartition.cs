@@ -77,9 +77,12 @@ internal sealed class SeenPartition(List<Member> members, List<NodeDescription> 
         {
             // For this node's own links, prefer the local failure detector to the gossip, which lags by seconds. A heartbeat is a round
             // trip, so a reply shows that the link works in both directions.
-            var isKnownLocally = observer.Equals(own) || (subject.Equals(own) && IsHeard(cluster, observer));
+            var isDisproved = subject.Equals(own) && IsHeard(cluster, observer);
+            var isKnownLocally = observer.Equals(own) || isDisproved;
+            var usesGossip = isQuarantined || !isKnownLocally;
+
             // The last report of a crashed member would make it look alive behind a broken link, and the link's other end could yield.
-            if ((isQuarantined || !isKnownLocally) && !HasCrashed(cluster, observer))
+            if (usesGossip && !HasCrashed(cluster, observer))
                 Add(observer, subject);
         }
 
@@ -99,8 +102,12 @@ internal sealed class SeenPartition(List<Member> members, List<NodeDescription> 
     private static bool HasCrashed(Akka.Cluster.Cluster cluster, UniqueAddress member) => EvidenceBoard.Get(cluster.System).Rows
         .Any(row => row.Uid == member.Uid && row is { IsOpen: true, RefusedBy.Count: > 0, VetoedBy.Count: 0 });
 
-    private static bool IsHeard(Akka.Cluster.Cluster cluster, UniqueAddress other) => other.Equals(cluster.SelfUniqueAddress)
-        || (cluster.FailureDetector.IsMonitoring(other.Address) && cluster.FailureDetector.IsAvailable(other.Address));
+    private static bool IsHeard(Akka.Cluster.Cluster cluster, UniqueAddress other)
+    {
+        if (other.Equals(cluster.SelfUniqueAddress))
+            return true;
+        return cluster.FailureDetector.IsMonitoring(other.Address) && cluster.FailureDetector.IsAvailable(other.Address);
+    }
 
     private static MemberPhase PhaseOf(Member member) => member.Status switch
     {
@@ -121,7 +128,10 @@ internal sealed class SeenPartition(List<Member> members, List<NodeDescription> 
     private string Names(string separator, params int[] group) =>
         string.Join(separator, group.Select(NameOf).Order(StringComparer.Ordinal));
 
-    private string NameOf(int index) => index < members.Count
-        ? MemberNames.FromRole(members[index]) ?? $"{members[index].Address}"
-        : outsiders[index - members.Count].Name;
+    private string NameOf(int index)
+    {
+        if (index >= members.Count)
+            return outsiders[index - members.Count].Name;
+        return MemberNames.FromRole(members[index]) ?? $"{members[index].Address}";
+    }
 }

@@ -23,8 +23,8 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
     private TimeSpan? _spokeUpAt;
 
     /// <summary>
-    /// Selects the members whose majority decides, given those that are Up, Leaving or Exiting and those that saw a refusal. By default all.
-    /// Any member can veto.
+    /// Selects the members whose majority decides, given those that are Up, Leaving or Exiting and those that saw a refusal. By default
+    /// all. Any member can veto.
     /// </summary>
     internal Func<IReadOnlyList<MemberKey>, IReadOnlySet<MemberKey>, IReadOnlyList<MemberKey>> Voters { get; init; } =
         static (members, _) => members;
@@ -42,14 +42,18 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             }
 
             // An expired timer means that the case awaits another event, such as a peer's decision, so poll instead of spinning.
-            return next is { } at && at <= _now ? _now + options.RefusalPause : next;
+            if (next is { } at && at <= _now)
+                return _now + options.RefusalPause;
+            return next;
         }
     }
 
     /// <summary>The evidence on each member that this node is probing, in address order.</summary>
     public IReadOnlyList<EvidenceReport> Reports =>
     [
-        .. _counted.Where(member => _cases.GetValueOrDefault(member.Key)?.Reason is not null).Select(member => Report(member.Key, _cases[member.Key])),
+        .. _counted
+            .Where(member => _cases.GetValueOrDefault(member.Key)?.Reason is not null)
+            .Select(member => Report(member.Key, _cases[member.Key])),
     ];
 
     /// <summary>Handles one input and returns the actions to perform, in order. The time must come from a monotonic clock.</summary>
@@ -116,7 +120,8 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
     /// <summary>Begins a round unless one is under way or has just ended.</summary>
     private void LookAgain(EvidenceCase open)
     {
-        if (!open.IsInRound && (!open.HasFinishedARound || _now - open.RoundEnded >= options.RefusalPause))
+        var hasJustEnded = open.HasFinishedARound && _now - open.RoundEnded < options.RefusalPause;
+        if (!open.IsInRound && !hasJustEnded)
             open.NextProbe = _now;
     }
 
@@ -198,7 +203,8 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             return;
         }
 
-        if (!IsCounted(vote.About) || (vote.From == vote.About && vote.Finding != Finding.Alive))
+        var accusesItself = vote.From == vote.About && vote.Finding != Finding.Alive;
+        if (!IsCounted(vote.About) || accusesItself)
             return;
         var open = Case(vote.About);
         open.Note(vote.From, vote.Finding, _now);
@@ -229,10 +235,21 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
         foreach (var (member, open) in _cases)
         {
             open.Forget(vote => _now - vote.At >= options.Fresh);
-            var isQuiet = open.Reason is null || (!open.IsInRound && open.QuietRounds >= options.QuietRounds && !IsUnreachable(member));
-            if (isQuiet && !open.Votes.Any(vote => vote.Finding == Finding.Refused || open.Reason is null))
+            if (MayClose(member, open))
                 _cases.Remove(member);
         }
+    }
+
+    private bool MayClose(MemberKey member, EvidenceCase open)
+    {
+        // This node is not probing, so the case only holds the votes of others.
+        if (open.Reason is null)
+            return !open.Votes.Any();
+
+        var isQuiet = !open.IsInRound && open.QuietRounds >= options.QuietRounds;
+        if (!isQuiet || IsUnreachable(member))
+            return false;
+        return !open.Votes.Any(vote => vote.Finding == Finding.Refused);
     }
 
     private void Decide(MemberKey member, EvidenceCase open)
@@ -298,6 +315,10 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 
     private bool IsSuspect(MemberKey member) => _cases.TryGetValue(member, out var open) && open.IsSuspect;
 
-    private static TimeSpan? Earlier(TimeSpan? one, TimeSpan? other) =>
-        one is null || other < one ? other ?? one : one;
+    private static TimeSpan? Earlier(TimeSpan? one, TimeSpan? other)
+    {
+        if (one is null)
+            return other;
+        return other < one ? other : one;
+    }
 }

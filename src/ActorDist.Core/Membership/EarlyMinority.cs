@@ -61,7 +61,10 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
     private static bool IsMinority(IReadOnlyList<Hearing> members)
     {
         var heard = members.Count(member => member.IsHeard);
-        return heard * 2 < members.Count || (heard * 2 == members.Count && heard > 0 && !members[0].IsHeard);
+        var isTie = heard > 0 && heard * 2 == members.Count;
+        if (isTie)
+            return !members[0].IsHeard;
+        return heard * 2 < members.Count;
     }
 }
 

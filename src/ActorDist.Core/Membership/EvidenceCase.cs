@@ -83,6 +83,8 @@ internal sealed class EvidenceCase
         HasFinishedARound = true;
     }
 
-    /// <remarks>A class, because LINQ is precompiled only for reference types. For a struct, the first failover would wait for the JIT.</remarks>
+    /// <remarks>
+    /// A class, because LINQ is precompiled only for reference types. For a struct, the first failover would wait for the JIT.
+    /// </remarks>
     public sealed record Vote(MemberKey From, Finding Finding, TimeSpan At);
 }

@@ -36,7 +36,9 @@ internal sealed class PartitionView(
         var silent = reports.Where(report => !IsConfirmed(report)).Select(report => report.Subject).ToHashSet();
         var candidates = All.Where(index => members[index].Phase != MemberPhase.Departing).ToList();
         var best = Best([.. candidates.Where(index => !silent.Contains(index))]);
-        return HasReplicaMajority(best) ? best : Best([.. candidates.Where(index => !silent.Contains(index) || members[index].IsHeard)]);
+        if (HasReplicaMajority(best))
+            return best;
+        return Best([.. candidates.Where(index => !silent.Contains(index) || members[index].IsHeard)]);
     }
 
     /// <summary>
@@ -48,9 +50,12 @@ internal sealed class PartitionView(
     {
         var unproven = All
             .Where(index => members[index] is { Phase: MemberPhase.Joining, IsIntroduced: false } && ReplicaIndex(index) >= 0);
-        return IsUp(self) && unproven.Any() && !ConfirmedLinks.Any() && Survivors().Contains(self)
-            ? new PartitionView(members, replicas, reports.Concat(unproven.Select(index => (self, index))).ToHashSet())
-            : this;
+        var awaitsIntroduction = IsUp(self) && unproven.Any();
+        if (!awaitsIntroduction)
+            return this;
+        if (ConfirmedLinks.Any() || !Survivors().Contains(self))
+            return this;
+        return new PartitionView(members, replicas, reports.Concat(unproven.Select(index => (self, index))).ToHashSet());
     }
 
     /// <summary>
@@ -137,8 +142,11 @@ internal sealed class PartitionView(
 
         // Joining and departing members count against the group, because the other side may see them as Up.
         int[] others = [.. All.Except(group)];
-        return !HasReplicaMajority(others)
-            && (own.Length > others.Length || (own.Length == others.Length && LowestAddress(own) < LowestAddress(others)));
+        if (HasReplicaMajority(others))
+            return false;
+        if (own.Length != others.Length)
+            return own.Length > others.Length;
+        return LowestAddress(own) < LowestAddress(others);
     }
 
     private int LowestAddress(int[] group) => group.Min(index => members[index].AddressOrder);

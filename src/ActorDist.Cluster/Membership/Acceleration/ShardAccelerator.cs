@@ -48,7 +48,8 @@ internal sealed class ShardAccelerator : UntypedActor, IWithTimers
                 Schedule(0);
                 break;
             case DeadLetter { Sender.Path.Address.HasLocalScope: true } lost when AkkaTicks.HandOff.IsInstanceOfType(lost.Message):
-                // If a shard's owner crashes as a rebalance begins, Akka still sends it this order, and the shard waits for handoff-timeout.
+                // If a shard's owner crashes as a rebalance begins, Akka still sends it this order, and the shard waits for
+                // handoff-timeout.
                 lost.Sender.Tell(ReceiveTimeout.Instance);
                 break;
             case RetryTick { Number: var number }:

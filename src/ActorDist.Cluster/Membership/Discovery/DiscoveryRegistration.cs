@@ -12,7 +12,8 @@ public static class DiscoveryRegistration
     /// <param name="joins">Whether to join the discovered peers. Pass false for a node with existing data, which rejoins its own cluster
     /// and only needs the addresses.</param>
     /// <param name="roles">The roles of this node.</param>
-    public static AkkaConfigurationBuilder AddDiscovery(this AkkaConfigurationBuilder builder, PeerSearch search, bool joins, params string[] roles) => builder
+    public static AkkaConfigurationBuilder AddDiscovery(
+        this AkkaConfigurationBuilder builder, PeerSearch search, bool joins, params string[] roles) => builder
         .WithClustering(new ClusterOptions { Roles = roles })
         // Joining is retried long before this timeout, so the first seed never bootstraps a cluster just because the others are silent.
         .AddHocon("akka.cluster { seed-nodes = [], seed-node-timeout = 10m }", HoconAddMode.Prepend)

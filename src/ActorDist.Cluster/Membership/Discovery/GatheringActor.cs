@@ -47,7 +47,8 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
     /// <summary>Creates the actor's props.</summary>
     /// <param name="search">The discovery settings.</param>
     /// <param name="joins">True to join the discovered peers, or false to only publish their addresses.</param>
-    public static Props Props(PeerSearch search, bool joins) => Akka.Actor.Props.Create(() => new GatheringActor(search, joins)).WithDeploy(Deploy.Local);
+    public static Props Props(PeerSearch search, bool joins) =>
+        Akka.Actor.Props.Create(() => new GatheringActor(search, joins)).WithDeploy(Deploy.Local);
 
     /// <inheritdoc/>
     protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero);
@@ -72,9 +73,9 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
             .Select(address => new IPEndPoint(address, _search.HelloPort));
         var hellos = await Task.WhenAll(places.Select(place => PeerHello.AskAsync(place, stopped)));
         // Ignore nodes with a different protocol or actor system name.
-        return new Listing(
-            [.. hellos.OfType<Address>().Where(node => (node.Protocol, node.System) == (_cluster.SelfAddress.Protocol, _cluster.SelfAddress.System))],
-            hellos.Count(hello => hello is null));
+        var own = _cluster.SelfAddress;
+        var found = hellos.OfType<Address>().Where(node => (node.Protocol, node.System) == (own.Protocol, own.System));
+        return new Listing([.. found], hellos.Count(hello => hello is null));
     }
 
     private void Join(Listing listing)
@@ -92,7 +93,10 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
         // in none. DiscoveryRegistration's long seed-node-timeout prevents it from bootstrapping without those replies.
         if (_joins && seeds.Length > 0)
             _cluster.JoinSeedNodes(seeds);
-        Say(!_joins ? $"{seeds.Length} other nodes were discovered" : step.Waits ?? "no other node is in a cluster");
+        if (_joins)
+            Say(step.Waits ?? "no other node is in a cluster");
+        else
+            Say($"{seeds.Length} other nodes were discovered");
     }
 
     private void Say(string waits)

@@ -21,11 +21,16 @@ public sealed class KubernetesPeers(Uri api, string service, string account) : I
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     /// <summary>Reads the API address from the pod's environment. Returns null outside a pod.</summary>
-    public static Uri? Api() =>
-        Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is { Length: > 0 } host
-            ? new UriBuilder(Uri.UriSchemeHttps, host, int.TryParse(
-                Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_PORT"), NumberStyles.None, CultureInfo.InvariantCulture, out var port) ? port : 443).Uri
-            : null;
+    public static Uri? Api()
+    {
+        if (Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is not { Length: > 0 } host)
+            return null;
+
+        var portText = Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_PORT");
+        if (!int.TryParse(portText, NumberStyles.None, CultureInfo.InvariantCulture, out var port))
+            port = 443;
+        return new UriBuilder(Uri.UriSchemeHttps, host, port).Uri;
+    }
 
     /// <inheritdoc/>
     public async Task<IReadOnlyList<IPAddress>> ReadAsync(CancellationToken cancellation)
@@ -39,14 +44,15 @@ public sealed class KubernetesPeers(Uri api, string service, string account) : I
             handler.SslOptions = TrustAnchors.ClientOptions(PeerCertificates.ServerCheck(() => authority));
             using var http = new HttpClient(handler) { BaseAddress = api, Timeout = Patience };
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
-            var path = $"apis/discovery.k8s.io/v1/namespaces/{Uri.EscapeDataString(await ReadAsync("namespace", cancellation))}/endpointslices"
+            var podNamespace = await ReadAsync("namespace", cancellation);
+            var path = $"apis/discovery.k8s.io/v1/namespaces/{Uri.EscapeDataString(podNamespace)}/endpointslices"
                 + $"?labelSelector={Uri.EscapeDataString($"kubernetes.io/service-name={service}")}";
             using var answer = await http.GetAsync(path, cancellation);
-            return answer.IsSuccessStatusCode
-                ? Addresses(await answer.Content.ReadAsStringAsync(cancellation))
-                : throw new PeerListException(answer.StatusCode == HttpStatusCode.Forbidden
-                    ? "Kubernetes refuses the list (403): let the pod's service account list endpointslices"
-                    : $"Kubernetes answers {(int)answer.StatusCode} {answer.ReasonPhrase}");
+            if (answer.StatusCode == HttpStatusCode.Forbidden)
+                throw new PeerListException("Kubernetes refuses the list (403): let the pod's service account list endpointslices");
+            if (!answer.IsSuccessStatusCode)
+                throw new PeerListException($"Kubernetes answers {(int)answer.StatusCode} {answer.ReasonPhrase}");
+            return Addresses(await answer.Content.ReadAsStringAsync(cancellation));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or HttpRequestException or JsonException
             || (e is OperationCanceledException && !cancellation.IsCancellationRequested))

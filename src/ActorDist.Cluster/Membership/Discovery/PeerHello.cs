@@ -12,10 +12,12 @@ internal static class PeerHello
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     /// <summary>Returns the Akka address of the node at a hello port, or null if none answers.</summary>
-    public static async Task<Address?> AskAsync(IPEndPoint endPoint, CancellationToken cancellation) =>
-        await IdentifyAsync(endPoint, cancellation) is { } node && ActorPath.TryParseAddress(node.Address, out var address)
-            ? address
-            : null;
+    public static async Task<Address?> AskAsync(IPEndPoint endPoint, CancellationToken cancellation)
+    {
+        if (await IdentifyAsync(endPoint, cancellation) is not { } node)
+            return null;
+        return ActorPath.TryParseAddress(node.Address, out var address) ? address : null;
+    }
 
     /// <summary>The process that answers at a hello port, or null.</summary>
     public static async Task<MemberKey?> IdentifyAsync(IPEndPoint endPoint, CancellationToken cancellation)

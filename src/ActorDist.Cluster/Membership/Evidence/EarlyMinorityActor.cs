@@ -88,10 +88,12 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
         var heard = members.Where(IsHeard).Select(member => member.UniqueAddress).ToHashSet();
         var voters = ReplicaMembership.Get(Context.System).Voters([.. members.Select(member => member.UniqueAddress)], heard.Contains);
         Hearing[] hearings = [.. voters.Select(voter => new Hearing(EvidenceActor.KeyOf(voter), heard.Contains(voter)))];
+        var mustStop = isJoining ? _rule.LookWhileJoining(hearings, now) : _rule.Look(hearings, now);
+        if (!mustStop)
+            return null;
+
         var counted = voters.Count < members.Count ? "replicas" : "members";
-        return (isJoining ? _rule.LookWhileJoining(hearings, now) : _rule.Look(hearings, now))
-            ? $"This node reaches only a minority ({voters.Count(heard.Contains)} of {voters.Count} {counted})."
-            : null;
+        return $"This node reaches only a minority ({voters.Count(heard.Contains)} of {voters.Count} {counted}).";
     }
 
     private bool Counts(Akka.Cluster.Member member) =>

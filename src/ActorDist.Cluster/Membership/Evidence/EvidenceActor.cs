@@ -251,13 +251,18 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
             Timers.Cancel(WakeKey);
     }
 
+    private IPEndPoint? HelloAddressOf(MemberKey member)
+    {
+        if (DescriptionOf(member) is not { } node || !_isConnectable(node.Name))
+            return null;
+        return _helloAddresses.GetValueOrDefault(member) ?? HelloLocator.OnLoopback(member, node.Hello);
+    }
+
     private void Look(EvidenceProtocol.Probe probe)
     {
-        // If an injected fault has cut the link, behave as if the probe timed out.
-        var look = DescriptionOf(probe.Member) is { } node && _isConnectable(node.Name)
-            && (_helloAddresses.GetValueOrDefault(probe.Member) ?? HelloLocator.OnLoopback(probe.Member, node.Hello)) is { } endPoint
-            ? HelloProbe.LookAsync(endPoint, probe.Member)
-            : Task.FromResult(ProbeResult.Ambiguous);
+        // If the address is unknown or an injected fault has cut the link, behave as if the probe timed out.
+        var endPoint = HelloAddressOf(probe.Member);
+        var look = endPoint is null ? Task.FromResult(ProbeResult.Ambiguous) : HelloProbe.LookAsync(endPoint, probe.Member);
         _ = look.PipeTo(
             Self,
             success: result => new ProbeEnded(probe.Member, probe.Attempt, result),

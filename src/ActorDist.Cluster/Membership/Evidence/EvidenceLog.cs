@@ -42,12 +42,16 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
         }
 
         var before = open.Row?.State;
-        var decidedAfter = open.Row?.DecidedAfterMs
-            ?? (report.DecidedBy is null ? null : Math.Round(Stopwatch.GetElapsedTime(open.FirstSign).TotalMilliseconds, 1));
+        var decidedAfter = open.Row?.DecidedAfterMs;
+        if (report.DecidedBy is not null)
+            decidedAfter ??= Math.Round(Stopwatch.GetElapsedTime(open.FirstSign).TotalMilliseconds, 1);
+
         // Votes expire after a decision, so keep showing the ones that it was based on.
-        var refusedBy = report.State == EvidenceState.Decided && open.Row is { RefusedBy.Count: > 0 } known && known.RefusedBy.Count > report.RefusedBy.Count
-            ? known.RefusedBy
-            : [.. report.RefusedBy.Select(nameOf)];
+        IReadOnlyList<string> refusedBy = open.Row?.RefusedBy ?? [];
+        var votesHaveExpired = report.State == EvidenceState.Decided && refusedBy.Count > report.RefusedBy.Count;
+        if (!votesHaveExpired)
+            refusedBy = [.. report.RefusedBy.Select(nameOf)];
+
         open.Row = new EvidenceRow(
             report.Member.Address,
             open.Name,
@@ -85,7 +89,8 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
                 break;
             case EvidenceState.Decided:
                 log.Warning(
-                    "Evidence: {Member} has crashed: refused by {RefusedBy}, vetoed by nobody, downed by {DecidedBy} {Milliseconds} ms after the first sign",
+                    "Evidence: {Member} has crashed: refused by {RefusedBy}, vetoed by nobody, "
+                    + "downed by {DecidedBy} {Milliseconds} ms after the first sign",
                     row.Name,
                     string.Join(", ", row.RefusedBy),
                     row.DecidedBy,

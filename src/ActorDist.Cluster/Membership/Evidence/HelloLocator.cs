@@ -12,10 +12,12 @@ namespace ActorDist.Cluster.Membership.Evidence;
 internal static class HelloLocator
 {
     /// <summary>The announced address if the member is on this machine's loopback, where neither DNS nor NAT applies.</summary>
-    public static IPEndPoint? OnLoopback(MemberKey member, string announced) =>
-        IPEndPoint.TryParse(announced, out var hello) && IPAddress.IsLoopback(hello.Address) && hello.Address.Equals(Host(member, 0)?.Ip)
-            ? hello
-            : null;
+    public static IPEndPoint? OnLoopback(MemberKey member, string announced)
+    {
+        if (!IPEndPoint.TryParse(announced, out var hello) || !IPAddress.IsLoopback(hello.Address))
+            return null;
+        return hello.Address.Equals(Host(member, 0)?.Ip) ? hello : null;
+    }
 
     /// <summary>Tries the announced address and every current address of the member's host.</summary>
     /// <returns>An address at which this exact process answered, or null.</returns>

@@ -21,9 +21,10 @@ internal static class HelloText
     public static MemberKey? Decode(ReadOnlySpan<byte> line)
     {
         var words = Encoding.UTF8.GetString(line).TrimEnd('\n').Split(' ');
-        return words is [Greeting, { Length: > 0 } address, var uid]
-            && long.TryParse(uid, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? new MemberKey(address, number)
-            : null;
+        if (words is not [Greeting, { Length: > 0 } address, var uid])
+            return null;
+        if (!long.TryParse(uid, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+            return null;
+        return new MemberKey(address, number);
     }
 }

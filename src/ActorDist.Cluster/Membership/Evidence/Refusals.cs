@@ -15,7 +15,9 @@ internal static class Refusals
     /// <summary>The offset of tcpi_segs_in (segments received) in struct tcp_info. Available since Linux 4.2.</summary>
     private const int SegmentsIn = 140;
 
-    /// <summary>Windows repeats a refused SYN for about 2 s before it reports the refusal, which is far longer than a probe waits.</summary>
+    /// <summary>
+    /// Windows repeats a refused SYN for about 2 s before it reports the refusal, which is far longer than a probe waits.
+    /// </summary>
     public static void ReportAtOnce(Socket socket)
     {
         // mstcpip.h: SIO_TCP_INITIAL_RTO, with the default round-trip time and TCP_INITIAL_RTO_NO_SYN_RETRANSMISSIONS.

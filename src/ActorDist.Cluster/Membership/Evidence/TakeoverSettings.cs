@@ -14,7 +14,8 @@ public sealed record TakeoverSettings(IPEndPoint? Hello, TimeSpan? EarlyMinority
 
     /// <summary>Reads the settings.</summary>
     /// <exception cref="ConfigurationException">A setting has an invalid value.</exception>
-    public static TakeoverSettings From(Config root) => new(HelloFrom(root), MinorityFrom(root)) { Hurries = IsOn(root, "actordist.takeover.hurry") };
+    public static TakeoverSettings From(Config root) =>
+        new(HelloFrom(root), MinorityFrom(root)) { Hurries = IsOn(root, "actordist.takeover.hurry") };
 
     private static IPEndPoint? HelloFrom(Config root)
     {
@@ -25,10 +26,11 @@ public sealed record TakeoverSettings(IPEndPoint? Hello, TimeSpan? EarlyMinority
         if (!IsOn(root, "actordist.takeover.evidence"))
             return null;
         // NodeSettings accepts "localhost" and IP addresses. Reject other names, because they could resolve to any interface.
-        return IPAddress.TryParse(string.Equals(host, "localhost", StringComparison.Ordinal) ? "127.0.0.1" : host, out var address)
-            ? new IPEndPoint(address, port)
-            : throw new ConfigurationException(
-                $"actordist.takeover.evidence = on needs an IP address as akka.remote.dot-netty.tcp.hostname; it is '{host}'.");
+        var ip = string.Equals(host, "localhost", StringComparison.Ordinal) ? "127.0.0.1" : host;
+        if (IPAddress.TryParse(ip, out var address))
+            return new IPEndPoint(address, port);
+        throw new ConfigurationException(
+            $"actordist.takeover.evidence = on needs an IP address as akka.remote.dot-netty.tcp.hostname; it is '{host}'.");
     }
 
     private static TimeSpan? MinorityFrom(Config root)
@@ -37,11 +39,11 @@ public sealed record TakeoverSettings(IPEndPoint? Hello, TimeSpan? EarlyMinority
             return null;
         var after = root.Time("actordist.takeover.early-minority.after");
         var stable = root.Time("akka.cluster.split-brain-resolver.stable-after");
-        return after > TimeSpan.Zero && after < stable
-            ? after
-            : throw new ConfigurationException(
-                "actordist.takeover.early-minority.after must be above 0 and below akka.cluster.split-brain-resolver.stable-after "
-                + $"({stable.TotalSeconds:0.###} s): the rest is the margin between the sides. It is {after.TotalSeconds:0.###} s.");
+        if (after > TimeSpan.Zero && after < stable)
+            return after;
+        throw new ConfigurationException(
+            "actordist.takeover.early-minority.after must be above 0 and below akka.cluster.split-brain-resolver.stable-after "
+            + $"({stable.TotalSeconds:0.###} s): the rest is the margin between the sides. It is {after.TotalSeconds:0.###} s.");
     }
 
     private static bool IsOn(Config root, string setting) => root.GetString(setting) switch

@@ -26,7 +26,8 @@ public static class JoinRegistration
                 HoconAddMode.Prepend);
         }
 
-        return builder.WithActors((system, _) => system.ActorOf(JoinActor.Props(seeds, pause, asks: !seeds[0].Equals(self)), JoinActor.Name));
+        return builder.WithActors((system, _) =>
+            system.ActorOf(JoinActor.Props(seeds, pause, asks: !seeds[0].Equals(self)), JoinActor.Name));
     }
 
     /// <summary>Restarts the node if the others remove it before its join completes, never learn of its join, or admit it twice.</summary>
@@ -46,7 +47,8 @@ public static class JoinRegistration
     /// <param name="builder">The actor system's builder.</param>
     /// <param name="peers">Candidate peer addresses.</param>
     /// <param name="roles">The roles of this node.</param>
-    public static AkkaConfigurationBuilder AddReturning(this AkkaConfigurationBuilder builder, IReadOnlyList<Address> peers, params string[] roles) => builder
+    public static AkkaConfigurationBuilder AddReturning(
+        this AkkaConfigurationBuilder builder, IReadOnlyList<Address> peers, params string[] roles) => builder
         .WithClustering(new ClusterOptions { Roles = roles })
         .AddHocon(ConfigurationFactory.ParseString("akka.cluster.seed-nodes = []"), HoconAddMode.Prepend)
         .WithActors((system, _) => system.ActorOf(JoinActor.Props(peers, JoinActor.LongestPause, asks: false), JoinActor.Name));

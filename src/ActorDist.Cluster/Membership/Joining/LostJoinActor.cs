@@ -26,14 +26,19 @@ internal sealed class LostJoinActor : ReceiveActor, IWithTimers
             _ignoredChecks = IsIgnored() ? _ignoredChecks + 1 : 0;
 
             // The removed member may have downed the others in this node's gossip. Restart before that makes this node shut down.
-            if (_ignoredChecks == MaxIgnoredChecks || (_ignoredChecks > 2 && SeenPartition.Of(_cluster) is { ExcludesSelf: true }))
-                onFatal(new StartAgainException("The node is restarting to rejoin the cluster: the members that it reaches never learned of its join."));
+            var isAboutToShutDown = _ignoredChecks > 2 && SeenPartition.Of(_cluster) is { ExcludesSelf: true };
+            if (_ignoredChecks == MaxIgnoredChecks || isAboutToShutDown)
+            {
+                onFatal(new StartAgainException(
+                    "The node is restarting to rejoin the cluster: the members that it reaches never learned of its join."));
+            }
         });
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(Action<Exception> onFatal) => Akka.Actor.Props.Create(() => new LostJoinActor(onFatal)).WithDeploy(Deploy.Local);
+    public static Props Props(Action<Exception> onFatal) =>
+        Akka.Actor.Props.Create(() => new LostJoinActor(onFatal)).WithDeploy(Deploy.Local);
 
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Check), new Check(), Interval);
 
@@ -43,7 +48,8 @@ internal sealed class LostJoinActor : ReceiveActor, IWithTimers
         var detector = _cluster.FailureDetector;
         var answering = state.Members.Where(member => member.Status is MemberStatus.Up).Select(member => member.Address)
             .Where(address => detector.IsMonitoring(address) && detector.IsAvailable(address)).ToList();
-        return _cluster.SelfMember.Status is MemberStatus.Joining or MemberStatus.WeaklyUp && answering.Count > 0 && !state.SeenBy.Overlaps(answering);
+        var isJoining = _cluster.SelfMember.Status is MemberStatus.Joining or MemberStatus.WeaklyUp;
+        return isJoining && answering.Count > 0 && !state.SeenBy.Overlaps(answering);
     }
 
     private sealed record Check : INoSerializationVerificationNeeded;

@@ -29,12 +29,14 @@ internal sealed class QuarantineActor : ReceiveActor
 
     /// <summary>Creates the actor's props.</summary>
     /// <param name="onFatal">Restarts the node.</param>
-    public static Props Props(Action<Exception> onFatal) => Akka.Actor.Props.Create(() => new QuarantineActor(onFatal)).WithDeploy(Deploy.Local);
+    public static Props Props(Action<Exception> onFatal) =>
+        Akka.Actor.Props.Create(() => new QuarantineActor(onFatal)).WithDeploy(Deploy.Local);
 
     /// <inheritdoc/>
     protected override void PreStart()
     {
-        Akka.Cluster.Cluster.Get(Context.System).Subscribe(Self, ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents, typeof(ClusterEvent.IMemberEvent));
+        Akka.Cluster.Cluster.Get(Context.System)
+            .Subscribe(Self, ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents, typeof(ClusterEvent.IMemberEvent));
         Context.System.EventStream.Subscribe<ThisActorSystemQuarantinedEvent>(Self);
     }
 
