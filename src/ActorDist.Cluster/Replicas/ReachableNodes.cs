@@ -71,7 +71,8 @@ internal sealed class ReachableNodes(Akka.Cluster.Cluster cluster, NodeDirectory
         if (_last is { } last && last.Version == version)
             return last.Nodes;
         KnownNode[] nodes =
-            [.. ReplicaNodes.ByDisk(directory.Members).Select(each => new KnownNode(each.Key, each.Value, Address.Parse(each.Value.Address)))];
+            [.. ReplicaNodes.ByDisk(directory.Members)
+                .Select(each => new KnownNode(each.Key, each.Value, Address.Parse(each.Value.Address)))];
         _last = new Snapshot(version, nodes);
         return nodes;
     }

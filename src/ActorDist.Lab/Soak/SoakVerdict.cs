@@ -11,7 +11,8 @@ internal static class SoakVerdict
     /// <param name="rounds">The rounds.</param>
     /// <param name="wasStopped">Whether the soak was cancelled.</param>
     /// <param name="missedNemeses">The nemeses that the user named and that had no effect in any round.</param>
-    public static (Verdict Verdict, string? Reason) Of(IReadOnlyList<SoakRow> rounds, bool wasStopped, params IEnumerable<string> missedNemeses)
+    public static (Verdict Verdict, string? Reason) Of(
+        IReadOnlyList<SoakRow> rounds, bool wasStopped, params IEnumerable<string> missedNemeses)
     {
         if (rounds.FirstOrDefault(round => round.Verdict == Verdict.Violated) is { } violated)
             return (Verdict.Violated, $"round {violated.Round}, seed {violated.Seed}: {violated.Reason}");
@@ -22,7 +23,8 @@ internal static class SoakVerdict
         if (unknown is [var first, ..])
         {
             coverage = coverage.Require(
-                met: false, $"{unknown.Count} of {rounds.Count} rounds are unknown; the first is {first.Round}, seed {first.Seed}: {first.Reason}");
+                met: false,
+                $"{unknown.Count} of {rounds.Count} rounds are unknown; the first is {first.Round}, seed {first.Seed}: {first.Reason}");
         }
 
         foreach (var nemesis in missedNemeses)

@@ -131,12 +131,8 @@ internal sealed class ScalingAudit
             var groups = _groups.Values;
             var open = groups.Sum(group => group.Open.Count);
             var size = new HistorySize(_acknowledged + open, open);
-            var unread = _groups.Where(each => !each.Value.IsRead).Select(each => $"{each.Key} was not read after its last request.");
-            var gap = _gap ?? unread.FirstOrDefault() ?? (_acknowledged == 0 ? "No request was acknowledged." : null);
             return new AuditResult(
-                _violation is var (anomaly, sentence) ? Judgement.Violated(Property, anomaly, sentence, [], size)
-                : gap is not null ? Judgement.Undecided(Property, UnknownReason.NothingTested, gap, size)
-                : Judgement.Held(Property, $"Each of {_acknowledged} acknowledged requests changed its group once.", size),
+                Decide(size),
                 groups.Sum(group => group.Requested),
                 groups.Sum(group => group.Size),
                 groups.Any(group => group.Servers is null) ? null : groups.Sum(group => group.Servers),
@@ -145,13 +141,33 @@ internal sealed class ScalingAudit
         }
     }
 
+    private Judgement Decide(HistorySize size)
+    {
+        if (_violation is var (anomaly, sentence))
+            return Judgement.Violated(Property, anomaly, sentence, [], size);
+
+        var unread = _groups.Where(each => !each.Value.IsRead).Select(each => $"{each.Key} was not read after its last request.");
+        var gap = _gap ?? unread.FirstOrDefault();
+        if (gap is not null)
+            return Judgement.Undecided(Property, UnknownReason.NothingTested, gap, size);
+        if (_acknowledged == 0)
+            return Judgement.Undecided(Property, UnknownReason.NothingTested, "No request was acknowledged.", size);
+        return Judgement.Held(Property, $"Each of {_acknowledged} acknowledged requests changed its group once.", size);
+    }
+
     private void Check(string groupId, Group group, Read read, int size)
     {
         SortedSet<int> allowed = [read.Requested];
         foreach (var change in read.Open)
             allowed.UnionWith([.. allowed.Select(sum => sum + change)]);
-        (group.Size, group.Surplus, group.IsRead) = (size, size - allowed.MinBy(sum => Math.Abs(size - sum)), true);
-        if (allowed.Max >= MaxGroupSize || (allowed.Min <= 0 && group.Removed > 0))
+        var nearestAllowed = allowed.MinBy(sum => Math.Abs(size - sum));
+        group.Size = size;
+        group.Surplus = size - nearestAllowed;
+        group.IsRead = true;
+
+        var mayBeFull = allowed.Max >= MaxGroupSize;
+        var mayBeEmptied = allowed.Min <= 0 && group.Removed > 0;
+        if (mayBeFull || mayBeEmptied)
         {
             _gap ??= $"The requests could take {groupId} to a size limit, which would hide a repeat.";
         }

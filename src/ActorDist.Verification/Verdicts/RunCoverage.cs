@@ -54,14 +54,18 @@ public sealed class RunCoverage
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(reason);
         var sentence = reason.EndsWith('.') ? reason : reason + ".";
-        return met || _gaps.Contains(sentence, StringComparer.Ordinal) ? this : new RunCoverage(_gaps.Add(sentence));
+        if (met || _gaps.Contains(sentence, StringComparer.Ordinal))
+            return this;
+        return new RunCoverage(_gaps.Add(sentence));
     }
 
     /// <summary>The verdict of the run: the worst of the checkers' verdicts, and at best unknown with a gap or without a checker.</summary>
     public Verdict Decide(params IEnumerable<Verdict> verdicts)
     {
         var worst = verdicts.DefaultIfEmpty(Verdict.Unknown).Max();
-        return worst == Verdict.Held && !_gaps.IsEmpty ? Verdict.Unknown : worst;
+        if (worst == Verdict.Held && !_gaps.IsEmpty)
+            return Verdict.Unknown;
+        return worst;
     }
 
     /// <summary>The first of the worst judgements, with the verdict of <see cref="Decide"/>. An unknown result lists the gaps.</summary>

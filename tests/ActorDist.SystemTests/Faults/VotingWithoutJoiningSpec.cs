@@ -54,7 +54,8 @@ public sealed class VotingWithoutJoiningSpec() : ClusterTest(RealCluster.Of(3))
         async () =>
         {
             var body = NodeHttp.Json(new { GroupId = "shop/web", Change = 1 });
-            return (await NodeHttp.SendAsync(HttpMethod.Put, new Uri(node.Spec.Http, route), body, RealCluster.Deadline, Cancellation)).IsDone;
+            return (await NodeHttp.SendAsync(
+                HttpMethod.Put, new Uri(node.Spec.Http, route), body, RealCluster.Deadline, Cancellation)).IsDone;
         },
         $"PUT /{route} succeeds on {node.Name}");
 

@@ -40,7 +40,8 @@ public abstract class OwnerBypassSpec : ClusterTest
             Assert.False(await others[0].Client.OwnerAnswersAsync(Order.RequestId, TimeSpan.FromSeconds(3), Cancellation));
 
             await owner.ResumeAsync(Cancellation);
-            await Eventually.HoldsAsync(async () => await SubmitAsync(others[0]) is { Outcome: SubmitOutcome.Executed, BypassedOwner: false });
+            await Eventually.HoldsAsync(async () =>
+                await SubmitAsync(others[0]) is { Outcome: SubmitOutcome.Executed, BypassedOwner: false });
             Assert.Equal(2, (await owner.Client.GroupAsync(Order.GroupId, Cancellation))!.State.DesiredCapacity);
         }
 

@@ -6,8 +6,9 @@ using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 namespace ActorDist.Cluster.Quorum.Actors;
 
 /// <summary>
-/// Coordinates the requests that enter at this node: it asks a key's replicas and replies once r or w of them have answered. Each request is a
-/// pure state machine, <see cref="PutRequest"/> or <see cref="GetRequest"/>. This actor gives them messages and time, and sends their outputs.
+/// Coordinates the requests that enter at this node: it asks a key's replicas and replies once r or w of them have answered. Each request
+/// is a pure state machine, <see cref="PutRequest"/> or <see cref="GetRequest"/>. This actor gives them messages and time, and sends their
+/// outputs.
 /// </summary>
 internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
 {

@@ -49,8 +49,11 @@ internal sealed class QuorumEvents(NodeEventLog log, QuorumActors node)
             };
             if (!log.TakesSample(kind))
                 continue;
-            var (other, isFrom) = (node.Ring.NameOf(notice.Replica), notice.Kind is QuorumNoticeKind.Exchanged);
-            log.Record(kind, notice.Key.Text, from: isFrom ? other : null, to: isFrom ? null : other);
+            var other = node.Ring.NameOf(notice.Replica);
+            if (notice.Kind is QuorumNoticeKind.Exchanged)
+                log.Record(kind, notice.Key.Text, from: other, to: null);
+            else
+                log.Record(kind, notice.Key.Text, from: null, to: other);
         }
     }
 

@@ -19,7 +19,9 @@ internal static class QuorumMessages
 
     public sealed record Completed(QuorumOutcome Outcome) : Local;
 
-    /// <summary>To the replica, from this node's coordinator: <c>Mint</c>, <c>Store</c> and <c>Read</c> for any of a key's replicas.</summary>
+    /// <summary>
+    /// To the replica, from this node's coordinator: <c>Mint</c>, <c>Store</c> and <c>Read</c> for any of a key's replicas.
+    /// </summary>
     public sealed record AskReplicas(QuorumEnvelope[] Envelopes) : Local;
 
     /// <summary>To the replica, from other nodes: their coordinators' requests, hinted hand-off and anti-entropy.</summary>
@@ -51,7 +53,8 @@ internal static class QuorumMessages
     /// <summary>Starts anti-entropy with one peer. The reply is the <see cref="ReplicaStatus"/> from before.</summary>
     public sealed record BeginExchange(ReplicaId Peer) : Maintenance;
 
-    public sealed record ReplicaStatus(QuorumStatistics? Statistics, IReadOnlyDictionary<ReplicaId, long> Hints, QuorumTraffic Traffic) : Local;
+    public sealed record ReplicaStatus(
+        QuorumStatistics? Statistics, IReadOnlyDictionary<ReplicaId, long> Hints, QuorumTraffic Traffic) : Local;
 
     /// <summary>Reads this node's copy, or its hint for another replica. The reply is <see cref="Records"/>.</summary>
     public sealed record LoadRecord(ReplicaId? HintFor, QuorumKey Key) : Maintenance;

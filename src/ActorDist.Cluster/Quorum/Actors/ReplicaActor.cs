@@ -10,8 +10,9 @@ using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 namespace ActorDist.Cluster.Quorum.Actors;
 
 /// <summary>
-/// Owns this node's copies and its connections to the other replicas, around the pure <see cref="QuorumReplica"/>. The mailbox does the group
-/// commit: the first message of a batch queues a <see cref="Commit"/>, and all messages ahead of that share one fsync and one frame per peer.
+/// Owns this node's copies and its connections to the other replicas, around the pure <see cref="QuorumReplica"/>. The mailbox does the
+/// group commit: the first message of a batch queues a <see cref="Commit"/>, and all messages ahead of that share one fsync and one frame
+/// per peer.
 /// </summary>
 internal sealed class ReplicaActor : UntypedActor, IWithTimers
 {

@@ -1,8 +1,8 @@
 namespace ActorDist.Cluster.Quorum.Actors;
 
 /// <summary>
-/// Estimates the bytes that were sent to the replica since its last batch. If its disk hangs, senders stop at a limit. A bounded Akka mailbox
-/// would also drop the messages that nobody resends, such as <see cref="QuorumMessages.Commit"/>. Thread-safe.
+/// Estimates the bytes that were sent to the replica since its last batch. If its disk hangs, senders stop at a limit. A bounded Akka
+/// mailbox would also drop the messages that nobody resends, such as <see cref="QuorumMessages.Commit"/>. Thread-safe.
 /// </summary>
 internal sealed class ReplicaBacklog
 {

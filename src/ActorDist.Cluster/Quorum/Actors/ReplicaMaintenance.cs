@@ -30,7 +30,9 @@ internal sealed class ReplicaMaintenance(QuorumStore store, OutgoingQuorumFrames
                 var page = store.Page(scan.HintFor, scan.After, scan.MaxObjects, scan.MaxBytes, out _);
                 return new Records(page.Records, !page.IsFull, [.. store.Hints.Keys]);
             case RestoreObject restore:
-                var error = replica is null ? QuorumActors.NoRing : store.Shortage ?? replica.Restore(now, restore.Key, restore.Value, outbox);
+                if (replica is null)
+                    return new Restored(QuorumActors.NoRing, store.Hints.Values.Sum());
+                var error = store.Shortage ?? replica.Restore(now, restore.Key, restore.Value, outbox);
                 return new Restored(error, store.Hints.Values.Sum());
             case ContinueHandOver handOver:
                 return new HandOverProgress(Continue(handOver, replica, now));

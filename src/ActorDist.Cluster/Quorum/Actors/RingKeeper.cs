@@ -11,8 +11,8 @@ using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 namespace ActorDist.Cluster.Quorum.Actors;
 
 /// <summary>
-/// Tells the quorum actors about the ring. The ring is the registers' replica set, which changes only by consensus, so Akka's membership never
-/// defines a quorum. During a change both sets take part. Reachability is this node's own view.
+/// Tells the quorum actors about the ring. The ring is the registers' replica set, which changes only by consensus, so Akka's membership
+/// never defines a quorum. During a change both sets take part. Reachability is this node's own view.
 /// </summary>
 internal sealed class RingKeeper : ReceiveActor, IWithTimers
 {
@@ -24,7 +24,8 @@ internal sealed class RingKeeper : ReceiveActor, IWithTimers
 
     public RingKeeper(ReplicaEngine registers, QuorumActors node, NodeDirectory directory)
     {
-        (_registers, _node) = (registers, node);
+        _registers = registers;
+        _node = node;
         _nodes = new ReachableNodes(Akka.Cluster.Cluster.Get(Context.System), directory);
         Receive<Wake>(_ => Check());
     }
@@ -40,10 +41,17 @@ internal sealed class RingKeeper : ReceiveActor, IWithTimers
         if (placement.Epoch == 0 || _registers.Cluster is not { } cluster)
             return;
         var reachable = _nodes.Serving();
-        var unreachable = placement.Members.Select(member => member.Id).Where(id => id != _node.Self.Id && !reachable.ContainsKey(id)).ToImmutableHashSet();
+        var unreachable = placement.Members
+            .Select(member => member.Id)
+            .Where(id => id != _node.Self.Id && !reachable.ContainsKey(id))
+            .ToImmutableHashSet();
         var changed = placement.Members.Where(member => _node.IsReachable(member.Id) == unreachable.Contains(member.Id)).ToArray();
         foreach (var member in changed)
-            _log.Info("Quorum replica {Replica} {State}", member.Name, unreachable.Contains(member.Id) ? "cannot be reached" : "can be reached");
+        {
+            var state = unreachable.Contains(member.Id) ? "cannot be reached" : "can be reached";
+            _log.Info("Quorum replica {Replica} {State}", member.Name, state);
+        }
+
         if (changed.Length > 0 || placement != _node.Placement)
             _node.Publish(new RingChanged(cluster, placement, unreachable));
     }

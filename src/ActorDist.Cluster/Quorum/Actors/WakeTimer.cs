@@ -4,7 +4,9 @@ using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 
 namespace ActorDist.Cluster.Quorum.Actors;
 
-/// <summary>One Akka timer for a protocol's earliest deadline. An early <see cref="Wake"/> is harmless, so the timer is never postponed.</summary>
+/// <summary>
+/// One Akka timer for a protocol's earliest deadline. An early <see cref="Wake"/> is harmless, so the timer is never postponed.
+/// </summary>
 internal sealed class WakeTimer
 {
     private static readonly long LongestWait = (long)TimeSpan.FromHours(1).TotalMilliseconds;

@@ -56,7 +56,8 @@ internal static class QuorumCodec
             },
         },
         Stored m => new Schema.Message { Stored = m.Request },
-        Refused m => new Schema.Message { Refused = new Schema.Refused { Request = m.Request, Reason = m.Reason, OverLimit = m.IsOverLimit } },
+        Refused m =>
+            new Schema.Message { Refused = new Schema.Refused { Request = m.Request, Reason = m.Reason, OverLimit = m.IsOverLimit } },
         HandOff m => new Schema.Message { HandOff = new Schema.HandOff { Batch = m.Batch, Objects = { Encode(m.Objects) } } },
         HandedOff m => new Schema.Message { HandedOff = new Schema.HandedOff { Batch = m.Batch, Refused = { Encode(m.Refused) } } },
         CompareBranches m => new Schema.Message

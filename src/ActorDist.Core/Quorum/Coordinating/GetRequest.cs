@@ -9,7 +9,13 @@ namespace ActorDist.Core.Quorum;
 /// replies cover the session's context.
 /// </summary>
 internal sealed class GetRequest(
-    ICoordinatorPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number, Action repaired)
+    ICoordinatorPort port,
+    QuorumReplicaOptions options,
+    AnswerTimes times,
+    QuorumRequest request,
+    RequestSettings settings,
+    long number,
+    Action repaired)
     : CoordinatedRequest(port, options, times, request, settings, number)
 {
     private readonly ICoordinatorPort _port = port;
@@ -99,8 +105,12 @@ internal sealed class GetRequest(
     /// <summary>Whether the merged object is at least as new as everything the session has seen.</summary>
     private bool IsSessionServed(VersionedObject? merged) => (merged?.Context ?? CausalContext.None).Covers(Settings.Seen);
 
-    private bool HasReplied(Target target) =>
-        target.Kind == ReplicaAnswerKind.Found || target.Kind == ReplicaAnswerKind.NotFound && Settings.NotFoundOk;
+    private bool HasReplied(Target target) => target.Kind switch
+    {
+        ReplicaAnswerKind.Found => true,
+        ReplicaAnswerKind.NotFound => Settings.NotFoundOk,
+        _ => false,
+    };
 
     private bool HasRepliedAsPrimary(Target target) => target.IsPrimary && HasReplied(target);
 
@@ -184,25 +194,31 @@ internal sealed class GetRequest(
     {
         var answered = Targets.All.Where(target => target.Object is not null);
         var isRefused = Targets.All.Any(target => target.Kind == ReplicaAnswerKind.Refused);
-        if (!isTimeout && !isRefused && answered.All(target => target.Object!.IsDeleted) && IsSessionServed(Merged()))
+        var foundNoValue = !isTimeout && !isRefused && answered.All(target => target.Object!.IsDeleted);
+        if (foundNoValue && IsSessionServed(Merged()))
         {
             // Every reply was "not found" or a tombstone.
             Show();
             return;
         }
 
+        Answer(QuorumOutcome.Failed(DescribeFailure(isTimeout) + Rejection));
+    }
+
+    private string DescribeFailure(bool isTimeout)
+    {
         var (ok, sizes) = Targets.Weakest(HasReplied, R);
         var (fromPrimaries, primarySizes) = Targets.Weakest(HasRepliedAsPrimary, PR);
         var (holding, holdingSizes) = Targets.Weakest(HoldsShown, WriteBack);
         var when = isTimeout ? $" within {Settings.Timeout} ms" : "";
-        var reason = _awaitsPrimaries && ok >= sizes.R ? $"not all primaries answered{when}, and the others do not have the object"
-            : _isWritingBack
-            ? $"{holding} of {WriteBack(holdingSizes)} replicas that blocking repair needs hold the object{when}"
-            : ok >= sizes.R && fromPrimaries >= primarySizes.PR
-                ? $"session: {ok} replicas answered{when}, but none holds all that the session has seen; ask again, or with a higher r"
-            : ok >= sizes.R
-                ? $"pr is {primarySizes.PR}, but {fromPrimaries} primaries answered{when}"
-                : $"r is {sizes.R}, but {ok} replicas answered{when}";
-        Answer(QuorumOutcome.Failed(reason + Rejection));
+        if (_awaitsPrimaries && ok >= sizes.R)
+            return $"not all primaries answered{when}, and the others do not have the object";
+        if (_isWritingBack)
+            return $"{holding} of {WriteBack(holdingSizes)} replicas that blocking repair needs hold the object{when}";
+        if (ok < sizes.R)
+            return $"r is {sizes.R}, but {ok} replicas answered{when}";
+        if (fromPrimaries < primarySizes.PR)
+            return $"pr is {primarySizes.PR}, but {fromPrimaries} primaries answered{when}";
+        return $"session: {ok} replicas answered{when}, but none holds all that the session has seen; ask again, or with a higher r";
     }
 }

@@ -5,8 +5,8 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// A put or delete. One replica gives the write its dot, then the others merge that replica's object. The first is the coordinator's own replica
-/// if that is a primary. If a remote one stays silent, the next is asked, and the write may then be stored twice, as two siblings.
+/// A put or delete. One replica gives the write its dot, then the others merge that replica's object. The first is the coordinator's own
+/// replica if that is a primary. If a remote one stays silent, the next is asked, and the write may then be stored twice, as two siblings.
 /// </summary>
 internal sealed class PutRequest(
     ICoordinatorPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number)
@@ -30,7 +30,9 @@ internal sealed class PutRequest(
         /// <summary>One replica was asked to advance the vector clock and store the write.</summary>
         Minting,
 
-        /// <summary>The others were sent the new object. The client gets its reply after w acknowledgements, and resends continue briefly.</summary>
+        /// <summary>
+        /// The others were sent the new object. The client gets its reply after w acknowledgements, and resends continue briefly.
+        /// </summary>
         Replicating,
     }
 

@@ -4,7 +4,8 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// The coordinator role without a replica around it. It has no store, so messages to this node's own replica go into the outbox like any other.
+/// The coordinator role without a replica around it. It has no store, so messages to this node's own replica go into the outbox like any
+/// other.
 /// </summary>
 internal sealed class QuorumCoordinator : ICoordinatorPort
 {
@@ -18,7 +19,9 @@ internal sealed class QuorumCoordinator : ICoordinatorPort
     /// <param name="nextNumber">Returns a request number that this disk has never used.</param>
     public QuorumCoordinator(QuorumReplicaOptions options, QuorumOutbox outbox, Func<long> nextNumber)
     {
-        (_options, _outbox, _nextNumber) = (options, outbox, nextNumber);
+        _options = options;
+        _outbox = outbox;
+        _nextNumber = nextNumber;
         _requests = new Coordinator(this, options);
     }
 
@@ -67,7 +70,9 @@ internal sealed class QuorumCoordinator : ICoordinatorPort
     void ICoordinatorPort.Send(ReplicaId to, Message message) =>
         _outbox.Messages.Add(new QuorumEnvelope(_options.Self, to, _options.Cluster, message) { Epoch = Placement.Epoch });
 
-    void ICoordinatorPort.Notice(QuorumNoticeKind kind, QuorumKey key, ReplicaId replica) => _outbox.Notices.Add(new QuorumNotice(kind, key, replica));
+    void ICoordinatorPort.Notice(QuorumNoticeKind kind, QuorumKey key, ReplicaId replica) =>
+        _outbox.Notices.Add(new QuorumNotice(kind, key, replica));
 
-    void ICoordinatorPort.Complete(QuorumRequest request, QuorumOutcome outcome) => _outbox.Completions.Add(new QuorumCompletion(request, outcome));
+    void ICoordinatorPort.Complete(QuorumRequest request, QuorumOutcome outcome) =>
+        _outbox.Completions.Add(new QuorumCompletion(request, outcome));
 }

@@ -70,7 +70,11 @@ internal sealed record RequestSettings(BucketOptions Bucket, IReadOnlyList<Quoru
     {
         var n = request.N ?? Math.Clamp(bucket.N, 1, Math.Max(1, ring.Members.Count));
         var sizes = new QuorumSizes(
-            n, request.R.Resolve(n, bucket.R), request.W.Resolve(n, bucket.W), request.PR.Resolve(n, bucket.PR), request.PW.Resolve(n, bucket.PW));
+            n,
+            request.R.Resolve(n, bucket.R),
+            request.W.Resolve(n, bucket.W),
+            request.PR.Resolve(n, bucket.PR),
+            request.PW.Resolve(n, bucket.PW));
         refusal = Size("n", n, 1, ring.Members.Count, "the number of replicas");
         if (request.Operation.IsWrite())
         {
@@ -95,7 +99,10 @@ internal sealed record RequestSettings(BucketOptions Bucket, IReadOnlyList<Quoru
         _ => throw request.Operation.Unhandled(),
     };
 
-    private static string? Size(string name, int value, int least, int most, string mostName) => value >= least && value <= most
-        ? null
-        : string.Create(CultureInfo.InvariantCulture, $"{name} is {value}; it must be from {least} to {most}, {mostName}");
+    private static string? Size(string name, int value, int least, int most, string mostName)
+    {
+        if (value >= least && value <= most)
+            return null;
+        return string.Create(CultureInfo.InvariantCulture, $"{name} is {value}; it must be from {least} to {most}, {mostName}");
+    }
 }

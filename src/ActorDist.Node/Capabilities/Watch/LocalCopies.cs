@@ -27,7 +27,8 @@ internal sealed class LocalCopies(
 
     public Task<CopyBody> ReadAsync(string type, string key, CancellationToken cancellation) => type switch
     {
-        "" => throw RefusedRequestException.BadRequest("The type of the key is missing. Pass register, quorum or a CRDT type such as aw-set."),
+        "" => throw RefusedRequestException.BadRequest(
+            "The type of the key is missing. Pass register, quorum or a CRDT type such as aw-set."),
         "register" => ReadRegisterAsync(key),
         "quorum" => ReadObjectAsync(key),
         _ => ReadCrdtAsync(new CrdtName(CrdtTypes.Named(type), CrdtName.Checked(key)), cancellation),
