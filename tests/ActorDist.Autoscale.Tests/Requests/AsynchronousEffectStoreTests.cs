@@ -22,7 +22,7 @@ public sealed class AsynchronousEffectStoreTests : IDisposable
     public void Dispose() => _store.Dispose();
 
     [Fact]
-    public async Task Should_acknowledge_what_only_the_owner_knows()
+    public async Task A_write_is_acknowledged_before_any_replica_has_it()
     {
         Assert.Equal(EffectWrite.Written, await _store.WriteAsync(PlusTwo));
         Assert.Equal(PlusTwo, (await _store.ReadAsync("r1")).Effect);
@@ -31,7 +31,7 @@ public sealed class AsynchronousEffectStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Should_hand_over_later_and_again_until_the_replicas_have_it()
+    public async Task A_write_is_retried_in_the_background_until_it_is_replicated()
     {
         _replicas.Failures = 1;
         using var store = New();
@@ -42,7 +42,7 @@ public sealed class AsynchronousEffectStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Should_lose_what_waits_when_the_owner_ends()
+    public async Task An_unreplicated_write_is_lost_if_its_owner_stops()
     {
         var store = New();
         await store.WriteAsync(PlusTwo);
@@ -52,7 +52,7 @@ public sealed class AsynchronousEffectStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_definitely_past_the_limit_naming_it()
+    public async Task A_write_to_a_full_backlog_fails_and_names_the_limit()
     {
         for (var i = 0; i < AsynchronousEffectStore.MaxWaiting; i++)
         {
@@ -66,7 +66,7 @@ public sealed class AsynchronousEffectStoreTests : IDisposable
 
     private AsynchronousEffectStore New() => new(_replicas, Lag, TimeProvider.System);
 
-    /// <summary>Holds the first effect under an ID, after so many failures.</summary>
+    /// <summary>Fails a given number of writes, and then stores the first effect of each ID.</summary>
     private sealed class Replicas : IEffectStore
     {
         public ConcurrentDictionary<string, ScalingEffect> Held { get; } = new(StringComparer.Ordinal);

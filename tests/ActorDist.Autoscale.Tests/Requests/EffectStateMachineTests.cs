@@ -13,7 +13,7 @@ public sealed class EffectStateMachineTests
     private readonly EffectStateMachine _machine = new();
     private Snapshot _register;
 
-    /// <summary>Commands that are none, and what is wrong with them.</summary>
+    /// <summary>Malformed commands, each with a part of the expected error.</summary>
     public static TheoryData<byte[], string> Malformed => new()
     {
         { [], "command format" },
@@ -35,7 +35,7 @@ public sealed class EffectStateMachineTests
     };
 
     [Fact]
-    public void Should_find_nothing_under_an_id_that_nobody_used() => Assert.Null(Apply(EffectCommand.Get()));
+    public void An_unused_id_has_no_effect() => Assert.Null(Apply(EffectCommand.Get()));
 
     [Fact]
     public void Should_answer_every_command_with_the_effect_that_was_recorded_first()
@@ -48,7 +48,7 @@ public sealed class EffectStateMachineTests
     }
 
     [Fact]
-    public void Should_tell_a_read_from_a_change()
+    public void Get_is_a_read_and_record_is_a_write()
     {
         Assert.True(_machine.IsRead(EffectCommand.Get()));
         Assert.False(_machine.IsRead(EffectCommand.Record(PlusTwo)));
@@ -60,7 +60,7 @@ public sealed class EffectStateMachineTests
         Assert.Contains(named, Assert.Throws<FormatException>(() => _machine.IsRead(body)).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void Should_give_back_every_effect_within_the_limits() => Gen.Select(
+    public void Every_valid_effect_survives_encoding_and_decoding() => Gen.Select(
             Gen.Char["abzAZ09._:-"].Array[1, ScalingRequest.MaxIdLength],
             Gen.Int[-ScalingRequest.MaxChange, ScalingRequest.MaxChange].Where(change => change != 0))
         .Sample((group, change) =>
@@ -71,7 +71,7 @@ public sealed class EffectStateMachineTests
         });
 
     [Fact]
-    public void Should_take_any_bytes_as_a_command_or_refuse_them_as_malformed() => Gen.Byte.Array[0, 80].Sample(bytes =>
+    public void Random_bytes_are_applied_or_rejected_as_malformed() => Gen.Byte.Array[0, 80].Sample(bytes =>
     {
         bytes = [1, .. bytes];
         try

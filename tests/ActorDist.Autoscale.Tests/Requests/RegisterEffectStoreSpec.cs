@@ -21,7 +21,7 @@ public sealed class RegisterEffectStoreSpec
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Should_keep_what_was_written_over_a_restart_of_the_only_node()
+    public async Task An_effect_survives_a_restart_of_the_only_node()
     {
         await using var nodes = await StartAsync(1);
         Assert.Equal(EffectRead.Absent, await Store(nodes["n1"]).ReadAsync("r1"));
@@ -34,7 +34,7 @@ public sealed class RegisterEffectStoreSpec
     }
 
     [Fact]
-    public async Task Should_let_one_body_stand_under_an_id_whichever_nodes_write_at_once()
+    public async Task Exactly_one_of_several_concurrent_writes_to_an_id_wins()
     {
         await using var nodes = await StartAsync(3);
         for (var i = 1; i <= 20; i++)
@@ -48,7 +48,7 @@ public sealed class RegisterEffectStoreSpec
     }
 
     [Fact]
-    public async Task Should_take_the_same_body_again_from_another_node()
+    public async Task Another_node_can_repeat_the_same_write()
     {
         await using var nodes = await StartAsync(3);
         Assert.Equal(EffectWrite.Written, await Store(nodes["n1"]).WriteAsync(PlusTwo));
@@ -56,7 +56,7 @@ public sealed class RegisterEffectStoreSpec
     }
 
     [Fact]
-    public async Task Should_list_at_every_node_in_order_page_by_page_what_any_node_wrote()
+    public async Task Every_node_lists_all_effects_in_ordered_pages()
     {
         await using var nodes = await StartAsync(3);
         foreach (var (id, node) in new[] { "b", "a", "c" }.Zip(nodes.Running))
@@ -92,7 +92,7 @@ public sealed class RegisterEffectStoreSpec
     }
 
     [Fact]
-    public async Task Should_execute_a_request_once_however_often_and_at_however_many_owners_it_is_submitted()
+    public async Task Concurrent_owners_agree_on_one_body_for_a_request_id()
     {
         await using var nodes = await StartAsync(3);
         using var system = ActorSystem.Create("entities");

@@ -270,7 +270,9 @@ public sealed class RequestModelTests
         _ => await node.Store.WriteAsync(effect),
     };
 
-    /// <summary>The steps of be13fe2 after its read of the effect, which its pbm command skips. Null unless executed.</summary>
+    /// <summary>
+    /// Submits as release be13fe2 does through pbm, without first reading the effect. Returns null unless the request executed.
+    /// </summary>
     private static async Task<EffectWrite?> ReleasedAsync(ModelNode node, ScalingEffect effect)
     {
         try

@@ -17,7 +17,7 @@ public sealed class RequestRouteModelTests
 
     [Fact]
     [FullTier]
-    public void Should_do_so_for_many_seeds() => Sweep(first: 10, count: 200);
+    public void An_id_applies_once_per_group_for_many_seeds() => Sweep(first: 10, count: 200);
 
     private static void Sweep(int first, int count) =>
         Assert.InRange(Enumerable.Range(first, count).Sum(RunSeed), 30 * count, int.MaxValue);

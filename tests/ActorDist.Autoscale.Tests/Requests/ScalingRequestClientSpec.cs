@@ -7,7 +7,7 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
 namespace ActorDist.Autoscale.Tests.Requests;
 
-/// <summary>What a caller is told where the first copies of its request are not answered, as by an owner that dies.</summary>
+/// <summary>The outcome that a caller gets if the first copies of its request go unanswered, as they do when the owner crashes.</summary>
 [Slow]
 public sealed class ScalingRequestClientSpec : IAsyncLifetime
 {
@@ -22,7 +22,7 @@ public sealed class ScalingRequestClientSpec : IAsyncLifetime
     [InlineData(1, Outcome.Failed, FailureCause.Unavailable, Outcome.Unknown)]
     [InlineData(1, Outcome.Failed, FailureCause.Conflict, Outcome.Failed)]
     [InlineData(2, Outcome.Executed, FailureCause.None, Outcome.Executed)]
-    public async Task Should_not_say_certainly_not_done_of_what_may_have_been(int unanswered, Outcome then, FailureCause cause, Outcome told)
+    public async Task A_request_that_may_have_run_is_not_reported_as_failed(int unanswered, Outcome then, FailureCause cause, Outcome told)
     {
         var copies = 0;
         var region = _system.ActorOf(actor => actor.Receive<Submit>((submit, context) =>

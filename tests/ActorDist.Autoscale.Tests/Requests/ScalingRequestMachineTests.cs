@@ -51,7 +51,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_not_write_what_a_quorum_already_knows()
+    public void A_request_that_is_already_recorded_is_not_written_again()
     {
         _machine.Submit(PlusTwo, 1);
         Assert.Equal(Outcome.Executed, Answered(_machine.OnRead(new EffectRead(ScalingEffect.Of(PlusTwo))), 1).Outcome);
@@ -70,7 +70,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_settle_on_the_effect_that_stands_when_another_owner_was_first()
+    public void If_another_owner_wrote_first_its_effect_decides_every_answer()
     {
         _machine.Submit(PlusTwo, 1);
         _machine.OnRead(NothingRead);
@@ -85,7 +85,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_let_another_body_settle_a_write_in_doubt()
+    public void A_conflict_with_another_body_shows_that_an_unknown_write_succeeded()
     {
         _machine.Submit(PlusTwo, 1);
         _machine.OnRead(NothingRead);
@@ -96,7 +96,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_stay_in_doubt_when_the_retry_of_a_lost_write_certainly_failed()
+    public void An_unknown_write_stays_unknown_if_its_retry_fails()
     {
         _machine.Submit(PlusTwo, 1);
         _machine.OnRead(NothingRead);
@@ -108,7 +108,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_say_unknown_after_a_lost_write_and_settle_it_when_submitted_again()
+    public void A_retry_resolves_an_unknown_write()
     {
         _machine.Submit(PlusTwo, 1);
         _machine.OnRead(NothingRead);
@@ -118,7 +118,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_ask_a_quorum_again_when_shown_in_doubt_and_stay_in_doubt_while_it_knows_nothing()
+    public void A_lookup_of_an_unknown_write_stays_unknown_until_a_read_finds_the_effect()
     {
         _machine.Submit(PlusTwo, 1);
         _machine.OnRead(NothingRead);
@@ -130,7 +130,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_say_unknown_when_no_quorum_can_be_read_and_try_again_for_the_next()
+    public void A_submission_without_a_quorum_is_unknown_and_its_retry_reads_again()
     {
         _machine.Submit(PlusTwo, 1);
         var reply = Answered(_machine.OnRead(new EffectRead(null, "no majority")), 1);
@@ -139,7 +139,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_say_unknown_to_a_question_when_no_quorum_can_be_read()
+    public void A_lookup_without_a_quorum_is_unknown()
     {
         _machine.Show(1);
         Assert.Equal(Outcome.Unknown, Answered(_machine.OnRead(new EffectRead(null, "no majority")), 1).Outcome);
@@ -182,7 +182,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_not_say_absent_from_a_read_that_began_before_the_question()
+    public void A_lookup_is_not_answered_absent_from_a_read_that_began_before_it()
     {
         _machine.Show(1);
         _machine.Show(2);
@@ -198,7 +198,7 @@ public sealed class ScalingRequestMachineTests
     [InlineData("r1", "web", 0, "change")]
     [InlineData("r1", "web", 1001, "1000")]
     [InlineData("r1", "web", -1001, "-1000")]
-    public void Should_refuse_a_body_against_the_rules_naming_the_field(string requestId, string groupId, int change, string named)
+    public void An_invalid_request_names_the_field(string requestId, string groupId, int change, string named)
     {
         var reply = Answered(_machine.Submit(new ScalingRequest(requestId, groupId, change), 1), 1);
         Assert.Equal(FailureCause.Invalid, reply.Cause);
@@ -215,14 +215,14 @@ public sealed class ScalingRequestMachineTests
     [Theory]
     [InlineData("Order 17 / März")]
     [InlineData("2026-12-18T10:00:00+01:00#retry%2F1")]
-    public void Should_take_any_text_that_people_use_for_an_id(string id) => Assert.Null(new ScalingRequest(id, "acme/my shop", 1).Validate());
+    public void An_id_may_be_free_text(string id) => Assert.Null(new ScalingRequest(id, "acme/my shop", 1).Validate());
 
     /// <summary>
-    /// Any order of submissions, questions and results, while another owner may be first: every caller is answered exactly once, at most
-    /// one read or write is under way, nobody hears "executed" before a quorum had the effect, and all who hear it hear the same effect.
+    /// Submissions, lookups and store results arrive in random order, and another owner may write first. Each caller gets one answer, and
+    /// at most one store operation runs at a time. Every "executed" answer has the effect that a quorum has already stored.
     /// </summary>
     [Fact]
-    public void Should_answer_everybody_once_and_alike_in_any_order() => Gen.Int[0, 8].Array[1, 60].Sample(steps =>
+    public void Each_caller_gets_one_consistent_answer_in_any_order_of_events() => Gen.Int[0, 8].Array[1, 60].Sample(steps =>
     {
         var machine = new Machine("r1", "n1", MaxWaiting);
         var pending = new Queue<Output>();

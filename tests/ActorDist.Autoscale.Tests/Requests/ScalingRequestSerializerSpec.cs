@@ -20,7 +20,7 @@ public sealed class ScalingRequestSerializerSpec(ITestOutputHelper output) : Tes
     private ScalingRequestSerializer Serializer => new((ExtendedActorSystem)Sys);
 
     [Fact]
-    public void Should_give_back_what_it_was_given()
+    public void Every_message_survives_serialization()
     {
         foreach (var sample in Samples)
         {
@@ -29,7 +29,7 @@ public sealed class ScalingRequestSerializerSpec(ITestOutputHelper output) : Tes
     }
 
     [Fact]
-    public void Should_know_every_message_of_the_protocol()
+    public void Every_message_type_is_registered_and_has_a_sample()
     {
         var messages = typeof(IScalingRequestMessage).Assembly.GetTypes()
             .Where(type => type is { IsClass: true } && type.IsAssignableTo(typeof(IScalingRequestMessage)))
@@ -41,7 +41,7 @@ public sealed class ScalingRequestSerializerSpec(ITestOutputHelper output) : Tes
     [Theory]
     [InlineData("su", new byte[] { 0xff, 0xff, 0xff })]
     [InlineData("zz", new byte[0])]
-    public void Should_refuse_what_it_cannot_read_naming_the_manifest(string manifest, byte[] bytes)
+    public void An_unreadable_message_names_its_manifest(string manifest, byte[] bytes)
     {
         var refused = Assert.Throws<System.Runtime.Serialization.SerializationException>(() => Serializer.FromBinary(bytes, manifest));
         Assert.Contains($"'{manifest}'", refused.Message, StringComparison.Ordinal);

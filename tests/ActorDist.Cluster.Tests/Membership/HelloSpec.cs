@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Membership;
 
-/// <summary>What a probe makes of everything that may be at the other end of a connection.</summary>
+/// <summary>How a crash probe classifies each possible response from a member's hello port.</summary>
 public sealed class HelloSpec : IDisposable
 {
     private static readonly MemberKey Member = new("akka.tcp://actordist@127.0.0.1:4053", -17);
@@ -16,7 +16,7 @@ public sealed class HelloSpec : IDisposable
     public void Dispose() => _sockets.ForEach(socket => socket.Dispose());
 
     [Fact]
-    public async Task Should_hear_the_hello_of_the_start_that_it_looks_for()
+    public async Task A_probe_recognizes_the_expected_process()
     {
         var listener = Listener(Member);
 
@@ -25,7 +25,7 @@ public sealed class HelloSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_tell_another_start_apart()
+    public async Task A_probe_detects_a_restart_by_the_new_uid()
     {
         var listener = Listener(Member with { Uid = 18 });
 
@@ -33,7 +33,7 @@ public sealed class HelloSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_be_refused_where_the_process_has_ended()
+    public async Task A_probe_of_a_closed_port_is_refused()
     {
         var listener = Listener(Member);
         listener.Dispose();
@@ -42,9 +42,9 @@ public sealed class HelloSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_take_silence_for_neither_death_nor_life()
+    public async Task An_open_port_without_an_answer_is_reported_as_silent()
     {
-        // The kernel takes connections for a process that stands still.
+        // The kernel accepts connections for a paused process.
         Assert.Equal(ProbeResult.Silent, await HelloProbe.LookAsync(Stranger(null), Member));
     }
 
@@ -53,19 +53,19 @@ public sealed class HelloSpec : IDisposable
     [InlineData("actordist-hello/1 akka.tcp://actordist@127.0.0.1:4053\n")]
     [InlineData("actordist-hello/1 akka.tcp://actordist@127.0.0.1:4053 many\n")]
     [InlineData("actordist-hello/2 akka.tcp://actordist@127.0.0.1:4053 -17\n")]
-    public async Task Should_take_a_strangers_words_for_neither_death_nor_life(string words) =>
+    public async Task An_answer_from_another_program_is_ambiguous(string words) =>
         Assert.Equal(ProbeResult.Ambiguous, await HelloProbe.LookAsync(Stranger(words), Member));
 
     [Fact]
-    public async Task Should_not_take_in_more_than_the_longest_hello() =>
+    public async Task An_oversized_answer_is_ambiguous() =>
         Assert.Equal(ProbeResult.Ambiguous, await HelloProbe.LookAsync(Stranger(new string('x', 100_000)), Member));
 
     [Fact]
-    public async Task Should_look_again_where_the_connection_ends_without_a_word() =>
+    public async Task A_connection_that_closes_without_an_answer_is_reported_as_reset() =>
         Assert.Equal(ProbeResult.Reset, await HelloProbe.LookAsync(Stranger(""), Member));
 
     [Fact]
-    public async Task Should_not_be_held_up_by_clients_that_say_nothing_and_go()
+    public async Task Idle_connections_do_not_block_the_listener()
     {
         var listener = Listener(Member);
         for (var i = 0; i < 100; i++)
@@ -85,7 +85,7 @@ public sealed class HelloSpec : IDisposable
         return listener;
     }
 
-    /// <summary>Somebody else at a port, who says some words and ends, or says nothing for ever.</summary>
+    /// <summary>Starts a server that is not a node. It sends the text and disconnects, or stays silent if the text is null.</summary>
     private IPEndPoint Stranger(string? words)
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

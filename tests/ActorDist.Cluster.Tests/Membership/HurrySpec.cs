@@ -11,7 +11,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Cluster.Tests.Membership;
 
-/// <summary>None of Akka's own rounds comes within these tests: what happens was brought forward.</summary>
+/// <summary>Akka's periodic tasks never become due in these tests, so any progress comes from triggering them early.</summary>
 [Slow]
 public sealed class HurrySpec : IAsyncLifetime
 {
@@ -34,7 +34,7 @@ public sealed class HurrySpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Who_was_downed_is_removed_at_all_members_without_a_round_of_gossip()
+    public async Task A_downed_member_is_removed_everywhere_without_waiting_for_periodic_gossip()
     {
         var members = await FormAsync(4);
         var (decider, crashed) = (members[0], members[^1]);
@@ -49,7 +49,7 @@ public sealed class HurrySpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_new_coordinator_answers_without_its_wait()
+    public async Task A_restarted_shard_coordinator_can_skip_its_startup_delay()
     {
         var system = Start(StandingTime);
         var cluster = AkkaCluster.Get(system);
@@ -63,7 +63,7 @@ public sealed class HurrySpec : IAsyncLifetime
         await Eventually.HoldsAsync(
             async () =>
             {
-                // No time passes any more once it is there, and its wait begins with the state that it reads then.
+                // Stop advancing time once the coordinator exists, so that its startup delay cannot run out by itself.
                 var found = await system.ActorSelection(Coordinator).Ask<ActorIdentity>(new Identify(null), Eventually.Patience, Cancel);
                 if (found.Subject is null)
                     ((TestScheduler)system.Scheduler).Advance(TimeSpan.FromMilliseconds(100));
@@ -88,7 +88,7 @@ public sealed class HurrySpec : IAsyncLifetime
         Assert.Equal(entity, await answer);
     }
 
-    /// <summary>Members that are Up and have seen the same, the leader first.</summary>
+    /// <summary>Forms a cluster whose members are Up and have the same gossip. The leader is first in the result.</summary>
     private async Task<AkkaCluster[]> FormAsync(int count)
     {
         AkkaCluster[] members = [.. Enumerable.Range(0, count).Select(_ => AkkaCluster.Get(Start(Rare))).OrderBy(each => each.SelfAddress, Member.AddressOrdering)];

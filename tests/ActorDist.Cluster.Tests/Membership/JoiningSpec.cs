@@ -18,7 +18,7 @@ public sealed class JoiningSpec
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_node_says_whom_it_waits_for_and_why_and_joins_once_that_one_is_there()
+    public async Task A_node_reports_an_unreachable_seed_and_joins_once_that_seed_starts()
     {
         var (self, seed) = (FreePort(), FreePort());
         var waiting = await StartAsync(self, seed);
@@ -48,7 +48,7 @@ public sealed class JoiningSpec
     }
 
     [Fact]
-    public async Task A_member_is_left_to_the_resolver()
+    public async Task The_quarantine_watcher_stops_once_its_node_is_a_member()
     {
         var port = FreePort();
         var member = await StartAsync(port, port);
@@ -58,7 +58,7 @@ public sealed class JoiningSpec
     }
 
     [Fact]
-    public void The_pause_grows_to_a_limit()
+    public void The_delay_between_join_attempts_grows_up_to_a_limit()
     {
         var (pause, waited, attempts) = (TimeSpan.FromMilliseconds(500), TimeSpan.Zero, 0);
         for (; waited < TimeSpan.FromHours(1); waited += pause, attempts++)

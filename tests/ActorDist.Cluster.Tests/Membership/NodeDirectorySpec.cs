@@ -20,9 +20,9 @@ public sealed class NodeDirectorySpec : IAsyncLifetime
             await system.Terminate();
     }
 
-    /// <summary>As when the first words reach a connection that still stands for the other node's last start.</summary>
+    /// <summary>An announcement can be lost on a connection to the peer's previous process.</summary>
     [Fact]
-    public async Task What_was_said_before_anybody_listened_is_said_again()
+    public async Task A_lost_announcement_is_resent()
     {
         var (speaker, listener) = (Start("n1"), Start("n2"));
         var said = new NodeDirectory();
@@ -43,7 +43,7 @@ public sealed class NodeDirectorySpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_version_that_speaks_otherwise_is_left_out_and_named()
+    public async Task A_node_with_an_incompatible_protocol_version_is_excluded_with_a_reason()
     {
         var (system, directory) = (Start("n1"), new NodeDirectory());
         var keeper = system.ActorOf(NodeDirectory.Keeper.Props(directory), NodeDirectory.Keeper.Name);
@@ -58,7 +58,7 @@ public sealed class NodeDirectorySpec : IAsyncLifetime
         Assert.EndsWith("upgrade n1", (newer with { OldestWire = self.NewestWire + 1 }).Refusal(self), StringComparison.Ordinal);
     }
 
-    /// <summary>Whoever was there before: what is said to it is lost.</summary>
+    /// <summary>Stands in for the peer's previous process, and drops its messages.</summary>
     private sealed class Deaf : ReceiveActor
     {
         public Deaf(TaskCompletionSource heard) => Receive<NodeDescription>(_ => heard.TrySetResult());
@@ -80,7 +80,7 @@ public sealed class NodeDirectorySpec : IAsyncLifetime
         return system;
     }
 
-    /// <summary>A name is free only once the guardian has heard of the end, which is after those who watch it have.</summary>
+    /// <summary>Can fail at first, because an actor's watchers learn of its termination before its parent frees its name.</summary>
     private static bool TryKeep(ActorSystem system, NodeDirectory directory)
     {
         try

@@ -7,7 +7,9 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Membership;
 
-/// <summary>Refused connections in a network of the test's own: a thread that leaves the machine's takes what it starts with it.</summary>
+/// <summary>
+/// Tests refused connections in a private network namespace. One thread enters it, and the processes that it starts inherit it.
+/// </summary>
 public sealed class RefusalsSpec
 {
     private const int NewNetwork = 0x40000000;
@@ -36,11 +38,11 @@ public sealed class RefusalsSpec
             Assert.Skip(reason);
     }
 
-    /// <returns>Why it cannot be tried here; null where it was.</returns>
+    /// <returns>The reason to skip the test on this machine, or null if it ran.</returns>
     private static string? LookApart()
     {
         if (Unshare(NewNetwork) != 0)
-            return "this container lets nobody have a network of his own";
+            return "this machine does not allow a new network namespace";
         Run("ip", "link", "set", "lo", "up");
         Run("iptables", "-A", "INPUT", "-p", "tcp", "--dport", $"{Rejected}", "-j", "REJECT");
         Assert.True(IsRefusedByTcp(Closed));

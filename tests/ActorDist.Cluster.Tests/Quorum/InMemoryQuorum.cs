@@ -5,7 +5,7 @@ using ActorDist.Core.Tests.Quorum;
 
 namespace ActorDist.Cluster.Tests.Quorum;
 
-/// <summary>The real replicas n1, n2, n3 without disks and wires between, for tests of the doors to them; n1 takes the requests.</summary>
+/// <summary>The real replicas n1 to n3 without disks or a network, for tests of the store's APIs. n1 coordinates all requests.</summary>
 public sealed class InMemoryQuorum : IQuorum, IQuorumReplicas
 {
     private static readonly Member[] Members = [.. Enumerable.Range(1, 3).Select(i => new Member(new ReplicaId(0, (ulong)i), $"n{i}"))];
@@ -39,7 +39,7 @@ public sealed class InMemoryQuorum : IQuorum, IQuorumReplicas
 
     public string? WaitingFor => null;
 
-    /// <summary>The node answers nobody from now on; with <paramref name="isNoticed"/> n1 knows.</summary>
+    /// <summary>Silences a node. With <paramref name="isNoticed"/>, n1 also sees it as unreachable.</summary>
     public void TakeDown(string name, bool isNoticed)
     {
         var id = Members.Single(member => string.Equals(member.Name, name, StringComparison.Ordinal)).Id;

@@ -11,8 +11,8 @@ public sealed class QuorumNodes : IAsyncLifetime
     private RegisterNodes _nodes = null!;
 
     /// <summary>
-    /// Repair only on demand, so that a test sees what it does, and hand-off at once. A replica is given long to answer: one that a busy
-    /// machine holds up would be passed over, and what it has taken in would come in twice.
+    /// Anti-entropy runs only on demand, so that a test can observe it, and hints are handed off at once. The replica timeout is long.
+    /// Otherwise a busy machine could make the coordinator skip a replica, and store one write twice.
     /// </summary>
     public static QuorumSettings Settings { get; } = new(
         new BucketSet(
@@ -58,7 +58,7 @@ public sealed class QuorumNodes : IAsyncLifetime
         }
     }
 
-    /// <summary>Starts a node again and waits until all know where it is.</summary>
+    /// <summary>Restarts a node, and waits until all nodes know its address.</summary>
     internal async Task RestartAsync(string name, CancellationToken cancel)
     {
         await _nodes.StartAsync(name, cancel);
@@ -66,7 +66,7 @@ public sealed class QuorumNodes : IAsyncLifetime
             () => _nodes.Running.All(node => node.QuorumReplicas.PreferenceList(NewKey()).Count(place => place.IsUp) == 4));
     }
 
-    /// <summary>Stops a node and waits until the others no longer count on it.</summary>
+    /// <summary>Stops a node, and waits until the others have noticed.</summary>
     internal async Task StopAsync(string name)
     {
         await _nodes.StopAsync(name);

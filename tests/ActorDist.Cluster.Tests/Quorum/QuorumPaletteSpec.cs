@@ -18,7 +18,7 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _pbm.DisposeAsync();
 
     [Fact]
-    public async Task A_value_is_put_got_resolved_and_deleted_with_clocks_as_people_write_them()
+    public async Task Put_get_resolve_and_delete_print_readable_clocks()
     {
         var absent = await _pbm.RunAsync("quorum", "get", "-k", "cart/alice");
         Assert.True(absent.IsError);
@@ -112,7 +112,7 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Replicas_hints_and_repairs_are_rows_of_nodes()
+    public async Task Preflist_hints_stat_and_repair_print_their_results_by_node()
     {
         var places = await _pbm.RunAsync("quorum", "preflist", "-k", "cart/a");
         Assert.Equal(3, places.Msg.Split('\n').Length);
@@ -132,6 +132,6 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
         Assert.Contains("no exchange with n2", partial.Msg, StringComparison.Ordinal);
     }
 
-    /// <summary>In the key's order.</summary>
+    /// <summary>Lists the replicas in the order of the key's preference list.</summary>
     private string Found() => string.Join(", ", _quorum.PreferenceList(new("cart/alice")).Select(place => $"{place.Node} found"));
 }

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Quorum;
 
-/// <summary>What the quorum store keeps stays when people change the replicas: a change is done when the new ones have all of it.</summary>
+/// <summary>A change of the replica set loses no objects, because it completes only after the new replicas have them all.</summary>
 public sealed class QuorumReplicaChangeSpec
 {
     private const int Objects = 200;
@@ -24,7 +24,7 @@ public sealed class QuorumReplicaChangeSpec
 
         foreach (var (old, next) in ((string, string)[])[("n1", "n4"), ("n2", "n5"), ("n3", "n6")])
         {
-            // Gone before it is replaced, and nobody waits for anything but the answer.
+            // The node stops before it is replaced. The test waits only for the reply to the change, not for any repair.
             await nodes.StopAsync(old);
             var view = await nodes["n6"].Replicas.ChangeAsync(new ReplicaChange([next], [old]), progress: null, Cancel);
             Assert.Equal(old, Assert.Single(view.PassedOver));
@@ -44,7 +44,7 @@ public sealed class QuorumReplicaChangeSpec
         await reading.CancelAsync();
         Assert.True(await reader > 0, "nothing was read while the replicas changed");
 
-        // Fewer replicas than a key has by itself: as many as there are.
+        // If there are fewer replicas than the default n, each replica has a copy.
         await nodes["n4"].Replicas.ChangeAsync(new ReplicaChange([], ["n3"]), progress: null, Cancel);
         await FindAllAsync(nodes);
     }

@@ -23,7 +23,7 @@ public sealed class QuorumSessionTests
     }
 
     [Fact]
-    public async Task AWriteThatIsUnknown_IsNotPromised_AndTheNextRequestWorks()
+    public async Task A_session_can_still_read_after_a_write_with_an_unknown_outcome()
     {
         var session = new QuorumSession(_quorum);
         var key = new QuorumKey("test/a");

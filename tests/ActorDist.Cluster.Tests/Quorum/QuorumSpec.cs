@@ -76,7 +76,7 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
     public async Task Interleaved_writers_leave_two_siblings_with_dots_and_pile_them_up_without(string bucket, int least, int most)
     {
         var key = QuorumNodes.NewKey(bucket);
-        // Each gives back what it was answered with its own last put, so it has never seen the other's last one.
+        // Each writer sends the context from its own last put, which does not include the other writer's last put.
         var options = All with { ReturnBody = true };
         ContextToken? left = null;
         ContextToken? right = null;
@@ -102,7 +102,7 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
     }
 
     [Fact]
-    public async Task A_fallback_keeps_what_is_for_a_node_that_is_down_and_hands_it_over_when_it_is_back()
+    public async Task A_fallback_stores_a_hint_and_delivers_it_when_the_primary_returns()
     {
         var key = nodes.KeyWithPrimary("n4");
         await nodes.StopAsync("n4");
@@ -119,7 +119,7 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
             held => held is { Node: "n4", Siblings: 1 }));
         await Eventually.HoldsAsync(async () => (await nodes.Cluster["n1"].QuorumReplicas.SurveyAsync()).All(report => report.Hints.Count == 0));
         Assert.Equal("milk", Texts(await GetAsync("n4", key, All)));
-        // The fallback told of both.
+        // The fallback recorded an event for each step.
         Assert.Equal(
             "hint-stored to n4, hint-delivered to n4",
             string.Join(", ", nodes.Cluster.Running.SelectMany(node => node.EventsOf($"{key}"))
@@ -142,7 +142,7 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
     {
         var key = nodes.KeyWithPrimary("n4");
         await MissAsync("n4", [key]);
-        // With r = 1 every replica must hold what is shown.
+        // With r = 1, blocking repair must bring the returned value to every replica.
         Done(await nodes["n4"].GetAsync(key, new QuorumOptions { R = QuorumSize.All, Sloppy = false }));
         var got = await GetAsync("n4", key, new QuorumOptions { R = QuorumSize.One, Sloppy = false, BlockingRepair = true });
         Assert.Equal("milk", Texts(got));
@@ -181,14 +181,14 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
             Assert.Equal(1, await DigestsAsync(key));
         Assert.Contains(keys, key => nodes.Cluster["n4"].EventsOf($"{key}").Any(row => row is { Kind: "repair-exchanged", From: not null }));
 
-        // Nothing differs any more, so only the trunks of the trees are compared.
+        // The replicas are now equal, so they compare only the top of their hash trees.
         var again = await nodes.Cluster["n1"].QuorumReplicas.RepairAsync();
         Assert.All(again, repair => Assert.InRange(repair.Bytes, 1, 20_000));
         Assert.Equal(0, again.Sum(repair => repair.Received));
     }
 
     [Fact]
-    public async Task Requests_that_make_no_sense_fail_with_the_limit_and_change_nothing()
+    public async Task An_invalid_request_fails_with_a_reason_and_changes_nothing()
     {
         var key = QuorumNodes.NewKey();
         Done(await nodes["n1"].PutAsync(key, Bytes("milk")));
@@ -236,7 +236,7 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
     private async Task<QuorumOutcome> GetAsync(string node, QuorumKey key, QuorumOptions? options = null) =>
         Done(await nodes[node].GetAsync(key, options));
 
-    /// <summary>How many different things the key's primaries hold.</summary>
+    /// <summary>The number of distinct versions on the key's primaries.</summary>
     private async Task<int> DigestsAsync(QuorumKey key)
     {
         var replicas = nodes.Cluster["n1"].QuorumReplicas;

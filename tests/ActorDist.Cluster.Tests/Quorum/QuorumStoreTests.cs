@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Quorum;
 
-/// <summary>The quorum replica's part of the storage beside a model of it, over re-openings.</summary>
+/// <summary>Compares the quorum store's disk storage with a model, also after the storage is reopened.</summary>
 public sealed class QuorumStoreTests : IDisposable
 {
     private static readonly ReplicaId[] Targets = [new(1, 1), new(1, 2), new(ulong.MaxValue, 0)];
@@ -106,7 +106,7 @@ public sealed class QuorumStoreTests : IDisposable
     }
 
     [Fact]
-    public void Large_objects_are_read_no_further_than_a_page_goes_and_copied_once()
+    public void Reading_a_page_of_large_objects_allocates_memory_for_that_page_only()
     {
         const int Bytes = 1_000_000;
         using var storage = Open();

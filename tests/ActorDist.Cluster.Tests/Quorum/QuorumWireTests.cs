@@ -44,7 +44,7 @@ public sealed class QuorumWireTests
     ];
 
     [Fact]
-    public void A_carrier_has_the_bytes_of_a_frame_of_the_registers_with_a_passenger()
+    public void A_quorum_frame_has_the_same_envelope_as_a_register_frame()
     {
         var (from, to) = (ReplicaWire.Encode(Self), ReplicaWire.Encode(new ReplicaId(3, 4)));
         var frame = new Frame { Messages = { Messages.Select(QuorumCodec.Encode) } };

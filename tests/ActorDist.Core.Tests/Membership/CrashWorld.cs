@@ -4,8 +4,8 @@ using static ActorDist.Core.Membership.EvidenceProtocol;
 namespace ActorDist.Core.Tests.Membership;
 
 /// <summary>
-/// Members that each run the evidence, on a simulated network in simulated time: processes that are killed, stand still or come back,
-/// probes that lie and messages that get lost. The same seed gives the same run.
+/// Runs the crash evidence protocol on a simulated network in virtual time. Processes can be killed, paused and restarted, probes can be
+/// refused falsely, and messages can be lost. The same seed gives the same run.
 /// </summary>
 internal sealed class CrashWorld
 {
@@ -34,10 +34,10 @@ internal sealed class CrashWorld
 
     public TimeSpan Now { get; private set; }
 
-    /// <summary>Every downing: by whom, of whom, whether that start of it had really ended, and when.</summary>
+    /// <summary>Every downing, with its decider, its victim, whether that process was really dead, and the time.</summary>
     public List<Downing> Downings { get; } = [];
 
-    /// <summary>Probes of one member to another are refused though it lives.</summary>
+    /// <summary>The links on which probes are refused although the target is alive.</summary>
     public HashSet<(int From, int To)> Firewall { get; } = [];
 
     /// <summary>Messages of one member to another are lost.</summary>
@@ -46,12 +46,12 @@ internal sealed class CrashWorld
     /// <summary>The longest delay of a message or a probe.</summary>
     public TimeSpan LongestDelay { get; init; } = TimeSpan.FromMilliseconds(5);
 
-    /// <summary>Runs at each downing, before anybody is told: a decider may die here.</summary>
+    /// <summary>Runs at each downing before the other members learn of it, so that a test can kill the decider.</summary>
     public Action<Downing>? OnDowning { get; set; }
 
     public ProcessState StateOf(int member) => _processes[member].State;
 
-    /// <summary>Whether the start of the member that the others know is still one of theirs.</summary>
+    /// <summary>Whether the process that the others know is still a member.</summary>
     public bool IsMember(int member) => _processes[member].IsMember;
 
     public void After(TimeSpan delay, Action action) => _events.Enqueue(action, (Now + delay, _order++));
@@ -99,7 +99,7 @@ internal sealed class CrashWorld
             deliver();
     }
 
-    /// <summary>The member's connection to another ends, whether that one lives or not.</summary>
+    /// <summary>Closes a member's connection to a peer, which may still be alive.</summary>
     public void Lose(int member, int peer, TimeSpan after)
     {
         var key = _processes[peer].Key;
@@ -132,7 +132,7 @@ internal sealed class CrashWorld
         process.TickAt = next;
         After(next - Now, () =>
         {
-            // One that was replaced by an earlier or later one.
+            // This timer has been rescheduled.
             if (process.TickAt != next)
                 return;
             process.TickAt = null;
@@ -237,7 +237,7 @@ internal sealed class CrashWorld
 
         public Queue<Input> Waiting { get; } = new();
 
-        /// <summary>Messages that came while it stood still; they are read in any order when it goes on.</summary>
+        /// <summary>The messages that arrived during a pause. After it, they are delivered in any order.</summary>
         public Queue<Action> Unread { get; } = new();
     }
 }

@@ -2,13 +2,13 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Membership;
 
-/// <summary>Five members that all run the evidence: who is downed is dead, and who is dead is downed.</summary>
+/// <summary>Five members run the crash evidence protocol. They must down every dead member and no live one.</summary>
 public sealed class CrashWorldTests
 {
     private const int Members = 5;
     private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(600);
 
-    /// <summary>What may happen to the five, in every order: kills, pauses, connections that end by themselves, lies.</summary>
+    /// <summary>The faults to combine in every order: kills, pauses, dropped connections and false refusals.</summary>
     private static readonly (string Name, Action<CrashWorld> Do)[] Faults =
     [
         .. ((int[])[0, 1, 3, 4]).Select(i => ($"kill {i}", (Action<CrashWorld>)(world => world.Kill(i)))),
@@ -45,7 +45,7 @@ public sealed class CrashWorldTests
             }
 
             world.RunFor(TimeSpan.FromSeconds(5));
-            // Once 4 says nothing, nobody talks to 3 any more: then a majority that it refuses may take it for dead.
+            // If member 4 is not running, no member can veto for member 3. False refusals may then get member 3 downed.
             var isTalkedTo = world.StateOf(4) == CrashWorld.ProcessState.Running;
             Assert.All(world.Downings, downing => Assert.True(downing.HadEnded || (downing.Victim == 3 && !isTalkedTo), $"{name}: {downing}"));
             downings += world.Downings.Count;
@@ -73,7 +73,7 @@ public sealed class CrashWorldTests
     }
 
     [Fact]
-    public void Should_let_another_decide_when_the_decider_dies_before_anybody_learns_of_it()
+    public void Another_member_decides_if_the_decider_dies_before_its_decision_spreads()
     {
         var world = new CrashWorld(Members, seed: 1);
         world.OnDowning = downing =>
@@ -119,11 +119,11 @@ public sealed class CrashWorldTests
     }
 
     /// <summary>
-    /// Firewalls refuse for living processes, messages get lost, connections end by themselves, processes stand still and die. Each
-    /// member keeps one that talks to it; then it is never downed while it lives. What dies with a majority that hears each other is downed.
+    /// Firewalls refuse probes of live processes, messages and connections are lost, and processes pause and die. Each member stays in
+    /// contact with one peer, so it must not be downed while it lives. A dead member must be downed if a connected majority remains.
     /// </summary>
     [Fact]
-    public void Should_never_down_a_living_process_that_anybody_still_talks_to()
+    public void A_live_member_is_never_downed_while_one_peer_still_reaches_it()
     {
         var (lies, downings) = (0, 0);
         for (var seed = 0; seed < 500; seed++)
@@ -131,7 +131,7 @@ public sealed class CrashWorldTests
             var random = new Random(seed);
             var world = new CrashWorld(Members, seed) { LongestDelay = TimeSpan.FromMilliseconds(random.Next(1, 40)) };
             var liars = random.Next(2) == 0;
-            // One member may be cut from all but its talker altogether; who is not heard by the decider has no veto.
+            // At most one member also loses messages, because a veto counts only if it reaches the decider.
             var cut = random.Next(Members);
             for (var victim = 0; liars && victim < Members; victim++)
             {
@@ -151,7 +151,7 @@ public sealed class CrashWorldTests
             for (var i = 0; i < 40; i++)
             {
                 var (at, of, by) = (TimeSpan.FromMilliseconds(random.Next(6000)), random.Next(Members), random.Next(Members));
-                // Where some lie, nobody dies or stands still: the talkers must stay.
+                // Runs with false refusals have no kills or pauses, because those could silence the only peer that can veto.
                 var kind = random.Next(liars ? 1 : 30);
                 Action fault = kind switch
                 {
@@ -176,9 +176,9 @@ public sealed class CrashWorldTests
     }
 
     [Fact]
-    public void Should_fail_this_test_were_a_veto_worth_nothing()
+    public void False_refusals_down_a_live_member_if_the_only_veto_is_lost()
     {
-        // The one who talks to the victim is cut from the others: nobody hears its veto, so a majority of liars does down the victim.
+        // Only member 4 reaches member 3, and its messages to the others are lost. This shows that the other tests depend on the veto.
         var world = new CrashWorld(Members, seed: 1);
         foreach (var from in (int[])[0, 1, 2])
         {

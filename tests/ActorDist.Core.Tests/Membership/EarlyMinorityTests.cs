@@ -22,7 +22,7 @@ public sealed class EarlyMinorityTests
     [InlineData("10", false)]
     [InlineData("01", true)]
     [InlineData("1", false)]
-    public void Should_end_a_minority_and_the_half_without_the_lowest_address(string heard, bool ends) =>
+    public void A_minority_or_the_half_without_the_lowest_address_shuts_down(string heard, bool ends) =>
         Assert.Equal(ends, EndsAt([.. Enumerable.Repeat(heard, 40)]) is not null);
 
     /// <summary>Each letter is a member that is Up, Down or Joining. A capital letter is heard.</summary>
@@ -41,7 +41,7 @@ public sealed class EarlyMinorityTests
     }
 
     [Fact]
-    public void Should_end_only_after_the_whole_wait() =>
+    public void A_minority_shuts_down_only_after_the_full_timeout() =>
         Assert.Equal(After, EndsAt([.. Enumerable.Repeat("11000", 40)]) - Step);
 
     [Theory]
@@ -49,11 +49,11 @@ public sealed class EarlyMinorityTests
     [InlineData("100", true)]
     [InlineData("110", false)]
     [InlineData("", false)] // it has not been let in yet
-    public void Should_end_a_node_that_joins_five_seconds_later(string heard, bool ends) =>
+    public void A_joining_node_waits_five_seconds_longer_before_it_shuts_down(string heard, bool ends) =>
         Assert.Equal(ends ? After + TimeSpan.FromSeconds(5) : null, EndsAt([.. Enumerable.Repeat(heard, 40)], isJoining: true) - Step);
 
     [Fact]
-    public void Should_begin_anew_when_the_majority_is_heard_for_a_moment()
+    public void Brief_contact_with_the_majority_restarts_the_timeout()
     {
         string[] looks = [.. Enumerable.Repeat("11000", 11), "11100", .. Enumerable.Repeat("11000", 11), "11111"];
 
@@ -61,7 +61,7 @@ public sealed class EarlyMinorityTests
     }
 
     [Fact]
-    public void Should_begin_anew_after_the_process_stood_still()
+    public void A_pause_of_the_process_restarts_the_timeout()
     {
         var rule = new EarlyMinority(After, LongestGap);
         for (var at = Step; at < After; at += Step)
@@ -71,9 +71,9 @@ public sealed class EarlyMinorityTests
         Assert.Null(rule.Since);
     }
 
-    /// <summary>Of two sides that hear only themselves, exactly one ends, whatever the cut.</summary>
+    /// <summary>Each side hears only its own members.</summary>
     [Fact]
-    public void Should_leave_exactly_one_side_of_a_cut() =>
+    public void Exactly_one_side_of_a_partition_survives() =>
         Gen.Int[1, 9].SelectMany(count => Gen.Bool.Array[count]).Sample(side =>
         {
             var one = EndsAt([.. Enumerable.Repeat(Text(side), 20)]) is not null;

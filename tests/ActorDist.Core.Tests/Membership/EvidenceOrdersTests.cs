@@ -5,14 +5,14 @@ using static ActorDist.Core.Membership.EvidenceProtocol;
 namespace ActorDist.Core.Tests.Membership;
 
 /// <summary>
-/// Every order of up to four events at one of five members, judged by a second reading of the rules: it downs a member when, and only
-/// when, the votes that count say so and it is its turn.
+/// Gives one of five members every sequence of up to four events, and compares it with an independent model. It must down a peer exactly if
+/// the valid votes require that and it is the member that decides.
 /// </summary>
 public sealed class EvidenceOrdersTests
 {
     private const int Depth = 4;
 
-    /// <summary>The one under test is the second: the first may be the victim, and then it decides.</summary>
+    /// <summary>The second member is under test, because it becomes the decider if the first one is the victim.</summary>
     private static readonly MemberKey[] Members = [.. Enumerable.Range(1, 5).Select(i => new MemberKey($"127.0.0.1:{i}", i))];
 
     private static readonly EvidenceOptions Options = new();
@@ -72,7 +72,7 @@ public sealed class EvidenceOrdersTests
         }
 
         Assert.Equal((int)Math.Pow(Alphabet.Length, Depth), orders);
-        // A search that never gets there proves nothing.
+        // The search proves nothing unless some sequences end in a downing.
         Assert.True(downings > leastDownings, $"{downings} downings");
         Assert.True(vetoes > leastVetoes, $"{vetoes} vetoes");
     }
@@ -139,7 +139,7 @@ public sealed class EvidenceOrdersTests
             }
         }
 
-        /// <summary>A round of this member's own probes, each answered alike.</summary>
+        /// <summary>Runs one round of this member's probes, all with the same result.</summary>
         private void Own(int about, ProbeResult result, int times, TimeSpan pause)
         {
             Step(new ConnectionLost(Members[about], "closed"));
@@ -175,7 +175,7 @@ public sealed class EvidenceOrdersTests
                 Compare(victim, outputs.OfType<TerminateAndDown>().Any(down => down.Member == Members[victim]));
         }
 
-        /// <summary>The rules once more, from the list of all votes.</summary>
+        /// <summary>The model: it derives the expected decision from the list of all votes.</summary>
         private void Compare(int victim, bool downed)
         {
             if (_votes[victim].Count < 3 && !downed)

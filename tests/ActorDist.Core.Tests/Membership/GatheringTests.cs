@@ -8,7 +8,7 @@ public sealed class GatheringTests
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(3);
 
     [Fact]
-    public void Should_found_a_cluster_when_all_that_are_listed_answer_and_have_been_there_for_a_while()
+    public void The_first_node_bootstraps_once_all_discovered_nodes_answer_and_the_list_is_stable()
     {
         var first = new Gathering("a", 3, Settled);
         Assert.Equal(("2 of 3 nodes are present", "b"), Look(first, ["a", "b"], 0, 0));
@@ -22,9 +22,11 @@ public sealed class GatheringTests
         Assert.Equal(("this node is not among the discovered nodes", "c d e"), Look(second, ["c", "d", "e"], 0, 9));
     }
 
-    /// <summary>Nodes that start in any order, and learn of each other early or late, before a machine that is gone is no longer listed.</summary>
+    /// <summary>
+    /// Nodes start in random order and discover each other after random delays. At first, the list also has a dead machine.
+    /// </summary>
     [Fact]
-    public void Should_come_together_in_one_cluster_whatever_the_order_of_starts()
+    public void Nodes_form_one_cluster_in_any_order_of_starts()
     {
         for (var seed = 0; seed < 2000; seed++)
         {

@@ -13,7 +13,7 @@ public sealed class ContextTokenTests
     private readonly ContextToken _token = ContextToken.Issue("c", Key, BucketMode.Siblings, Seen);
 
     [Fact]
-    public void AToken_GivesBackWhatWasSeen_ThroughItsTextToo()
+    public void A_token_keeps_its_context_when_it_is_printed_and_parsed()
     {
         var read = ContextToken.Parse(_token.ToString()).Read("c", Key, BucketMode.Siblings);
         Assert.Equal(Seen.Clock, read.Clock);
@@ -48,13 +48,13 @@ public sealed class ContextTokenTests
     });
 
     [Fact]
-    public void AnyBytes_AreReadOrRefused() => Gen.Byte.Array[0, 60].Sample(bytes =>
+    public void Random_bytes_are_rejected() => Gen.Byte.Array[0, 60].Sample(bytes =>
     {
         Assert.Throws<FormatException>(() => new ContextToken(bytes).Read("c", Key, BucketMode.Siblings));
     });
 
     [Fact]
-    public void AnyText_IsParsedOrRefused()
+    public void Malformed_text_is_rejected()
     {
         Assert.Throws<FormatException>(() => ContextToken.Parse("not base64url!"));
         Assert.Throws<FormatException>(() => ContextToken.Parse("AAAA").Read("c", Key, BucketMode.Siblings));

@@ -8,8 +8,8 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Tests.Quorum;
 
 /// <summary>
-/// Riak's get_fsm and put_fsm properties: a coordinator that is no replica itself, replicas that answer what the property says in any
-/// order, and a model of what must come of it.
+/// Property tests after those of Riak's get_fsm and put_fsm. The coordinator is not a replica. It gets generated replies in random order,
+/// and a model predicts the outcome.
 /// </summary>
 public sealed class CoordinatorTests
 {
@@ -181,7 +181,7 @@ public sealed class CoordinatorTests
     private sealed record Scene(
         int N, int Least, int FromPrimaries, int Down, bool Flag, bool OtherFlag, Reply[] Replies, int[] Order);
 
-    /// <summary>Riak's rules, told as they are in its documentation.</summary>
+    /// <summary>The model, which follows the rules in Riak's documentation.</summary>
     private sealed class GetModel(Scene scene, int primaries)
     {
         private readonly List<int> _found = [];
@@ -247,7 +247,9 @@ public sealed class CoordinatorTests
         private void Fail() => (Kind, Reason) = (OutcomeKind.Failed, Counted.Count() >= scene.Least ? "pr is" : "r is");
     }
 
-    /// <summary>The coordinator among replicas that are not there: n primaries of which the last are down, and a fallback for each of those.</summary>
+    /// <summary>
+    /// A coordinator with simulated replicas: n primaries, of which the last ones are down, and a fallback for each of those.
+    /// </summary>
     private sealed class Stage
     {
         private readonly QuorumReplica _coordinator;
@@ -268,7 +270,7 @@ public sealed class CoordinatorTests
             Expected = [.. order[..(scene.N - scene.Down)], .. order[scene.N..]];
         }
 
-        /// <summary>Who must be asked: the primaries that are up, then the fallbacks.</summary>
+        /// <summary>The replicas that the coordinator must ask: the running primaries, then the fallbacks.</summary>
         public ReplicaId[] Expected { get; }
 
         public List<QuorumEnvelope> Sent { get; } = [];

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Quorum;
 
-/// <summary>What goes through all objects reads each a few times, and few at once, though a batch has room for two only.</summary>
+/// <summary>A batch fits only two of these objects. A scan must still read each object only a few times, and hold few at once.</summary>
 public sealed class LargeObjectTests
 {
     private const int Objects = 100;

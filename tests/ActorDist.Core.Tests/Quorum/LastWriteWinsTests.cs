@@ -40,7 +40,7 @@ public sealed class LastWriteWinsTests
     }
 
     [Fact]
-    public void ATimeTooFarAhead_IsRefusedByTheOthers()
+    public void Other_replicas_reject_a_timestamp_that_is_too_far_ahead()
     {
         var cluster = new QuorumCluster(bucket: Latest);
         cluster[1].Skew = 60_000;
@@ -67,7 +67,7 @@ public sealed class LastWriteWinsTests
         Assert.Equal(["after"], QuorumCluster.Texts(cluster.Get(2)));
     }
 
-    // A count is on the disk only with its object; a time is below a ceiling that was saved before.
+    // A dot is durable only once its object is synced. A timestamp is safe earlier, because it is below a ceiling that is on disk.
     [Theory]
     [InlineData(BucketMode.LastWriteWins, "second")]
     [InlineData(BucketMode.Siblings, "first")]

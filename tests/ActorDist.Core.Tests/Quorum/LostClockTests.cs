@@ -9,8 +9,8 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Tests.Quorum;
 
 /// <summary>
-/// Riak's kv679 scenarios: a replica that lost what it held for a key counts its writes from the start again, and what it then
-/// acknowledges passes for old. Nothing acknowledged may be lost.
+/// The scenarios of Riak's bug kv679. If a replica loses a key and restarts its counter, the other replicas take its new writes for old
+/// ones and drop them. No acknowledged write may be lost that way.
 /// </summary>
 public sealed class LostClockTests
 {
@@ -27,7 +27,7 @@ public sealed class LostClockTests
     private int C => _order[2];
 
     [Fact]
-    public void Dataloss_AWriteAfterTheCoordinatorLostItsCopy_IsKept()
+    public void A_write_survives_although_its_coordinator_had_lost_the_key()
     {
         for (var i = 1; i <= 3; i++)
             Assert.Equal(OutcomeKind.Done, _cluster.Put(A, $"old{i}", _cluster.Get(A).Context).Kind);
@@ -41,7 +41,7 @@ public sealed class LostClockTests
     }
 
     [Fact]
-    public void DatalossFallback_AnOlderCopyReadBackFromFallbacks_DoesNotResetTheCount()
+    public void A_repair_from_an_outdated_fallback_does_not_make_the_coordinator_reuse_a_dot()
     {
         _cluster.Drop = envelope => envelope.Message is HandOff || Unreachable(envelope);
         SetDown(B, C);
@@ -68,7 +68,7 @@ public sealed class LostClockTests
     }
 
     [Fact]
-    public void Tombstone_HandedOffAfterTheOthersForgotIt_DoesNotTakeTheNewValue()
+    public void An_old_tombstone_from_a_fallback_does_not_delete_a_newer_value()
     {
         _cluster.Drop = envelope => envelope.Message is HandOff || Unreachable(envelope);
         _cluster.Put(A, "old");
@@ -89,7 +89,7 @@ public sealed class LostClockTests
     }
 
     [Fact]
-    public void Tombstone2_OfAPrimaryThatComesBack_DoesNotTakeTheNewValue()
+    public void An_old_tombstone_from_a_returning_primary_does_not_delete_a_newer_value()
     {
         _cluster.Put(A, "old");
         _cluster.Delete(A, _cluster.Get(A).Context);
@@ -107,7 +107,7 @@ public sealed class LostClockTests
     }
 
     [Fact]
-    public void Uid_TwoReplicasOfOneDisk_AreRefused() => Assert.Throws<FormatException>(() =>
+    public void Two_replicas_cannot_have_the_same_disk_id() => Assert.Throws<FormatException>(() =>
         new ReplicaRing([new Member(QuorumCluster.Id(1), "n1"), new Member(QuorumCluster.Id(1), "n2")]));
 
     [Fact]

@@ -3,7 +3,7 @@ using ActorDist.Core.Quorum;
 
 namespace ActorDist.Core.Tests.Quorum;
 
-/// <summary>A quorum store in memory whose owner decides when commits become durable and what a crash takes.</summary>
+/// <summary>An in-memory quorum store. The test decides when commits become durable, and so which changes a crash loses.</summary>
 internal sealed class MemoryQuorumStore : IQuorumStore
 {
     private readonly SortedDictionary<Place, (QuorumRecord? Record, long Commit)> _live = new(
@@ -17,7 +17,7 @@ internal sealed class MemoryQuorumStore : IQuorumStore
 
     public QuorumMeta Meta { get; private set; } = QuorumMeta.New;
 
-    /// <summary>Removed records that scans have come by, each of which takes a disk's time.</summary>
+    /// <summary>The number of deleted records that scans have skipped. On a real disk, each costs time.</summary>
     public long PassedOver { get; private set; }
 
     /// <summary>How many records each page took.</summary>
@@ -85,7 +85,7 @@ internal sealed class MemoryQuorumStore : IQuorumStore
         return commit;
     }
 
-    /// <summary>Closes the commit that takes changes; the next changes are in the next one.</summary>
+    /// <summary>Closes the current commit. Later changes go into the next one.</summary>
     public long Seal() => _open++;
 
     /// <summary>A sealed commit and all before it are on disk.</summary>
@@ -120,7 +120,7 @@ internal sealed class MemoryQuorumStore : IQuorumStore
         return store;
     }
 
-    /// <summary>The disk loses a key without anybody's doing.</summary>
+    /// <summary>Simulates a disk that silently loses a key.</summary>
     public void Lose(QuorumKey key)
     {
         var place = new Place(IsHint: false, default, key);

@@ -10,7 +10,7 @@ public sealed class PlacementTests
     private const int Keys = 3000;
 
     [Fact]
-    public void TheOrderOfAKey_IsTheSameInEveryVersion() =>
+    public void The_preference_list_of_a_key_does_not_change_between_releases() =>
         Assert.Equal(["n4", "n2", "n1", "n3", "n5"], Names(Ring(1, 2, 3, 4, 5), new QuorumKey("test/x")));
 
     [Fact]
@@ -21,7 +21,7 @@ public sealed class PlacementTests
     }
 
     [Fact]
-    public void Primaries_AreTheFirstOfTheOrder()
+    public void The_primaries_are_the_first_n_of_the_preference_list()
     {
         var ring = Ring(1, 2, 3, 4, 5);
         Assert.All(Some(200), key =>
@@ -53,7 +53,7 @@ public sealed class PlacementTests
     }
 
     [Fact]
-    public void ANameTwice_OrTooManyReplicas_AreRefused()
+    public void A_ring_rejects_duplicate_names_and_too_many_replicas()
     {
         Assert.Throws<FormatException>(() =>
             new ReplicaRing([new Member(new ReplicaId(0, 1), "n1"), new Member(new ReplicaId(0, 2), "n1")]));

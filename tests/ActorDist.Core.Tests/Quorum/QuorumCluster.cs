@@ -34,10 +34,10 @@ internal sealed class QuorumCluster
 
     public long Now { get; private set; } = 1000;
 
-    /// <summary>Messages for which it answers true are lost.</summary>
+    /// <summary>Selects the messages to drop.</summary>
     public Func<QuorumEnvelope, bool> Drop { get; set; } = _ => false;
 
-    /// <summary>What becomes of a message on its way.</summary>
+    /// <summary>Lets a test alter a message in transit.</summary>
     public Func<QuorumEnvelope, QuorumEnvelope> Change { get; set; } = envelope => envelope;
 
     /// <summary>Every message that was sent, lost or not.</summary>
@@ -59,7 +59,7 @@ internal sealed class QuorumCluster
     public static Func<QuorumEnvelope, bool> Isolated(params int[] nodes) =>
         envelope => nodes.Contains(Number(envelope.From)) != nodes.Contains(Number(envelope.To));
 
-    /// <summary>Numbers of the nodes in the order of the key: primaries, then fallbacks.</summary>
+    /// <summary>The key's preference list as node numbers: primaries, then fallbacks.</summary>
     public int[] Order(QuorumKey key) => [.. Nodes[0].Replica.Ring.PreferenceList(key).Select(member => Number(member.Id))];
 
     public void Install(params int[] members)
@@ -70,7 +70,7 @@ internal sealed class QuorumCluster
         BuildTrees();
     }
 
-    /// <summary>Has all nodes, or some, go by another placement.</summary>
+    /// <summary>Gives some or all nodes a new placement.</summary>
     public void Place(Placement placement, params int[] nodes)
     {
         foreach (var node in Nodes.Where(node => node.IsUp && (nodes.Length == 0 || nodes.Contains(node.Number))))
@@ -78,7 +78,7 @@ internal sealed class QuorumCluster
         BuildTrees();
     }
 
-    /// <summary>Has all nodes hand over, and waits until nothing is owed.</summary>
+    /// <summary>Starts a handover on every node, and waits until all have finished.</summary>
     public void HandOver()
     {
         var up = Nodes.Where(node => node.IsUp).ToArray();
@@ -89,7 +89,7 @@ internal sealed class QuorumCluster
 
     public void BuildTrees() => RunUntil(() => Nodes.All(node => !node.IsUp || node.Replica.Statistics.IsTreeBuilt));
 
-    /// <summary>Submits; the result tells the answer once there is one.</summary>
+    /// <summary>Submits a request without waiting. The result provides the outcome once it has arrived.</summary>
     public Func<QuorumOutcome?> Begin(int node, QuorumRequest request)
     {
         var target = this[node];
@@ -97,7 +97,7 @@ internal sealed class QuorumCluster
         return () => target.Answers.GetValueOrDefault(request);
     }
 
-    /// <summary>Submits, runs until the answer is there, and delivers what is still under way.</summary>
+    /// <summary>Runs a request to completion, and then delivers the remaining messages.</summary>
     public QuorumOutcome Run(int node, QuorumRequest request)
     {
         var answer = Begin(node, request);
@@ -116,7 +116,7 @@ internal sealed class QuorumCluster
     public QuorumOutcome Delete(int node, ContextToken? context, QuorumKey? key = null, Func<QuorumRequest, QuorumRequest>? with = null) =>
         Run(node, Customized(new QuorumRequest(key ?? Key, QuorumOperation.Delete, Tag: null) { Context = context }, with));
 
-    /// <summary>What a replica holds itself.</summary>
+    /// <summary>The values in one replica's own copy.</summary>
     public string[] Held(int node, QuorumKey? key = null) => this[node].Store.Load(hintFor: null, key ?? Key, out _) is { } record
         ? [.. record.Object.Siblings.Select(each => each.Content.IsDeleted ? "(deleted)" : Encoding.UTF8.GetString(each.Content.Value.Span))]
         : [];
@@ -155,7 +155,7 @@ internal sealed class QuorumCluster
         }
     }
 
-    /// <summary>Lets time pass and delivers what comes of it.</summary>
+    /// <summary>Advances time, and delivers the resulting messages.</summary>
     public void Pass(long milliseconds)
     {
         var end = Now + milliseconds;

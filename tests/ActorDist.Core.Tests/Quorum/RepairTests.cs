@@ -6,7 +6,7 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 
 namespace ActorDist.Core.Tests.Quorum;
 
-/// <summary>Read repair, hinted hand-off and anti-entropy: how replicas that missed something get it.</summary>
+/// <summary>Read repair, hinted hand-off and anti-entropy bring missed writes to a replica.</summary>
 public sealed class RepairTests
 {
     private readonly QuorumCluster _cluster = new();
@@ -264,7 +264,7 @@ public sealed class RepairTests
         cluster.Sent.Clear();
         if (isOlder)
         {
-            // One that knows of one leaf at a time reads no more of the question, and says no more.
+            // Simulates a peer that handles one leaf per message: it ignores the other leaves of a request.
             cluster.Change = envelope => envelope.Message switch
             {
                 CompareKeys compare => envelope with { Message = compare with { LastLeaf = 0 } },
@@ -283,7 +283,7 @@ public sealed class RepairTests
     [Fact]
     public void A_lost_anti_entropy_message_is_resent()
     {
-        // As after a restart: what is sent while the connection is made is lost.
+        // After a restart, messages are lost until the connection is established.
         var cluster = new QuorumCluster();
         var keys = Enumerable.Range(0, 40).Select(i => new QuorumKey("test", i.ToString(CultureInfo.InvariantCulture))).ToArray();
         cluster.Drop = QuorumCluster.Isolated(3);
@@ -375,7 +375,7 @@ public sealed class RepairTests
     [Fact]
     public void A_coordinator_that_missed_a_replica_change_is_rejected()
     {
-        // It would write to, and read from, replicas that others no longer look at.
+        // Otherwise it would read and write on replicas that the other coordinators no longer use.
         var rings = Enumerable.Range(0, 3).Select(first => new ReplicaRing(Enumerable.Range(1 + first, 3).Select(QuorumCluster.Member))).ToArray();
         var cluster = new QuorumCluster(members: 5);
         cluster.Place(new Placement(1, rings[0]));

@@ -10,7 +10,7 @@ public sealed class RequestTests
 {
     private readonly QuorumCluster _cluster = new(members: 5);
 
-    /// <summary>A whole value that is sent again to a replica that is only slow makes its link slower still.</summary>
+    /// <summary>Resending a whole value to a slow replica would slow its link down even more.</summary>
     [Fact]
     public void OverASlowLink_NothingIsSentTwice_OnceAnswersAreKnownToTakeLong()
     {
@@ -169,7 +169,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void ALostMessage_IsSentAgain_AndTheSameOneTwice_IsOneWrite()
+    public void A_put_that_is_resent_after_a_lost_reply_is_stored_once()
     {
         var order = _cluster.Order(QuorumCluster.Key);
         var seen = 0;
@@ -193,7 +193,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void ABucketThatCannotWork_IsRefusedByName()
+    public void Invalid_bucket_options_name_the_bucket_and_the_problem()
     {
         var good = new BucketOptions();
         AssertUnfit("n is 0", good with { N = 0 });

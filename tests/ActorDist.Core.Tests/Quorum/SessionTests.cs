@@ -13,7 +13,7 @@ public sealed class SessionTests
     private readonly QuorumCluster _cluster = new();
 
     [Fact]
-    public void AGetOfASession_ShowsItsWrite_WhereAReplicaMissedIt()
+    public void A_session_reads_its_own_write_at_a_replica_that_missed_it()
     {
         var session = Miss(3, () => Put(1, "a", New));
         _cluster.Drop = IsRepair;
@@ -22,7 +22,7 @@ public sealed class SessionTests
     }
 
     [Fact]
-    public void AGetOfASession_ShowsWhatTheLastOneShowed_OrWhatReplacedIt()
+    public void A_session_never_reads_an_older_value_than_before()
     {
         Miss(3, () => Put(1, "a", New));
         QuorumOutcome seen = null!;
@@ -70,7 +70,7 @@ public sealed class SessionTests
     {
         var cluster = new QuorumCluster(members: 5, customize: options => options with { HandOffEvery = long.MaxValue / 4 });
         var order = cluster.Order(QuorumCluster.Key);
-        // Only the first primary's fallback has it: the primaries are away.
+        // The primaries are unreachable, so only the first primary's fallback has the write.
         cluster.Believe(isReachable: false, order[..3]);
         cluster.Drop = QuorumCluster.Isolated(order[..3]);
         var put = cluster.Put(order[3], "a", with: request => One(request) with { Session = New, Sloppy = true });
@@ -79,7 +79,7 @@ public sealed class SessionTests
         cluster.Believe(isReachable: true, order[..3]);
         var sloppy = (QuorumRequest request) => One(request) with { Sloppy = true, Timeout = 5000 };
         Assert.Empty(QuorumCluster.Texts(cluster.Get(order[0], with: sloppy)));
-        // The first primary is silent and gives way to the fallback, which tells what it keeps for it.
+        // The first primary is silent, so the get asks its fallback, which answers from the hint.
         cluster.Drop = envelope => envelope.Message is HandOff || QuorumCluster.Isolated(order[0])(envelope);
         Assert.Empty(QuorumCluster.Texts(cluster.Get(order[1], with: sloppy)));
         Assert.Equal(["a"], QuorumCluster.Texts(cluster.Get(order[1], with: request => sloppy(request) with { Session = put.Session })));
@@ -101,7 +101,7 @@ public sealed class SessionTests
         AssertRefused("session: damaged", new SessionToken(damaged));
         Assert.All(_cluster.Nodes, node => Assert.Empty(node.Store.Own));
 
-        // Nor does a session pass for a context: a put would replace what nobody was shown.
+        // A session token is not valid as a context. A put with it could replace values that the client never read.
         var put = _cluster.Put(1, "a", new ContextToken(New.Bytes));
         Assert.Equal((OutcomeKind.Failed, true), (put.Kind, put.IsInvalid));
 
@@ -110,7 +110,7 @@ public sealed class SessionTests
     }
 
     [Fact]
-    public void AnyBytes_AreReadOrRefused_AndTextGivesThemBack() => Gen.Byte.Array[1, 60].Sample(bytes =>
+    public void A_random_token_survives_printing_and_is_read_or_rejected_as_malformed() => Gen.Byte.Array[1, 60].Sample(bytes =>
     {
         var token = new SessionToken(bytes);
         Assert.Equal(token, SessionToken.Parse(token.ToString()));
@@ -120,7 +120,7 @@ public sealed class SessionTests
         }
         catch (FormatException)
         {
-            // What is no session is refused as such, and in no other way.
+            // This is the only exception that a malformed token may cause.
         }
     });
 
@@ -141,7 +141,7 @@ public sealed class SessionTests
     private QuorumOutcome Put(int node, string value, SessionToken session) =>
         _cluster.Put(node, value, with: request => One(request) with { Session = session });
 
-    /// <summary>Does it while a node hears nothing of it.</summary>
+    /// <summary>Runs an operation that one node misses.</summary>
     private SessionToken? Miss(int node, Func<QuorumOutcome> what)
     {
         _cluster.Drop = QuorumCluster.Isolated(node);

@@ -7,8 +7,8 @@ using Xunit;
 namespace ActorDist.Core.Tests.Quorum;
 
 /// <summary>
-/// Riak's riak_object_dvv_statem: gets, puts and deletes with any n, r and w, at any node, on any side of any cut. Every get shows, and
-/// every replica holds, exactly the siblings of a model that knows whole histories, sets of events, and no clocks.
+/// After Riak's riak_object_dvv_statem. Runs gets, puts and deletes with random n, r and w, on random nodes and across random partitions.
+/// Every get and every replica must have exactly the siblings of a model, which keeps sets of events instead of clocks.
 /// </summary>
 public sealed class SiblingModelTests
 {
@@ -76,10 +76,12 @@ public sealed class SiblingModelTests
 
     private static string Sorted(IEnumerable<string> texts) => string.Join(' ', texts.Order(StringComparer.Ordinal));
 
-    /// <summary>One request: what, where, how many replies, who is on the node's side of the cut, and how old its context is.</summary>
+    /// <summary>
+    /// One request: its operation, its node, its quorum, the nodes on its side of the partition, and the age of its context.
+    /// </summary>
     private sealed record Step(int Kind, int Node, int Size, int Side, int Context);
 
-    /// <summary>What a replica has heard of, and which of it nobody replaced.</summary>
+    /// <summary>The writes that a replica has seen, and those among them that no later write has replaced.</summary>
     private sealed record State(HashSet<int> History, HashSet<int> Values)
     {
         public State Merge(State other) => new(
@@ -106,7 +108,9 @@ public sealed class SiblingModelTests
                 _states[node] = merged;
         }
 
-        /// <summary>One replica takes the write in, in place of what its writer saw, and the others on its side add what that one holds.</summary>
+        /// <summary>
+        /// One replica replaces the values that the writer had read. The other replicas on its side then merge its state.
+        /// </summary>
         public void Write(int node, HashSet<int> seen, string text, int[] side)
         {
             var held = _states[node];

@@ -119,7 +119,7 @@ public sealed class SiblingTests
     }
 
     [Fact]
-    public void APutWithItsBody_ShowsWhatItsReplicaHolds()
+    public void A_put_with_return_body_returns_all_siblings_and_their_context()
     {
         _cluster.Put(1, "a");
         var outcome = _cluster.Put(1, "b", with: request => request with { ReturnBody = true });
@@ -129,9 +129,9 @@ public sealed class SiblingTests
         Assert.Null(_cluster.Put(1, "d").Context);
     }
 
-    // Voldemort's resolver table: six mutually concurrent puts are all kept; a get, put back, leaves one.
+    // After Voldemort's resolver tests.
     [Fact]
-    public void SixConcurrentPuts_AreKept_AndOneReadBackIsOne()
+    public void Six_concurrent_puts_are_siblings_until_a_put_with_their_context_replaces_them()
     {
         for (var i = 0; i < 6; i++)
             _cluster.Put(i % 3 + 1, i.ToString(CultureInfo.InvariantCulture));

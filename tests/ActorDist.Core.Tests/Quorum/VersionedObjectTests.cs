@@ -39,7 +39,7 @@ public sealed class VersionedObjectTests
     [InlineData(BucketMode.Siblings)]
     [InlineData(BucketMode.LastWriteWins)]
     [InlineData(BucketMode.PlainVectorClock)]
-    public void Bytes_GiveTheObjectBack_AndShortenedOnesAreRefused(BucketMode mode) => Script.Sample(script =>
+    public void A_record_survives_encoding_and_a_truncated_one_is_rejected(BucketMode mode) => Script.Sample(script =>
     {
         foreach (var state in Run(mode, script).OfType<VersionedObject>())
         {
@@ -53,7 +53,7 @@ public sealed class VersionedObjectTests
     });
 
     [Fact]
-    public void AnyBytes_AreReadOrRefused() => Gen.Select(Gen.Byte.Array[0, 60], Gen.Int[1, 3]).Sample((bytes, mode) =>
+    public void Random_bytes_are_decoded_or_rejected() => Gen.Select(Gen.Byte.Array[0, 60], Gen.Int[1, 3]).Sample((bytes, mode) =>
     {
         byte[] all = [1, (byte)mode, .. bytes];
         try

@@ -6,7 +6,10 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Clients;
 
-/// <summary>A node that takes a request in for each of its answers, such as <c>503 {"outcome":"failed"}</c>; instead of an empty one, and after the last, it dies.</summary>
+/// <summary>
+/// A fake node with one scripted answer per request, such as <c>503 {"outcome":"failed"}</c>. An empty answer simulates a crash before the
+/// reply. The node also dies after its last answer.
+/// </summary>
 internal sealed class DyingNode : IDisposable
 {
     private readonly TcpListener _door = new(IPAddress.Loopback, 0);
@@ -21,7 +24,7 @@ internal sealed class DyingNode : IDisposable
 
     public Uri Address { get; }
 
-    /// <summary>The heads of the requests.</summary>
+    /// <summary>The request line and headers of each request.</summary>
     public IEnumerable<string> Asked => _asked;
 
     public void Dispose() => _door.Dispose();

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Clients;
 
-/// <summary>All clients say the same of what becomes of a change: what they call failed must not have been done.</summary>
+/// <summary>All clients classify outcomes in the same way. They report a write as failed only if it certainly was not applied.</summary>
 public sealed class OutcomeSpec
 {
     private const string NodesWord = """503 {"outcome":"failed","error":"no majority"}""";
@@ -40,7 +40,7 @@ public sealed class OutcomeSpec
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Should_be_failed_where_nobody_listens(string change)
+    public async Task A_write_fails_if_the_connection_is_refused(string change)
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();
@@ -51,11 +51,12 @@ public sealed class OutcomeSpec
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Should_be_unknown_where_the_node_dies_before_it_answers(string change) => Assert.Equal(OperationOutcome.Unknown, await AskAsync(change, ""));
+    public async Task A_write_is_unknown_if_the_node_dies_before_it_answers(string change) =>
+        Assert.Equal(OperationOutcome.Unknown, await AskAsync(change, ""));
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Should_be_failed_by_the_node_s_own_word_only(string change)
+    public async Task A_server_error_is_unknown_unless_the_node_reports_a_failure(string change)
     {
         Assert.Equal(OperationOutcome.Failed, await AskAsync(change, NodesWord));
         Assert.Equal(OperationOutcome.Unknown, await AskAsync(change, NodesWord.Replace("failed", "unknown", StringComparison.Ordinal)));
@@ -69,14 +70,14 @@ public sealed class OutcomeSpec
     [InlineData("""507 {"outcome":"full"}""", OperationOutcome.Failed)]
     [InlineData("""409 {"error":{"type":"AmbiguousName"}}""", OperationOutcome.Failed)]
     [InlineData("""409 {"error":{"type":"IdempotencyKeyInProgress"}}""", OperationOutcome.Unknown)]
-    public async Task Should_be_what_the_node_decided(string answer, OperationOutcome expected)
+    public async Task The_reply_of_the_node_determines_the_outcome(string answer, OperationOutcome expected)
     {
         using var node = new DyingNode(answer);
         Assert.Equal(expected, (await NodeHttp.SendAsync(HttpMethod.Post, node.Address, body: null, Patience, Cancellation)).Known());
     }
 
     [Fact]
-    public async Task Should_read_all_values_that_stand_side_by_side()
+    public async Task A_quorum_get_returns_all_siblings()
     {
         using var node = new DyingNode("""300 {"key":"a/b","siblings":[{"value":"book"},{"value":"pen"}],"context":"c","replicas":[]}""");
         var read = await new QuorumHttpClient(node.Address).GetAsync("a/b", "", Cancellation);
@@ -85,7 +86,7 @@ public sealed class OutcomeSpec
     }
 
     [Fact]
-    public async Task Should_be_failed_for_a_read_whatever_became_of_it()
+    public async Task An_unanswered_read_counts_as_failed()
     {
         using var node = new DyingNode("");
         var (outcome, _) = await new RegisterHttpClient(node.Address, Patience).DoAsync("a", RegisterCommand.Get(), Cancellation);
@@ -93,13 +94,13 @@ public sealed class OutcomeSpec
     }
 
     [Fact]
-    public async Task Should_be_failed_where_no_connection_was_made_in_time_and_unknown_where_one_was()
+    public async Task A_timeout_is_a_failure_before_connecting_and_unknown_afterwards()
     {
         using var door = new TcpListener(IPAddress.Loopback, 0);
         door.Start(backlog: 1);
         var address = new Uri($"http://{door.LocalEndpoint}");
         using var requests = new SingleRequests(new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromMilliseconds(400) });
-        // Nobody takes connections in: some still wait at the door, and then there is no room for more.
+        // The listener never accepts. The first connections wait in its backlog, and later ones cannot connect.
         List<Outcome> outcomes = [];
         while (outcomes.Count < 10 && !outcomes.Contains(Outcome.NotDone))
         {
@@ -111,7 +112,7 @@ public sealed class OutcomeSpec
     }
 
     [Fact]
-    public async Task Should_ask_again_under_the_same_key_until_it_is_known()
+    public async Task Every_retry_has_the_same_idempotency_key()
     {
         using var node = new DyingNode("500 ", """409 {"error":{"type":"IdempotencyKeyInProgress"}}""", "", "202 {}", "404 ");
         using var client = new ClusterClient(new ClientOptions(node.Address));

@@ -16,7 +16,7 @@ public sealed class DemoPartsSpec
     }
 
     [Fact]
-    public void Should_send_each_id_once_and_changes_that_a_node_takes()
+    public void The_workload_has_unique_ids_and_valid_changes()
     {
         var requests = Workload.Of(1, 500);
 
@@ -40,7 +40,7 @@ public sealed class DemoPartsSpec
         Assert.Empty(ShardHomes.Moves(ShardHomes.Of(View(("n1", ["1"])))!, ShardHomes.Of(View(("n2", [])))!));
 
     [Fact]
-    public void Should_know_no_homes_while_a_shard_is_named_by_two_nodes() =>
+    public void Shard_owners_are_unknown_while_two_nodes_report_the_same_shard() =>
         Assert.Null(ShardHomes.Of(View(("n1", ["1", "2"]), ("n2", ["2"]))));
 
     [Fact]

@@ -47,7 +47,7 @@ public sealed class DemoVerdictSpec
     public static TheoryData<string> RunsThatShowNothing => [.. ShowNothing.Keys];
 
     [Fact]
-    public void Should_hold_where_every_acknowledged_request_is_on_every_survivor_once()
+    public void A_run_holds_if_every_acknowledged_request_is_recorded_once()
     {
         var verdict = DemoVerdict.Judge(Clean);
 
@@ -58,7 +58,7 @@ public sealed class DemoVerdictSpec
 
     [Theory]
     [MemberData(nameof(RunsThatShowNothing))]
-    public void Should_be_unknown_where_the_run_shows_nothing(string reason)
+    public void A_run_with_missing_evidence_is_unknown(string reason)
     {
         var verdict = DemoVerdict.Judge(ShowNothing[reason]);
 
@@ -67,7 +67,7 @@ public sealed class DemoVerdictSpec
     }
 
     [Fact]
-    public void Should_be_violated_where_the_cloud_did_what_nobody_asked_for()
+    public void An_unrequested_change_in_the_cloud_is_a_violation()
     {
         var verdict = DemoVerdict.Judge(Clean with { Groups = [Clean.Groups[0], new GroupLedger("group-2: two too many", null, 7, 0)] });
 
@@ -86,7 +86,7 @@ public sealed class DemoVerdictSpec
     }
 
     [Fact]
-    public void Should_not_call_lost_what_nobody_acknowledged()
+    public void An_unacknowledged_request_does_not_count_as_lost()
     {
         var verdict = DemoVerdict.Judge(Clean with
         {
@@ -107,7 +107,7 @@ public sealed class DemoVerdictSpec
     }
 
     [Fact]
-    public void Should_count_an_answer_that_contradicts_an_earlier_one()
+    public void Contradictory_answers_are_a_violation()
     {
         var verdict = DemoVerdict.Judge(Clean with { WrongAnswers = ["r1 with another body was not refused but answered Executed"] });
 
@@ -116,7 +116,7 @@ public sealed class DemoVerdictSpec
     }
 
     [Fact]
-    public void Should_say_violated_even_where_the_run_showed_little_else()
+    public void A_violation_takes_precedence_over_missing_evidence()
     {
         var verdict = DemoVerdict.Judge(Clean with { KillObserved = false, Takeover = null, Recorded = [First] });
 

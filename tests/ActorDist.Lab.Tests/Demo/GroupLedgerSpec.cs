@@ -25,7 +25,7 @@ public sealed class GroupLedgerSpec
     public static TheoryData<string> Wrongs => [.. Differences.Keys];
 
     [Fact]
-    public void Should_find_the_ledger_as_asked()
+    public void A_ledger_that_matches_the_requests_passes()
     {
         var judged = GroupLedger.Judge("web", [Up, UpAgain, Down], Ledger("+++.++++.--"));
 
@@ -34,7 +34,7 @@ public sealed class GroupLedgerSpec
 
     [Theory]
     [MemberData(nameof(Wrongs))]
-    public void Should_name_what_differs(string wrong)
+    public void A_violation_says_how_the_ledger_differs_from_the_requests(string wrong)
     {
         var (steps, ledger) = Differences[wrong];
         var judged = GroupLedger.Judge("web", steps, Ledger(ledger));
@@ -44,7 +44,7 @@ public sealed class GroupLedgerSpec
     }
 
     [Fact]
-    public void Should_not_know_where_the_last_was_not_seen_to_end()
+    public void The_verdict_is_unknown_if_the_last_request_did_not_finish()
     {
         Assert.Contains("k2 was acknowledged, but", GroupLedger.Judge("web", [Up, Down with { IsConverged = false }], Ledger("+++-")).Gap);
         Assert.Contains(

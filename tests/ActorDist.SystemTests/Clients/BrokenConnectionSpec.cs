@@ -12,7 +12,7 @@ public sealed class BrokenConnectionSpec
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Should_ask_again_for_an_event_of_which_it_heard_only_half()
+    public async Task A_watch_resumes_after_the_last_complete_event()
     {
         using var door = new TcpListener(System.Net.IPAddress.Loopback, 0);
         door.Start();
@@ -29,7 +29,7 @@ public sealed class BrokenConnectionSpec
     }
 
     [Fact]
-    public async Task Should_say_that_nothing_was_done_where_nobody_listens()
+    public async Task A_write_is_certainly_not_done_if_the_connection_is_refused()
     {
         using var taken = new TcpListener(System.Net.IPAddress.Loopback, 0);
         taken.Start();
@@ -40,7 +40,7 @@ public sealed class BrokenConnectionSpec
     }
 
     [Fact]
-    public async Task Should_not_say_that_nothing_was_done_where_the_node_died_on_a_connection_that_it_had()
+    public async Task A_write_may_be_done_if_the_node_dies_on_a_reused_connection()
     {
         using var door = new TcpListener(System.Net.IPAddress.Loopback, 0);
         door.Start();
@@ -73,7 +73,9 @@ public sealed class BrokenConnectionSpec
         Assert.Equal(1, attempts);
     }
 
-    /// <summary>A node that dies in the middle of its second event, and one that tells that event to whoever comes; says what that one was asked.</summary>
+    /// <summary>
+    /// Disconnects in the middle of the second event, and sends it whole on the next connection. Returns that second request.
+    /// </summary>
     private static async Task<string> TellHalfAsync(TcpListener door)
     {
         const string First = "id: n1.1.1\ndata: {\"kind\": \"member-up\"}\n\nid: n1.1.2\ndata: {\"kind\"";

@@ -4,12 +4,12 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Clients;
 
-/// <summary>The library for programs that are no part of the cluster, against nodes of which one is killed under it.</summary>
+/// <summary>The .NET client against a real cluster. Some tests kill the node that it is connected to.</summary>
 [FullTier]
 public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]
-    public async Task Should_do_each_change_once_whatever_becomes_of_the_node_that_it_speaks_to()
+    public async Task Each_write_applies_once_although_the_connected_node_is_killed()
     {
         var first = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
         using var client = Connect([first, .. Cluster.Others(first)]);
@@ -46,20 +46,20 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
 
         Task<QuorumObject> GetAsync() => client.Quorum.GetAsync("client", name, Cancellation);
 
-        // Where a replica is silent for long, the next takes the same write in as well.
+        // If a primary is slow, the next one also stores the put, so a value can appear twice.
         static IEnumerable<string> Texts(QuorumObject found) =>
             found.Values.Select(value => Encoding.UTF8.GetString(value.Span)).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
     }
 
     [Fact]
-    public async Task Should_hold_a_lock_alone_and_hand_it_on()
+    public async Task A_lock_is_exclusive_and_passes_to_the_waiter_with_a_higher_token()
     {
         using var one = Connect(Cluster.Nodes);
         using var other = Connect(Cluster.Nodes);
         var name = $"lock-{Guid.NewGuid():N}";
         var held = await one.Locks.AcquireAsync(name, TimeSpan.FromSeconds(2), Cancellation);
         var waiting = other.Locks.AcquireAsync(name, cancellation: Cancellation);
-        // Longer than its lease: it is renewed.
+        // This waits longer than the lease, so the client must renew it.
         Assert.NotSame(waiting, await Task.WhenAny(waiting, Task.Delay(TimeSpan.FromSeconds(3), Cancellation)));
         Assert.False(held.Lost.IsCancellationRequested);
         await held.DisposeAsync();
@@ -68,7 +68,7 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_find_the_other_nodes_when_the_only_one_that_it_was_told_of_dies()
+    public async Task The_client_fails_over_to_discovered_nodes_if_its_only_configured_node_dies()
     {
         var first = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
         using var client = Connect([first]);
@@ -84,7 +84,7 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_be_told_each_event_once_though_the_node_that_tells_it_dies()
+    public async Task An_event_watch_survives_the_death_of_its_node_without_duplicates()
     {
         var first = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
         using var client = Connect([first]);
@@ -101,7 +101,7 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
                 await first.KillAsync(Cancellation);
             }
 
-            // The nodes tell of what was before, too.
+            // The stream also has earlier events, so check the time.
             if (string.Equals(one.Kind, "member-removed", StringComparison.Ordinal)
                 && string.Equals((string)one.Row["subject"]!, first.Name, StringComparison.Ordinal)
                 && (DateTimeOffset)one.Row["time"]! > killedAt)
@@ -117,7 +117,7 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_move_money_once_and_tell_what_stood_in_the_way()
+    public async Task A_named_transfer_applies_once_and_a_failed_condition_runs_the_else_steps()
     {
         using var client = Connect(Cluster.Nodes);
         var (from, to) = ($"from-{Guid.NewGuid():N}", $"to-{Guid.NewGuid():N}");
@@ -145,7 +145,7 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_deliver_an_item_again_that_nobody_finished()
+    public async Task An_unfinished_work_item_is_redelivered()
     {
         using var client = Connect(Cluster.Nodes);
         var name = $"work-{Guid.NewGuid():N}";
@@ -160,7 +160,7 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_give_out_as_many_permits_as_there_are_and_one_lead()
+    public async Task A_semaphore_enforces_its_limit_and_leadership_passes_on_with_a_higher_token()
     {
         using var client = Connect(Cluster.Nodes);
         var name = $"seats-{Guid.NewGuid():N}";

@@ -9,7 +9,7 @@ public sealed class NameSwapSpec(ThreeNodes cluster) : ClusterTest(cluster)
     private const string Groups = "v1.0/swap/groups";
 
     [Fact]
-    public async Task Passing_a_name_on_applies_no_id_twice()
+    public async Task A_retry_is_not_applied_again_after_its_group_name_moves_to_another_group()
     {
         Assert.Equal((200, 200), (await RequestAsync("fill-live", "swap/live", 8), await RequestAsync("fill-next", "swap/next", 8)));
         Assert.Equal((202, 200), (await ScaleAsync("key-first"), await RequestAsync("request-first", "swap/live", -2)));

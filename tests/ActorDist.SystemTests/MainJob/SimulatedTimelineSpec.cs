@@ -13,7 +13,7 @@ namespace ActorDist.SystemTests.MainJob;
 public sealed class SimulatedTimelineSpec() : ClusterTest(RealCluster.Of(5, Downing.OnCrashOrTimeout))
 {
     [SimulatedFact]
-    public async Task Each_verb_should_name_its_mechanism_while_the_traffic_holds()
+    public async Task Each_cluster_command_reports_its_failover_mechanism_and_the_traffic_audit_holds()
     {
         await Eventually.HoldsAsync(async () => (await Cluster.ShardHomesAsync(Cluster.Nodes[0], Cancellation)).Count == 50);
         using var stop = new CancellationTokenSource();

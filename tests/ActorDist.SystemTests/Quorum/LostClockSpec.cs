@@ -5,8 +5,8 @@ using Xunit;
 namespace ActorDist.SystemTests.Quorum;
 
 /// <summary>
-/// Riak's issue kv679 on real processes: a replica that forgets how far it had counted must not give an old dot to a new write, which
-/// others would take for one that they have seen replaced.
+/// Riak's bug kv679 on real processes. A replica that loses its counter must not reuse a dot, because the other replicas would drop the new
+/// write as already replaced.
 /// </summary>
 [FullTier]
 public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
@@ -15,7 +15,7 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
     private const string All = "r=3&sloppy=off";
 
     [Fact]
-    public async Task Should_keep_every_acknowledged_write_and_bring_nothing_back_when_the_replica_that_counts_is_killed()
+    public async Task Killing_the_replica_that_assigns_dots_loses_no_write_and_revives_no_deleted_value()
     {
         var (key, node) = await PlaceAsync("killed");
         var deleted = await PlaceAsync("deleted", node);
@@ -33,7 +33,7 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_take_no_write_for_an_old_one_when_the_disk_that_counted_is_wiped_and_replaced()
+    public async Task A_write_on_a_replaced_disk_is_not_mistaken_for_an_old_one()
     {
         var (key, node) = await PlaceAsync("wiped");
         var acknowledged = await WriteAsync(node, key, "before");
@@ -42,7 +42,7 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
         await Cluster.RestoreAsync(Cancellation);
         await Cluster.TakeInAsync(node, Cancellation);
 
-        // The new disk has never counted: it begins at 1 again, under an identity of its own.
+        // The new disk's counter starts at 1 again, but under a new replica ID.
         var client = new QuorumHttpClient(node.Spec.Http);
         QuorumWrite? again = null;
         await Eventually.HoldsAsync(
@@ -52,7 +52,7 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
         Assert.Empty(acknowledged.Except(await ValuesAsync(key), StringComparer.Ordinal));
     }
 
-    /// <summary>A key that no other test uses, and one of its primaries, which counts what is put through it.</summary>
+    /// <summary>Returns an unused key and one of its primaries. That node assigns the dots of the puts that it receives.</summary>
     private async Task<(string Key, NodeProcess Primary)> PlaceAsync(string name)
     {
         var key = NewKey(name);
@@ -119,7 +119,7 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
         return acknowledged;
     }
 
-    /// <summary>Blind puts until one is not answered; those that were acknowledged.</summary>
+    /// <summary>Sends puts without a context until one gets no answer. Returns the acknowledged values.</summary>
     private static async Task<IReadOnlyList<string>> WriteUntilKilledAsync(NodeProcess node, string key)
     {
         var client = new QuorumHttpClient(node.Spec.Http);
@@ -135,7 +135,7 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
         return acknowledged;
     }
 
-    /// <summary>What all primaries together show, once the gets have repaired them and each holds the same.</summary>
+    /// <summary>Reads until read repair has made all primaries equal, and returns their values.</summary>
     private async Task<IReadOnlyList<string>> ValuesAsync(string key)
     {
         var client = new QuorumHttpClient(Cluster.Nodes[0].Spec.Http);

@@ -6,8 +6,8 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Tests.Quorum.Simulation;
 
 /// <summary>
-/// Watches clients from outside and messages on the wire. Knows values, not clocks: a value counts as replaced once a put or delete was
-/// issued with the context of a get that showed it.
+/// Checks the clients' operations and the messages between nodes. It tracks values instead of clocks: a value counts as replaced once a put
+/// or delete was sent with the context of a get that returned it.
 /// </summary>
 internal sealed class QuorumMonitor
 {

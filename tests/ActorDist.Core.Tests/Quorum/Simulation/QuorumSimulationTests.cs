@@ -4,8 +4,8 @@ using Xunit;
 namespace ActorDist.Core.Tests.Quorum.Simulation;
 
 /// <summary>
-/// With strict quorums and r + w above n: nothing acknowledged is ever neither present nor causally replaced, no dot is given to two writes,
-/// and all primaries hold the same in the end. Beside it what is broken on purpose, which must be caught.
+/// With strict quorums and r + w above n, every acknowledged write is present or was replaced by a causally later one. No two writes share
+/// a dot, and all primaries converge. The same checks must catch each deliberately broken variant.
 /// </summary>
 public sealed class QuorumSimulationTests(ITestOutputHelper output)
 {
@@ -62,7 +62,7 @@ public sealed class QuorumSimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void SloppyQuorums_AreWhole_OnceEverythingHasHealed()
+    public void Sloppy_quorums_return_every_write_after_all_faults_have_healed()
     {
         var (puts, gets) = (0, 0);
         for (var seed = 1; seed <= Seeds; seed++)

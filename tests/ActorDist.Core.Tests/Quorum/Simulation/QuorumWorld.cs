@@ -7,12 +7,12 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Tests.Quorum.Simulation;
 
 /// <summary>
-/// A run of the quorum store from a seed: messages are lost, doubled, delayed and cut off, nodes are killed and lose what their disks had
-/// not synced, one node's disk loses keys where writes go to all. Then everything heals, and all is read once more.
+/// A seeded run of the quorum store. Messages are lost, duplicated and delayed, the network is partitioned, and killed nodes lose unsynced
+/// data. If writes go to all replicas, one disk also loses keys. At the end, all faults heal and every key is read.
 /// </summary>
 internal sealed class QuorumWorld
 {
-    /// <summary>When everything is read once more.</summary>
+    /// <summary>The time of the final reads.</summary>
     public const long LastGetsAt = 15_000;
 
     private const long FaultsUntil = 4000;
@@ -103,7 +103,7 @@ internal sealed class QuorumWorld
         };
         var replica = new QuorumReplica(options, new UnfaithfulStore(node.Store, _variation));
         node.Replica = replica;
-        // As its disk has it: a node knows the replicas that it knew before.
+        // The replica set is on disk, so it survives a restart.
         node.Placement ??= _placement;
         Step(node, (now, outbox) => replica.Install(now, node.Placement, outbox));
         var life = node.Life;
@@ -126,7 +126,7 @@ internal sealed class QuorumWorld
         After(_random.Next(5, 40), LookAtMoves);
     }
 
-    /// <summary>A node takes over another placement, or begins to hand over in the one that it has.</summary>
+    /// <summary>Gives a node a new placement, or starts the handover for its current one.</summary>
     private void Place(SimulatedNode node, Placement placement)
     {
         var isNew = !ReferenceEquals(node.Placement, placement);

@@ -3,13 +3,13 @@ using ActorDist.Core.Quorum;
 namespace ActorDist.Core.Tests.Quorum.Simulation;
 
 /// <summary>
-/// Changes the set of replicas of a world as the registers' consensus does it: through a joint configuration, which is left when every node
-/// follows it and every replica has handed over. Then the replicas that left are gone, and their disks.
+/// Changes the replica set through a joint configuration, as the registers do. The joint phase ends once every node uses it and every
+/// replica has handed its objects over. The departing replicas are then removed with their disks.
 /// </summary>
 internal sealed class RingMoves(
     Random random, Variation variation, bool mayLoseOne, List<SimulatedNode> nodes, Action<SimulatedNode, Placement> place)
 {
-    /// <summary>Nodes beside the first replicas.</summary>
+    /// <summary>The number of nodes outside the initial replica set.</summary>
     public const int Spares = 4;
 
     public int Done { get; private set; }
@@ -18,12 +18,12 @@ internal sealed class RingMoves(
 
     private IEnumerable<SimulatedNode> Living => nodes.Where(node => !node.IsGone);
 
-    /// <summary>Does the next step, if it can be done now; the newest placement.</summary>
+    /// <summary>Takes the next step if it is possible now, and returns the newest placement.</summary>
     public Placement Look(Placement newest)
     {
         if (!newest.IsMoving)
             return Begin(newest);
-        // A node that is down comes back, and has not heard of anything meanwhile.
+        // A node that is down will return with its old placement.
         var late = Living.Where(node => !ReferenceEquals(node.Placement, newest)).ToArray();
         if (late.Length > 0)
         {
@@ -55,7 +55,7 @@ internal sealed class RingMoves(
 
         if (IsUnderWay)
         {
-            // Nobody goes by them any more.
+            // No node uses the departing replicas any more.
             foreach (var node in Living.Where(node => node.IsLeaving))
                 node.IsGone = true;
             IsUnderWay = false;

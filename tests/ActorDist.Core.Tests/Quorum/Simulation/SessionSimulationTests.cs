@@ -14,8 +14,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Core.Tests.Quorum.Simulation;
 
 /// <summary>
-/// Sessions that go to any node with r = 1 and w = 1 while messages get lost, judged by what the field defines session guarantees to be.
-/// Without the option the same histories are violations.
+/// Sessions use random nodes with r = 1 and w = 1 while messages are lost. An independent checker verifies the session guarantees. The same
+/// runs must violate them if the clients do not request them.
 /// </summary>
 public sealed class SessionSimulationTests(ITestOutputHelper output)
 {
@@ -33,7 +33,7 @@ public sealed class SessionSimulationTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Cases))]
-    public void AHistoryOfSessions_KeepsTheGuarantee_AndWithoutTheOptionDoesNot(
+    public void A_session_guarantee_holds_only_if_the_client_requests_it(
         BucketMode mode, SessionGuarantees asked, SessionGuarantee judged)
     {
         var judge = new SessionJudge(judged);
@@ -55,7 +55,7 @@ public sealed class SessionSimulationTests(ITestOutputHelper output)
         Assert.True(violated > Seeds / 2, $"only {violated} of {Seeds} are violated without the option");
     }
 
-    /// <summary>One operation after the other, each at any node; what is replicated and repaired is mostly lost.</summary>
+    /// <summary>Runs operations one at a time on random nodes. Most replication and repair messages are lost.</summary>
     private static List<Operation> History(int seed, BucketMode mode, SessionGuarantees guarantees)
     {
         var random = new Random(seed);
@@ -67,7 +67,7 @@ public sealed class SessionSimulationTests(ITestOutputHelper output)
         List<Operation> history = [];
         for (var step = 0; step < Steps; step++)
         {
-            // Siblings are no register, so there one session writes, each time in place of what it wrote before.
+            // The checker requires a single value. So in sibling mode only one session writes, and each put replaces its previous one.
             var session = random.Next(Sessions);
             var isPut = random.Next(3) == 0 && (mode == BucketMode.LastWriteWins || session == 0);
             var number = 1 + random.Next(3);
@@ -90,7 +90,7 @@ public sealed class SessionSimulationTests(ITestOutputHelper output)
                     OutcomeKind.Failed => OperationOutcome.Failed,
                     _ => OperationOutcome.Unknown,
                 }));
-            // A write that is not known to be there leaves a sibling that nothing replaces; the register ends with it.
+            // An unacknowledged write could leave a second sibling, which the checker cannot model.
             if (mode == BucketMode.Siblings && isPut && outcome.Kind != OutcomeKind.Done)
                 break;
 

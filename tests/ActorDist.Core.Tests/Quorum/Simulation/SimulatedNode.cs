@@ -16,20 +16,20 @@ internal sealed class SimulatedNode(int number)
 
     public bool IsSyncing { get; set; }
 
-    /// <summary>The replicas that it goes by.</summary>
+    /// <summary>Its current view of the replica set.</summary>
     public Placement? Placement { get; set; }
 
-    /// <summary>The life in which it was last asked to hand over.</summary>
+    /// <summary>The incarnation in which it was last asked to hand over.</summary>
     public int HandingOverIn { get; set; }
 
-    /// <summary>It is a replica for as long as the change that is under way.</summary>
+    /// <summary>Whether it stops being a replica when the current change ends.</summary>
     public bool IsLeaving { get; set; }
 
-    /// <summary>It has left for good, and its disk with it.</summary>
+    /// <summary>Whether it was removed permanently, with its disk.</summary>
     public bool IsGone { get; set; }
 
     public long Skew { get; init; }
 
-    /// <summary>What its clients wait for.</summary>
+    /// <summary>The requests that it has not answered yet.</summary>
     public Dictionary<QuorumRequest, Action<QuorumOutcome?>> Waiting { get; } = new(ReferenceEqualityComparer.Instance);
 }

@@ -3,7 +3,7 @@ using ActorDist.Core.Quorum;
 
 namespace ActorDist.Core.Tests.Quorum.Simulation;
 
-/// <summary>The store that a replica is shown where something about it is broken on purpose.</summary>
+/// <summary>Wraps a replica's store to inject a deliberate bug.</summary>
 internal sealed class UnfaithfulStore(MemoryQuorumStore store, Variation variation) : IQuorumStore
 {
     private QuorumMeta? _meta;

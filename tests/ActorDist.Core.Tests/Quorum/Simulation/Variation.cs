@@ -2,7 +2,7 @@ using ActorDist.Core.Quorum;
 
 namespace ActorDist.Core.Tests.Quorum.Simulation;
 
-/// <summary>What is different in a world: nothing, or one thing that is broken on purpose.</summary>
+/// <summary>The options of a simulated run, including at most one deliberate bug.</summary>
 internal sealed record Variation(string Name)
 {
     public static Variation Correct { get; } = new("correct");
@@ -14,13 +14,13 @@ internal sealed record Variation(string Name)
 
     public bool Sloppy { get; init; }
 
-    /// <summary>Gets begun earlier are not judged.</summary>
+    /// <summary>Gets that began before this time are not checked.</summary>
     public long JudgedFrom { get; init; }
 
-    /// <summary>Answers leave before the disk has what they report.</summary>
+    /// <summary>Replicas acknowledge a write before it is durable.</summary>
     public bool SkipsSync { get; init; }
 
-    /// <summary>Which epochs were used is not kept on disk.</summary>
+    /// <summary>A replica forgets its used epochs when it restarts.</summary>
     public bool ForgetsEpochs { get; init; }
 
     /// <summary>A write that came over the network replaces whatever its replica holds.</summary>
@@ -29,13 +29,13 @@ internal sealed record Variation(string Name)
     /// <summary>The set of replicas changes again and again, and those that leave are gone for good.</summary>
     public bool Moves { get; init; }
 
-    /// <summary>The old replicas go as soon as every node has heard of the new ones.</summary>
+    /// <summary>The old replicas are removed as soon as every node knows the new ones.</summary>
     public bool LeavesAtOnce { get; init; }
 
-    /// <summary>Some nodes go by the new replicas alone while others still go by the old ones alone.</summary>
+    /// <summary>Some nodes use only the new replica set while others still use only the old one.</summary>
     public bool SkipsTheJointRing { get; init; }
 
-    /// <summary>One replica says it has stored what it has not.</summary>
+    /// <summary>One replica acknowledges writes without storing them.</summary>
     public bool Lies { get; init; }
 
     public override string ToString() => Name;
