@@ -63,9 +63,19 @@ public sealed class RememberedKeys
         return new RememberedKeys(log, dropped.IsEmpty ? ForgottenMs : Math.Max(ForgottenMs, Decode(dropped).AtMs)) { Ledger = Ledger };
     }
 
-    /// <summary>Drops the records once all of them have expired. The ledger is kept.</summary>
-    internal RememberedKeys Since(long nowMs) =>
-        _log.Entries().Any() && Keys.All(key => key.AtMs < nowMs - LongestMs) ? Empty.WithLedger(Ledger) : this;
+    /// <summary>Drops the records once all of them have expired. The ledger and the records that are still needed stay.</summary>
+    internal RememberedKeys Since(long nowMs, Func<RememberedKey, bool>? isNeeded = null)
+    {
+        if (!_log.Entries().Any())
+            return this;
+        if (Keys.Any(key => key.AtMs >= nowMs - LongestMs))
+            return this;
+        if (isNeeded is null)
+            return Empty.WithLedger(Ledger);
+        if (Keys.All(isNeeded))
+            return this;
+        return Keys.Where(isNeeded).Aggregate(Empty.WithLedger(Ledger), (keys, entry) => keys.Add(entry));
+    }
 
     /// <summary>Replaces all entries of a key.</summary>
     internal RememberedKeys Replace(Guid key, IEnumerable<RememberedKey> entries) => Keys.Where(entry => entry.Key != key).Concat(entries)

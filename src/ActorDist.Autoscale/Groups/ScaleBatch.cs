@@ -82,7 +82,7 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
         var results = new ScaleResult[Requests.Length];
         for (var i = 0; i < results.Length; i++)
             results[i] = ledger.Decide(Requests[i], current.Version + 1, ref group);
-        var keys = Requests is [var first, ..] ? group.Keys.Since(first.Command.Stamp.NowMs) : group.Keys;
+        var keys = Requests is [var first, ..] ? SkippedRuns.UnexpiredKeys(group, first.Command.Stamp.NowMs) : group.Keys;
         var content = GroupStateEncoding.Encode(group with { Keys = keys.WithLedger(ledger.Encode()) });
         return content.Length <= RegisterState.MaxContentBytes
             ? Transition.Changed(content, EncodeReply(ledger.Newest, results))

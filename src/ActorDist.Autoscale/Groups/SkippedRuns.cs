@@ -47,6 +47,13 @@ internal sealed record SkippedRuns(long AfterMs, long UntilMs)
             new(policy.Id, (ulong)afterMs, Guid.Empty, untilMs, kind, (int)policy.Version);
     }
 
+    /// <summary>
+    /// The group's records without the expired ones. The ranges of a current policy never expire, because a clock can stay ahead for any
+    /// length of time. Its start time does expire. Otherwise a clock that is wrongly far behind would restart every schedule.
+    /// </summary>
+    public static RememberedKeys UnexpiredKeys(GroupState group, long nowMs) =>
+        group.Keys.Since(nowMs, isNeeded: key => key.Outcome == Range && group.Policy(key.Key)?.Version == key.Desired);
+
     public bool Contains(long atMs) => AfterMs < atMs && atMs <= UntilMs;
 
     private static IEnumerable<RememberedKey> Entries(GroupState group, ScalingPolicy policy, GroupOutcome kind) =>

@@ -69,6 +69,33 @@ public sealed class ClockStepTests
         GroupState Read() => cluster.Run(() => At(0).Groups.ReadAsync(group))!;
     }
 
+    [Fact]
+    public void A_schedule_resumes_after_the_clock_was_ahead_for_days()
+    {
+        var register = GroupRegister.With(GroupRegister.Configuration());
+        var hourly = new PolicyDraft("hourly", 0, PolicyType.Schedule, new Adjustment.Change(1), new PolicySchedule(null, "0 * * * *"));
+        register.Do(stamp => new GroupCommand.AddPolicies(stamp, [hourly]));
+        var policy = register.Group.Policies[0];
+
+        // The clock jumps ahead. Three days later, a write drops the group's expired records.
+        register.NowMs += 1000 * Hour;
+        register.Do(stamp => new GroupCommand.FireSchedule(stamp, policy.Id, policy.Version, stamp.NowMs) { SkipNote = "too late" });
+        register.NowMs += 72 * Hour;
+        register.Do(stamp => new GroupCommand.Scale(stamp, 1));
+
+        register.NowMs -= 1000 * Hour;
+        var due = Assert.Single(ScheduleClock.Due(GroupSchedule.Of(register.Group), register.NowMs, Hour));
+        Assert.Equal(GroupOutcome.Done, Fire(due.AtMs));
+        Assert.Equal(GroupOutcome.AlreadyFired, Fire(due.AtMs));
+
+        // The skipped runs of a deleted policy still expire.
+        register.NowMs += 1000 * Hour;
+        register.Do(stamp => new GroupCommand.DeletePolicy(stamp, policy.Id));
+        Assert.Empty(register.Group.Keys.Keys);
+
+        GroupOutcome Fire(long atMs) => register.Do(stamp => new GroupCommand.FireSchedule(stamp, policy.Id, policy.Version, atMs)).Outcome;
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
