@@ -6,33 +6,67 @@ namespace ActorDist.Cluster.Transactions;
 
 /// <summary>A plan for transactions that commit together. Each sees the writes of those before it.</summary>
 /// <param name="Answers">Each transaction's reply if the group commits. Null for one that must run alone.</param>
-/// <param name="Draft">The registers as read, with the combined writes.</param>
+/// <param name="Draft">The registers as read, with the combined writes and the idempotency records.</param>
 /// <param name="Count">The number of transactions that write.</param>
 internal sealed record GroupPlan(IReadOnlyList<TransactionAnswer?> Answers, TransactionDraft Draft, int Count)
 {
     /// <summary>Plans the transactions in order.</summary>
-    public static GroupPlan Of(IReadOnlyList<TransactionRequest> requests, IReadOnlyDictionary<string, RegisterState> read)
+    /// <param name="members">The transactions.</param>
+    /// <param name="shared">The registers that all of them use.</param>
+    /// <param name="freeRecords">The idempotency records that are absent and may be written.</param>
+    /// <param name="period">The period to put in new records.</param>
+    public static GroupPlan Of(
+        IReadOnlyList<GroupMember> members,
+        IReadOnlyDictionary<string, RegisterState> shared,
+        IReadOnlyDictionary<string, RegisterState> freeRecords,
+        long period)
     {
-        var isolation = requests[0].Isolation;
-        var (together, current, count) = (new TransactionDraft(read, isolation), read, 0);
-        var answers = new TransactionAnswer?[requests.Count];
-        for (var i = 0; i < answers.Length; i++)
+        var isolation = members[0].Request.Isolation;
+        var voters = new Dictionary<string, RegisterState>(shared, StringComparer.Ordinal);
+        var together = new TransactionDraft(voters, isolation);
+        var answers = new TransactionAnswer?[members.Count];
+        var current = shared;
+        var count = 0;
+        foreach (var (seat, member) in members.Index())
         {
             var draft = new TransactionDraft(current, isolation);
-            var answer = TransactionPlan.Execute(requests[i], draft);
+            var answer = TransactionPlan.Execute(member.Request, draft);
             var writes = answer.Outcome == OutcomeKind.Done ? draft.Writes.Count : 0;
 
             // Every register's version rises by one per writing transaction, so one that writes only some of them must run alone.
-            if (writes > 0 && writes < read.Count)
+            if (writes > 0 && writes < shared.Count)
                 continue;
-            answers[i] = answer;
+            if (member.Named is { } named && !TryRecord(named, answer))
+                continue;
+            answers[seat] = answer;
             if (writes == 0)
                 continue;
             foreach (var (key, write) in draft.Writes)
                 together.Write(key, write);
-            (current, count) = (draft.After(), count + 1);
+            current = draft.After();
+            count++;
         }
 
         return new GroupPlan(answers, together, count);
+
+        bool TryRecord(IdempotentTransaction named, TransactionAnswer answer)
+        {
+            var isRepeatedInGroup = voters.ContainsKey(named.Key);
+            if (isRepeatedInGroup || !freeRecords.TryGetValue(named.Key, out var absent))
+                return false;
+
+            var record = named.Record(answer, period);
+            if (record.Length > RegisterState.MaxContentBytes)
+                return false;
+
+            voters.Add(named.Key, absent);
+            together.Write(named.Key, new PlannedWrite(Exists: true, record));
+            return true;
+        }
     }
 }
+
+/// <summary>One transaction of a group.</summary>
+/// <param name="Request">The transaction.</param>
+/// <param name="Named">Its idempotency key, or null if it has none.</param>
+internal sealed record GroupMember(TransactionRequest Request, IdempotentTransaction? Named);

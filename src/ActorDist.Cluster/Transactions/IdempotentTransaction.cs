@@ -19,10 +19,13 @@ internal sealed class IdempotentTransaction(TransactionRequest request, string n
 
     public ulong Fingerprint { get; } = FingerprintOf(request);
 
+    /// <summary>Notes that a majority was asked for the record, so that a later failure is certain.</summary>
+    public void NoteLookedUp() => _isLookedUp = true;
+
     /// <summary>Returns the reply implied by the stored idempotency record, or null if the key is new.</summary>
     public TransactionAnswer? Recall(RegisterState record)
     {
-        _isLookedUp = true;
+        NoteLookedUp();
         if (!record.Exists)
             return null;
         var result = TransactionResult.Decode(record.Content);

@@ -35,6 +35,10 @@ internal sealed class TransactionClient(
     /// <summary>Lets transactions that span several requests claim their registers.</summary>
     public WritePriority Way => way;
 
+    /// <summary>The reply if the registers could not be read. With an idempotency key, an earlier attempt may have committed.</summary>
+    public static TransactionAnswer NotRead(string? error, IdempotentTransaction? named) =>
+        TransactionAnswer.Failed(named is null ? $"{error}; nothing was done" : $"{error}");
+
     /// <inheritdoc/>
     public async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
     {
@@ -64,7 +68,7 @@ internal sealed class TransactionClient(
         using var contender = new Contender(way, keys.All, settings.OperationTimeout);
         if (keys.Changed.Count > 0 && !request.IsUnderWay)
             await way.GiveAsync(keys.All);
-        if (groups.MayJoin(request, keys) && await groups.ExecuteAsync(request, keys, contender) is { } together)
+        if (groups.MayJoin(request, keys) && await groups.ExecuteAsync(new GroupMember(request, named), keys, contender) is { } together)
             return together;
 
         // Serialize local transactions on the same registers to reduce conflicts. A read-only transaction blocks no others, so it takes
@@ -101,7 +105,7 @@ internal sealed class TransactionClient(
             return TransactionPlan.Execute(request, new TransactionDraft(past));
         var (read, isOfOneMoment, error) = await reads.ReadAsync(keys.All, contender, key => request.Isolation.SeesPlans() && !keys.Changed.Contains(key));
         if (read is null)
-            return TransactionAnswer.Failed(named is null ? $"{error}; nothing was done" : $"{error}");
+            return NotRead(error, named);
         if (named?.Recall(read[named.Key]) is { } recalled)
             return recalled;
         if (named is not null && await book.RefusalAsync(named.Fingerprint) is { } refusal)

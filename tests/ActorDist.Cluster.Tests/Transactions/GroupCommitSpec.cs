@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
 using ActorDist.Core.Transactions;
 using Xunit;
 
@@ -32,6 +33,46 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
         // Together they were fewer votes than they are.
         var register = await nodes.All["n1"].Registers.GetAsync(A);
         Assert.Equal((Count.ToString(CultureInfo.InvariantCulture), (long?)seen[^1][0].Version), (Encoding.UTF8.GetString(register.Value.Span), register.Version));
+    }
+
+    [Fact]
+    public async Task Keyed_transactions_apply_once_although_their_retries_run_beside_them()
+    {
+        const int Count = 40;
+        var requests = Enumerable.Range(0, Count).Select(Keyed).ToArray();
+
+        // Two copies go to the same node, where they can meet in one group, and the third goes to another.
+        var copies = await Task.WhenAll(requests.Select(request =>
+            Task.WhenAll(On(0).ExecuteAsync(request), On(0).ExecuteAsync(request), On(1).ExecuteAsync(request))));
+        var retries = await Task.WhenAll(requests.Select(request => One.ExecuteAsync(request)));
+
+        Assert.All(retries, answer => Assert.Equal(OutcomeKind.Done, answer.Outcome));
+        Assert.Equal(Enumerable.Range(1, Count), retries.Select(answer => Number(answer.Responses[0])).Order());
+        foreach (var (earlier, retry) in copies.Zip(retries))
+        {
+            var done = earlier.Where(answer => answer.Outcome == OutcomeKind.Done);
+            Assert.All(done, answer => Assert.Equal(retry.Responses[0].Version, answer.Responses[0].Version));
+        }
+
+        Assert.Equal($"{Count}", Encoding.UTF8.GetString((await nodes.All["n2"].Registers.GetAsync(B)).Value.Span));
+    }
+
+    [Fact]
+    public void A_group_records_each_new_key_and_leaves_out_retries()
+    {
+        var absent = new RegisterState(0, 0, false, default, []);
+        TransactionRequest[] requests = [Keyed(1), Keyed(1), Keyed(2), Keyed(3)];
+        var members = Array.ConvertAll(requests, request => new GroupMember(request, new IdempotentTransaction(request, request.Name!)));
+        string[] shared = [$"register/{A}", $"register/{B}"];
+        string[] newKeys = [$"transaction/{_name}-1", $"transaction/{_name}-3"];
+
+        var plan = GroupPlan.Of(members, Absent(shared), Absent(newKeys), period: 0);
+
+        Assert.Equal([1, null, null, 2], plan.Answers.Select(answer => answer?.Responses[0].Version));
+        Assert.Equal([.. shared, .. newKeys], plan.Draft.Participants.Select(participant => participant.Key), StringComparer.Ordinal);
+        Assert.All(plan.Draft.Participants, participant => Assert.True(participant.IsWritten));
+
+        Dictionary<string, RegisterState> Absent(string[] keys) => keys.ToDictionary(key => key, _ => absent, StringComparer.Ordinal);
     }
 
     [Fact]
@@ -70,6 +111,8 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
     }
 
     private ITransactions One => nodes.All["n1"].Transactions;
+
+    private TransactionRequest Keyed(int number) => new([], [Add(A), Add(B)], []) { Name = $"{_name}-{number}" };
 
     private ITransactions On(int i) => nodes.All[i % 2 == 0 ? "n1" : "n2"].Transactions;
 
