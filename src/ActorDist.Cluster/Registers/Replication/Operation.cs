@@ -56,6 +56,9 @@ internal sealed class Operation(
     /// <summary>Whether this node also proposes the operation while the forwarded copy is outstanding.</summary>
     public bool IsHedged { get; set; }
 
+    /// <summary>The time of the first hedge since the operation was last forwarded, or null.</summary>
+    public long? HedgedAt { get; set; }
+
     /// <summary>The time at which it was hedged because its proposer was reachable but slow. Otherwise null.</summary>
     public long? OverdueAt { get; set; }
 

@@ -25,6 +25,9 @@ internal sealed class OperationTracker(
     /// </summary>
     private const int PatienceWithHeard = 3;
 
+    /// <summary>The wait for a silent proposer if the hedge was rejected, as a multiple of hedge-after.</summary>
+    private const int PatienceWithoutHedge = 4;
+
     /// <summary>
     /// The most times that an operation is forwarded and rejected for its version estimate. After that, it is proposed locally.
     /// </summary>
@@ -180,7 +183,10 @@ internal sealed class OperationTracker(
                 break;
             case Operation { IsHedged: true, Forwarded: null or { Kind: OutcomeKind.Failed, Name: NameVerdict.None } } rejected
                 when completion.Outcome is { Kind: OutcomeKind.Failed, Name: NameVerdict.None, RetryFrom: not null } && rejected.Deadline > now:
-                WithdrawHedge(rejected, replica, now, outbox);
+                if (IsProposerLost(rejected, now))
+                    Finish(rejected, WithoutHedge(rejected, completion.Outcome), replica, now);
+                else
+                    WithdrawHedge(rejected, replica, now, outbox);
                 break;
             // A hedge that a transaction's lock rejected is not final, because the forwarded copy may still succeed.
             case Operation { IsHedged: true } hedged
@@ -285,18 +291,31 @@ internal sealed class OperationTracker(
     private void Hedge(Operation operation, Replica replica, long now, Outbox outbox)
     {
         operation.IsHedged = true;
+        operation.HedgedAt ??= now;
         replica.Submit(now, operation.AsRequest(SettledOf(operation)), outbox);
     }
 
     /// <summary>
-    /// The register rejected the hedge before it was proposed, so only the forwarded copy can take effect. Waits for that copy's answer
-    /// until the deadline. If it has failed too, no copy is left and the operation starts again here.
+    /// Whether the proposer has not even answered the hedge's round. The outcome then stays unknown, and a caller that learns this early
+    /// can retry with its ID or key.
+    /// </summary>
+    private bool IsProposerLost(Operation operation, long now) =>
+        operation.Forwarded is null
+        && now >= LostAt(operation)
+        && _heard.GetValueOrDefault(operation.ForwardedTo, long.MinValue) < operation.HedgedAt;
+
+    private long LostAt(Operation operation) =>
+        Math.Min(operation.Deadline, operation.HedgedAt.GetValueOrDefault() + (PatienceWithoutHedge * _hedgeAfter));
+
+    /// <summary>
+    /// The register rejected the hedge before it was proposed, so only the forwarded copy can take effect. Waits for that copy's answer.
+    /// If it has failed too, no copy is left and the operation starts again here.
     /// </summary>
     private void WithdrawHedge(Operation operation, Replica replica, long now, Outbox outbox)
     {
         operation.IsHedged = false;
         if (operation.Forwarded is null)
-            _hedges.Enqueue(operation, operation.Deadline);
+            _hedges.Enqueue(operation, now < LostAt(operation) ? LostAt(operation) : operation.Deadline);
         else
             replica.Submit(now, operation.AsRequest(SettledOf(operation)), outbox);
     }
@@ -307,6 +326,7 @@ internal sealed class OperationTracker(
     {
         operation.ForwardNumber = ++_forwards;
         operation.Forwards++;
+        operation.HedgedAt = null;
         (operation.ForwardedTo, operation.ForwardedAt) = (to, now);
         _forwarded.Add(operation.ForwardNumber, operation);
         _hedges.Enqueue(operation, Math.Min(operation.Deadline, now + _times.PatienceWith(to)));

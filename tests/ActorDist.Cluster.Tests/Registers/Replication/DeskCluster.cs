@@ -39,6 +39,9 @@ internal sealed class DeskCluster : IReplicaChannel
     /// <summary>While true, the node that takes the operations receives nothing.</summary>
     public bool IsOriginDeaf { get; set; }
 
+    /// <summary>While true, all messages from the preferred proposer are lost.</summary>
+    public bool IsPreferredSilent { get; set; }
+
     public int ForwardsSent { get; private set; }
 
     public int PreparesByOrigin { get; private set; }
@@ -118,6 +121,8 @@ internal sealed class DeskCluster : IReplicaChannel
     {
         var node = _nodes.Single(each => each.Id == frame.To);
         if (node == Origin && IsOriginDeaf)
+            return;
+        if (frame.From == Preferred.Id && IsPreferredSilent)
             return;
         ForwardsSent += frame.Forwards.Count;
         PreparesByOrigin += frame.Messages.Count(each => each.From == Origin.Id && each.Message is RegisterProtocol.Prepare);

@@ -123,6 +123,26 @@ public sealed class LateForwardTests
     }
 
     [Fact]
+    public async Task A_replica_that_is_behind_does_not_wait_for_a_dead_proposer_until_the_deadline()
+    {
+        _cluster.IsOriginDeaf = true;
+        Increment(Key, Overflow);
+        _cluster.IsOriginDeaf = false;
+        _cluster.IsPreferredSilent = true;
+        _cluster.HoldsForwards = true;
+
+        var operation = _cluster.Start(Key, RegisterCommand.Put("first"u8));
+        _cluster.RunFor(1000);
+
+        Assert.True(operation.IsAnswered);
+        var answer = await operation.Task;
+        Assert.Equal(OutcomeKind.Unknown, answer.Outcome.Kind);
+        Assert.True(answer.HasCopyInDoubt);
+        await _cluster.FinishAsync(_cluster.Start(Key, RegisterCommand.Put("retry"u8)));
+        Assert.Equal("retry", Value);
+    }
+
+    [Fact]
     public async Task NewAndBusyRegisters_NeedOneForwardPerOperation()
     {
         RaiseFloor(100);
