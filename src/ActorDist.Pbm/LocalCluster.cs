@@ -9,6 +9,8 @@ namespace ActorDist.Pbm;
 /// <param name="Home">The folder in which <c>cluster.sh</c> keeps <c>cluster.json</c>.</param>
 internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
 {
+    private const string HowToStart = "Start a local cluster with './scripts/cluster.sh up', or with 'lab cluster up' if it is installed.";
+
     /// <inheritdoc cref="DefaultHome.Elsewhere"/>
     public string[] Elsewhere { get; init; } = [];
 
@@ -23,7 +25,7 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
     {
         Announce(errors);
         if (!File.Exists(SpecFile))
-            return await open(DefaultAddress);
+            return await OpenDefaultAsync(open);
 
         var failures = new List<string>();
         var nodes = Array.FindAll(ReadNodes(failures), node => node.IsLoopback);
@@ -46,7 +48,7 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
             }
         }
 
-        failures.Add($"No node in {SpecFile} answers. For another cluster, pass its address, such as {DefaultAddress}.");
+        failures.Add($"No node in {SpecFile} answers. {HowToStart} For another cluster, pass its address, such as {DefaultAddress}.");
         throw new CannotConnectException(string.Join(' ', failures));
     }
 
@@ -67,6 +69,18 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
 
     /// <summary>The node of that name, or null.</summary>
     public Node? Find(string name) => Array.Find(ReadNodes([]), node => node.IsLoopback && string.Equals(node.Name, name, StringComparison.Ordinal));
+
+    private async Task<PbmConnection> OpenDefaultAsync(Func<NodeAddress, Task<PbmConnection>> open)
+    {
+        try
+        {
+            return await open(DefaultAddress);
+        }
+        catch (CannotConnectException e) when (!e.IsRefusal)
+        {
+            throw new CannotConnectException($"{e.Message} {HowToStart}");
+        }
+    }
 
     private Node[] ReadNodes(List<string> failures)
     {

@@ -32,7 +32,21 @@ internal static class StageCommand
         {
             port, nodes, freePorts, export,
         }.WithAction((parsed, cancellation) =>
-            RunAsync(parsed.GetValue(port), parsed.GetValue(nodes), parsed.GetValue(freePorts), parsed.GetValue(export), cancellation));
+            RunAsync(PortOf(parsed, port), parsed.GetValue(nodes), parsed.GetValue(freePorts), parsed.GetValue(export), cancellation));
+    }
+
+    /// <summary>The load balancer of a local cluster has the same default port.</summary>
+    private static int PortOf(ParseResult parsed, Option<int> port)
+    {
+        if (parsed.GetResult(port) is { Implicit: false })
+            return parsed.GetValue(port);
+        return FreePorts.IsFree(DefaultPort) ? DefaultPort : FreePorts.Next();
+    }
+
+    private static bool AreDefaultPortsFree(int nodes)
+    {
+        var ports = ClusterSpec.Of(nodes, "stage", freePorts: false, []).Nodes.SelectMany(node => node.Ports);
+        return ports.Append(CloudSpec.DefaultPort).All(FreePorts.IsFree);
     }
 
     private static async Task<int> RunAsync(int port, int nodes, bool freePorts, FileInfo? export, CancellationToken cancellation)
@@ -46,7 +60,7 @@ internal static class StageCommand
             $"akka.cluster.failure-detector.threshold={NetworkSteps.PhiThreshold}", "akka.cluster.failure-detector.min-std-deviation=300ms",
             $"akka.cluster.failure-detector.monitored-by-nr-of-members={nodes}",
         ];
-        freePorts |= export is not null;
+        freePorts |= export is not null || !AreDefaultPortsFree(nodes);
         var spec = ClusterSpec.Of(nodes, "stage", freePorts, settings) with { Cloud = CloudSpec.Of(freePorts) };
         try
         {
