@@ -95,7 +95,8 @@ internal static class BenchFailoverCommand
     private static async Task<int> MeasureWaitsAsync(ParseResult parsed, CancellationToken cancellation)
     {
         var machine = BenchMachine.Here();
-        var waits = await ClientWaitRun.RunAsync(parsed.GetRequiredValue(Profile), parsed.GetValue(Kills), new BenchTimeline(), cancellation);
+        var profile = parsed.GetRequiredValue(Profile);
+        var waits = await ClientWaitRun.RunAsync(profile, parsed.GetValue(Kills), new BenchTimeline(), cancellation);
         if (parsed.GetValue(Json))
         {
             Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Waits = waits }, JsonSerializerOptions.Web));

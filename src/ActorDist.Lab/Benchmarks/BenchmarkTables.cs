@@ -52,6 +52,14 @@ internal static class BenchmarkTables
                 (string?)stage["case"] is "oldest" ? "The oldest, which hosts the shard coordinator" : "Any other",
                 Number(stage["answered"]!["p50"], "0.00"), Number(stage["answered"]!["max"], "0.00"),
             ])),
+        new(
+            "client-wait",
+            ["bench.sh", "takeover", "--client-wait", "--profile", "production", "--kills", "3"],
+            ["Longest wait in s: median of the rounds (worst)", "ActorDist", "etcd"],
+            result => Each(result["waits"]).GroupBy(row => $"{row["fault"]}", StringComparer.Ordinal).Select(ClientWait))
+        {
+            NeedsEtcd = true,
+        },
         new("registers", ["bench.sh", "registers", "--leader", "--only", "put", "--only", "linearizable get", .. ShortRounds], AgainstEtcd, result =>
             Each(result["comparison"]).Select(Compared)) { NeedsEtcd = true },
         new(
@@ -70,6 +78,17 @@ internal static class BenchmarkTables
             ],
         ]),
     ];
+
+    private static string[] ClientWait(IGrouping<string, JsonNode> fault)
+    {
+        return [Capitalized(fault.Key), WaitOf(SystemNames.Ours), WaitOf(SystemNames.Etcd)];
+
+        string WaitOf(string system)
+        {
+            var wait = fault.Single(row => string.Equals((string?)row["system"], system, StringComparison.Ordinal))["longestWait"]!;
+            return $"{Number(wait["p50"], "0.0")} ({Number(wait["max"], "0.0")})";
+        }
+    }
 
     private static string[] Overload(JsonNode[] runs)
     {

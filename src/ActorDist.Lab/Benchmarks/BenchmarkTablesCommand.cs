@@ -21,7 +21,7 @@ internal static class BenchmarkTablesCommand
         var write = new Option<FileInfo>("--write") { Description = "Also replace the tables in this Markdown page." }.AcceptExistingOnly();
         return new Command(
             "bench-figures",
-            "Measure all tables of the benchmarks page. Takes over an hour, and requires etcd and a source checkout. "
+            "Measure all tables of the benchmarks page. Takes over an hour, and requires etcd, root and a source checkout. "
             + "Exit code 0: success, 1: a table could not be measured. Example: bench.sh figures --write docs/figures.md")
         {
             only, write,

@@ -21,7 +21,8 @@ internal sealed class ClientWaitRun(NamespaceLinks links, int rounds, BenchTimel
 
     private delegate Task Fault(IWaitedCluster cluster, WaitingClient client, int victim, CancellationToken cancellation);
 
-    public static async Task<List<ClientWaitRow>> RunAsync(string profile, int rounds, BenchTimeline timeline, CancellationToken cancellation)
+    public static async Task<List<ClientWaitRow>> RunAsync(
+        string profile, int rounds, BenchTimeline timeline, CancellationToken cancellation)
     {
         var spec = ClusterSpec.Of(Machines.Length, profile, freePorts: false, ["actordist.requests.single-record=on"]).WithTls();
         await using var links = await NamespaceLinks.CreateAsync(spec.Nodes, cancellation);
@@ -59,7 +60,8 @@ internal sealed class ClientWaitRun(NamespaceLinks links, int rounds, BenchTimel
         {
             string[] isolated = [Machines[member]];
             client.Avoid(member);
-            await links.BreakAsync(new LinkFault.Partition(isolated, [.. Machines.Except(isolated, StringComparer.Ordinal)]), cancellation);
+            string[] others = [.. Machines.Except(isolated, StringComparer.Ordinal)];
+            await links.BreakAsync(new LinkFault.Partition(isolated, others), cancellation);
             await SuperviseAsync(cluster, each, cancellation);
             if (await links.HealAsync(cancellation) is null)
                 throw new ClusterException($"The isolation of {isolated[0]} dropped no packet.");
