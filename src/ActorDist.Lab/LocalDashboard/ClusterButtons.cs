@@ -31,7 +31,7 @@ internal sealed class ClusterButtons(string folder, CancellationToken shutdown)
                 ("kill", not NodeState.Ended) => () => node.KillAsync(shutdown),
                 ("stop", NodeState.Running) => () => node.StopAsync(ClusterControl.LeaveTimeout, shutdown),
                 ("pause", NodeState.Running) => () => node.PauseAsync(shutdown),
-                ("resume", NodeState.Paused) => () => node.ResumeAsync(shutdown),
+                ("resume", NodeState.Paused) => () => PausedProcess.ResumeAsync(home, node, shutdown),
                 _ => throw Impossible(verb, node),
             };
             FaultLog.Append(home, verb, name);

@@ -21,15 +21,15 @@ internal static class UnloggedFaults
                 yield return new TimelineStep(at, "ended", node, earlier is "up" ? null : node, text, []);
         }
 
-        if (log.Any(fault => fault.Action is "partition" or "heal" && fault.At > at - Delay))
-            yield break;
-        if (before.Links.Count == 0 && after.Links.Count > 0)
+        var recent = log.Where(fault => fault.At > at - Delay);
+        var logged = recent.LastOrDefault(fault => fault.Action is "partition" or "heal")?.Action;
+        if (before.Links.Count == 0 && after.Links.Count > 0 && logged is not "partition")
         {
             var rules = after.Links.GroupBy(link => link.Value, link => link.Key.Replace(">", " to ", StringComparison.Ordinal), StringComparer.Ordinal)
                 .Select(rule => $"{rule.Key}: {Names.Of(rule.Order(StringComparer.Ordinal))}");
             yield return new TimelineStep(at, "link fault", Node: "", By: null, string.Join("; ", rules), []);
         }
-        else if (before.Links.Count > 0 && after.Links.Count == 0)
+        else if (before.Links.Count > 0 && after.Links.Count == 0 && logged is not "heal")
         {
             yield return new TimelineStep(at, "healed", Node: "", By: null, "no link fault is left", []);
         }

@@ -26,7 +26,7 @@ internal sealed class ClusterRepair(ClusterHome home, int? count)
             foreach (var process in selected.Where(process => process.State == NodeState.Paused))
             {
                 FaultLog.Append(home, "resume", process.Name);
-                await process.ResumeAsync(cancellation);
+                await PausedProcess.ResumeAsync(home, process, cancellation);
                 resumed.Add(process.Name);
             }
         }
@@ -41,11 +41,9 @@ internal sealed class ClusterRepair(ClusterHome home, int? count)
     /// <exception cref="ClusterException">A running process did not confirm that.</exception>
     public async Task HealAsync(CancellationToken cancellation)
     {
+        // No heal is logged, because there may be nothing to heal. The timeline shows when the last link fault is gone.
         using (await home.LockAsync(cancellation))
-        {
-            FaultLog.Append(home, "heal");
             await SideProcesses.StartCloudAsync(home, cancellation);
-        }
 
         if (await Polling.UntilNoProblemAsync(() => TryHealAsync(cancellation), HealTimeout, Interval, cancellation) is { } problem)
             throw new ClusterException($"Not all faults were healed: {problem} To restart everything, run: cluster.sh down; cluster.sh up");

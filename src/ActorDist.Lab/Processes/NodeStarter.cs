@@ -108,8 +108,11 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
 
         using var change = await home.LockAsync(cancellation);
         YieldToOtherCommands();
-        foreach (var name in _wanted)
+        foreach (var name in _wanted.Except(home.Alive.Select(node => node.Name), StringComparer.Ordinal))
+        {
             StartIfEnded(name);
+            FaultLog.Append(home, "start", name);
+        }
     }
 
     /// <summary>The later command wins: a node that the user kills during its start stays dead.</summary>

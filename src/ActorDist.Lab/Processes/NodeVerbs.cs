@@ -84,7 +84,7 @@ internal static class NodeVerbs
             {
                 if (process.State == NodeState.Paused)
                     FaultLog.Append(home, "resume", process.Name);
-                await process.ResumeAsync(cancellation);
+                await PausedProcess.ResumeAsync(home, process, cancellation);
             }
 
             Console.WriteLine($"{process.Name} has resumed.");

@@ -27,6 +27,7 @@ public sealed class ClusterFrameSpec
     [InlineData("dead", "", "resume", 1, "ended")]
     [InlineData("up", "n1>n2", "partition", 1, "")]
     [InlineData("up", "n1>n2", "partition", 60, "link fault")]
+    [InlineData("up", "n1>n2", "heal", 1, "link fault")]
     public void A_fault_gets_a_step_unless_it_was_logged(string state, string cut, string logged, int secondsAgo, string expected)
     {
         FaultRecord[] log = [new(DateTimeOffset.UnixEpoch.AddSeconds(-secondsAgo), logged, ["n1"])];
