@@ -56,7 +56,8 @@ internal sealed class RepairRun(int missed, int bytes, BenchTimeline timeline)
             all with
             {
                 Make = async (node, item, token) =>
-                    await node.ChangeAsync(Call.Get($"v1/registers/{BenchKeys.Name(item)}?read=stale"), seen: null, token) is var reply && reply.Error is null
+                    await node.ChangeAsync(Call.Get($"v1/registers/{BenchKeys.Name(item)}?read=stale"), seen: null, token) is var reply
+                    && reply.Error is null
                         ? reply
                         : throw new ClusterException($"{away.Name} lacks {BenchKeys.Name(item)} after its repair: {reply.Error}"),
             },

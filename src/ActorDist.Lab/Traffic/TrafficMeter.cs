@@ -18,7 +18,7 @@ internal sealed class TrafficMeter
     private readonly Queue<TrafficSample> _samples = new();
     private readonly List<double> _latencies = [];
     private int _sent, _retries, _queued, _skipped;
-    private int _acknowledged, _checked, _lost, _repeated, _added, _removed;
+    private int _acknowledged, _checked, _lost, _repeated, _added, _removed, _bypassed;
 
     public void Sent(ScalingRequest request, DateTimeOffset now)
     {
@@ -60,7 +60,10 @@ internal sealed class TrafficMeter
             _added += Math.Max(0, request.Change);
             _removed += Math.Max(0, -request.Change);
             _latencies.Add(Math.Round((now - request.SentAt).TotalMilliseconds, 1));
-            var (queue, kept) = request.Attempts.Count > 1 || _latencies[^1] >= SlowMs ? (_delayed, KeptDelayed) : (_others, KeptOthers);
+            if (reply.BypassedOwner)
+                _bypassed++;
+            var isDelayed = request.Attempts.Count > 1 || _latencies[^1] >= SlowMs || reply.BypassedOwner;
+            var (queue, kept) = isDelayed ? (_delayed, KeptDelayed) : (_others, KeptOthers);
             Keep(queue, request with { AnsweredAt = now, Owner = reply.Owner, BypassedOwner = reply.BypassedOwner }, kept);
         }
     }
@@ -104,12 +107,21 @@ internal sealed class TrafficMeter
     {
         lock (_gate)
         {
-            var (verdict, sentence) = judged ?? (_lost + _repeated > 0 ? ("violated", "A group has the wrong size.")
-                : _checked == 0 ? ("unknown", "No request has been checked yet.")
-                : ("held", $"So far, each of {_checked} checked requests changed its group once."));
+            var (verdict, sentence) = judged ?? VerdictSoFar();
+            if (_bypassed > 0)
+                sentence += $" {_bypassed} bypassed a silent owner.";
             var audit = new TrafficAudit(verdict, sentence, _acknowledged, _checked, _lost, _repeated, _added, _removed);
             return new TrafficStatus(state, startedAt, rate, audit, [.. _samples], [.. _open.Values, .. _delayed, .. _others]);
         }
+    }
+
+    private (string Verdict, string Sentence) VerdictSoFar()
+    {
+        if (_lost + _repeated > 0)
+            return ("violated", "A group has the wrong size.");
+        if (_checked == 0)
+            return ("unknown", "No request has been checked yet.");
+        return ("held", $"So far, each of {_checked} checked requests changed its group once.");
     }
 
     private static void Keep<T>(Queue<T> queue, T item, int kept)

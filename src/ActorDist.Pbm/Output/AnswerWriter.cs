@@ -50,8 +50,12 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
             WriteRows(output, text, response.Formatted);
 
         // Tables and JSON say this themselves. A row cannot, because scripts rely on its format.
-        if (!json && !response.Formatted && IsRepeat(response.Data))
+        if (json || response.Formatted)
+            return;
+        if (HasFlag(response.Data, "isRepeat"))
             Remark("note: this request is a repeat and was not applied again");
+        if (HasFlag(response.Data, "bypassedOwner"))
+            Remark("note: this request bypassed its silent owner, so the row names the node that ran it");
     }
 
     public void Error(string message, JsonElement? data = null, bool isFormatted = false)
@@ -88,8 +92,8 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
         _bar = null;
     }
 
-    private static bool IsRepeat(JsonElement? data) =>
-        data is { ValueKind: JsonValueKind.Object } facts && facts.TryGetProperty("isRepeat", out var flag)
+    private static bool HasFlag(JsonElement? data, string name) =>
+        data is { ValueKind: JsonValueKind.Object } facts && facts.TryGetProperty(name, out var flag)
         && flag.ValueKind == JsonValueKind.True;
 
     private void WriteAnswer(PbmFrames.Incoming response)

@@ -36,6 +36,24 @@ public sealed class TrafficSpec
     }
 
     [Fact]
+    public void A_bypassed_request_is_counted_and_stays_listed_after_many_others()
+    {
+        var meter = new TrafficMeter();
+        for (var number = 0; number < 100; number++)
+        {
+            var request = new ScalingRequest($"r{number}", "t/a", 1);
+            var reply = new SubmitReply(SubmitOutcome.Executed, request, null) { BypassedOwner = number == 0 };
+            meter.Sent(request, Start);
+            meter.Attempted(request.RequestId, "n1", reply, Start, Start);
+        }
+
+        var status = meter.Status("running", Start, rate: 1, judged: null);
+
+        Assert.EndsWith(" 1 bypassed a silent owner.", status.Audit.Sentence, StringComparison.Ordinal);
+        Assert.Equal("r0", Assert.Single(status.Requests, request => request.BypassedOwner).Id);
+    }
+
+    [Fact]
     public void Open_requests_are_bounded_and_never_share_a_group()
     {
         var groups = new TrafficGroups("run");

@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 
-/// <summary>The plans of <c>tests/simulation-plans</c>. They reach states that random faults rarely do, so seeds search near them.</summary>
+/// <summary>
+/// The plans of <c>tests/simulation-plans</c>. They reach states that random faults rarely do, so seeds search near them.
+/// </summary>
 internal static class RegressionPlans
 {
     private const string Prefix = "plans/";

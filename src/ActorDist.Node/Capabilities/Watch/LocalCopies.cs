@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Nodes;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Palettes;
 using ActorDist.Cluster.Crdts.Types;
@@ -41,6 +42,17 @@ internal sealed class LocalCopies(
         var text = ValueText.Of(bytes);
         var start = string.Concat(text.EnumerateRunes().Take(MaxCharacters));
         return new CopyValueBody(start.Length < text.Length ? $"{start}…" : text, Convert.ToHexStringLower(SHA256.HashData(bytes)), dot);
+    }
+
+    private static string TextOf(JsonNode? value) =>
+        value is JsonArray set ? $"{{{string.Join(", ", set.Select(ElementText))}}}" : CrdtRows.Text(value);
+
+    /// <summary>Without quotes, the one element "a, b" would look like two.</summary>
+    private static string ElementText(JsonNode? element)
+    {
+        var text = CrdtRows.Text(element);
+        var isAmbiguous = element is JsonValue && (text is "" || text.AsSpan().ContainsAny(',', '"'));
+        return isAmbiguous ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : text;
     }
 
     private async Task<CopyBody> ReadRegisterAsync(string name)
@@ -96,7 +108,7 @@ internal sealed class LocalCopies(
         {
             if (await crdts.GetLocalCopyAsync(name, cancellation) is not { } copy)
                 return Nothing;
-            var value = ValueOf(Encoding.UTF8.GetBytes(CrdtRows.Text(copy.Value)));
+            var value = ValueOf(Encoding.UTF8.GetBytes(TextOf(copy.Value)));
             return Nothing with { Values = [value], Clock = [.. copy.Clock.Order(StringComparer.Ordinal)] };
         }
         catch (CrdtRefusedException refused) when (refused.Reason == CrdtRefusal.NotFound)

@@ -182,13 +182,17 @@ export class ClusterView {
 
 /** @param {string[]} replicas @param {Moment} moment */
 function drawReplicaCount(replicas, { states }) {
-  const upCount = replicas.filter(name => states[name] === 'up').length;
-  const unknownCount = replicas.filter(name => states[name] === 'unknown').length;
-  const lacksMajority = (upCount + unknownCount) * 2 <= replicas.length;
+  const count = (/** @type {string[]} */ ...wanted) => replicas.filter(name => wanted.includes(states[name])).length;
+  const upCount = count('up', 'leaving');
+  const unknownCount = count('unknown');
+  // A restarted replica votes before Akka admits it.
+  const joiningCount = count('starting', 'joining', 'weaklyup');
+  const lacksMajority = (upCount + joiningCount + unknownCount) * 2 <= replicas.length;
   const title = 'Only replicas store registers and count towards a majority. To make a node a replica, run: pbm replicas add';
   return replicas.length > 0 && h('span', { id: 'replicas', class: lacksMajority && 'state-bad', title },
     h('svg', { viewBox: '-9 -9 18 18', 'aria-hidden': 'true' }, h('path', { class: 'replica', d: replicaIcon })),
-    `${upCount} of ${replicas.length} replicas up`, unknownCount > 0 && `, ${unknownCount} unknown`, lacksMajority && ': no majority');
+    `${upCount} of ${replicas.length} replicas up`, joiningCount > 0 && `, ${joiningCount} joining`,
+    unknownCount > 0 && `, ${unknownCount} unknown`, lacksMajority && ': no majority');
 }
 
 /** @param {number} nodes */

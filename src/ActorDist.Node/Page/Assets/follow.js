@@ -16,7 +16,6 @@ export class Follower {
   /** @type {string | undefined} */
   shard;
   #answer = '';
-  #isBypassed = false;
   /** Kept here, because the traffic lists only recent requests. @type {TrafficRequest | undefined} */
   #sent;
   #source;
@@ -46,19 +45,19 @@ export class Follower {
     this.#sent = requests.find(({ id }) => id === this.id) ?? this.#sent;
     find('#follow-slowest').hidden = requests.length === 0;
     const owners = this.shard ? this.#owners(this.shard, time) : [];
-    const hasAnswer = time === Infinity && (this.#isBypassed || owners.at(-1) !== 'orphaned');
+    const hasAnswer = time === Infinity && owners.at(-1) !== 'orphaned';
     render(find('#followed'), !this.id ? [h('p', { class: 'quiet' }, 'Each request ID belongs to one shard, which runs on one node.')] : [
       this.shard && h('p', { id: 'owners' }, h('b', {}, `Shard ${this.shard}: `), owners.join(' → ')),
       h('p', {}, this.#sent && describeAttempts(this.#sent, time), hasAnswer && this.#answer),
     ]);
   }
 
-  /** The slowest request, preferably one whose owner got new shards while it waited. */
+  /** The slowest request, preferably one that bypassed its owner, or whose owner got new shards while it waited. */
   #suggest() {
     const { traffic, history: { moves }, now } = this.#source;
     const ranked = (traffic?.requests ?? []).map(({ id, owner, bypassedOwner, sentAt, answeredAt }) => {
       const [start, end] = [Date.parse(sentAt), answeredAt ? Date.parse(answeredAt) : now];
-      const moved = !bypassedOwner && moves.some(move => move.to === owner && move.at > start && move.at <= end);
+      const moved = bypassedOwner || moves.some(move => move.to === owner && move.at > start && move.at <= end);
       return { id, took: end - start, moved };
     });
     return ranked.sort((a, b) => Number(b.moved) - Number(a.moved) || b.took - a.took).at(0);
@@ -77,13 +76,11 @@ export class Follower {
   async #lookUp(connection) {
     const { id } = this;
     if (!id) return;
-    const { outcome, shard, owner, bypassedOwner, groupId, change, error } = await connection.get(`/v1/requests/${encodeURIComponent(id)}`)
-      .then(reply => reply.json()).catch(() => ({ error: 'Its owner does not answer.' }));
+    const { outcome, shard, owner, groupId, change, error } = await connection.get(`/v1/requests/${encodeURIComponent(id)}`)
+      .then(reply => reply.json()).catch(() => ({ error: 'Its owner does not answer. A lookup waits for it, but a retry need not.' }));
     if (id !== this.id) return;
-    this.#isBypassed = Boolean(bypassedOwner);
     this.shard = shard ?? this.shard;
-    const reporter = bypassedOwner ? `${owner}, bypassing the silent owner,` : owner;
-    this.#answer = outcome === 'executed' ? `${reporter} reports it executed: ${groupId} ${change > 0 ? '+' : ''}${change}.`
+    this.#answer = outcome === 'executed' ? `${owner} reports it executed: ${groupId} ${change > 0 ? '+' : ''}${change}.`
       : outcome === 'absent' ? 'No request with this ID has been executed.' : error ?? 'Its outcome is unknown.';
   }
 }
