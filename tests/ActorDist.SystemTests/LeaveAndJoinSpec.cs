@@ -5,8 +5,9 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>Planned changes: a node that leaves hands its shards over, and one that joins gets its share.</summary>
+/// <remarks>A bypass would hide requests that a hand-off leaves without an owner.</remarks>
 [FullTier]
-public sealed class LeaveAndJoinSpec(RealCluster cluster) : SystemSpec(cluster)
+public sealed class LeaveAndJoinSpec() : ClusterTest(RealCluster.Of(5, Downing.OnCrash, "actordist.requests.bypass-silent-owner=off"))
 {
     private const int Senders = 8;
 

@@ -16,6 +16,7 @@ public sealed class LiveDemoSpec : IAsyncDisposable
     private const int MaxOrders = 3;
 
     private readonly Presenter _user = new();
+    private readonly HashSet<string> _acknowledgedOrders = new(StringComparer.Ordinal) { Order(1) };
 
     public static TheoryData<int> Seeds
     {
@@ -68,7 +69,7 @@ public sealed class LiveDemoSpec : IAsyncDisposable
             ["cluster.sh down", Presenter.Up($"{Pick(1, 2, 3, 3)}{cloud}")],
             [$"press nodes/{node}/{Pick("kill", "pause")}"],
             [$"press nodes/{node}/kill", $"press nodes/{node}/start?wait=false"],
-            [$"press {Pick($"partition?nodes={node}", $"partition?nodes={node}", "repair")}"],
+            [$"press {Pick($"partition?nodes={node}", $"partition?nodes={node}", "heal", "repair")}"],
             ["press traffic?rate=2"],
             [$"pbm cloud fault -k {Pick([.. CloudFault.Kinds.Keys])} --times 2 --delay 1s --limit 1", Order(Pick(2, MaxOrders))],
             [Order(Pick(1, 2, MaxOrders))],
@@ -91,8 +92,18 @@ public sealed class LiveDemoSpec : IAsyncDisposable
         ["press", _] when Home.Dashboard!.State == NodeState.Ended => Task.CompletedTask,
         ["press", var button] => _user.PressAsync(button),
         ["signal", var signal] => SignalServerAsync(Enum.Parse<Signal>(signal)),
-        _ => _user.TryAsync(step),
+        _ => TypeAsync(step),
     };
+
+    private async Task TypeAsync(string command)
+    {
+        if ((await _user.TryAsync(command)).ExitCode != 0)
+            return;
+        if (command.Contains("--fresh", StringComparison.Ordinal))
+            _acknowledgedOrders.Clear();
+        if (command.StartsWith("pbm autoscale submit", StringComparison.Ordinal))
+            _acknowledgedOrders.Add(command);
+    }
 
     private async Task SignalServerAsync(Signal signal)
     {
@@ -125,6 +136,12 @@ public sealed class LiveDemoSpec : IAsyncDisposable
         Assert.Empty(await ClusterControl.NotUpAsync(Home.Nodes, Cancellation));
         if (TrafficFiles.Read(Home) is { State: "running" })
             await _user.TypeAsync("cluster.sh traffic --stop");
+
+        // Check before the retries below, which would make up for lost orders.
+        var size = 0;
+        await Eventually.HoldsAsync(
+            async () => (size = (await _user.WebGroupAsync())?.State.DesiredCapacity ?? 0) >= _acknowledgedOrders.Count,
+            () => $"web has the servers of {_acknowledgedOrders.Count} acknowledged orders, not {size}");
 
         // The shards of a replaced node may still be moving, so retry as a client would.
         foreach (var order in Enumerable.Range(1, MaxOrders).Select(Order))

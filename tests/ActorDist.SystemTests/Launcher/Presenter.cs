@@ -45,7 +45,9 @@ internal sealed class Presenter : IAsyncDisposable
     /// <summary>Returns false if the dashboard rejects the button with an explanation.</summary>
     public async Task<bool> PressAsync(string button)
     {
-        using var reply = await _http.PostAsync(new Uri(Home.Dashboard!.Http, $"lab/{button}"), content: null, Cancellation);
+        using var reply = button is "heal"
+            ? await _http.DeleteAsync(new Uri(Home.Dashboard!.Http, "lab/partition"), Cancellation)
+            : await _http.PostAsync(new Uri(Home.Dashboard!.Http, $"lab/{button}"), content: null, Cancellation);
         Log($"[{button}] {await reply.Content.ReadAsStringAsync(Cancellation)}");
         Assert.True((int)reply.StatusCode is 200 or 409, $"{button}: {reply}");
         return reply.IsSuccessStatusCode;
