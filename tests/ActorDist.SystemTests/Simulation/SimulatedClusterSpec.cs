@@ -164,12 +164,13 @@ public sealed class SimulatedClusterSpec : SimulationTest
     public async Task Minimizing_keeps_only_the_fault_that_causes_the_violation()
     {
         var (plan, cancellation) = (Blackout with { Mutant = "syncs-ignored" }, TestContext.Current.CancellationToken);
-        var sweep = new ClusterSweep(Folder.Path, TextWriter.Null);
+        await using var progress = new StringWriter();
+        var sweep = new ClusterSweep(Folder.Path, progress);
         var failure = Assert.Single(await sweep.RunAsync([plan], count: 1, jobs: 1, keepGoing: false, cancellation));
 
         var minimized = await sweep.MinimizeAsync(failure, cancellation);
 
-        Assert.Equal("power-loss", Assert.Single(minimized.Plan.Faults).Kind);
+        Assert.True(minimized.Plan.Faults is [{ Kind: "power-loss" }], $"{progress}");
         Assert.True(minimized.Outcome.FailsLike(failure), $"{minimized.Outcome}");
     }
 

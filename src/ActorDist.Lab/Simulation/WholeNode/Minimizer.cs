@@ -21,7 +21,7 @@ internal sealed class Minimizer(Func<ClusterPlan, Task<ClusterOutcome>> run, Tex
             await FailsAsync(earlier, plan with { Workloads = [.. plan.Workloads.Intersect([failure.Check!], StringComparer.Ordinal)] }, "the other workloads");
         for (var size = plan.Faults.Count; size > 0; size = Math.Min(size / 2, plan.Faults.Count))
         {
-            // Later faults go first, because they cannot change earlier events.
+            // Later faults go first, because they change earlier events least.
             foreach (var dropped in plan.Faults.Reverse().Chunk(size).TakeWhile(_ => runs < MostRuns))
             {
                 var what = dropped is [var only] ? $"the fault {only}" : $"{dropped.Length} of {plan.Faults.Count} faults";
@@ -34,8 +34,11 @@ internal sealed class Minimizer(Func<ClusterPlan, Task<ClusterOutcome>> run, Tex
         async Task<bool> FailsAsync(ClusterPlan[] before, ClusterPlan smaller, string dropped)
         {
             runs += before.Length + 1;
-            var stillFails = (await run(ClusterPlan.Batch([.. before, smaller]))).FailsLike(failure);
+            var outcome = await run(ClusterPlan.Batch([.. before, smaller]));
+            var stillFails = outcome.FailsLike(failure);
             await progress.WriteLineAsync($"minimizing: {(stillFails ? "dropped" : "kept")} {dropped}");
+            if (!stillFails && outcome.Reason is not null)
+                await progress.WriteLineAsync($"  that attempt ended differently: {outcome.Reason}");
             plan = stillFails ? smaller : plan;
             return stillFails;
         }
