@@ -179,13 +179,14 @@ public sealed class CloudHostSpec : IAsyncLifetime
     [Fact]
     public async Task Should_be_slow_on_demand_and_do_it_even_when_the_caller_has_gone()
     {
-        await FaultAsync(new { kind = "slow", operation = "create", times = 1, delay = "200ms" });
+        await FaultAsync(new { kind = "slow", operation = "create", delay = "5s" });
         using var impatient = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
-        impatient.CancelAfter(TimeSpan.FromMilliseconds(50));
+        var call = _http.PostAsJsonAsync("v1/servers", Order("t1", 1, "{}", "g"), impatient.Token);
+        await Eventually.HoldsAsync(async () => (int)(await SendAsync(HttpMethod.Get, "v1/faults")).Body!["faults"]![0]!["met"]! == 1);
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => _http.PostAsJsonAsync("v1/servers", Order("t1", 1, "{}", "g"), impatient.Token));
+        await impatient.CancelAsync();
 
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call);
         await Eventually.HoldsAsync(async () => (await ListAsync()).Count == 1);
     }
 
