@@ -117,6 +117,21 @@ public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDispos
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task If_no_node_answers_the_error_says_how_to_start_a_cluster(bool isRecorded)
+    {
+        if (isRecorded)
+            Record(FirstPort);
+        else
+            File.Delete(_home["cluster.json"]);
+
+        var error = await FailureAsync(FirstPort);
+
+        Assert.Contains("./scripts/cluster.sh up", error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("cluster show")]
     [InlineData("n1 cluster show")]
     public async Task A_cluster_in_another_folder_is_named_and_must_be_the_only_one(string line)

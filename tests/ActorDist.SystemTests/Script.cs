@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorDist.Testbed.Processes;
 using Xunit;
@@ -14,6 +15,7 @@ internal sealed class Script : IDisposable
 
     private static readonly Dictionary<string, string?> Nothing = [];
 
+    private readonly ConcurrentQueue<string> _printed = new();
     private readonly Process _process;
     private readonly Task<string> _output;
     private readonly Task<string> _error;
@@ -21,7 +23,7 @@ internal sealed class Script : IDisposable
     private Script(Process process)
     {
         _process = process;
-        _output = process.StandardOutput.ReadToEndAsync();
+        _output = ReadOutputAsync(process.StandardOutput);
         _error = process.StandardError.ReadToEndAsync();
     }
 
@@ -30,6 +32,8 @@ internal sealed class Script : IDisposable
 
     /// <summary>Whether it has ended.</summary>
     public bool HasEnded => _process.HasExited;
+
+    public string OutputSoFar => string.Concat(_printed);
 
     /// <summary>Starts it.</summary>
     /// <param name="name">Its path in the repository.</param>
@@ -89,6 +93,14 @@ internal sealed class Script : IDisposable
         }
 
         _process.Dispose();
+    }
+
+    private async Task<string> ReadOutputAsync(StreamReader output)
+    {
+        var buffer = new char[4096];
+        while (await output.ReadAsync(buffer.AsMemory(), CancellationToken.None) is > 0 and var count)
+            _printed.Enqueue(new string(buffer, 0, count));
+        return OutputSoFar;
     }
 
     /// <summary>Windows runs no shell scripts. It starts pbm directly, and skips a test of any other script.</summary>

@@ -1,4 +1,5 @@
 using ActorDist.Dashboard;
+using Microsoft.Playwright;
 using Xunit;
 
 namespace ActorDist.SystemTests.Page;
@@ -52,6 +53,7 @@ public sealed class ApplicationDashboardSpec
         Assert.Empty(await Browser.AccessibilityFaultsAsync(page, TestContext.Current.CancellationToken));
         web.Cluster.Down(web.Cluster.State.Unreachable.Single().Address);
         await page.Locator($".card[data-node='{stuck.Name}'][data-state=up] [data-converged=true]").WaitForAsync();
+        await CheckRisingPhiAsync(page, added.Name);
         Assert.Empty(browser.Complaints);
 
         await web.DisposeAsync();
@@ -59,5 +61,24 @@ public sealed class ApplicationDashboardSpec
 
         Task ShowsAsync(string selector, string text) =>
             Browser.ShowsAsync(page, text, $"() => document.querySelector('{selector}').textContent.includes('{text}')");
+    }
+
+    /// <summary>A real phi may reach its threshold between two samples, so this replaces the members' reports from now on.</summary>
+    private static async Task CheckRisingPhiAsync(IPage page, string node)
+    {
+        var reply = $$"""
+            {
+              "report": {
+                "now": 0, "views": [], "phiThreshold": 8,
+                "heartbeats": [{ "node": "{{node}}", "phi": 2.43, "silentMs": 3400, "isLate": true }]
+              }
+            }
+            """;
+        await page.RouteAsync("**/gossip*", route => route.FulfillAsync(new() { Body = reply }));
+
+        var phi = page.Locator($"[data-node='{node}'] .phi:has-text('phi 2.4 of 8, silent 3.4 s')");
+        var filled = await phi.EvaluateAsync<double>(
+            "phi => phi.querySelector('.gauge').getAttribute('width') / phi.querySelector('.scale').getAttribute('width')");
+        Assert.Equal(2.4 / 8, filled, tolerance: 0.01);
     }
 }

@@ -56,6 +56,9 @@ public sealed class LayersSpec : IAsyncDisposable
         await ShowsAsync("#agreement:has-text('The same copy is on n1, n3, n4')");
         await ShowsAsync(".card[data-node=n2] [data-stale] .holds");
         Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of (50|404)", complaint));
+
+        await CheckReplicaCountAsync("dead", "1 of 3 replicas up: no majority");
+        await CheckReplicaCountAsync("joining", "1 of 3 replicas up, 1 joining");
     }
 
     public async ValueTask DisposeAsync()
@@ -157,6 +160,25 @@ public sealed class LayersSpec : IAsyncDisposable
         for (var step = 0; step < 100 && await informed.CountAsync() < 3; step++)
             await _page.PressAsync("#rewind [aria-label='Step forward']", "Enter");
         await ShowsAsync("[data-time=past] .card:has(.replica) [data-member=n4]:not([data-status=Up])");
+    }
+
+    /// <summary>A real replica may join between two samples, so this replaces the lab's history from now on.</summary>
+    private async Task CheckReplicaCountAsync(string stateOfN2, string expected)
+    {
+        var now = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+        var history = $$"""
+            {
+              "now": {{now}}, "seconds": [], "steps": [], "traffic": null,
+              "frames": [{
+                "at": {{now}}, "owners": {}, "coordinators": [], "links": {},
+                "states": { "n1": "up", "n2": "{{stateOfN2}}", "n3": "dead", "n4": "up" }
+              }]
+            }
+            """;
+        await _page.RouteAsync("**/lab/history*", route => route.FulfillAsync(new() { Body = history }));
+
+        await ShowsAsync($".card[data-node=n2][data-state={stateOfN2}]");
+        Assert.Equal(expected, await _page.TextContentAsync("#replicas"));
     }
 
     private async Task CompareSetAsync(string node, string elements, string clock)

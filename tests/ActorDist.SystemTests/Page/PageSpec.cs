@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
 using Microsoft.Playwright;
@@ -11,6 +13,24 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Shards = 50;
     private const int ExpectedPerNode = Shards / 5;
+
+    [Theory]
+    [InlineData("milk", "{milk}")]
+    [InlineData("milk, tea", "{\"milk, tea\"}")]
+    [InlineData("12\" pizza", "{\"12\"\" pizza\"}")]
+    public async Task A_set_element_is_quoted_if_it_could_be_misread(string element, string expected)
+    {
+        var node = Cluster.Nodes[0].Spec.Http;
+        var key = $"set-{Guid.NewGuid():N}";
+        var set = new Uri(node, $"v1/crdts/aw-set/{key}");
+        var addition = NodeHttp.Json(new { act = "add", element });
+        (await NodeHttp.SendAsync(HttpMethod.Post, set, addition, RealCluster.Deadline, Cancellation)).Demand(set);
+
+        var copy = await NodeHttp.GetAsync<JsonObject>(
+            new Uri(node, $"cluster/local-copy?type=aw-set&key={key}"), RealCluster.Deadline, Cancellation);
+
+        Assert.Equal(expected, (string?)copy["values"]![0]!["text"]);
+    }
 
     [Fact]
     public async Task Should_show_a_killed_node_and_outlive_its_own()

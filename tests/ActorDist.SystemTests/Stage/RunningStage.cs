@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using ActorDist.SystemTests.Page;
 using ActorDist.Testbed.Processes;
 using Microsoft.Playwright;
@@ -12,14 +14,15 @@ public sealed class RunningStage : IAsyncDisposable
     private Browser? _browser;
     private Script? _script;
     private IPage? _page;
+    private Uri? _address;
 
-    public Uri Address { get; } = new($"http://localhost:{FreePorts.Next()}/");
+    public Uri Address => _address ?? throw new InvalidOperationException("The tour has not started. Open a view first.");
 
     /// <summary>Opens a view. The tab of the previous test is reused if it still shows the tour, as in a talk.</summary>
     public async Task<IPage> OpenAsync(string view)
     {
         _browser ??= await Browser.StartAsync();
-        _script ??= Script.Start("scripts/demo.sh", _home, "--stage", "--nodes", "3", "--free-ports", "--port", $"{Address.Port}");
+        _address ??= await StartOnTakenPortsAsync();
         if (_page?.Url.StartsWith($"{Address}#tour", StringComparison.Ordinal) is true)
         {
             await _page.EvaluateAsync("view => { location.hash = view; dispatchEvent(new Event('hashchange')); }", view);
@@ -29,11 +32,6 @@ public sealed class RunningStage : IAsyncDisposable
         if (_page is not null)
             await _page.CloseAsync();
 
-        using var client = new HttpClient { BaseAddress = Address };
-        await Eventually.HoldsAsync(
-            async () => (await client.GetStringAsync("stage/tour", TestContext.Current.CancellationToken)).Length > 0,
-            "the stage answers",
-            TimeSpan.FromSeconds(90));
         _page = await _browser.OpenAsync(new Uri("about:blank"));
         // Animation without a graphics card takes CPU time from the nodes.
         await _page.EmulateMediaAsync(new PageEmulateMediaOptions { ReducedMotion = ReducedMotion.Reduce });
@@ -64,5 +62,33 @@ public sealed class RunningStage : IAsyncDisposable
         }
 
         Directory.Delete(_home, recursive: true);
+    }
+
+    /// <summary>Returns null if another process has taken the port, which has the same effect on the tour.</summary>
+    private static TcpListener? Occupy(int port)
+    {
+        if (!FreePorts.IsFree(port))
+            return null;
+        var listener = new TcpListener(IPAddress.Loopback, port);
+        listener.Start();
+        return listener;
+    }
+
+    /// <summary>As beside a running local cluster, the tour must find other ports for itself and for its cluster.</summary>
+    private async Task<Uri> StartOnTakenPortsAsync()
+    {
+        using var balancer = Occupy(RealServerSpec.DefaultBalancerPort);
+        using var cloud = Occupy(CloudSpec.DefaultPort);
+        var script = _script ??= Script.Start("scripts/demo.sh", _home, "--stage", "--nodes", "3");
+        await Eventually.HoldsAsync(
+            () => script.HasEnded || script.OutputSoFar.Contains("Ctrl+C", StringComparison.Ordinal),
+            "the tour prints its address",
+            TimeSpan.FromSeconds(90));
+        if (script.HasEnded)
+            Assert.Fail($"The tour did not start while its default ports were taken: {await script.EndAsync()}");
+
+        var printed = new Uri(script.OutputSoFar.Split(' ').Last(word => word.StartsWith("http://", StringComparison.Ordinal)));
+        Assert.NotEqual(RealServerSpec.DefaultBalancerPort, printed.Port);
+        return new Uri($"http://localhost:{printed.Port}/");
     }
 }
