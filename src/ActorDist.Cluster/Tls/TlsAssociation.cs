@@ -55,13 +55,13 @@ internal sealed class TlsAssociation : AssociationHandle
 
     /// <inheritdoc/>
     [Obsolete("As the member that it overrides.")]
-    public override void Disassociate() => _ = CloseAsync();
+    public override void Disassociate() => _ = CloseAsync(Farewell);
 
     /// <summary>Sends the queued frames, up to a timeout, and closes the connection.</summary>
-    public async Task CloseAsync()
+    public async Task CloseAsync(TimeSpan timeout)
     {
-        if (_frames.Writer.TryComplete())
-            _ending.CancelAfter(Farewell);
+        _frames.Writer.TryComplete();
+        _ending.CancelAfter(timeout);
         await _running;
     }
 
@@ -154,7 +154,7 @@ internal sealed class TlsAssociation : AssociationHandle
                     batch.ResetWrittenCount();
             }
 
-            await _stream.ShutdownAsync();
+            await _stream.ShutdownAsync().WaitAsync(_ending.Token);
             return null;
         }
         catch (OperationCanceledException)

@@ -130,7 +130,10 @@ public sealed class TlsTransport : AkkaTransport
     {
         await _closing.CancelAsync();
         _listener?.Dispose();
-        await Task.WhenAll(_associations.Keys.Select(association => association.CloseAsync()));
+
+        // In a partition, queued frames are never sent, and waiting for them delays the node's restart.
+        var flushWait = System.Settings.Config.GetTimeSpan("akka.remote.flush-wait-on-shutdown");
+        await Task.WhenAll(_associations.Keys.Select(association => association.CloseAsync(flushWait)));
         return true;
     }
 
