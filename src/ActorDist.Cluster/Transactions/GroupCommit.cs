@@ -104,8 +104,14 @@ internal sealed class GroupCommit(
     private async Task<Dictionary<string, RegisterState>> FreeRecordsAsync(Group group, Dictionary<string, RegisterState> read)
     {
         var free = new Dictionary<string, RegisterState>(StringComparer.Ordinal);
-        foreach (var named in group.Named.Where(named => !read[named.Key].Exists))
+        foreach (var named in group.Named)
         {
+            if (read[named.Key].Exists)
+            {
+                named.NoteRecordFound();
+                continue;
+            }
+
             named.NoteLookedUp();
             if (await idempotency.RefusalAsync(named.Fingerprint) is null)
                 free[named.Key] = read[named.Key];

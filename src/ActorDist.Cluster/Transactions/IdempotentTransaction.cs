@@ -22,6 +22,9 @@ internal sealed class IdempotentTransaction(TransactionRequest request, string n
     /// <summary>Notes that a majority was asked for the record, so that a later failure is certain.</summary>
     public void NoteLookedUp() => _isLookedUp = true;
 
+    /// <summary>Notes that another copy has committed since the lookup. Until its record is recalled, no failure is certain.</summary>
+    public void NoteRecordFound() => _isLookedUp = false;
+
     /// <summary>Returns the reply implied by the stored idempotency record, or null if the key is new.</summary>
     public TransactionAnswer? Recall(RegisterState record)
     {

@@ -76,6 +76,19 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
     }
 
     [Fact]
+    public void A_timeout_is_no_certain_failure_once_another_copy_has_committed()
+    {
+        var request = Keyed(1);
+        var named = new IdempotentTransaction(request, request.Name!);
+        named.NoteLookedUp();
+        Assert.Equal(OutcomeKind.Failed, named.Conclude(TransactionClient.Late).Outcome);
+
+        named.NoteRecordFound();
+
+        Assert.Equal(OutcomeKind.Unknown, named.Conclude(TransactionClient.Late).Outcome);
+    }
+
+    [Fact]
     public async Task Conditions_hold_or_not_by_what_those_before_it_have_done()
     {
         await One.ExecuteAsync(new TransactionRequest([], [Put(A, "free"), Put(B, "free")], []));
