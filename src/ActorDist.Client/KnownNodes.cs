@@ -31,7 +31,14 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     public bool IsGiven(Uri node) => given.Contains(node);
 
     /// <inheritdoc cref="MemberList.IsValidHere"/>
-    public bool IsValidHere(Uri node) => Array.IndexOf(_validHere, node) >= 0;
+    public bool IsValidHere(Uri node)
+    {
+        // A tunnel that keeps the port number looks like a direct connection, so only the cluster ID proves a loopback address.
+        if (node.IsLoopback && _clusterId is not null)
+            return false;
+
+        return Array.IndexOf(_validHere, node) >= 0;
+    }
 
     /// <summary>Makes later calls start at a node that has just answered.</summary>
     public void Prefer(Uri node)
@@ -55,7 +62,7 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     {
         lock (_lock)
         {
-            if (node != Preferred)
+            if (node != Preferred || waited <= TimeSpan.Zero)
                 return;
 
             _unansweredWait += waited;

@@ -134,7 +134,7 @@ internal sealed class NodeRequests : IDisposable
         var node = _nodes.Preferred;
         while (true)
         {
-            var opened = await _attempts.OpenAsync(node, call, cancellation);
+            var opened = await OpenOnceAsync(node, call, cancellation);
             if (opened.Reply is not { } reply)
                 return (node, opened.Stream!);
 
@@ -142,6 +142,20 @@ internal sealed class NodeRequests : IDisposable
                 throw new RefusedException(reply.Status, reply.Error);
 
             node = await WaitForRetryAsync(policy, node, reply, reply.RetryAfter, began, cancellation);
+        }
+    }
+
+    private async Task<(HttpResponseMessage? Stream, Reply? Reply)> OpenOnceAsync(Uri node, Call call, CancellationToken cancellation)
+    {
+        var sentAt = Stopwatch.GetTimestamp();
+        try
+        {
+            return await _attempts.OpenAsync(node, call, cancellation);
+        }
+        catch (OperationCanceledException)
+        {
+            _nodes.CancelledAfter(node, Stopwatch.GetElapsedTime(sentAt));
+            throw;
         }
     }
 
@@ -154,9 +168,10 @@ internal sealed class NodeRequests : IDisposable
         {
             reply = await _attempts.SendAsync(node, call, _options.Timeout, cancellation);
         }
-        catch (OperationCanceledException) when (call.Lane != Lane.LongPoll)
+        catch (OperationCanceledException)
         {
-            _nodes.CancelledAfter(node, Stopwatch.GetElapsedTime(sentAt));
+            var mayHold = TimeSpan.FromMilliseconds(call.Lane == Lane.LongPoll ? LongPollMilliseconds : 0);
+            _nodes.CancelledAfter(node, Stopwatch.GetElapsedTime(sentAt) - mayHold);
             LearnOwner(node, call, hint: null);
             throw;
         }
@@ -183,7 +198,8 @@ internal sealed class NodeRequests : IDisposable
     private async Task<Uri> WaitForRetryAsync(
         RetryPolicy policy, Uri node, Reply reply, TimeSpan? retryAfter, long began, CancellationToken cancellation)
     {
-        if (reply.Silence is not null)
+        // The node may be silent or in a minority. This call may end before it finds a better one, so the next call continues the search.
+        if (reply.Failure != Failure.Permanent)
             _nodes.Leave(node);
 
         var retry = policy.After(node, reply.Failure, retryAfter, Stopwatch.GetElapsedTime(began), _nodes.InPreferredOrder);
@@ -192,10 +208,6 @@ internal sealed class NodeRequests : IDisposable
             await Task.Delay(retry.Pause, cancellation);
             return retry.Node;
         }
-
-        // This node may be in a minority. If this call could try no other, the next call must.
-        if (policy.Failures == 1 && reply.Failure != Failure.Permanent)
-            _nodes.Leave(node);
 
         throw new NotDoneException($"{node.Authority}: {reply.Error}", policy.MayBeDone);
     }

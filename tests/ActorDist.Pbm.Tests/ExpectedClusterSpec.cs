@@ -20,7 +20,7 @@ public sealed class ExpectedClusterSpec
     [InlineData("ours", "another", false, false)]
     [InlineData("ours", null, true, false)]
     [InlineData(null, null, true, false)]
-    [InlineData("ours", null, false, true)]
+    [InlineData("ours", null, false, false)]
     [InlineData(null, null, false, true)]
     public async Task A_failover_and_the_token_stay_in_the_cluster(string? firstId, string? secondId, bool isBehindTunnel, bool moves)
     {

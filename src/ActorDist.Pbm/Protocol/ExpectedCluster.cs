@@ -48,8 +48,11 @@ internal sealed class ExpectedCluster(PbmConnection chosen)
         if (clusterId is not null && chosen.Hello.Cluster is { } expected)
             return string.Equals(clusterId, expected, StringComparison.Ordinal);
 
-        // One of the two nodes does not name its cluster.
-        return certificateProvesHost || WasReachedDirectly();
+        if (certificateProvesHost)
+            return true;
+
+        // A tunnel that keeps the port number looks direct too, so rely on it only if the cluster is too old to name itself.
+        return chosen.Hello.Cluster is null && WasReachedDirectly();
     }
 
     /// <summary>Plain connections are on loopback, so a node that lists the port that pbm dialled should be on this machine.</summary>

@@ -32,7 +32,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     public async Task The_token_does_not_go_to_an_address_that_cannot_show_the_cluster(string? clusterId)
     {
         _first.ClusterId = "ours";
-        _first.Members = [_second.Address];
+        _first.Members = [_first.Address, _second.Address];
         _second.ClusterId = clusterId;
         using var client = await DiscoverAsync(Short);
         _first.Answer = StubNode.FailAsync;
@@ -40,6 +40,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         await Assert.ThrowsAsync<NotDoneException>(() => CountAsync(client, Cancellation));
 
         Assert.False(_second.SawToken);
+        Assert.Empty(_second.Paths);
     }
 
     [Fact]
@@ -54,7 +55,6 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
 
     [Theory]
     [InlineData("ours", "ours")]
-    [InlineData("ours", null)]
     [InlineData(null, "ours")]
     [InlineData(null, null)]
     public async Task Discovery_works_among_old_and_new_nodes(string? firstId, string? secondId)
@@ -100,6 +100,36 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         {
             using var deadline = new CancellationTokenSource(hasOwnDeadline ? Short : RealCluster.Deadline);
             await Record.ExceptionAsync(() => CountAsync(client, deadline.Token));
+        }
+
+        Assert.NotEmpty(_second.Paths);
+    }
+
+    [Fact]
+    public async Task Writes_get_past_a_failing_node_and_then_a_silent_one()
+    {
+        await using var third = await StubNode.StartAsync();
+        _first.Answer = StubNode.FailAsync;
+        _second.Answer = StubNode.StaySilentAsync;
+        using var client = new ClusterClient(new ClientOptions(_first.Address, _second.Address, third.Address) { Timeout = 3 * Short });
+
+        for (var calls = 0; calls < 4 && third.Paths.IsEmpty; calls++)
+            await Record.ExceptionAsync(() => CountAsync(client, Cancellation));
+
+        Assert.NotEmpty(third.Paths);
+    }
+
+    [Fact]
+    public async Task Streams_with_a_short_deadline_leave_a_silent_node()
+    {
+        _first.Answer = StubNode.StaySilentAsync;
+        using var requests = new NodeRequests(new ClientOptions(_first.Address, _second.Address) { Timeout = RealCluster.Deadline });
+
+        for (var calls = 0; calls < 10 && _second.Paths.IsEmpty; calls++)
+        {
+            using var deadline = new CancellationTokenSource(Short);
+            var events = requests.StreamAsync("events", after: null, deadline.Token);
+            await Record.ExceptionAsync(() => events.AnyAsync(deadline.Token).AsTask());
         }
 
         Assert.NotEmpty(_second.Paths);
