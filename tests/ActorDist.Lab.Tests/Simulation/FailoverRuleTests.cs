@@ -106,6 +106,17 @@ public sealed class FailoverRuleTests
         Assert.Equal(violation, _violation?.Replace($"the shard {Shard} ", "", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("abc", true)]
+    [InlineData("ab", false)]
+    public void An_isolated_owner_must_yield_to_a_majority_that_it_knew(string runningBefore, bool isViolation)
+    {
+        Run(seconds: 10, runningBefore, owners: "a");
+        Run(seconds: 32, "abc", broken: "ab ac", owners: "ab");
+
+        Assert.Equal(isViolation, _violation is not null);
+    }
+
     [Fact]
     public void A_link_that_flaps_outside_the_majority_does_not_extend_the_bound()
     {

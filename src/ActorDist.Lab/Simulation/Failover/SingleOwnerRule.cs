@@ -1,8 +1,10 @@
 namespace ActorDist.Lab.Simulation.Failover;
 
-/// <summary>
-/// No shard keeps two unpaused owners that reach a common node, and no shard stays without an owner beside a connected majority.
-/// </summary>
+/// <summary>No shard keeps two unpaused owners, and no shard stays without an owner beside a connected majority.</summary>
+/// <remarks>
+/// Two owners count if one can know of the other: they reach a common node, or one was cut off from a majority that is still connected.
+/// If a majority forms only later behind a partition, no message can tell the old owner.
+/// </remarks>
 internal sealed class SingleOwnerRule(ConnectionHistory history)
 {
     public const string Check = "shards";
@@ -10,12 +12,16 @@ internal sealed class SingleOwnerRule(ConnectionHistory history)
 
     private readonly Dictionary<string, double> _lastOwned = new(StringComparer.Ordinal);
     private readonly Dictionary<string, double> _lastUnshared = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Name, int Start), double> _lastBesideMajority = [];
 
     /// <summary>Returns the violation, or null.</summary>
     public string? Observe(ClusterSample sample, IEnumerable<string> shards)
     {
         var boundBegan = sample.At - BoundSeconds;
         var majorities = sample.Majorities(sample.AreLinked);
+        foreach (var node in sample.Nodes.Where(IsBesideMajority))
+            _lastBesideMajority[(node.Name, node.Start)] = sample.At;
+
         foreach (var shard in shards)
         {
             _lastOwned.TryAdd(shard, sample.At);
@@ -23,7 +29,7 @@ internal sealed class SingleOwnerRule(ConnectionHistory history)
             var owners = sample.OwnersOf(shard);
             if (owners.Exists(IsBesideMajority))
                 _lastOwned[shard] = sample.At;
-            if (!sample.Nodes.Any(node => owners.Count(owner => sample.AreLinked(node, owner)) > 1))
+            if (!IsShared(owners))
                 _lastUnshared[shard] = sample.At;
 
             if (_lastUnshared[shard] < boundBegan)
@@ -34,7 +40,19 @@ internal sealed class SingleOwnerRule(ConnectionHistory history)
 
         return null;
 
+        bool IsShared(List<NodeSample> owners)
+        {
+            if (owners.Count < 2)
+                return false;
+
+            var reachCommonNode = sample.Nodes.Any(node => owners.Count(owner => sample.AreLinked(node, owner)) > 1);
+            return reachCommonNode || owners.Count(KnewTheMajority) > 1;
+        }
+
         bool IsBesideMajority(NodeSample owner) =>
             majorities.Exists(majority => sample.IsMajority(majority.FindAll(replica => sample.AreLinked(owner, replica))));
     }
+
+    private bool KnewTheMajority(NodeSample owner) => _lastBesideMajority.TryGetValue((owner.Name, owner.Start), out var at)
+        && history.MajoritiesSince(at - MajorityAnswersRule.SettleSeconds).Count > 0;
 }
