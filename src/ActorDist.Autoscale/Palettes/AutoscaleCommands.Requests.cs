@@ -80,7 +80,7 @@ internal sealed partial class AutoscaleCommands
         (data["sizeBefore"], data["sizeAfter"], data["isRepeat"]) = (report.Before, report.After, report.IsRepeat);
         if (reply.BypassedOwner)
             data["bypassedOwner"] = true;
-        var owner = reply.BypassedOwner ? $"{reply.Owner} (bypassed the silent owner)" : reply.Owner;
+        var owner = reply.BypassedOwner ? $"{reply.Owner} (bypassed the unavailable owner)" : reply.Owner;
         var table = AutoscaleTables.Request(effect, report, shard, owner);
         var note = limit?.Message;
         return row is ErroredCommandResponse { Fault: var fault }

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Storage;
 using Akka.Actor;
 
 namespace ActorDist.Autoscale.Requests;
@@ -12,6 +13,10 @@ internal sealed class RequestEntities(string owner, IEffectStore store, ScalingR
 
     /// <summary>Whether an entity should stop as soon as it has answered.</summary>
     public bool AreTooMany => Volatile.Read(ref _count) > MaxKept;
+
+    public INodeStorage? Storage { get; init; }
+
+    public bool IsDiskFull => Storage?.Shortage is not null;
 
     public void Count(int change) => Interlocked.Add(ref _count, change);
 

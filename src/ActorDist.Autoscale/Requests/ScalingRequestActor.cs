@@ -105,7 +105,10 @@ public sealed class ScalingRequestActor : UntypedActor
             switch (output)
             {
                 case ScalingRequestMachine<IActorRef>.Output.Answer answer:
-                    answer.Waiter.Tell(_telemetry.Answering(answer.Waiter, answer.Reply, wrote, ref cause));
+                    var reply = _telemetry.Answering(answer.Waiter, answer.Reply, wrote, ref cause);
+                    if (!reply.IsFinal && Entities is { IsDiskFull: true })
+                        reply = reply with { OwnerDiskIsFull = true };
+                    answer.Waiter.Tell(reply);
                     break;
                 case ScalingRequestMachine<IActorRef>.Output.Read:
                     _ = _store.ReadAsync(_requestId).PipeTo(Self, failure: e => new EffectRead(null, e.Message));

@@ -68,6 +68,12 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
         try
         {
             var reply = await call.Answer;
+            if (reply.OwnerDiskIsFull && bypass is not null)
+            {
+                NoteSent(call);
+                reply = await bypass.ExecuteAsync((Submit)message, settings.AnswerTimeout).WaitAsync(cancellation) ?? reply;
+            }
+
             telemetry.Traces?.Received(reply.Owner, RequestTrace.Describe(reply));
             return call.Copies > 1 && reply.Cause == FailureCause.Unavailable ? InDoubt(reply) : reply;
         }

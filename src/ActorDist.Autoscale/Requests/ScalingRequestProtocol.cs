@@ -81,7 +81,13 @@ public static class ScalingRequestProtocol
         /// <summary>The event that the owner recorded for this outcome, if the submission was sampled.</summary>
         public EventStamp CausedBy { get; init; }
 
-        /// <summary>Whether the receiving node ran the request itself, because the owner was silent or the shard had none.</summary>
+        /// <summary>Whether the receiving node ran the request itself, because the owner was silent, missing or out of space.</summary>
         public bool BypassedOwner { get; init; }
+
+        /// <summary>Set on a reply that is not final, if the owner cannot write but another node may.</summary>
+        internal bool OwnerDiskIsFull { get; init; }
+
+        /// <summary>Whether the request was executed or rejected, so that another node would do no better.</summary>
+        internal bool IsFinal => Outcome == Outcome.Executed || Cause == FailureCause.Conflict;
     }
 }

@@ -3,6 +3,7 @@ using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Sharding;
+using ActorDist.Cluster.Storage;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Hosting;
@@ -31,7 +32,7 @@ public static class ScalingRequestRegistration
         {
             var store = services.GetService<IEffectStore>()!;
             RequestTrace.AddDescribers(events.Traces);
-            var entities = new RequestEntities(owner, store, settings, events);
+            var entities = new RequestEntities(owner, store, settings, events) { Storage = services.GetService<INodeStorage>() };
             // WithShardRegion cannot be used, because its options accept no allocation strategy.
             var region = ClusterSharding.Get(system).Start(
                 TypeName,

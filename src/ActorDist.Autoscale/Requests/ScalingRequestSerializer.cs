@@ -47,6 +47,7 @@ public sealed class ScalingRequestSerializer : ProtobufSerializer
         Cause = (int)reply.Cause,
         Error = reply.Error,
         CausedBy = reply.CausedBy.ToString(),
+        OwnerDiskIsFull = reply.OwnerDiskIsFull,
     };
 
     private static Reply DecodeReply(Schema.Reply reply) => new(
@@ -58,5 +59,6 @@ public sealed class ScalingRequestSerializer : ProtobufSerializer
         reply.Error)
     {
         CausedBy = EventStamp.Parse(reply.CausedBy),
+        OwnerDiskIsFull = reply.OwnerDiskIsFull,
     };
 }

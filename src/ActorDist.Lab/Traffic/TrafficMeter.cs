@@ -109,7 +109,7 @@ internal sealed class TrafficMeter
         {
             var (verdict, sentence) = judged ?? VerdictSoFar();
             if (_bypassed > 0)
-                sentence += $" {_bypassed} bypassed a silent owner.";
+                sentence += $" {_bypassed} bypassed an unavailable owner.";
             var audit = new TrafficAudit(verdict, sentence, _acknowledged, _checked, _lost, _repeated, _added, _removed);
             return new TrafficStatus(state, startedAt, rate, audit, [.. _samples], [.. _open.Values, .. _delayed, .. _others]);
         }

@@ -55,7 +55,7 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
         if (HasFlag(response.Data, "isRepeat"))
             Remark("note: this request is a repeat and was not applied again");
         if (HasFlag(response.Data, "bypassedOwner"))
-            Remark("note: this request bypassed its silent owner, so the row names the node that ran it");
+            Remark("note: this request bypassed its unavailable owner, so the row names the node that ran it");
     }
 
     public void Error(string message, JsonElement? data = null, bool isFormatted = false)

@@ -49,7 +49,7 @@ public sealed class TrafficSpec
 
         var status = meter.Status("running", Start, rate: 1, judged: null);
 
-        Assert.EndsWith(" 1 bypassed a silent owner.", status.Audit.Sentence, StringComparison.Ordinal);
+        Assert.EndsWith(" 1 bypassed an unavailable owner.", status.Audit.Sentence, StringComparison.Ordinal);
         Assert.Equal("r0", Assert.Single(status.Requests, request => request.BypassedOwner).Id);
     }
 

@@ -20,7 +20,7 @@ public sealed class PausedNodeSpec
         await Eventually.HoldsAsync(async () =>
         {
             var piped = await user.TryAsync($"pbm autoscale submit -i order-{++orders} -g web -c 1");
-            return piped.Error.Contains("bypassed its silent owner", StringComparison.Ordinal);
+            return piped.Error.Contains("bypassed its unavailable owner", StringComparison.Ordinal);
         });
 
         await user.TypeAsync("cluster.sh resume n3");

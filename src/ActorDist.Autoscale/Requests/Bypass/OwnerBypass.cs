@@ -4,8 +4,8 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Runs a request on this node if its owner is silent. A stand-in is the same entity as on the owner, and the group's ledger makes a
-/// second one harmless.
+/// Runs a request on this node if its owner is silent or has a full disk. A stand-in is the same entity as on the owner, and the group's
+/// ledger makes a second one harmless.
 /// </summary>
 /// <param name="system">The node's actor system.</param>
 /// <param name="shards">Finds the silent owners.</param>
@@ -44,8 +44,7 @@ internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, Func<
         try
         {
             var reply = await entity.Ask<Reply>(submit, timeout);
-            var isFinal = reply.Outcome == Outcome.Executed || reply.Cause == FailureCause.Conflict;
-            return isFinal ? reply with { BypassedOwner = true } : null;
+            return reply.IsFinal ? reply with { BypassedOwner = true } : null;
         }
         catch (AskTimeoutException)
         {

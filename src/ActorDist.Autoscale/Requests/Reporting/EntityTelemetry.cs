@@ -17,7 +17,7 @@ internal sealed class EntityTelemetry(string requestId, NodeEventLog events) : I
         if (events.Traces is { IsOn: true } traces)
         {
             traces.Received(sender.Path.Address.ToString(), RequestTrace.Describe(submit));
-            var role = shard is null ? "bypasses the silent owner" : $"owns shard {shard.Path.Name}";
+            var role = shard is null ? "bypasses the unavailable owner" : $"owns shard {shard.Path.Name}";
             traces.Note(RequestTrace.SubjectOf(requestId), knowsAnswer ? role + RequestTrace.KnowsAnswer : role);
         }
 

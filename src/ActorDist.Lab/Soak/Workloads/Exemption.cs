@@ -86,8 +86,8 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     /// <summary>A write waits for the disks of a majority.</summary>
     public static Exemption SlowDisk { get; } = new("slow disk", ["slow-disk"], 0, Scope.Cluster);
 
-    /// <summary>A scaling request bypasses only a silent owner. It waits for one that answers, but has a bad link or disk.</summary>
-    public static Exemption SlowOwner { get; } = new("slow owner", ["delay", "throttle", "slow-disk", "full-disk"], 0, Scope.Cluster);
+    /// <summary>An owner with a slow link or disk looks like a busy one, which keeps its requests.</summary>
+    public static Exemption SlowOwner { get; } = new("slow owner", ["delay", "throttle", "slow-disk"], 0, Scope.Cluster);
 
     /// <summary>
     /// A group may replace a server that a cloud fault has duplicated, hidden or left behind. This covers that server until it is

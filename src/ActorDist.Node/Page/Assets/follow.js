@@ -91,6 +91,6 @@ function describeAttempts({ sentAt, answeredAt, owner, bypassedOwner, attempts }
   const count = attempts.filter(({ at }) => Date.parse(at) <= time).length;
   const sent = `Sent ${count > 1 ? `${count}${count < listedAttempts ? '' : ' or more'} times` : 'once'}`;
   if (!answeredAt || Date.parse(answeredAt) > time) return `${sent}, still waiting. `;
-  const bypass = bypassedOwner ? ', bypassing the silent owner' : '';
+  const bypass = bypassedOwner ? ', bypassing the unavailable owner' : '';
   return `${sent}, answered${owner ? ` by ${owner}` : ''} after ${durationOf(Date.parse(answeredAt) - Date.parse(sentAt))}${bypass}. `;
 }
