@@ -50,6 +50,36 @@ public sealed class VotingWithoutJoiningSpec() : ClusterTest(RealCluster.Of(3))
         Assert.Contains("is an older copy", string.Concat(Restarted.LogTail(3)), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_old_copy_is_refused_by_a_node_that_had_no_link_to_its_disk()
+    {
+        using var pbm = await PbmSocket.ConnectAsync(Home.Node("n1").Spec.PbmPort, Cancellation);
+        await pbm.RunAsync(["fault", "cut", "--from", "n2", "--to", "n3"], isStreaming: false, Cancellation);
+        await Eventually.HoldsAsync(async () => (await Member.Client.MembersAsync(Cancellation)).Unreachable.Count > 0);
+        await Restarted.PauseAsync(Cancellation);
+        Restarted.CopyDisk();
+        await Restarted.ResumeAsync(Cancellation);
+
+        // A position takes a moment to reach n2's file, so the first changes may still be from before the copy.
+        var positions = new HashSet<string>(StringComparer.Ordinal);
+        var identity = await File.ReadAllTextAsync(Path.Combine(Restarted.DataFolder, "identity"), Cancellation);
+        await Eventually.HoldsAsync(
+            async () =>
+            {
+                await SucceedsAsync(Restarted, "v1/registers/after-the-copy");
+                var lines = await File.ReadAllLinesAsync(Path.Combine(Member.DataFolder, "disks"), Cancellation);
+                positions.UnionWith(lines.Where(line => identity.Contains($"disk = {line.Split(' ')[0]}", StringComparison.Ordinal)));
+                return positions.Count > 4;
+            },
+            "n2 follows the position of n3");
+        await pbm.RunAsync(["fault", "heal"], isStreaming: false, Cancellation);
+
+        await RestartBesidePausedNodeAsync(whileDown: Restarted.PutCopyBack);
+
+        await Eventually.HoldsAsync(() => Restarted.State == NodeState.Ended);
+        Assert.Contains("is an older copy", string.Concat(Restarted.LogTail(3)), StringComparison.Ordinal);
+    }
+
     private static Task SucceedsAsync(NodeProcess node, string route) => Eventually.HoldsAsync(
         async () =>
         {

@@ -28,6 +28,7 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
     private readonly DiskMemory _memory;
     private readonly DiskReturn _return;
     private readonly DiskMark _began;
+    private readonly ReachableNodes _reachable;
     private ulong _told;
     private long _saved;
     private int _ticks;
@@ -41,6 +42,7 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
         _saved = _memory.Version;
         _return = new DiskReturn(parts.Self.Id);
         _began = Mark;
+        _reachable = new ReachableNodes(_cluster, parts.Nodes);
         Receive<Tick>(_ => Look());
         Receive<Told>(told => _memory.Hear(told.Disk, told.Mark));
         Receive<Compare>(compare => Sender.Tell(
@@ -91,8 +93,26 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
             Return(replica.Configuration);
         else if (_parts.Storage.Synced != _told)
             Tell();
-        if (++_ticks % SaveEvery == 0)
-            Save();
+        if (++_ticks % SaveEvery != 0)
+            return;
+
+        Save();
+        if (replica.IsTrusted)
+            AskAboutUnreachableReplicas(replica.Configuration);
+    }
+
+    /// <summary>
+    /// Behind a broken link, a replica keeps writing with the others. This node must learn its position from their answers, or it would
+    /// later confirm an old copy of that disk.
+    /// </summary>
+    private void AskAboutUnreachableReplicas(Configuration configuration)
+    {
+        var serving = _reachable.Serving();
+        if (configuration.Members.All(replica => serving.ContainsKey(replica.Id)))
+            return;
+
+        foreach (var peer in serving.Where(each => each.Key != _parts.Self.Id && each.Value.RegisterFormat > 0))
+            ActorAt(Address.Parse(peer.Value.Address)).Tell(new Compare(_parts.Self.Id, Mark));
     }
 
     private void Return(Configuration configuration)
@@ -137,7 +157,9 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
         .Where(member => !member.Address.Equals(_cluster.SelfAddress) && _cluster.IsParticipant(member, _parts.Nodes))
         .Select(member => member.Address)
         .Union(_parts.Nodes.Contacts.Select(contact => Address.Parse(contact.Node.Address)))
-        .Select(address => Context.ActorSelection(new RootActorPath(address) / "user" / Name));
+        .Select(ActorAt);
+
+    private static ActorSelection ActorAt(Address node) => Context.ActorSelection(new RootActorPath(node) / "user" / Name);
 
     private void Save()
     {
