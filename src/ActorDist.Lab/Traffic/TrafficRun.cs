@@ -91,7 +91,8 @@ internal sealed class TrafficRun
         var judged = await AuditAsync();
 
         // Real servers are scarce. Simulated ones, and the evidence of a violation, stay for inspection until the next run.
-        if (Violation is null && _home.Cloud?.Spec.Servers is not null)
+        var areServersSimulated = _home.Cloud is { Spec.Servers: null };
+        if (Violation is null && !areServersSimulated)
             await _tenant.DeleteGroupsAsync(CancellationToken.None);
         return Publish("ended", judged);
 
@@ -189,6 +190,8 @@ internal sealed class TrafficRun
         var sentence = result.Judgement.Sentence;
         if (verdict is "held")
             sentence += $" {result.Totals}.";
+        if (_home.Cloud is null)
+            sentence += " The servers were not checked, because only the local cloud has a ledger.";
         if (_pacer.Shortfall() is { } shortfall)
             sentence += $" {shortfall}";
         return (verdict, sentence);

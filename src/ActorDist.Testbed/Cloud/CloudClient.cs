@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
 namespace ActorDist.Testbed.Cloud;
@@ -135,6 +136,14 @@ internal sealed class CloudClient(Uri address)
     {
         using var reply = await Http.PostAsJsonAsync(new Uri(address, "v1/faults"), fault, Format, cancellation);
         reply.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>Whether any fault will affect further calls.</summary>
+    /// <exception cref="HttpRequestException">It did not answer.</exception>
+    public async Task<bool> HasFaultsAsync(CancellationToken cancellation)
+    {
+        var body = await Http.GetFromJsonAsync<JsonObject>(new Uri(address, "v1/faults"), Format, cancellation);
+        return body!["faults"]!.AsArray().Any(fault => (int?)fault!["left"] != 0);
     }
 
     /// <summary>Switches all faults off.</summary>

@@ -9,6 +9,9 @@ internal sealed record LedgerTally(int Created, int Deleted)
     /// <summary>The spoiled servers that still exist.</summary>
     public int SpoiledExisting { get; init; }
 
+    /// <summary>The existing servers whose build was stalled. A group gives up on such a build only after an hour.</summary>
+    public int Stuck { get; init; }
+
     /// <summary>Servers that exist only because the cloud did not carry out their removal.</summary>
     public int Undeleted { get; init; }
 
@@ -22,6 +25,7 @@ internal sealed record LedgerTally(int Created, int Deleted)
         {
             Spoiled = spoiled.Count,
             SpoiledExisting = spoiled.Count(server => !deleted.Contains(server)),
+            Stuck = Servers(entry => entry is { Action: "faulted", Detail: "stuck" }).Count(server => !deleted.Contains(server)),
             Undeleted = Servers(IsFailedRemoval).Count(server => !deleted.Contains(server)),
         };
 
@@ -35,6 +39,21 @@ internal sealed record LedgerTally(int Created, int Deleted)
 
     /// <summary>Whether the cloud has the servers of a group of this size.</summary>
     public bool Matches(int size) => Existing - Undeleted <= size && size <= Existing;
+
+    /// <summary>Whether the group has done all that it can.</summary>
+    /// <param name="size">The group's desired size.</param>
+    /// <param name="active">The active servers that it reports.</param>
+    /// <param name="isBlocked">Whether a cloud fault is still on, or the group reports an error.</param>
+    public bool IsSettled(int size, int active, bool isBlocked)
+    {
+        var inactive = size - active;
+        if (inactive < 0)
+            return false;
+        if (isBlocked)
+            return Matches(size) && inactive <= SpoiledExisting;
+
+        return Existing == size && inactive <= Stuck;
+    }
 
     private static bool IsFailedRemoval(LedgerEntry entry) => entry is { Action: "faulted", Detail: "half-deleted" or "refused" };
 }

@@ -114,17 +114,17 @@ internal sealed class Auditor
     {
         var ledger = new LedgerTally(0, 0);
         var isConverged = false;
+        var isSettled = !_seen.ContainsKey(group);
         var stalled = Stopwatch.StartNew();
         while (_seen.TryGetValue(group, out var seen) && stalled.Elapsed < FinalTimeout)
         {
             var before = ledger.Existing;
             ledger = LedgerTally.Of(await cloud.LedgerAsync(seen.Key, cancellation));
             var desired = seen.State.DesiredCapacity;
-            var inactive = desired - seen.State.ActiveCapacity;
-            isConverged = inactive == 0 && seen.State.Status is "ACTIVE";
-
-            // Do not wait for a server that the cloud has spoiled. A stuck build times out only after an hour.
-            if (ledger.Matches(desired) && inactive >= 0 && inactive <= ledger.SpoiledExisting)
+            isConverged = seen.State.ActiveCapacity == desired && seen.State.Status is "ACTIVE";
+            var isBlocked = ledger.Spoiled > 0 && (seen.State.Status is "ERROR" || await cloud.HasFaultsAsync(cancellation));
+            isSettled = ledger.IsSettled(desired, seen.State.ActiveCapacity, isBlocked);
+            if (isSettled)
                 break;
             if (ledger.Created > before && ledger.Deleted == 0 && ledger.Created < desired)
                 stalled.Restart();
@@ -133,5 +133,7 @@ internal sealed class Auditor
         }
 
         Audit.CloudShows(group, ledger, isConverged);
+        if (!isSettled)
+            Audit.Missed($"{group} still had inactive or surplus servers after {FinalTimeout.TotalSeconds:0} s.");
     }
 }

@@ -102,11 +102,25 @@ public sealed class ScalingAuditSpec
     {
         Send(1);
         await ReadAsync(1);
-        var ledger = events.Split(", ").Select(each => each.Split(' ')).Select(words => Entry(words[0], words[1]));
 
-        _audit.CloudShows(Web, LedgerTally.Of([.. ledger]), isConverged: true);
+        _audit.CloudShows(Web, TallyOf(events), isConverged: true);
 
         Assert.Equal(expected, Verdict);
+    }
+
+    [Theory]
+    [InlineData("created a, build-error a", 0, true, true)]
+    [InlineData("created a, build-error a", 0, false, false)]
+    [InlineData("created a, stuck a", 0, false, true)]
+    [InlineData("created a, created b, half-deleted a", 1, true, true)]
+    [InlineData("created a, created b, half-deleted a", 1, false, false)]
+    [InlineData("created a, created b, half-deleted a, deleted a", 1, false, true)]
+    public void A_group_must_repair_the_damage_once_the_fault_is_over(string events, int active, bool isBlocked, bool isSettled) =>
+        Assert.Equal(isSettled, TallyOf(events).IsSettled(size: 1, active, isBlocked));
+
+    private static LedgerTally TallyOf(string events)
+    {
+        return LedgerTally.Of([.. events.Split(", ").Select(each => each.Split(' ')).Select(words => Entry(words[0], words[1]))]);
 
         static LedgerEntry Entry(string kind, string server) =>
             new(0, default, kind is "created" or "deleted" ? kind : "faulted", server, Web, "", Epoch: 1, Detail: kind);
