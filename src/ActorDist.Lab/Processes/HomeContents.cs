@@ -6,6 +6,7 @@ namespace ActorDist.Lab.Processes;
 internal static class HomeContents
 {
     private const string ShutdownFile = "shutdown.json";
+    private const string Dashboard = "dashboard";
 
     private static readonly string[] ClusterFiles = ["faults.json", "traffic.json", "traffic.stop", "traffic.lock", "cluster.json"];
 
@@ -16,6 +17,30 @@ internal static class HomeContents
 
     public static bool HasData(ClusterHome home) => NodeNames.Any(node => File.Exists(Path.Combine(home.Folder, node, "data", "identity")));
 
+    /// <summary>A launch marks a folder as the launcher's, so a later fresh start would delete the files that were there before.</summary>
+    /// <exception cref="ClusterException">A process would keep its data in a folder that holds something else.</exception>
+    public static void RequireNoForeignData(ClusterHome home)
+    {
+        foreach (var folder in ProcessFolders(home).Where(folder => KeepsData(folder) && LaunchedIn(folder) is null))
+        {
+            var data = new DirectoryInfo(Path.Combine(folder, "data"));
+            var names = data.Exists ? data.GetFileSystemInfos().Select(entry => entry.Name).ToList() : [];
+            if (names.Count > 0 && !names.Exists(name => name is "identity" or "cloud.db"))
+                throw new ClusterException($"{data.FullName} holds files that are not a cluster's. Move them, or pass another --home.");
+        }
+    }
+
+    /// <summary>Finds the obstacles to <see cref="Delete"/> that stopping the cluster would not remove.</summary>
+    /// <exception cref="ClusterException">A node's data may not be the launcher's.</exception>
+    public static void RequireOwnData(ClusterHome home)
+    {
+        foreach (var folder in ProcessFolders(home))
+        {
+            if (LaunchedIn(folder) is null && File.Exists(Path.Combine(folder, "data", "identity")))
+                throw new ClusterException($"Nothing was deleted: the launcher has no record of the data in {folder}. Move it away.");
+        }
+    }
+
     /// <summary>Deletes the data, logs and options, including those of nodes that a smaller <c>up</c> left out. Nothing may run.</summary>
     /// <exception cref="ClusterException">A file cannot be deleted, or is in use, or may not be the launcher's.</exception>
     public static void Delete(ClusterHome home)
@@ -23,8 +48,8 @@ internal static class HomeContents
         try
         {
             // Check all folders before deleting any.
-            var folders = NodeNames.Append(CloudSpec.Name).Append("dashboard").Select(process => Path.Combine(home.Folder, process));
-            foreach (var folder in folders.Where(MayDelete).ToList())
+            RequireOwnData(home);
+            foreach (var folder in ProcessFolders(home).Where(MayDelete).ToList())
                 DeleteProcessFolder(folder);
             if (File.Exists(home.SpecFile))
                 DeleteFiles(home.Folder, ClusterFiles);
@@ -42,14 +67,17 @@ internal static class HomeContents
 
     public static string? LastShutdown(ClusterHome home) => HomeFile.Read<string>(home, ShutdownFile);
 
+    private static IEnumerable<string> ProcessFolders(ClusterHome home) =>
+        NodeNames.Append(CloudSpec.Name).Append(Dashboard).Select(process => Path.Combine(home.Folder, process));
+
+    private static bool KeepsData(string folder) => Path.GetFileName(folder) is not Dashboard;
+
     /// <summary>Only a pid file in the launcher's own format marks a folder as the launcher's.</summary>
     private static bool MayDelete(string folder)
     {
         var process = LaunchedIn(folder);
         if (process is { IsAlive: true, Pid: var pid })
             throw new ClusterException($"Nothing was deleted, because process {pid} still uses {folder}. Stop it, and repeat the command.");
-        if (process is null && File.Exists(Path.Combine(folder, "data", "identity")))
-            throw new ClusterException($"Nothing was deleted, because the launcher has no record of the data in {folder}. Move it away.");
         return process is not null;
     }
 
@@ -69,7 +97,7 @@ internal static class HomeContents
     private static void DeleteProcessFolder(string folder)
     {
         var data = new DirectoryInfo(Path.Combine(folder, "data"));
-        if (data.Exists)
+        if (data.Exists && KeepsData(folder))
             data.Delete(recursive: true);
         DeleteFiles(folder, ProcessFiles);
         if (!Directory.EnumerateFileSystemEntries(folder).Any())

@@ -56,6 +56,8 @@ internal sealed class UpCommand
         using (await home.LockAsync(cancellation))
         {
             var saved = File.Exists(home.SpecFile) ? home.Spec : null;
+            if (saved is null)
+                HomeContents.RequireNoForeignData(home);
             if (isFresh)
                 return await ReplaceAsync(home, FreshSpec(parsed, saved), cancellation);
 
@@ -83,6 +85,7 @@ internal sealed class UpCommand
     private static async Task<int> ReplaceAsync(ClusterHome home, ClusterSpec spec, CancellationToken cancellation)
     {
         StartCheck.RequirePorts(home, spec);
+        HomeContents.RequireOwnData(home);
         var hasData = HomeContents.HasData(home);
         if (hasData)
             await StartCheck.RequireValidSettingsAsync(spec, cancellation);

@@ -16,7 +16,7 @@ public sealed class HomeContentsTests : IDisposable
     {
         _home = new ClusterHome(_folder.Path);
         _home.Save(ClusterSpec.Of(1, "lab", freePorts: false, []));
-        Write($"{Ended}", "n1/pid", "n5/pid", "cloud/pid");
+        Write($"{Ended}", "n1/pid", "n5/pid", "cloud/pid", "dashboard/pid");
         Write("", "n1/data/identity", "n5/data/identity", "cloud/data/cloud.db", "faults.json");
     }
 
@@ -31,6 +31,17 @@ public sealed class HomeContentsTests : IDisposable
         HomeContents.Delete(_home);
 
         Assert.Equivalent(users.Select(file => Path.GetFullPath(_folder[file])), Files(), strict: true);
+    }
+
+    [Fact]
+    public void A_new_cluster_does_not_adopt_a_folder_with_other_data()
+    {
+        HomeContents.RequireNoForeignData(_home);
+        Write("", "n2/data/thesis.tex");
+
+        var refusal = Assert.Throws<ClusterException>(() => HomeContents.RequireNoForeignData(_home));
+
+        Assert.Contains(Path.Combine("n2", "data"), refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]
