@@ -17,7 +17,12 @@ internal sealed record XunitScenario(string Class, string Method, IReadOnlyList<
     public static async Task SweepAsync(IXunitTest test)
     {
         if (PrivateRuntime.Unsupported is { } reason)
-            throw new PlatformNotSupportedException(DynamicSkipToken.Value + reason);
+        {
+            // After a move to a newer runtime, skipping would keep a team's CI green without its simulated tests.
+            var maySkip = !PrivateRuntime.SupportsPlatform;
+            throw new PlatformNotSupportedException(maySkip ? DynamicSkipToken.Value + reason : reason);
+        }
+
         var (type, method) = (test.TestMethod.TestClass.Class, test.TestMethod.MethodName);
         var attribute = test.TestMethod.FactAttributes.OfType<ISimulatedTest>().Single();
         var arguments = Array.ConvertAll(test.TestMethodArguments, each => SerializationHelper.Instance.Serialize(each));

@@ -17,9 +17,13 @@ internal sealed class PrivateRuntime
 
     /// <summary>Why the simulator cannot run on this platform, or null.</summary>
     public static string? Unsupported =>
-        OperatingSystem.IsLinux() && RuntimeInformation.ProcessArchitecture is Architecture.X64 or Architecture.Arm64 && Environment.Version.Major == 10
+        SupportsPlatform && Environment.Version.Major == 10
             ? null
             : $"The simulator requires .NET 10 on Linux x64 or Arm64. This is .NET {Environment.Version} on {RuntimeInformation.RuntimeIdentifier}.";
+
+    /// <summary>Whether the operating system and the processor are supported, whatever the version of .NET.</summary>
+    internal static bool SupportsPlatform =>
+        OperatingSystem.IsLinux() && RuntimeInformation.ProcessArchitecture is Architecture.X64 or Architecture.Arm64;
 
     /// <summary>Finds the copy in a cache folder, or creates it there.</summary>
     /// <param name="cache">The folder. A copy takes about 110 MB.</param>
