@@ -132,6 +132,8 @@ public static class NodeProcess
         failure.StopOn(app.Lifetime);
         if (OpenAccess.Applies(settings))
             resources.Log.Warning($"{OpenAccess.Problem}. {OpenAccess.Remedy}");
+        if (LogThreshold.HidesAkkaDebug(settings.Config))
+            resources.Log.Warning("akka.loglevel=DEBUG adds nothing to this log. Set actordist.log.level=debug instead");
         var endpoints = new EndpointsFile(directory.Path);
         app.Lifetime.ApplicationStarted.Register(() => NodeHost.Announce(app, settings, directory.Identity, endpoints));
         try

@@ -36,6 +36,10 @@ public sealed class LogThreshold(LoggingLevelSwitch level, Func<ActorSystem> sys
             ?? throw new SettingException($"actordist.log.level must be {string.Join(", ", ILogThreshold.Levels.SkipLast(1))} or error; it is '{text}'."));
     }
 
+    internal static bool HidesAkkaDebug(Config config) =>
+        string.Equals(config.GetString("akka.loglevel"), "debug", StringComparison.OrdinalIgnoreCase)
+        && Read(config).MinimumLevel != LogEventLevel.Debug;
+
     private static LogEventLevel? Parse(string text) =>
         ILogThreshold.Levels.ToList().IndexOf(text) is >= 0 and var rank ? Levels[rank] : null;
 }
