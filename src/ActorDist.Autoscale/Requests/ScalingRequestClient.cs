@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Cluster.Membership.Hurry;
 using Akka.Actor;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
@@ -53,6 +54,7 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
     /// <summary>Sends copies of a message until one is answered or the time is up. The request ID makes that safe.</summary>
     private async Task<Reply> AskAsync(IToScalingRequest message, CancellationToken cancellation)
     {
+        var began = Stopwatch.GetTimestamp();
         var call = new Call(message);
         var bypass = message is Submit ? Bypass : null;
         var skipsOwner = bypass?.IsOwnerSilent(message.RequestId) == true;
@@ -68,10 +70,11 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
         try
         {
             var reply = await call.Answer;
-            if (reply.OwnerDiskIsFull && bypass is not null)
+            var timeLeft = settings.AnswerTimeout - Stopwatch.GetElapsedTime(began);
+            if (reply.OwnerDiskIsFull && bypass is { CanWrite: true } && timeLeft > TimeSpan.Zero)
             {
                 NoteSent(call);
-                reply = await bypass.ExecuteAsync((Submit)message, settings.AnswerTimeout).WaitAsync(cancellation) ?? reply;
+                reply = await bypass.ExecuteAsync((Submit)message, timeLeft).WaitAsync(cancellation) ?? reply;
             }
 
             telemetry.Traces?.Received(reply.Owner, RequestTrace.Describe(reply));

@@ -43,7 +43,7 @@ public static class ScalingRequestRegistration
                 PoisonPill.Instance);
             // With local writes, only the owner's memory knows of a recent request.
             if (settings is { BypassesSilentOwner: true, WriteToMajority: true })
-                new OwnerBypass(system, new SilentShards(region, settings.Shards), entities.StandInPropsOf).Register();
+                new OwnerBypass(system, new SilentShards(region, settings.Shards), entities).Register();
             registry.Register<ScalingRequestActor>(region);
             system.KeepShardsAllocated(TypeName, settings.Shards);
             if (services.GetService<GroupEffectStore>() is { } groups && services.GetService<NodeDirectory>() is { } directory)

@@ -55,7 +55,11 @@ internal sealed class TlsAssociation : AssociationHandle
 
     /// <inheritdoc/>
     [Obsolete("As the member that it overrides.")]
-    public override void Disassociate() => _ = CloseAsync(Farewell);
+    public override void Disassociate()
+    {
+        if (_frames.Writer.TryComplete())
+            _ending.CancelAfter(Farewell);
+    }
 
     /// <summary>Sends the queued frames, up to a timeout, and closes the connection.</summary>
     public async Task CloseAsync(TimeSpan timeout)

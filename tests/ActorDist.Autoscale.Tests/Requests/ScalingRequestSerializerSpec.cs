@@ -15,6 +15,7 @@ public sealed class ScalingRequestSerializerSpec(ITestOutputHelper output) : Tes
         new Show("r1"),
         new Reply("r1", Outcome.Executed, new ScalingEffect("r1", "web", 2), "n3"),
         new Reply("r1", Outcome.Failed, null, "n3", FailureCause.Conflict, "another body"),
+        new Reply("r1", Outcome.Unknown, Owner: "n3", Error: "the disk is full") { OwnerDiskIsFull = true },
     ];
 
     private ScalingRequestSerializer Serializer => new((ExtendedActorSystem)Sys);

@@ -111,7 +111,7 @@ public sealed class FailoverRuleTests
     [InlineData("ab", false)]
     public void An_isolated_owner_must_yield_to_a_majority_that_it_knew(string runningBefore, bool isViolation)
     {
-        Run(seconds: 10, runningBefore, owners: "a");
+        Run(seconds: 10, runningBefore, owners: runningBefore);
         Run(seconds: 32, "abc", broken: "ab ac", owners: "ab");
 
         Assert.Equal(isViolation, _violation is not null);

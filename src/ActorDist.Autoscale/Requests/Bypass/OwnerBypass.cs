@@ -9,8 +9,8 @@ namespace ActorDist.Autoscale.Requests;
 /// </summary>
 /// <param name="system">The node's actor system.</param>
 /// <param name="shards">Finds the silent owners.</param>
-/// <param name="standIn">Creates the props of the entity for a request ID.</param>
-internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, Func<string, Props> standIn) : IExtension
+/// <param name="entities">Creates the stand-ins.</param>
+internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, RequestEntities entities) : IExtension
 {
     /// <summary>Most requests are answered sooner, and so cause no probe.</summary>
     public static readonly TimeSpan PingAfter = TimeSpan.FromMilliseconds(200);
@@ -21,6 +21,8 @@ internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, Func<
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
 
     public SilentShards Shards => shards;
+
+    public bool CanWrite => !entities.IsDiskFull;
 
     /// <summary>Drops every message. Asking it creates a sender that can await the answers to later copies.</summary>
     public IActorRef Nobody => system.IgnoreRef;
@@ -40,7 +42,7 @@ internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, Func<
         if (_cluster.IsTerminated)
             return null;
 
-        var entity = system.ActorOf(standIn(submit.RequestId));
+        var entity = system.ActorOf(entities.StandInPropsOf(submit.RequestId));
         try
         {
             var reply = await entity.Ask<Reply>(submit, timeout);

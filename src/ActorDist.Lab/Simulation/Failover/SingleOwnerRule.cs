@@ -12,16 +12,14 @@ internal sealed class SingleOwnerRule(ConnectionHistory history)
 
     private readonly Dictionary<string, double> _lastOwned = new(StringComparer.Ordinal);
     private readonly Dictionary<string, double> _lastUnshared = new(StringComparer.Ordinal);
-    private readonly Dictionary<(string Name, int Start), double> _lastBesideMajority = [];
+    private readonly Dictionary<(string Name, int Start), double> _lastBesideReplicas = [];
 
     /// <summary>Returns the violation, or null.</summary>
     public string? Observe(ClusterSample sample, IEnumerable<string> shards)
     {
         var boundBegan = sample.At - BoundSeconds;
         var majorities = sample.Majorities(sample.AreLinked);
-        foreach (var node in sample.Nodes.Where(IsBesideMajority))
-            _lastBesideMajority[(node.Name, node.Start)] = sample.At;
-
+        NoteWhoKnowsTheReplicas(sample);
         foreach (var shard in shards)
         {
             _lastOwned.TryAdd(shard, sample.At);
@@ -46,13 +44,24 @@ internal sealed class SingleOwnerRule(ConnectionHistory history)
                 return false;
 
             var reachCommonNode = sample.Nodes.Any(node => owners.Count(owner => sample.AreLinked(node, owner)) > 1);
-            return reachCommonNode || owners.Count(KnewTheMajority) > 1;
+            return reachCommonNode || owners.Exists(owner => !IsBesideMajority(owner) && KnewTheMajority(owner));
         }
 
         bool IsBesideMajority(NodeSample owner) =>
             majorities.Exists(majority => sample.IsMajority(majority.FindAll(replica => sample.AreLinked(owner, replica))));
     }
 
-    private bool KnewTheMajority(NodeSample owner) => _lastBesideMajority.TryGetValue((owner.Name, owner.Start), out var at)
-        && history.MajoritiesSince(at - MajorityAnswersRule.SettleSeconds).Count > 0;
+    /// <summary>A replica without shards may not have joined, and its peers then cannot tell on which side of a partition it is.</summary>
+    private void NoteWhoKnowsTheReplicas(ClusterSample sample)
+    {
+        var replicas = sample.Nodes.Where(sample.IsReplica).ToList();
+        if (replicas.Exists(replica => replica.Shards.Count == 0))
+            return;
+
+        foreach (var node in sample.Nodes.Where(node => replicas.TrueForAll(replica => sample.AreLinked(node, replica))))
+            _lastBesideReplicas[(node.Name, node.Start)] = sample.At;
+    }
+
+    private bool KnewTheMajority(NodeSample owner) => _lastBesideReplicas.TryGetValue((owner.Name, owner.Start), out var at)
+        && history.MajoritiesSince(at).Count > 0;
 }
