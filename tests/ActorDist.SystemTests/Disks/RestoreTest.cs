@@ -52,7 +52,7 @@ public abstract class RestoreTest : IAsyncDisposable
     }
 
     protected async Task RefusedAsync(string reason, string file, params string[] options) => Assert.Matches(
-        $@"Nothing was restored.*{reason}.*\(failed\)", await PbmAsync(["backup", "restore", "-f", PathOf(file), .. options]));
+        $@"(?s)Nothing was restored.*{reason}.*\(failed\)", await PbmAsync(["backup", "restore", "-f", PathOf(file), .. options]));
 
     /// <summary>Sends a request below /v1 that must succeed, and returns the body.</summary>
     protected async Task<string> DoneAsync(string method, string route, string? body = null, string? key = null)
