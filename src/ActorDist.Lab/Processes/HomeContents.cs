@@ -19,9 +19,13 @@ internal static class HomeContents
 
     /// <summary>A launch marks a folder as the launcher's, so a later fresh start would delete the files that were there before.</summary>
     /// <exception cref="ClusterException">A process would keep its data in a folder that holds something else.</exception>
-    public static void RequireNoForeignData(ClusterHome home)
+    public static void RequireNoForeignData(ClusterHome home, ClusterSpec spec)
     {
-        foreach (var folder in ProcessFolders(home).Where(folder => KeepsData(folder) && LaunchedIn(folder) is null))
+        var folders = spec.Nodes.Select(node => Path.Combine(home.Folder, node.Name)).ToList();
+        if (spec.Cloud is not null)
+            folders.Add(Path.Combine(home.Folder, CloudSpec.Name));
+
+        foreach (var folder in folders.Where(folder => LaunchedIn(folder) is null))
         {
             var data = new DirectoryInfo(Path.Combine(folder, "data"));
             var names = data.Exists ? data.GetFileSystemInfos().Select(entry => entry.Name).ToList() : [];

@@ -41,7 +41,7 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
     public IReadOnlyCollection<string> Started => _starts.Keys;
 
     /// <summary>Adds the new nodes to the cluster's spec. The caller must hold the lock.</summary>
-    /// <exception cref="ClusterException">A name or the skew is invalid, or a port is taken. Nothing was changed.</exception>
+    /// <exception cref="ClusterException">A name or the skew is invalid, or a port or folder is taken. Nothing was changed.</exception>
     public void Prepare(string? clockSkew = null)
     {
         var spec = home.Spec;
@@ -53,6 +53,7 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
         var ended = _wanted.Except(home.Alive.Select(node => node.Name), StringComparer.Ordinal);
         foreach (var node in spec.Nodes.IntersectBy(ended, node => node.Name, StringComparer.Ordinal))
             FreePorts.Require(node.Name, node.Ports);
+        HomeContents.RequireNoForeignData(home, spec);
         home.Save(spec);
     }
 

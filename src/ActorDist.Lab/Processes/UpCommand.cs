@@ -56,8 +56,6 @@ internal sealed class UpCommand
         using (await home.LockAsync(cancellation))
         {
             var saved = File.Exists(home.SpecFile) ? home.Spec : null;
-            if (saved is null)
-                HomeContents.RequireNoForeignData(home);
             if (isFresh)
                 return await ReplaceAsync(home, FreshSpec(parsed, saved), cancellation);
 
@@ -85,6 +83,7 @@ internal sealed class UpCommand
     private static async Task<int> ReplaceAsync(ClusterHome home, ClusterSpec spec, CancellationToken cancellation)
     {
         StartCheck.RequirePorts(home, spec);
+        HomeContents.RequireNoForeignData(home, spec);
         HomeContents.RequireOwnData(home);
         var hasData = HomeContents.HasData(home);
         if (hasData)
@@ -112,6 +111,7 @@ internal sealed class UpCommand
     private static async Task<int> StartAsync(ClusterHome home, ClusterSpec spec, ClusterSpec? saved, CancellationToken cancellation)
     {
         StartCheck.RequirePorts(home, spec);
+        HomeContents.RequireNoForeignData(home, spec);
 
         // A cloud or dashboard that outlived the nodes would keep its old options.
         var control = new ClusterControl(home);

@@ -34,12 +34,12 @@ public sealed class HomeContentsTests : IDisposable
     }
 
     [Fact]
-    public void A_new_cluster_does_not_adopt_a_folder_with_other_data()
+    public void A_new_node_does_not_adopt_a_folder_with_other_data()
     {
-        HomeContents.RequireNoForeignData(_home);
         Write("", "n2/data/thesis.tex");
+        HomeContents.RequireNoForeignData(_home, _home.Spec);
 
-        var refusal = Assert.Throws<ClusterException>(() => HomeContents.RequireNoForeignData(_home));
+        var refusal = Assert.Throws<ClusterException>(() => HomeContents.RequireNoForeignData(_home, _home.Spec.With("n2")));
 
         Assert.Contains(Path.Combine("n2", "data"), refusal.Message, StringComparison.Ordinal);
     }
