@@ -18,7 +18,8 @@ internal static class LocalNode
         if (home.Spec.Profile is not "debug")
         {
             throw new ClusterException($"The cluster has the profile {home.Spec.Profile}, which removes a node at a breakpoint. "
-                + $"Run: ./scripts/cluster.sh down; ./scripts/cluster.sh up {home.Nodes.Count} --profile debug");
+                + $"Run ./scripts/cluster.sh down, and then ./scripts/cluster.sh up {home.Nodes.Count} --profile debug "
+                + "with your other options.");
         }
 
         using var change = home.Lock();

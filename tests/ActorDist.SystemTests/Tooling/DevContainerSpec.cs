@@ -30,5 +30,9 @@ public sealed class DevContainerSpec
 
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
         Assert.True(write.IsSuccessStatusCode, $"{write}");
+
+        browser.DefaultRequestHeaders.Host = "public.example";
+        using var foreign = await browser.GetAsync("/", cancellation);
+        Assert.Equal(HttpStatusCode.Forbidden, foreign.StatusCode);
     }
 }
