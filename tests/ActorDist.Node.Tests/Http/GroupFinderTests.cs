@@ -94,12 +94,81 @@ public sealed class GroupFinderTests : IAsyncLifetime
         Assert.Equal(_made.Order(StringComparer.Ordinal), surveyed.Select(group => group.Key), StringComparer.Ordinal);
     }
 
+    [Fact]
+    public async Task A_bare_name_is_found_in_every_tenant_whatever_its_size()
+    {
+        var sizes = new Dictionary<string, int>(StringComparer.Ordinal)
+        {
+            ["a"] = 1,
+            ["acme-eu"] = 63,
+            ["acme0"] = 64,
+            ["default"] = 70,
+            ["default0"] = 65,
+            ["z"] = 2,
+        };
+        foreach (var (tenant, size) in sizes)
+        {
+            var groups = await CreateManyAsync(tenant, size);
+
+            for (var number = 0; number < size; number++)
+                Assert.Equal(groups[number], await _here.FindAsync($"{tenant}-{number}"));
+        }
+    }
+
+    [Theory]
+    [InlineData("default")]
+    [InlineData("other")]
+    public async Task The_search_for_a_new_name_lists_no_more_keys_as_a_tenant_grows(string tenant)
+    {
+        await CreateManyAsync(tenant, 100);
+        var amongFew = await CountListedKeysAsync();
+
+        await CreateManyAsync(tenant, GroupLimits.MaxGroups - 100);
+
+        Assert.Equal(amongFew, await CountListedKeysAsync());
+    }
+
+    private async Task<int> CountListedKeysAsync()
+    {
+        var counter = new KeyCounter(_registers);
+        Assert.Null(await new ScalingGroups(counter, _registers, _time).FindAsync("new"));
+        return counter.Keys;
+    }
+
+    private async Task<List<string>> CreateManyAsync(string tenant, int count)
+    {
+        List<string> groups = [];
+        while (groups.Count < count)
+        {
+            var created = await _there.CreateAsync(tenant, key: null, Configuration($"{tenant}-{groups.Count}"), "{}"u8.ToArray(), []);
+            Assert.Equal(OutcomeKind.Done, created.Kind);
+            groups.Add(created.Group);
+        }
+
+        return groups;
+    }
+
     private static GroupConfiguration Configuration(string name) => new(name, 0, 0, 10, DeletionOrder.OldestFirst, []);
 
     private async Task<string> CreateAsync(string name) => (await _there.CreateAsync("acme", key: null, Configuration(name), "{}"u8.ToArray(), [])).Group;
 
     private Task<GroupAnswer> RenameAsync(int group, string name) =>
         _there.DecideAsync(_made[group], key: null, stamp => new GroupCommand.Configure(stamp, Configuration(name)));
+
+    private sealed class KeyCounter(IConsensus registers) : IConsensus
+    {
+        public int Keys { get; private set; }
+
+        public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) =>
+            registers.ExecuteAsync(key, body, options);
+
+        public async Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit)
+        {
+            var page = await registers.ListAsync(kind, after, limit);
+            Keys += page.Count;
+            return page;
+        }
+    }
 
     /// <summary>Its stale reads stay at what they found first.</summary>
     private sealed class Behind(IConsensus registers, IConsensus knows) : IConsensus

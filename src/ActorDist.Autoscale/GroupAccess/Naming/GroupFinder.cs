@@ -12,6 +12,7 @@ internal sealed class GroupFinder(GroupReads reads, FixedNames fixedNames, TimeP
     private const int ReadsAtOnce = 32;
 
     private readonly GroupIndex _index = new(reads, fixedNames, time);
+    private readonly GroupListing _listing = new(reads);
 
     /// <summary>
     /// Resolves a group from the index alone, so the cost does not grow with the number of groups. Returns null if a full search is needed.
@@ -41,15 +42,16 @@ internal sealed class GroupFinder(GroupReads reads, FixedNames fixedNames, TimeP
         if (tenant is not null)
             return isId ? new Found($"{tenant}/{id}") : await LookUpAsync(tenant, called);
 
-        // Try the default tenant first, so that an unqualified name keeps working if another tenant creates a group with that name.
-        if (!isId && await LookUpAsync(GroupNames.UsualTenant, called) is var usual && (usual.Group ?? usual.Renamed) is not null)
-            return usual;
+        if (isId)
+            return await LookUpIdAsync(id, called);
 
-        // An ID can be matched against the register keys. Only if none matches, treat it as a name and read all groups.
-        var (all, ending) = (await ListAllAsync(), $"/{id}");
-        return isId && await SearchAsync(all.Where(one => one.EndsWith(ending, StringComparison.Ordinal)), called) is { Group: { } byId }
-            ? new Found(byId)
-            : await SearchAsync(all, called);
+        // Try the default tenant first, so that an unqualified name keeps working if another tenant creates a group with that name.
+        var inDefault = await LookUpAsync(GroupNames.UsualTenant, called);
+        if (inDefault.Group is not null || inDefault.Renamed is not null)
+            return inDefault;
+
+        var others = await _listing.ListAsync(exceptTenant: GroupNames.UsualTenant);
+        return await SearchAsync(others, called);
     }
 
     /// <summary>The name by which a caller referred to a group, or null if it gave the group's ID.</summary>
@@ -76,6 +78,18 @@ internal sealed class GroupFinder(GroupReads reads, FixedNames fixedNames, TimeP
         return groups.Count > ReadsAtOnce && await ConfirmAsync(await _index.FindAsync(tenant, called, version), called) is { } indexed
             ? new Found(indexed)
             : await SearchAsync(groups.Select(group => $"{tenant}/{group.Id}"), called);
+    }
+
+    /// <summary>An ID can be matched against the register keys. Only if none matches, it counts as a name.</summary>
+    private async Task<Found> LookUpIdAsync(Guid id, string called)
+    {
+        var all = await reads.ListAllAsync(ScalingGroupStateMachine.KindName);
+        var ending = $"/{id}";
+        var byId = await SearchAsync(all.Where(group => group.EndsWith(ending, StringComparison.Ordinal)), called);
+        if (byId.Group is not null)
+            return new Found(byId.Group);
+
+        return await SearchAsync(all, called);
     }
 
     private async Task<string?> ConfirmAsync(string[] hits, string name) =>
@@ -115,8 +129,6 @@ internal sealed class GroupFinder(GroupReads reads, FixedNames fixedNames, TimeP
         state is { Status: not GroupStatus.Deleting } ? new NamedGroup(group, state.Configuration.Name, state.WasNamed(called)) : null;
 
     private async Task<NamedGroup?> ReadAsync(string group, string called) => Named(group, await fixedNames.ReadAsync(group), called);
-
-    private Task<List<string>> ListAllAsync() => reads.ListAllAsync(ScalingGroupStateMachine.KindName);
 
     /// <summary>The group that has a name, and one that gave it up.</summary>
     public sealed record Found(string? Group, string? Renamed = null);
