@@ -8,7 +8,7 @@ namespace ActorDist.Client;
 internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
 {
     /// <summary>A node counts as silent once cancelled calls have waited this long for it in total, with no answer between them.</summary>
-    private static readonly TimeSpan LongestUnansweredWait = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan LongestUnansweredWait = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(30);
 
@@ -19,6 +19,7 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     private volatile Uri[] _validHere = [];
     private volatile string? _clusterId;
     private TimeSpan _unansweredWait;
+    private long _answers;
     private long _nextRefreshMs = long.MinValue;
 
     /// <summary>Null until a given address has sent it. Nodes of 0.1.1329 and earlier send none.</summary>
@@ -27,6 +28,9 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     public IReadOnlyList<Uri> InPreferredOrder => _order;
 
     public Uri Preferred => _order[0];
+
+    /// <summary>How many calls the preferred nodes have answered.</summary>
+    public long Answers => Interlocked.Read(ref _answers);
 
     public bool IsGiven(Uri node) => given.Contains(node);
 
@@ -43,6 +47,7 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     /// <summary>Makes later calls start at a node that has just answered.</summary>
     public void Prefer(Uri node)
     {
+        Interlocked.Increment(ref _answers);
         lock (_lock)
             StartAt(Array.IndexOf(_order, node));
     }

@@ -17,6 +17,7 @@ internal sealed class NodeRequests : IDisposable
     private readonly Attempts _attempts;
     private readonly ShardOwners _owners;
     private readonly GeneratedKeys _keys = new();
+    private bool _isCheckingSilence;
 
     public NodeRequests(ClientOptions options)
     {
@@ -171,7 +172,11 @@ internal sealed class NodeRequests : IDisposable
         catch (OperationCanceledException)
         {
             var mayHold = TimeSpan.FromMilliseconds(call.Lane == Lane.LongPoll ? LongPollMilliseconds : 0);
-            _nodes.CancelledAfter(node, Stopwatch.GetElapsedTime(sentAt) - mayHold);
+            var overdue = Stopwatch.GetElapsedTime(sentAt) - mayHold;
+            _nodes.CancelledAfter(node, overdue);
+            if (overdue < TimeSpan.Zero)
+                _ = LeaveIfSilentAsync(node);
+
             LearnOwner(node, call, hint: null);
             throw;
         }
@@ -191,6 +196,31 @@ internal sealed class NodeRequests : IDisposable
             return Reply.Unsent("the node does not support this request. Upgrade it");
 
         return reply;
+    }
+
+    /// <summary>A healthy node also holds a long poll until the caller cancels it, so only another request reveals a silent one.</summary>
+    private async Task LeaveIfSilentAsync(Uri node)
+    {
+        if (Interlocked.Exchange(ref _isCheckingSilence, value: true))
+            return;
+
+        try
+        {
+            var answersBefore = _nodes.Answers;
+            var probe = Call.Get("alive") with { Lane = Lane.LongPoll };
+            var reply = await _attempts.SendAsync(node, probe, KnownNodes.LongestUnansweredWait, CancellationToken.None);
+            var hasAnsweredOthers = _nodes.Answers != answersBefore;
+            if (reply.Silence is not null && !hasAnsweredOthers)
+                _nodes.Leave(node);
+        }
+        catch (ObjectDisposedException)
+        {
+            // The program cancelled its calls and disposed of the client, so there is no later call to redirect.
+        }
+        finally
+        {
+            Volatile.Write(ref _isCheckingSilence, value: false);
+        }
     }
 
     /// <returns>The node for the next attempt, once that is due.</returns>

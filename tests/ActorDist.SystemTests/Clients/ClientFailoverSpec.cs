@@ -135,6 +135,38 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         Assert.NotEmpty(_second.Paths);
     }
 
+    [Fact]
+    public async Task Long_polls_with_a_short_deadline_leave_a_silent_node()
+    {
+        _first.Answer = StubNode.StaySilentAsync;
+        _first.AnswerAlive = StubNode.StaySilentAsync;
+
+        await WatchBrieflyAsync(mostCalls: 20);
+
+        Assert.NotEmpty(_second.Paths);
+    }
+
+    [Fact]
+    public async Task Long_polls_with_a_short_deadline_stay_on_a_node_that_only_has_no_news()
+    {
+        _first.Answer = StubNode.StaySilentAsync;
+
+        await WatchBrieflyAsync(mostCalls: 5);
+
+        Assert.Empty(_second.Paths);
+    }
+
+    [Fact]
+    public async Task A_slow_probe_does_not_move_the_client_off_a_node_that_answers_other_calls()
+    {
+        _first.Answer = StubNode.StaySilentAsync;
+        _first.AnswerAlive = StubNode.StaySilentAsync;
+
+        await WatchBrieflyAsync(mostCalls: 6, alsoReads: true);
+
+        Assert.Empty(_second.Paths);
+    }
+
     [Theory]
     [InlineData("", 1)]
     [InlineData(".", 1)]
@@ -164,6 +196,22 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
 
     private static Task CountAsync(ClusterClient client, CancellationToken cancellation) =>
         client.Objects.CountAsync("visits", cancellation: cancellation);
+
+    private async Task WatchBrieflyAsync(int mostCalls, bool alsoReads = false)
+    {
+        using var client = new ClusterClient(new ClientOptions(_first.Address, _second.Address));
+
+        // A cold server could take longer than the client waits for its probe.
+        await client.AskAsync("cluster/members", Cancellation);
+        for (var calls = 0; calls < mostCalls && _second.Paths.IsEmpty; calls++)
+        {
+            using var deadline = new CancellationTokenSource(Short);
+            var states = client.Registers.WatchAsync("config", after: 1, deadline.Token);
+            await Record.ExceptionAsync(() => states.AnyAsync(deadline.Token).AsTask());
+            if (alsoReads)
+                await client.AskAsync("cluster/members", Cancellation);
+        }
+    }
 
     private async Task<ClusterClient> DiscoverAsync(TimeSpan patience)
     {

@@ -25,6 +25,8 @@ internal sealed class StubNode : IAsyncDisposable
     /// <summary>Answers all routes except the member list and /alive.</summary>
     public RequestDelegate Answer { get; set; } = _ => Task.CompletedTask;
 
+    public RequestDelegate AnswerAlive { get; set; } = _ => Task.CompletedTask;
+
     /// <summary>The paths that reached <see cref="Answer"/>.</summary>
     public ConcurrentQueue<string> Paths { get; } = [];
 
@@ -80,7 +82,7 @@ internal sealed class StubNode : IAsyncDisposable
         switch (http.Request.Path.Value)
         {
             case "/alive":
-                return Task.CompletedTask;
+                return AnswerAlive(http);
             case "/cluster/members":
                 var members = Members.Select((address, index) => new { node = index, http = address.Authority });
                 return http.Response.WriteAsJsonAsync(new { selfNode = 0, members }, http.RequestAborted);
