@@ -90,6 +90,16 @@ run_tests() {
     --filter-class "*.${tests[$1]}" --filter-not-trait tier=full >"runs/$2.log" 2>&1
 }
 
+# The next search overwrites these files, and a violation may not recur on another build.
+keep_evidence() {
+  local evidence
+  evidence=${copy%/*}/test-results/seeded-bugs-$(date +%Y%m%d-%H%M%S)-$$
+  mkdir -p "$evidence"
+  cp -R runs/. "$evidence"
+  echo "A copy of the plans and logs stays in $evidence."
+  exit "$1"
+}
+
 TIMEFORMAT=%1U
 for name in "${tested[@]}"; do
   [[ -n ${built[${projects[$name]}]:-} ]] || scripts/build-lab.sh --check "tests/${projects[$name]}"
@@ -105,7 +115,8 @@ done
 if ((${#simulated[@]})); then
   simulator=artifacts/bin/ActorDist.SimulationHost/release/actordist-sim.dll
   dotnet "$simulator" --compile
-  dotnet "$simulator" --bugs tests/seeded-bugs.txt "$copy/runs" "$first" "$count" "$tries" "${simulated[@]}" | tee -a runs/results.log
+  dotnet "$simulator" --bugs tests/seeded-bugs.txt "$copy/runs" "$first" "$count" "$tries" "${simulated[@]}" | tee -a runs/results.log ||
+    keep_evidence $?
 fi
 caught=$(grep -c '^caught' runs/results.log || true)
 echo "Caught $caught of ${#chosen[@]} bugs. The logs are in $copy/runs."

@@ -18,10 +18,11 @@ internal sealed class BugSearch(string folder)
     public async Task<int> RunAsync(IReadOnlyList<SeededBug> bugs, IReadOnlyList<int> seeds, int tries)
     {
         var clean = await RunWithoutBugsAsync(seeds);
+        var written = await RunWrittenPlansAsync(bugs);
         var spent = await SearchAsync(bugs, clean.FindAll(run => run.Verdict == Verdict.Held), tries);
         Console.WriteLine($"CPU time: {spent:0} s with bugs, and {clean.Sum(run => run.CpuSeconds):0} s for {clean.Count} seeds without. "
             + $"Their median is {clean.Select(run => run.CpuSeconds).Order().ElementAt(clean.Count / 2):0.0} s.");
-        List<ClusterOutcome> violated = [.. clean.Where(run => run.FailsWithout(bug: null)), .. _unexplained];
+        List<ClusterOutcome> violated = [.. clean.Concat(written).Where(run => run.FailsWithout(bug: null)), .. _unexplained];
         foreach (var run in violated)
         {
             Console.WriteLine($"The result is not reliable. Seed {run.Seed} fails without a bug: {run.Reason}");
@@ -32,10 +33,13 @@ internal sealed class BugSearch(string folder)
     }
 
     /// <summary>Only written plans check times and tie-breaks.</summary>
+    private static bool NeedsWrittenPlans(SeededBug bug) => bug.Checks.Contains(Expectation.Check, StringComparer.Ordinal);
+
+    private static List<ClusterPlan> WrittenPlans() =>
+        [.. RegressionPlans.All.Where(plan => plan.Expect.Count > 0).OrderByDescending(plan => plan.Expect.Count)];
+
     private static IEnumerable<ClusterPlan> PlansToTry(SeededBug bug, List<ClusterOutcome> clean, int tries) =>
-        bug.Checks.Contains(Expectation.Check, StringComparer.Ordinal)
-            ? RegressionPlans.All.Where(plan => plan.Expect.Count > 0).OrderByDescending(plan => plan.Expect.Count)
-            : bug.SeedsToTry(clean).Take(tries).Select(ClusterPlan.Of);
+        NeedsWrittenPlans(bug) ? WrittenPlans() : bug.SeedsToTry(clean).Take(tries).Select(ClusterPlan.Of);
 
     private static void Print(string bug, List<ClusterOutcome> runs)
     {
@@ -57,6 +61,17 @@ internal sealed class BugSearch(string folder)
         return [.. seeds.Select(seed => JsonSerializer.Deserialize<ClusterOutcome>(File.ReadAllText(FileOf(seed)), ClusterPlan.Json)!)];
 
         string FileOf(int seed) => Path.Combine(folder, $"seed-{seed}.json");
+    }
+
+    /// <summary>A plan that fails without a bug would seem to catch every bug that it reaches.</summary>
+    private async Task<IReadOnlyList<ClusterOutcome>> RunWrittenPlansAsync(IReadOnlyList<SeededBug> bugs)
+    {
+        if (!bugs.Any(NeedsWrittenPlans))
+            return [];
+
+        var plans = WrittenPlans();
+        var sweep = new ClusterSweep(Path.Combine(folder, "written"), Console.Out) { BatchSize = ClusterPlan.MostPerProcess };
+        return await sweep.RunAsync(plans, plans.Count, jobs: 1, keepGoing: false, CancellationToken.None);
     }
 
     /// <summary>Returns the CPU seconds of all attempts.</summary>
