@@ -93,7 +93,7 @@ internal static class NodeHost
         app.UseRouting();
         app.UseArgumentGuard();
         app.UseGate();
-        app.UseNamedRequests([.. capabilities.SelectMany(each => each.RoutesAnsweredOnce)]);
+        app.UseIdempotentRequests([.. capabilities.SelectMany(each => each.RoutesAnsweredOnce)]);
         app.UseSpanNames();
         app.MapNodeRoutes(capabilities, settings.Stage);
         if (hasTelemetry)

@@ -24,7 +24,7 @@ internal static class IdempotentRequests
     private static readonly string[] KeptHeaders = ["Content-Type", "ETag", "Quorum-Context", "Quorum-Session", "Quorum-Clock", "Quorum-Dot"];
 
     /// <summary>Runs each write with an idempotency key at most once, for the routes under the given prefixes.</summary>
-    public static void UseNamedRequests(this IApplicationBuilder app, params string[] prefixes)
+    public static void UseIdempotentRequests(this IApplicationBuilder app, params string[] prefixes)
     {
         var effects = new Lazy<NamedEffects>(app.ApplicationServices.GetRequiredService<NamedEffects>, LazyThreadSafetyMode.PublicationOnly);
         var paths = Array.ConvertAll(prefixes, prefix => new PathString(prefix));

@@ -49,12 +49,14 @@ public sealed class TransactionTests
             new(new OpId(session, 1), [new Participant("register/a", new Stamp(version, 0), true)], new PlannedWrite(true, "x"u8.ToArray()));
     }
 
-    /// <summary>The holder has told its client which version it makes; and who was denied may come late, when nothing is left but versions.</summary>
+    /// <summary>
+    /// The lock's holder has already told its client the next version. A late request of the denied transaction must still fail.
+    /// </summary>
     [Theory]
     [InlineData(StepKind.Commit, true, 1)]
     [InlineData(StepKind.Commit, false, 1)]
     [InlineData(StepKind.Abort, true, 1)]
-    public void ADenialUnderALock_ChangesNoVersionBeforeThatIsOver(StepKind end, bool isWritten, long version)
+    public void Denying_another_transaction_keeps_the_version_until_the_lock_is_released(StepKind end, bool isWritten, long version)
     {
         var (holder, denied) = (Of(7, isWritten), Of(8, isWritten: true));
         var register = Step(RegisterState.Absent(0), StepKind.Lock, holder, VoteKind.Voted);

@@ -15,7 +15,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorDist.Node.Tests.Commands;
 
-/// <summary>A one-node cluster with the command door on a free port, as a node wires it.</summary>
+/// <summary>A one-node cluster with the pbm listener on a free port, as a node wires it.</summary>
 public sealed class DoorHost : IAsyncDisposable
 {
     private readonly WebApplication _app;

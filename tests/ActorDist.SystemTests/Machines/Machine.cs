@@ -10,7 +10,7 @@ internal sealed class Machine(string folder, string name, MachineNetwork network
     /// <summary>The node's program.</summary>
     public static string Executable { get; } = FindExecutable("ActorDist.Node", "actordist");
 
-    /// <summary>The client of its command door.</summary>
+    /// <summary>The client of its pbm port.</summary>
     public static string Pbm { get; } = FindExecutable("ActorDist.Pbm", "pbm");
 
     /// <summary>Its settings.</summary>

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Quorum.Storing;
 using ActorDist.Cluster.Tracing;
@@ -45,7 +46,8 @@ internal sealed class QuorumEvents(NodeEventLog log, QuorumActors node)
                 QuorumNoticeKind.HintStored => EventKind.HintStored,
                 QuorumNoticeKind.HintDelivered => EventKind.HintDelivered,
                 QuorumNoticeKind.ReadRepaired => EventKind.RepairRead,
-                _ => EventKind.RepairExchanged,
+                QuorumNoticeKind.Exchanged => EventKind.RepairExchanged,
+                _ => throw new UnreachableException($"The notice {notice.Kind} has no event."),
             };
             if (!log.TakesSample(kind))
                 continue;
