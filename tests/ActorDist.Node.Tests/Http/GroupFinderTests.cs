@@ -99,11 +99,11 @@ public sealed class GroupFinderTests : IAsyncLifetime
     {
         var sizes = new Dictionary<string, int>(StringComparer.Ordinal)
         {
-            ["a"] = 1,
-            ["acme-eu"] = 63,
-            ["acme0"] = 64,
-            ["default"] = 70,
-            ["default0"] = 65,
+            ["acme-eu"] = 16,
+            ["acme0"] = 17,
+            ["default"] = 20,
+            ["default0"] = 15,
+            ["large"] = 270,
             ["z"] = 2,
         };
         foreach (var (tenant, size) in sizes)

@@ -2,32 +2,41 @@ using ActorDist.Autoscale.Tenants;
 
 namespace ActorDist.Autoscale.GroupAccess;
 
-/// <summary>Lists the groups of all tenants as <c>TENANT/ID</c>, in at most two round trips per tenant.</summary>
+/// <summary>Lists the groups of all tenants as <c>TENANT/ID</c>, with a bounded number of keys from each.</summary>
 /// <remarks>
 /// To list a key, every replica reads that group from its disk. A tenant's own list is one small register, but each tenant needs its own
 /// read. So the listing takes small tenants from a page of keys, and skips over a large one by reading its list.
 /// </remarks>
 internal sealed class GroupListing(GroupReads reads)
 {
-    private const int PageSize = 64;
+    /// <summary>A tenant with this many keys at the end of a page counts as large.</summary>
+    private const int ShortPage = 16;
+
+    /// <summary>Follows a page that ended among small tenants, because more of them are likely to come.</summary>
+    private const int LongPage = 256;
 
     /// <summary>The result may include groups that are being created or deleted.</summary>
     public async Task<List<string>> ListAsync(string exceptTenant)
     {
         List<string> groups = [];
         var after = "";
+        var pageSize = ShortPage;
         while (true)
         {
-            var page = await reads.ListAsync(after, PageSize);
+            var page = await reads.ListAsync(after, pageSize);
             groups.AddRange(page);
-            if (page.Length < PageSize)
+            if (page.Length < pageSize)
                 break;
 
-            after = page[^1];
-            if (TenantOf(after) is not { } tenant)
+            if (LargeTenantAtEndOf(page) is not { } tenant)
+            {
+                after = page[^1];
+                pageSize = LongPage;
                 continue;
+            }
 
             after = $"{tenant}/{Guid.AllBitsSet}";
+            pageSize = ShortPage;
             if (!string.Equals(tenant, exceptTenant, StringComparison.Ordinal))
                 groups.AddRange(await ListTenantAsync(tenant));
         }
@@ -35,6 +44,13 @@ internal sealed class GroupListing(GroupReads reads)
         var excluded = $"{exceptTenant}/";
         groups.RemoveAll(group => group.StartsWith(excluded, StringComparison.Ordinal));
         return [.. groups.Distinct(StringComparer.Ordinal)];
+    }
+
+    private static string? LargeTenantAtEndOf(string[] page)
+    {
+        var last = TenantOf(page[^1]);
+        var isLarge = string.Equals(last, TenantOf(page[^ShortPage]), StringComparison.Ordinal);
+        return isLarge ? last : null;
     }
 
     /// <summary>Null for a malformed key. A command for a group that does not exist can leave one behind.</summary>
