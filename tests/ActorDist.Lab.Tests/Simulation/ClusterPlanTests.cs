@@ -41,6 +41,22 @@ public sealed class ClusterPlanTests
         200);
 
     [Fact]
+    public void No_drawn_fault_needs_a_machine_during_its_long_power_loss()
+    {
+        var failoverPlans = Enumerable.Range(1, 3000).Where(seed => seed % 5 == 1).Select(ClusterPlan.Of);
+        var during = (
+            from plan in failoverPlans
+            from outage in plan.Faults
+            where outage is { Kind: "power-loss", For: > 20 }
+            from fault in plan.Faults
+            where fault.At > outage.At
+            select (Off: outage.Nodes, Targets: fault.Nodes)).ToList();
+
+        Assert.NotEmpty(during);
+        Assert.All(during, pair => Assert.Empty(pair.Off.Intersect(pair.Targets, StringComparer.Ordinal)));
+    }
+
+    [Fact]
     public void Any_forty_consecutive_seeds_scale_under_failover_restore_in_each_way_and_reach_size_and_age()
     {
         var plans = Enumerable.Range(1, 800).Select(ClusterPlan.Of).ToList();

@@ -110,8 +110,7 @@ internal sealed class PlanGenerator(int seed)
         if (spares == 2 && !OneIn(4))
             outage = outage with { Kind = "cut", Nodes = plan.Names[2..], Aim = null };
         // The second fault ends just before or after a timeout. If it is repeated, a link flaps or a node crashes in a loop.
-        var second = Fault(
-            OneIn(4) ? Outages : ["kill", "kill", "restart", "stop"], LogUniform(1, outage.For * 0.75), resolver * LogUniform(0.3, 1.2));
+        var second = SecondFault();
         var period = second.For + LogUniform(1, 8);
         var repeats = Enumerable.Range(0, Any(0, 1, 1, 1, 3))
             .Select(number => second with { At = Math.Round(second.At + (number * period), 3) }).ToList();
@@ -124,6 +123,16 @@ internal sealed class PlanGenerator(int seed)
         ScheduledFault[] crash = outage.At > 6 ? [new("kill", At: 0, For: 7, Some(plan.Names, 1))] : [];
         ScheduledFault[] faults = [outage, .. repeats, .. clocks, .. crash];
         return plan with { Faults = [.. faults.OrderBy(fault => fault.At)], Bursts = [new(outage.At - 0.25, 0.5)] };
+
+        ScheduledFault SecondFault()
+        {
+            var kinds = OneIn(4) ? Outages : ["kill", "kill", "restart", "stop"];
+            var fault = Fault(kinds, LogUniform(1, outage.For * 0.75), resolver * LogUniform(0.3, 1.2));
+
+            // A fault cannot hit a machine that stays off, and the run would end without a verdict.
+            var needsDeadMachine = outage.Kind is "power-loss" && fault.Nodes.Intersect(outage.Nodes, StringComparer.Ordinal).Any();
+            return needsDeadMachine ? SecondFault() : fault;
+        }
 
         ScheduledFault Fault(string[] kinds, double at, double duration)
         {
