@@ -33,6 +33,19 @@ public sealed class RejoiningTests
         Assert.Equal(Disks[3].Id, rejoining.Look(Knows(1), isMember: false, [], 0).Join);
     }
 
+    [Theory]
+    [InlineData(false, 0, true)]
+    [InlineData(true, Rejoining.Settle - 1, false)]
+    [InlineData(true, Rejoining.Settle, true)]
+    public void The_only_replica_gives_silent_peers_time_before_it_forms_a_cluster(bool hasSilentPeers, long now, bool forms)
+    {
+        var rejoining = new Rejoining { HasSilentPeers = hasSilentPeers };
+        var self = new Standing(Disks[0], Cluster, Configuration.Stable(1, Disks[..1]));
+        rejoining.Look(self, isMember: false, [], 0);
+
+        Assert.Equal(forms, rejoining.Look(self, isMember: false, [], now).Begin);
+    }
+
     [Fact]
     public void AMajority_LeavesTheRestTime_AndForgetsWhoIsSilent()
     {

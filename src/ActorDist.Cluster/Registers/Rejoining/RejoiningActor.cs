@@ -129,6 +129,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             return;
         }
 
+        _rejoining.HasSilentPeers = Known(isSettled: false).Except(_parts.Plain.Addresses).Except(_heard.Values).Any();
         var together = Together();
         var step = Look(together);
         if (step.Begin)
@@ -138,7 +139,11 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             step = Look(together);
         }
 
-        Remember(step.Says.Standing.Configuration, together);
+        // The only replica keeps its remembered peers until it has joined, because no other replica can lead it to them.
+        var searchesAlone = step.Says is { IsMember: false, HasMajority: true, Standing.Configuration.Members.Length: 1 };
+        if (!searchesAlone)
+            Remember(step.Says.Standing.Configuration, together);
+
         var isSettled = step.Says is { IsMember: true, HasMajority: true };
         var members = _cluster.State.Members.Select(member => member.Address).ToHashSet();
         // In the first epoch, keep contacting the seeds too. If the bootstrap left some of them out, they may be running another cluster.
@@ -167,7 +172,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         if (isSettled)
             _pause = missing.Count == 0 || !isKnown ? SettledPause : DoubledPause(LongestPause);
         else
-            _pause = isFounding || hasHeardLately ? ShortestPause : DoubledPause(JoinActor.LongestPause);
+            _pause = isFounding || searchesAlone || hasHeardLately ? ShortestPause : DoubledPause(JoinActor.LongestPause);
         Timers.StartSingleTimer(nameof(Tick), Tick.Instance, _pause);
     }
 

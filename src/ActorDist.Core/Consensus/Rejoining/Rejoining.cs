@@ -30,6 +30,9 @@ public sealed class Rejoining
     private long? _followedSince;
     private long? _apartSince;
 
+    /// <summary>Whether a seed or a remembered peer has not answered yet.</summary>
+    internal bool HasSilentPeers { get; set; }
+
     /// <summary>Records a peer's membership report.</summary>
     /// <returns>Whether the report is new or changed, so that this node should respond.</returns>
     public bool Hear(Whereabouts other, long now)
@@ -162,6 +165,12 @@ public sealed class Rejoining
 
         if (others.Where(other => other.IsMember).OrderByDescending(other => other.HasMajority).ThenBy(other => other.Standing.Self.Id).FirstOrDefault() is { } inside)
             return step with { Join = inside.Standing.Self.Id };
+
+        // The only replica needs no support, so it would form a new cluster before the running members could answer.
+        var isOnlyReplica = isFollowed && configuration.Members.Length == 1;
+        if (isOnlyReplica && HasSilentPeers && now - _followedSince < Settle)
+            return step with { Waits = "its peers to answer, because they may still be running" };
+
         var areAllPresent = here.Count == configuration.Members.Length;
         if (isFollowed && (areAllPresent || now - _followedSince >= Settle))
             return step with { Begin = true };
