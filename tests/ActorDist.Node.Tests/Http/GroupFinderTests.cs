@@ -106,13 +106,21 @@ public sealed class GroupFinderTests : IAsyncLifetime
             ["large"] = 270,
             ["z"] = 2,
         };
+        for (var number = 0; number < 300; number++)
+            sizes[$"small{number}"] = 1;
+
+        Dictionary<string, string> lastGroups = new(StringComparer.Ordinal);
         foreach (var (tenant, size) in sizes)
         {
             var groups = await CreateManyAsync(tenant, size);
-
-            for (var number = 0; number < size; number++)
-                Assert.Equal(groups[number], await _here.FindAsync($"{tenant}-{number}"));
+            lastGroups[$"{tenant}-{size - 1}"] = groups[^1];
         }
+
+        foreach (var (name, group) in lastGroups)
+            Assert.Equal(group, await _here.FindAsync(name));
+
+        await CreateAsync("z-0");
+        await Assert.ThrowsAsync<AmbiguousNameException>(() => _here.FindAsync("z-0"));
     }
 
     [Theory]
