@@ -64,7 +64,8 @@ public sealed class ReleasedBehaviourSpec
 
     private static async Task<List<JsonObject>> RunAsync(string[] steps, string checkout)
     {
-        var spec = RealCluster.Of(1);
+        // Collecting a tombstone raises the first version of later registers, so a slow run would get other answers.
+        var spec = RealCluster.Of(1, Downing.Off, "actordist.registers.collect-after=30m");
         var node = spec.Nodes[0] with { Program = Path.Combine(checkout, "artifacts/bin/ActorDist.Node/release/actordist") };
         await using var cluster = new RealCluster(spec with { Nodes = [node] });
         await cluster.ResetAsync(Cancellation);
