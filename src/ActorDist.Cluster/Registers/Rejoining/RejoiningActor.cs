@@ -139,9 +139,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             step = Look(together);
         }
 
-        // The only replica keeps its remembered peers until it has joined, because no other replica can lead it to them.
-        var searchesAlone = step.Says is { IsMember: false, HasMajority: true, Standing.Configuration.Members.Length: 1 };
-        if (!searchesAlone)
+        if (!step.SearchesAlone)
             Remember(step.Says.Standing.Configuration, together);
 
         var isSettled = step.Says is { IsMember: true, HasMajority: true };
@@ -172,7 +170,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         if (isSettled)
             _pause = missing.Count == 0 || !isKnown ? SettledPause : DoubledPause(LongestPause);
         else
-            _pause = isFounding || searchesAlone || hasHeardLately ? ShortestPause : DoubledPause(JoinActor.LongestPause);
+            _pause = isFounding || step.SearchesAlone || hasHeardLately ? ShortestPause : DoubledPause(JoinActor.LongestPause);
         Timers.StartSingleTimer(nameof(Tick), Tick.Instance, _pause);
     }
 

@@ -15,4 +15,10 @@ public sealed record RejoiningStep(Whereabouts Says)
 
     /// <summary>A human-readable reason why the node is waiting.</summary>
     public string? Waits { get; init; }
+
+    /// <summary>
+    /// Whether this node is the only replica and has not joined yet. It must keep its remembered peers and ask them often, because no
+    /// other replica can lead it to them.
+    /// </summary>
+    internal bool SearchesAlone => Says is { IsMember: false, HasMajority: true, Standing.Configuration.Members.Length: 1 };
 }
