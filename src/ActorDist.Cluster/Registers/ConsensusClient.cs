@@ -115,10 +115,17 @@ internal sealed class ConsensusClient(
                 + $"{(configuration.IsJoint ? " of both the old and the new replica set" : "")}; try again.");
         }
 
+        // The replicas mostly list the same names, so each is parsed only once.
+        var names = answers.SelectMany(keys => keys.Names).Distinct(StringComparer.Ordinal);
+        var listed = names.Select(name => new RegisterKey(kind, name)).ToList();
+
         // Stop at the lowest last key of any truncated reply, because that replica may have unlisted keys after it.
-        var names = answers.SelectMany(keys => keys.Names).Select(name => new RegisterKey(kind, name));
         var ends = answers.Where(keys => !keys.IsLast).Select(keys => new RegisterKey(kind, keys.Names[^1])).ToList();
-        page.AddRange(names.Where(name => ends.TrueForAll(end => name <= end)).Distinct().Order().Take(limit - page.Count));
+        foreach (var end in ends)
+            listed.RemoveAll(key => key > end);
+
+        listed.Sort();
+        page.AddRange(listed.Take(limit - page.Count));
         return ends.Count > 0;
     }
 

@@ -52,12 +52,15 @@ internal sealed class FixedNames(IConsensus consensus, GroupReads reads, TimePro
 
         var marked = await reads.ListAllAsync(RenameMarkStateMachine.KindName);
         var acceptsProvisional = IsAdopting;
-        foreach (var group in groups.Except(marked, StringComparer.Ordinal))
+        known.EnsureCapacity(groups.Count);
+        foreach (var group in groups)
         {
             if (_names.TryGetValue(group, out var entry) && (acceptsProvisional || !entry.IsProvisional))
                 known[group] = entry.Name;
         }
 
+        foreach (var group in marked)
+            known.Remove(group);
         return known;
     }
 

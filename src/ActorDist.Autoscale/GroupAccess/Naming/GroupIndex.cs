@@ -29,16 +29,39 @@ internal sealed class GroupIndex(GroupReads reads, FixedNames fixedNames, TimePr
         var found = await FindAsync(tenant ?? GroupNames.UsualTenant, name, minVersion: 0);
         if (tenant is not null || found.Length > 0)
             return found;
-        Cached<List<string>> tenants;
-        lock (_gate)
-            tenants = _tenantNames = IsFresh(_tenantNames) ? _tenantNames! : Cache(() => reads.ListAllAsync(TenantStateMachine.KindName));
-        foreach (var some in (await tenants.Load.Value).Chunk(ReadsAtOnce))
-            found = [.. found, .. (await Task.WhenAll(some.Select(one => FindAsync(one, name, minVersion: 0)))).SelectMany(hits => hits)];
-        return found;
+
+        List<string> elsewhere = [];
+        var tenants = await ListTenantsAsync();
+        foreach (var some in tenants.Chunk(ReadsAtOnce))
+        {
+            foreach (var names in await Task.WhenAll(some.Select(NamesOfAsync)))
+                elsewhere.AddRange(names.Groups[name]);
+        }
+
+        return [.. elsewhere];
     }
 
     /// <summary>The groups with this name. Empty if the index has not reached that version of the tenant.</summary>
     public async Task<string[]> FindAsync(string tenant, string name, long minVersion)
+    {
+        var names = await NamesOfAsync(tenant);
+        return names.Version >= minVersion ? [.. names.Groups[name]] : [];
+    }
+
+    private Task<List<string>> ListTenantsAsync()
+    {
+        Cached<List<string>> cached;
+        lock (_gate)
+        {
+            if (!IsFresh(_tenantNames))
+                _tenantNames = Cache(() => reads.ListAllAsync(TenantStateMachine.KindName));
+            cached = _tenantNames!;
+        }
+
+        return cached.Load.Value;
+    }
+
+    private Task<Names> NamesOfAsync(string tenant)
     {
         Cached<Names>? cached;
         lock (_gate)
@@ -53,8 +76,7 @@ internal sealed class GroupIndex(GroupReads reads, FixedNames fixedNames, TimePr
             }
         }
 
-        var names = await cached!.Load.Value;
-        return names.Version >= minVersion ? [.. names.Groups[name]] : [];
+        return cached!.Load.Value;
     }
 
     private Cached<T> Cache<T>(Func<Task<T>> load) => new(time.GetTimestamp(), new Lazy<Task<T>>(load));
