@@ -5,8 +5,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Health;
 
+/// <summary>Needs its own cluster, because another test's load would overwrite the buffered membership events.</summary>
 [FullTier]
-public sealed class PbmFailoverSpec(RealCluster cluster) : SystemSpec(cluster)
+public sealed class PbmFailoverSpec() : ClusterTest(RealCluster.Of(5, Downing.OnCrash))
 {
     [Fact]
     public async Task Should_continue_watches_and_the_prompt_on_another_node()
