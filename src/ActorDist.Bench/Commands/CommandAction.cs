@@ -29,19 +29,26 @@ internal static class CommandAction
             // On a signal, System.CommandLine waits only for a task that the action has already returned. Yield first, or a signal during
             // the synchronous part would leave child processes behind.
             await Task.Yield();
+            var errors = parsed.InvocationConfiguration.Error;
             try
             {
                 return await action(parsed, cancellation);
             }
             catch (ClusterException e)
             {
-                await Console.Error.WriteLineAsync($"error: {Installation.Current.Hint(e.Message)}");
+                await errors.WriteLineAsync($"error: {Installation.Current.Hint(e.Message)}");
                 return Failed;
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
             {
-                await Console.Error.WriteLineAsync("cancelled");
+                await errors.WriteLineAsync("cancelled");
                 return Cancelled;
+            }
+            catch (OperationCanceledException e)
+            {
+                // System.CommandLine prints every other unhandled exception, but not this one.
+                await errors.WriteLineAsync($"error: An operation timed out. {e.Message}");
+                return Failed;
             }
         });
         return command;

@@ -76,7 +76,7 @@ internal sealed class ClusterRepair(ClusterHome home, int? count)
 
             return null;
         }
-        catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellation.IsCancellationRequested)
+        catch (HttpRequestException e)
         {
             // A node may be starting, or shutting down after a partition.
             return e.Message;

@@ -31,7 +31,7 @@ internal sealed class TrafficTenant(Func<NodeClient> nextNode)
             var totals = await cloud.Client.TotalsAsync(cancellation);
             free = (int)Math.Max(0, limit - totals.Servers);
         }
-        catch (Exception e) when (e is HttpRequestException or TaskCanceledException && !cancellation.IsCancellationRequested)
+        catch (HttpRequestException e)
         {
             throw new ClusterException("The cloud does not answer, so its free capacity is unknown. Start it with: cluster.sh up", e);
         }

@@ -16,7 +16,7 @@ internal sealed class CloudClient(Uri address)
         RespectRequiredConstructorParameters = true,
     };
 
-    private static readonly HttpClient Http = new() { Timeout = TimeSpan.FromSeconds(10) };
+    private static readonly HttpClient Http = new(new TimeoutHandler(TimeSpan.FromSeconds(10))) { Timeout = Timeout.InfiniteTimeSpan };
 
     private sealed record LedgerBody(IReadOnlyList<LedgerEntry> Entries, long? Next);
 
