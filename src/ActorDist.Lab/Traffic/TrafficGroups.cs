@@ -47,6 +47,12 @@ internal sealed class TrafficGroups(string run)
         }
     }
 
+    public IReadOnlyList<string> Names()
+    {
+        lock (_gate)
+            return [.. _groups.Keys];
+    }
+
     /// <summary>Adds an empty group, as TENANT/NAME.</summary>
     public void Add(string name)
     {

@@ -160,6 +160,9 @@ internal sealed class TrafficRun
     /// <summary>Resends the oldest IDs, whose shards may have moved. Then reads every group through every node and in the cloud.</summary>
     private async Task<(string, string)> AuditAsync()
     {
+        foreach (var group in _groups.Names())
+            _auditor.Audit.Include(group);
+
         using var bound = new CancellationTokenSource(AuditTimeout);
         var oldest = _groups.Oldest();
         try

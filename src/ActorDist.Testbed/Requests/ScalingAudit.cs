@@ -37,6 +37,13 @@ internal sealed class ScalingAudit
             return _groups.GetValueOrDefault(groupId)?.Surplus ?? 0;
     }
 
+    /// <summary>Requires a read of this group, even if it gets no request. Another group's request may have changed it.</summary>
+    public void Include(string groupId)
+    {
+        lock (_gate)
+            _groups.TryAdd(groupId, new Group());
+    }
+
     /// <summary>Call once per request ID, before its first attempt.</summary>
     public void Sent(ScalingRequest request)
     {

@@ -89,6 +89,25 @@ public sealed class TrafficScriptSpec
         Assert.Equal(stop.LastLine, (await traffic.EndAsync()).LastLine);
     }
 
+    [Fact]
+    public async Task A_change_to_an_unused_group_is_a_violation()
+    {
+        await using var cluster = await StartAsync(1, mutant: null);
+        var node = cluster.Node("n1");
+        using var stop = new CancellationTokenSource(RealCluster.Deadline);
+        var running = new TrafficRun(cluster.Home, new TrafficOptions(Rate: 1)).RunAsync(report: null, stop.Token);
+        await Eventually.HoldsAsync(() => TrafficFiles.Read(cluster.Home)?.Audit.Checked > 0);
+        var ids = await new GroupClient(node.Spec.Http, TrafficTenant.Name).ListAsync(Cancellation);
+        var groups = await Task.WhenAll(ids.Select(id => node.Client.GroupAsync($"{TrafficTenant.Name}/{id}", Cancellation)));
+        var unused = groups.First(group => group!.State.DesiredCapacity == 0)!;
+
+        await node.Client.SubmitAsync(new ScalingRequest("stray", unused.Key, 7), RealCluster.Deadline, Cancellation);
+        await stop.CancelAsync();
+
+        var status = await running;
+        Assert.Equal("violated", status.Audit.Verdict);
+    }
+
     private static TrafficAudit AuditOf(Script.Result result, int exitCode)
     {
         Assert.True(result.ExitCode == exitCode && result.Output.Length > 0, $"{result}");
