@@ -14,6 +14,7 @@ internal sealed class PeersFile(string directory)
 {
     private readonly LinesFile _file = new(Path.Combine(directory, "peers"), "actordist peers 1");
     private SortedDictionary<ReplicaId, (string Host, int Port)> _peers = [];
+    private bool _isSaved = true;
 
     /// <summary>The replica IDs that have a known address.</summary>
     public IReadOnlyCollection<ReplicaId> Disks => _peers.Keys;
@@ -44,9 +45,13 @@ internal sealed class PeersFile(string directory)
             peers[disk] = (address.Host!, address.Port!.Value);
         foreach (var disk in peers.Keys.Where(disk => !isOfInterest(disk)).ToList())
             peers.Remove(disk);
-        if (peers.SequenceEqual(_peers))
+        if (_isSaved && peers.SequenceEqual(_peers))
             return;
+
+        // If the disk is full, the addresses are still used, and the next call saves them.
         _peers = peers;
+        _isSaved = false;
         _file.Save(peers.Select(peer => string.Create(CultureInfo.InvariantCulture, $"{peer.Key} {peer.Value.Host} {peer.Value.Port}")));
+        _isSaved = true;
     }
 }

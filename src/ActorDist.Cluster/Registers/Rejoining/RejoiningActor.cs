@@ -342,7 +342,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             _parts.Book.Note(nodes, isOfInterest);
             _parts.Plain.Note(_cluster, _parts.Directory, _parts.Seeds);
         }
-        catch (IOException e)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             // Log only at debug level: the seeds remain as a fallback, and a full disk is reported elsewhere.
             _log.Debug("Could not save the peer addresses: {Error}", e.Message);
