@@ -120,7 +120,9 @@ public sealed class GroupFinderTests : IAsyncLifetime
             Assert.Equal(group, await _here.FindAsync(name));
 
         await CreateAsync("z-0");
-        await Assert.ThrowsAsync<AmbiguousNameException>(() => _here.FindAsync("z-0"));
+        var ambiguous = await Assert.ThrowsAsync<AmbiguousNameException>(() => _here.FindAsync("z-0"));
+        Assert.Contains((await _here.FindAsync("acme/z-0"))!, ambiguous.Message, StringComparison.Ordinal);
+        Assert.Contains((await _here.FindAsync("z/z-0"))!, ambiguous.Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -11,15 +11,22 @@ public static class Called
     /// <param name="what">A plural noun for the error message, such as <c>policies</c>.</param>
     /// <exception cref="AmbiguousNameException">Several items have the name.</exception>
     public static T? Find<T>(IEnumerable<T> all, string called, Func<T, Guid> id, Func<T, string> name, string what)
+        where T : class => Find(all, called, id, name, what, item => $"{id(item)}");
+
+    /// <summary>Lists the items of an ambiguous name by <paramref name="label"/>.</summary>
+    internal static T? Find<T>(
+        IEnumerable<T> all, string called, Func<T, Guid> id, Func<T, string> name, string what, Func<T, string> label)
         where T : class
     {
         var items = all.ToArray();
         if (Guid.TryParse(called, out var wanted) && items.FirstOrDefault(item => id(item) == wanted) is { } known)
             return known;
         T[] named = [.. items.Where(item => string.Equals(name(item), called, StringComparison.Ordinal))];
-        return named.Length <= 1
-            ? named.FirstOrDefault()
-            : throw new AmbiguousNameException($"{named.Length} {what} are called '{called}': {string.Join(", ", named.Select(id))}; give the ID of the one that you mean");
+        if (named.Length <= 1)
+            return named.FirstOrDefault();
+
+        var labels = string.Join(", ", named.Select(label));
+        throw new AmbiguousNameException($"{named.Length} {what} are called '{called}': {labels}; give the ID of the one that you mean");
     }
 }
 

@@ -114,7 +114,7 @@ internal sealed class GroupFinder(GroupReads reads, FixedNames fixedNames, TimeP
         var current = await AllAsync(groups, group => ReadAsync(group, called));
         return new Found(Among(current)?.Group, current.Find(one => one.HadName)?.Group);
 
-        NamedGroup? Among(List<NamedGroup> named) => Called.Find(named, called, one => one.Id, one => one.Name, "groups");
+        NamedGroup? Among(List<NamedGroup> named) => Called.Find(named, called, one => one.Id, one => one.Name, "groups", one => one.Group);
     }
 
     private static async Task<List<NamedGroup>> AllAsync(IEnumerable<string> groups, Func<string, Task<NamedGroup?>> read)
