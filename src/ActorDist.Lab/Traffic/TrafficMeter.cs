@@ -19,6 +19,7 @@ internal sealed class TrafficMeter
     private readonly List<double> _latencies = [];
     private int _sent, _retries, _queued, _skipped;
     private int _acknowledged, _checked, _lost, _repeated, _added, _removed, _bypassed;
+    private bool _hasRetried;
 
     public void Sent(ScalingRequest request, DateTimeOffset now)
     {
@@ -49,6 +50,7 @@ internal sealed class TrafficMeter
             var attempt = new TrafficAttempt(began, via, reply.Outcome.ToString().ToLowerInvariant(), reply.Error);
             var request = _open[requestId];
             request = _open[requestId] = request with { Attempts = [.. request.Attempts.TakeLast(KeptAttempts - 1), attempt] };
+            _hasRetried |= request.Attempts.Count > 1;
             if (reply.Outcome is SubmitOutcome.Failed or SubmitOutcome.Unknown)
                 _retries++;
             else
@@ -110,6 +112,8 @@ internal sealed class TrafficMeter
             var (verdict, sentence) = judged ?? VerdictSoFar();
             if (_bypassed > 0)
                 sentence += $" {_bypassed} bypassed an unavailable owner.";
+            else if (!_hasRetried && judged is { Verdict: "held" })
+                sentence += " No request needed a retry. To test a failover, kill or pause a node during a run.";
             var audit = new TrafficAudit(verdict, sentence, _acknowledged, _checked, _lost, _repeated, _added, _removed);
             return new TrafficStatus(state, startedAt, rate, audit, [.. _samples], [.. _open.Values, .. _delayed, .. _others]);
         }

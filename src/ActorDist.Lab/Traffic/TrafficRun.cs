@@ -49,8 +49,19 @@ internal sealed class TrafficRun
         _pacer = new TrafficPacer(_name, options, _groups, _tenant, _meter);
     }
 
-    private string? Violation =>
-        _auditor.Audit.IsViolated ? _auditor.Audit.Result().Judgement.Sentence : _wrongAnswer ?? _flow.WrongAnswers.FirstOrDefault();
+    private string? Violation
+    {
+        get
+        {
+            if (!_auditor.Audit.IsViolated)
+                return _wrongAnswer ?? _flow.WrongAnswers.FirstOrDefault();
+
+            var sentence = _auditor.Audit.Result().Judgement.Sentence;
+            if (_auditor.MissingGroups.FirstOrDefault() is { } missing)
+                sentence += $" {missing} no longer exists. Unless another client deleted it, the cluster has lost it.";
+            return sentence;
+        }
+    }
 
     /// <summary>Sends until the duration is over, a stop is requested or the audit fails. Returns the final audit in each case.</summary>
     /// <param name="report">Called each second, and once more when the final audit begins.</param>
@@ -151,11 +162,15 @@ internal sealed class TrafficRun
 
         if (!_flow.Forget(request.RequestId))
             return;
-        var surplus = _auditor.Audit.SurplusOf(request.GroupId);
+        var surplus = SurplusAfter(request);
         _meter.Checked(request, surplus);
         if (surplus == 0)
             _groups.Release(request);
     }
+
+    /// <summary>A request whose group is gone counts as lost. The size 0 would make a removal look repeated.</summary>
+    private int SurplusAfter(ScalingRequest request) =>
+        _auditor.MissingGroups.Contains(request.GroupId) ? -request.Change : _auditor.Audit.SurplusOf(request.GroupId);
 
     /// <summary>Resends the oldest IDs, whose shards may have moved. Then reads every group through every node and in the cloud.</summary>
     private async Task<(string, string)> AuditAsync()
@@ -187,7 +202,7 @@ internal sealed class TrafficRun
         }
 
         foreach (var request in oldest)
-            _meter.Checked(request, _auditor.Audit.SurplusOf(request.GroupId), isResent: true);
+            _meter.Checked(request, SurplusAfter(request), isResent: true);
         var result = _auditor.Audit.Result();
         var verdict = result.Judgement.Verdict.ToString().ToLowerInvariant();
         var sentence = result.Judgement.Sentence;

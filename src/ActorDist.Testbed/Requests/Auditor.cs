@@ -20,8 +20,12 @@ internal sealed class Auditor
     private readonly ConcurrentDictionary<(string Group, int Size), SemaphoreSlim> _lanes = new();
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _reading = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, SeenGroup> _seen = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> _missing = new(StringComparer.Ordinal);
 
     public ScalingAudit Audit { get; } = new();
+
+    /// <summary>The groups that one read found and a later one did not. The audit counts them as empty.</summary>
+    public ICollection<string> MissingGroups => _missing.Keys;
 
     /// <summary>How long the read after a request is retried.</summary>
     public TimeSpan OutageTimeout { get; init; } = TimeSpan.FromMinutes(3);
@@ -104,10 +108,21 @@ internal sealed class Auditor
             }
         }
 
-        // The first request creates the group. A read by ID saves the search for the name.
-        async Task<int> SizeAsync() => await nextNode().GroupAsync(_seen.GetValueOrDefault(group)?.Key ?? group, cancellation) is { } seen
-            ? (_seen[group] = seen).State.DesiredCapacity
-            : 0;
+        async Task<int> SizeAsync()
+        {
+            // A read by ID saves the search for the name.
+            var before = _seen.GetValueOrDefault(group);
+            if (await nextNode().GroupAsync(before?.Key ?? group, cancellation) is { } seen)
+            {
+                _seen[group] = seen;
+                return seen.State.DesiredCapacity;
+            }
+
+            // A group that was never seen may still wait for its first request, which creates it.
+            if (before is not null)
+                _missing[group] = true;
+            return 0;
+        }
     }
 
     private async Task ReadCloudAsync(string group, NodeClient node, CloudClient cloud, CancellationToken cancellation)

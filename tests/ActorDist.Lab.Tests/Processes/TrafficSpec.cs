@@ -53,6 +53,24 @@ public sealed class TrafficSpec
         Assert.Equal("r0", Assert.Single(status.Requests, request => request.BypassedOwner).Id);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_final_verdict_says_if_no_request_was_retried(bool isRetried)
+    {
+        var meter = new TrafficMeter();
+        var request = new ScalingRequest("r1", "t/a", 1);
+        meter.Sent(request, Start);
+        if (isRetried)
+            meter.Attempted("r1", "n1", new SubmitReply(SubmitOutcome.Unknown, null, "timeout"), Start, Start);
+        meter.Attempted("r1", "n2", new SubmitReply(SubmitOutcome.Executed, request, null), Start, Start);
+        meter.EndSecond(Start);
+
+        var audit = meter.Status("ended", Start, rate: 1, ("held", "All is well.")).Audit;
+
+        Assert.Equal(!isRetried, audit.Sentence.Contains("No request needed a retry", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Open_requests_are_bounded_and_never_share_a_group()
     {

@@ -108,6 +108,26 @@ public sealed class TrafficScriptSpec
         Assert.Equal("violated", status.Audit.Verdict);
     }
 
+    [Fact]
+    public async Task A_deleted_group_is_reported_as_missing_and_not_as_a_repeated_request()
+    {
+        await using var cluster = await StartAsync(1, mutant: null);
+        var groups = new GroupClient(cluster.Node("n1").Spec.Http, TrafficTenant.Name);
+        using var stop = new CancellationTokenSource(RealCluster.Deadline);
+        var running = new TrafficRun(cluster.Home, new TrafficOptions(Rate: 1)).RunAsync(report: null, stop.Token);
+        await Eventually.HoldsAsync(() => TrafficFiles.Read(cluster.Home)?.Requests.Any(IsBeforeRemoval) is true);
+
+        foreach (var id in await groups.ListAsync(Cancellation))
+            await groups.DeleteAsync(id, Cancellation);
+
+        var audit = (await running).Audit;
+        Assert.Equal(("violated", 0), (audit.Verdict, audit.Repeated));
+        Assert.Contains("no longer exists", audit.Sentence, StringComparison.Ordinal);
+
+        // A group grows by 1, and then shrinks twice. After a removal, an empty group looks like a repeat.
+        static bool IsBeforeRemoval(TrafficRequest request) => request.Change == 1;
+    }
+
     private static TrafficAudit AuditOf(Script.Result result, int exitCode)
     {
         Assert.True(result.ExitCode == exitCode && result.Output.Length > 0, $"{result}");
