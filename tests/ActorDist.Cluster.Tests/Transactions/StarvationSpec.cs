@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Cluster.Transactions.Refs;
 using ActorDist.Core.Consensus;
@@ -7,7 +8,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Transactions;
 
 /// <summary>Whoever wants registers that others never stop changing, on nodes of this process.</summary>
-public sealed class StarvationSpec(TransactSpec.Nodes nodes) : IClassFixture<TransactSpec.Nodes>
+public sealed class StarvationSpec(StarvationSpec.Nodes nodes) : IClassFixture<StarvationSpec.Nodes>
 {
     private const int Pairs = 4;
     private const int Times = 4;
@@ -88,4 +89,15 @@ public sealed class StarvationSpec(TransactSpec.Nodes nodes) : IClassFixture<Tra
         nodes.All[node].Transactions.ExecuteAsync(new TransactionRequest([], TransactionText.Steps(string.Join(';', steps)), []));
 
     private static string Node(int i) => i % 2 == 0 ? "n1" : "n2";
+
+    /// <summary>A starved operation exceeds any timeout. The usual one is so short that a busy machine exceeds it too.</summary>
+    public sealed class Nodes : IAsyncLifetime
+    {
+        internal RegisterNodes All { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync() =>
+            All = await RegisterNodes.StartAsync(2, CancellationToken.None, RegisterNodes.Settings with { OperationTimeout = Patience });
+
+        public ValueTask DisposeAsync() => All.DisposeAsync();
+    }
 }
