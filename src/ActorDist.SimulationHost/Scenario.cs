@@ -203,19 +203,27 @@ internal sealed class Scenario
         _results = _runner.Judge();
         _results.ForEach(each => _checks.Add(each.Name, isWaived: each.Judgements.Any(one => one.Verdict == Checked.Unknown)));
         _worst = Worst();
+        if (_worst.Verdict == Checked.Violated)
+            return (Verdict.Violated, _worst.Sentence);
+        if ((_runner.Stuck ?? _runner.Trouble ?? UnfinishedScaling()) is { } stuck)
+            return (Verdict.Violated, $"liveness: {stuck}");
+
         try
         {
-            return _worst.Verdict == Checked.Violated ? (Verdict.Violated, _worst.Sentence)
-                : (_runner.Stuck ?? _runner.Trouble ?? UnfinishedScaling()) is { } stuck ? (Verdict.Violated, $"liveness: {stuck}")
-                : await CheckClusterAsync() is { } violation ? (Verdict.Violated, violation)
-                : _checks.All[RestoredWorkload.Check].Waived > 0 ? (Verdict.Unknown, "restore: a checker could not decide. See nodes.log.")
-                // The final checks inject faults too, and those must have had an effect.
-                : Worst() is { Verdict: not Checked.Held } undecided ? (Verdict.Unknown, undecided.Sentence) : (Verdict.Held, null);
+            if (await CheckClusterAsync() is { } violation)
+                return (Verdict.Violated, violation);
         }
         catch (Exception e) when (e is HttpRequestException or ClusterException)
         {
             return (Verdict.Violated, $"liveness: in the {_run.CurrentPhase} check, {e.Message}");
         }
+
+        if (_checks.UndecidedAfterRestore is { } undecided)
+            return (Verdict.Unknown, $"restore: {undecided}");
+
+        // The final checks inject faults too, and those must have had an effect.
+        var final = Worst();
+        return final.Verdict == Checked.Held ? (Verdict.Held, null) : (Verdict.Unknown, final.Sentence);
 
         Verification.Judgements.Judgement Worst() => new RunCoverage().Faults(_run.Faults)
             .Apply(_results.SelectMany(each => each.Judgements, (each, judgement) => judgement with { Sentence = $"{each.Name}: {judgement.Sentence}" }));

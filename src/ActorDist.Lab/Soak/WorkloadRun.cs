@@ -5,6 +5,7 @@ using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Testbed.Processes;
+using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Soak;
 
@@ -48,6 +49,8 @@ internal sealed class WorkloadRun(IFaultBackEnd cluster, IReadOnlyList<(string N
         await HealAsync(stop);
         if (Stuck is null)
             await UnlessStoppedAsync(AwaitProgressAsync, stop);
+        if (Stuck is null)
+            await UnlessStoppedAsync(AwaitRelatedOperationsAsync, stop);
         await end.CancelAsync();
         await TryAsync("a workload did not finish", FinishTimeout, working.WaitAsync, stop);
         // Heal again, because a node that was downed during the last fault may have learned of it only now.
@@ -118,6 +121,15 @@ internal sealed class WorkloadRun(IFaultBackEnd cluster, IReadOnlyList<(string N
         else
             Stuck = $"{unanswered.FirstOrDefault()} succeeded for {cluster.ProgressTimeout.TotalSeconds:0} s after all faults were healed";
         await Task.Delay(Quiet, stop);
+    }
+
+    /// <summary>After a timeout, the checker that had nothing to test makes the verdict unknown.</summary>
+    private async Task AwaitRelatedOperationsAsync(CancellationToken stop)
+    {
+        foreach (var (_, clients) in workloads.Where(each => each.Clients.NeedsRelatedOperations))
+            await Polling.UntilAsync(_ => Task.FromResult(IsTested(clients)), cluster.ProgressTimeout, Interval, stop);
+
+        static bool IsTested(ISoakWorkload clients) => clients.Judge().All(judgement => judgement.Reason != UnknownReason.NothingTested);
     }
 
     private async Task UnlessStoppedAsync(Func<CancellationToken, Task> step, CancellationToken stop)

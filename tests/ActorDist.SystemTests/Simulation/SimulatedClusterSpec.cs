@@ -33,6 +33,20 @@ public sealed class SimulatedClusterSpec : SimulationTest
         Assert.Equal((string?)runs[0]["traceHash"], (string?)runs[1]["traceHash"]);
     }
 
+    /// <summary>In about one seed of seven, the first grants stay below the semaphore's limit. The build decides in which.</summary>
+    [Fact]
+    [FullTier]
+    public async Task A_run_with_slow_clients_continues_until_its_checker_has_something_to_test()
+    {
+        var slow = Blackout with { Workloads = ["semaphore"], Faults = [], Think = 1 };
+        var plans = Enumerable.Range(1, 20).Select(seed => slow with { Seed = seed }).ToList();
+        var plan = await SaveAsync(ClusterPlan.Batch(plans));
+
+        var result = await SimulateAsync([], 0, "--plan", plan);
+
+        Assert.Equal(plans.Count, result["runs"]!.AsArray().Count(run => (string?)run!["verdict"] is "held"));
+    }
+
     [Fact]
     [FullTier]
     public async Task A_sweep_reports_each_seed()

@@ -26,6 +26,9 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
     public ClientHistory History { get; } = place.History(Parties);
 
     /// <inheritdoc/>
+    public bool NeedsRelatedOperations => true;
+
+    /// <inheritdoc/>
     public IReadOnlyList<string> Kinds { get; } = [Enter];
 
     /// <inheritdoc/>

@@ -10,6 +10,9 @@ internal sealed class CheckCounts(params IEnumerable<string> expected)
 
     public IReadOnlyDictionary<string, Count> All => new SortedDictionary<string, Count>(_counts, StringComparer.Ordinal);
 
+    /// <summary>Why the first checker could not decide about a restored cluster. If set, the verdict of the run is unknown.</summary>
+    public string? UndecidedAfterRestore { get; set; }
+
     public void Add(string check, bool isWaived = false) => Add(check, isWaived ? new Count(0, 1) : new Count(1, 0));
 
     public void Add(string check, Count count) => _counts.AddOrUpdate(

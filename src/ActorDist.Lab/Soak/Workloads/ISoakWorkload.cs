@@ -23,6 +23,12 @@ internal interface ISoakWorkload
     /// <summary>Whether a checker has already found a violation, so that the run can end early.</summary>
     bool HasFailed => false;
 
+    /// <summary>
+    /// Whether the checkers need more than one success of each kind, such as two clients that compete for a lock. The clients then run
+    /// until every checker has something to test, so <see cref="Judge"/> must work while they run.
+    /// </summary>
+    bool NeedsRelatedOperations => false;
+
     /// <summary>The number of successful operations, used to detect progress.</summary>
     long Answered => History.Answered;
 

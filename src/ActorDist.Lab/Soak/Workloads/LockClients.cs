@@ -28,6 +28,9 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
     public ClientHistory History { get; } = place.History(Clients);
 
     /// <inheritdoc/>
+    public bool NeedsRelatedOperations => true;
+
+    /// <inheritdoc/>
     public IReadOnlyList<string> Kinds { get; } = ["acquire", "put", "release"];
 
     /// <inheritdoc/>

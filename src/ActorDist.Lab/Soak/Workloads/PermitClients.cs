@@ -25,9 +25,13 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     private readonly long[] _tokens = new long[Clients];
     private readonly StandingHolder _standing = new(place, $"{kind}/{place.Prefix}-standing");
     private readonly RestoredRecipe _restored = new(place, $"{kind}/{place.Prefix}");
+    private volatile bool _hasReachedLimit;
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(Clients);
+
+    /// <inheritdoc/>
+    public bool NeedsRelatedOperations => true;
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Kinds { get; } = ["acquire", "release"];
@@ -35,8 +39,12 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     private string Key => $"{kind}/{place.Prefix}";
 
     /// <inheritdoc/>
-    public Task RunAsync(CancellationToken stop) =>
-        Task.WhenAll(place.EachAsync(Clients, Think, HoldAsync, stop), _standing.RunAsync(session => Request(session, _limit), stop));
+    public Task RunAsync(CancellationToken stop)
+    {
+        var competing = (place with { Pace = Pause }).EachAsync(Clients, Think, HoldAsync, stop);
+        var standing = _standing.RunAsync(session => Request(session, _limit), stop);
+        return Task.WhenAll(competing, standing);
+    }
 
     /// <inheritdoc/>
     public Task<string?> ResumeAsync(RestorePoint point) => _standing.CheckKeptAsync(point);
@@ -50,6 +58,17 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     {
         lock (_lock)
             return [new PermitJudge(_limit).Judge([.. _holds])];
+    }
+
+    /// <summary>With a plan's long pauses, the clients could take turns forever, so they hurry until they reach the limit.</summary>
+    private TimeSpan Pause(TimeSpan usual)
+    {
+        var planned = place.Pause(usual);
+        if (_hasReachedLimit || planned <= usual)
+            return planned;
+
+        _hasReachedLimit = Judge().All(judgement => judgement.Reason != UnknownReason.NothingTested);
+        return _hasReachedLimit ? planned : usual;
     }
 
     private object Request(string? session, int permits) => kind switch

@@ -28,6 +28,9 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
     public ClientHistory History { get; } = place.History(place.Nodes.Count);
 
     /// <inheritdoc/>
+    public bool NeedsRelatedOperations => true;
+
+    /// <inheritdoc/>
     public IReadOnlyList<string> Kinds { get; } = ["read", "write"];
 
     /// <inheritdoc/>

@@ -5,7 +5,6 @@ namespace ActorDist.Lab.Soak.Workloads;
 /// <summary>Applies a workload's own checkers to a restored cluster.</summary>
 internal static class RestoredWorkload
 {
-    /// <summary>If this check is waived, the verdict of the run is unknown.</summary>
     public const string Check = "restored histories";
 
     /// <summary>Rewinds the history to the backup and repeats the final reads. Returns the violation, or null.</summary>
@@ -39,9 +38,15 @@ internal static class RestoredWorkload
     {
         var judgements = workload.Judge().ToList();
         var undecided = judgements.Find(each => each.Verdict == Verdict.Unknown);
+        Count(checks, undecided is null ? null : $"{undecided.Property}: {undecided.Sentence}");
+        return judgements.Find(each => each.Verdict == Verdict.Violated)?.Sentence;
+    }
+
+    /// <summary>Counts one check of a restored history. Pass the reason if its checker could not decide.</summary>
+    public static void Count(CheckCounts checks, string? undecided)
+    {
         checks.Add(Check, isWaived: undecided is not null);
         if (undecided is not null)
-            Console.WriteLine($"undecided after the restore: {undecided.Property}: {undecided.Sentence}");
-        return judgements.Find(each => each.Verdict == Verdict.Violated)?.Sentence;
+            checks.UndecidedAfterRestore ??= undecided;
     }
 }

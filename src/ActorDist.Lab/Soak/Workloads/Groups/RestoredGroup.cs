@@ -58,7 +58,7 @@ internal sealed class RestoredGroup(Script script, GroupTenant tenant, GroupTraf
         var search = new GroupSearch(model, traffic.Calls());
         var violation = search.Run(GroupTenant.Group, tenant.NewNeighbour);
         script.Place.Checks.Add(Check, isWaived: search.GaveUp);
-        script.Place.Checks.Add(RestoredWorkload.Check, isWaived: search.GaveUp);
+        RestoredWorkload.Count(script.Place.Checks, search.GaveUp ? "The search for an order of a group's events gave up." : null);
         return violation?.Problem;
     }
 

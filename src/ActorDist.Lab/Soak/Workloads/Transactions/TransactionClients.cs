@@ -39,6 +39,9 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     public ClientHistory History { get; } = place.History(place.Nodes.Count * (place.HotKeys ? 2 : 1));
 
     /// <inheritdoc/>
+    public bool NeedsRelatedOperations => true;
+
+    /// <inheritdoc/>
     public IReadOnlyList<string> Kinds { get; } = [Function];
 
     /// <inheritdoc/>
