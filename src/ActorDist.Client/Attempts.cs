@@ -7,40 +7,24 @@ namespace ActorDist.Client;
 
 /// <summary>Sends one attempt of a call to one node, and keeps the request and the token away from other clusters.</summary>
 /// <remarks>
-/// A request to a discovered address names the cluster, and a node of another cluster rejects it. That is not enough if the address may
-/// lead to something else, or if the request would show it the token. The client then first asks the address for its cluster.
+/// A request names the cluster, and a node of another cluster rejects it. That is not enough if a discovered address may lead to
+/// something else, or if the request would show it the token. The client then first asks the address for its cluster.
 /// </remarks>
 internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDisposable
 {
     private static readonly TimeSpan IdentityLifetime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SearchTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Connections _connections = new(options);
     private readonly ConcurrentDictionary<Uri, long> _identifiedAt = new();
 
     /// <inheritdoc cref="SingleRequests.SendAsync(HttpRequestMessage, TimeSpan, CancellationToken)"/>
-    public async Task<Reply> SendAsync(Uri node, Call call, TimeSpan timeout, CancellationToken cancellation)
-    {
-        if (await CheckIdentityAsync(node, call.Lane, timeout, cancellation) is { } failure)
-            return failure;
-
-        using var request = CreateRequest(node, call);
-        var reply = await _connections.PoolFor(node, call.Lane).SendAsync(request, timeout, cancellation);
-        return Receive(node, reply);
-    }
+    public Task<Reply> SendAsync(Uri node, Call call, TimeSpan timeout, CancellationToken cancellation) =>
+        SendAsync(node, call, nodes.ClusterRequiredAt(node), timeout, cancellation);
 
     /// <inheritdoc cref="SingleRequests.OpenAsync"/>
-    public async Task<(HttpResponseMessage? Stream, Reply? Reply)> OpenAsync(Uri node, Call call, CancellationToken cancellation)
-    {
-        if (await CheckIdentityAsync(node, call.Lane, options.Timeout, cancellation) is { } failure)
-            return (null, failure);
-
-        using var request = CreateRequest(node, call);
-        var opened = await _connections.PoolFor(node, call.Lane).OpenAsync(request, options.Timeout, cancellation);
-        if (opened.Reply is { } reply)
-            return (null, Receive(node, reply));
-
-        return opened;
-    }
+    public Task<(HttpResponseMessage? Stream, Reply? Reply)> OpenAsync(Uri node, Call call, CancellationToken cancellation) =>
+        OpenAsync(node, call, nodes.ClusterRequiredAt(node), cancellation);
 
     /// <inheritdoc/>
     public void Dispose() => _connections.Dispose();
@@ -56,13 +40,78 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
         return request;
     }
 
-    private HttpRequestMessage CreateRequest(Uri node, Call call)
+    private static bool RejectsCluster(Reply reply, string? clusterId) =>
+        clusterId is not null && reply.Status == (int)HttpStatusCode.MisdirectedRequest;
+
+    private async Task<Reply> SendAsync(Uri node, Call call, string? clusterId, TimeSpan timeout, CancellationToken cancellation)
+    {
+        if (await CheckIdentityAsync(node, call.Lane, timeout, cancellation) is { } failure)
+            return failure;
+
+        using var request = CreateRequest(node, call, clusterId);
+        var reply = await _connections.PoolFor(node, call.Lane).SendAsync(request, timeout, cancellation);
+        if (!RejectsCluster(reply, clusterId))
+            return Receive(node, reply);
+
+        if (await TryFollowAsync(node, reply, call.Lane, cancellation))
+            return await SendAsync(node, call, clusterId: null, timeout, cancellation);
+
+        return NotOurCluster(reply);
+    }
+
+    private async Task<(HttpResponseMessage? Stream, Reply? Reply)> OpenAsync(
+        Uri node, Call call, string? clusterId, CancellationToken cancellation)
+    {
+        if (await CheckIdentityAsync(node, call.Lane, options.Timeout, cancellation) is { } failure)
+            return (null, failure);
+
+        using var request = CreateRequest(node, call, clusterId);
+        var opened = await _connections.PoolFor(node, call.Lane).OpenAsync(request, options.Timeout, cancellation);
+        if (opened.Reply is not { } reply)
+            return opened;
+
+        if (!RejectsCluster(reply, clusterId))
+            return (null, Receive(node, reply));
+
+        if (await TryFollowAsync(node, reply, call.Lane, cancellation))
+            return await OpenAsync(node, call, clusterId: null, cancellation);
+
+        return (null, NotOurCluster(reply));
+    }
+
+    /// <summary>Follows a given address to its new cluster, unless another given address still leads to the old one.</summary>
+    private async Task<bool> TryFollowAsync(Uri node, Reply rejection, Lane lane, CancellationToken cancellation)
+    {
+        if (!nodes.IsGiven(node))
+            return false;
+
+        var others = options.Nodes.Where(other => other != node);
+        var replies = await Task.WhenAll(others.Select(other => AskForClusterAsync(other, lane, SearchTimeout, cancellation)));
+
+        // A concurrent call may have followed the address already.
+        var current = nodes.ClusterId;
+        if (!ShowsCurrent(rejection) && replies.Any(ShowsCurrent))
+            return false;
+
+        nodes.LearnCluster(node, rejection.ClusterId);
+        return true;
+
+        bool ShowsCurrent(Reply reply) => string.Equals(reply.ClusterId, current, StringComparison.Ordinal);
+    }
+
+    private async Task<Reply> AskForClusterAsync(Uri node, Lane lane, TimeSpan timeout, CancellationToken cancellation)
+    {
+        using var request = CreateAnonymousRequest(node, HttpMethod.Get, "alive");
+        return await _connections.PoolFor(node, lane).SendAsync(request, timeout, cancellation);
+    }
+
+    private HttpRequestMessage CreateRequest(Uri node, Call call, string? clusterId)
     {
         var request = CreateAnonymousRequest(node, call.Method, call.Route);
         if (options.Token is { } token)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
 
-        if (!nodes.IsGiven(node) && nodes.ClusterId is { } clusterId)
+        if (clusterId is not null)
             request.Headers.TryAddWithoutValidation(Reply.ClusterHeader, clusterId);
 
         foreach (var header in call.Headers)
@@ -89,8 +138,7 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
         if (!MustIdentify(node))
             return null;
 
-        using var request = CreateAnonymousRequest(node, HttpMethod.Get, "alive");
-        var reply = await _connections.PoolFor(node, lane).SendAsync(request, timeout, cancellation);
+        var reply = await AskForClusterAsync(node, lane, timeout, cancellation);
         if (reply.Silence is not null)
             return Reply.Unsent(reply.Error);
 
@@ -125,7 +173,7 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
 
     private Reply NotOurCluster(Reply reply)
     {
-        var unsent = Reply.Unsent("a member advertises this address, but from here it does not lead to the same cluster");
+        var unsent = Reply.Unsent("from here, this address does not lead to the same cluster as the client's other addresses");
         return unsent with { IsFromAnotherCluster = nodes.IsAnotherCluster(reply.ClusterId) };
     }
 }

@@ -2,8 +2,8 @@ namespace ActorDist.Client;
 
 /// <summary>The addresses that a client may use, their cluster, and the order in which to try them.</summary>
 /// <remarks>
-/// The addresses that the program gave define the cluster. If they lead to a new one, as after a restore, the client follows them.
-/// A discovered address never changes the cluster.
+/// The addresses that the program gave define the cluster. If one leads to a new cluster and none to the old, as after a restore, the
+/// client follows it. A discovered address never changes the cluster.
 /// </remarks>
 internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
 {
@@ -33,6 +33,9 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     public long Answers => Interlocked.Read(ref _answers);
 
     public bool IsGiven(Uri node) => given.Contains(node);
+
+    /// <summary>The cluster that a request to this address must name, if any. An only given address defines the cluster.</summary>
+    public string? ClusterRequiredAt(Uri node) => given.Count == 1 && IsGiven(node) ? null : _clusterId;
 
     /// <inheritdoc cref="MemberList.IsValidHere"/>
     public bool IsValidHere(Uri node)

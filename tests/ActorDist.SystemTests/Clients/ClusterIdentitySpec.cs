@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Clients;
 
-/// <summary>The client's only address is a stub, which advertises the address of a real node and then fails.</summary>
+/// <summary>The client's first address is a stub, which advertises the address of a real node and then fails.</summary>
 [Collection(nameof(ThreeNodes))]
 public sealed class ClusterIdentitySpec(ThreeNodes cluster) : ClusterTest(cluster)
 {
@@ -30,6 +30,26 @@ public sealed class ClusterIdentitySpec(ThreeNodes cluster) : ClusterTest(cluste
 
         Assert.False(error.MayBeDone);
         Assert.Null(await ReadAsync());
+    }
+
+    [Fact]
+    public async Task A_given_address_of_another_cluster_is_used_only_after_the_first_cluster_is_gone()
+    {
+        await using var entry = await StubNode.StartAsync();
+        entry.ClusterId = "another";
+        using var client = new ClusterClient(new ClientOptions(entry.Address, RealNode) { Patience = TimeSpan.FromSeconds(3) });
+        await client.AskAsync("cluster/members", Cancellation);
+        entry.Answer = StubNode.FailAsync;
+
+        var error = await Assert.ThrowsAsync<NotDoneException>(() => client.Registers.PutAsync(_key, "value", Cancellation));
+
+        Assert.False(error.MayBeDone);
+        Assert.Null(await ReadAsync());
+
+        await entry.DisposeAsync();
+        await client.Registers.PutAsync(_key, "value", Cancellation);
+
+        Assert.NotNull(await ReadAsync());
     }
 
     [Fact]
