@@ -113,7 +113,7 @@ internal sealed class TrafficMeter
             if (_bypassed > 0)
                 sentence += $" {_bypassed} bypassed an unavailable owner.";
             else if (!_hasRetried && judged is { Verdict: "held" })
-                sentence += " No request needed a retry. To test a failover, kill or pause a node during a run.";
+                sentence += " No request needed a retry, so interrupted requests were not tested.";
             var audit = new TrafficAudit(verdict, sentence, _acknowledged, _checked, _lost, _repeated, _added, _removed);
             return new TrafficStatus(state, startedAt, rate, audit, [.. _samples], [.. _open.Values, .. _delayed, .. _others]);
         }

@@ -24,7 +24,7 @@ internal sealed class Auditor
 
     public ScalingAudit Audit { get; } = new();
 
-    /// <summary>The groups that one read found and a later one did not. The audit counts them as empty.</summary>
+    /// <summary>The groups that are being deleted, or that a read no longer found. The audit counts them as empty.</summary>
     public ICollection<string> MissingGroups => _missing.Keys;
 
     /// <summary>How long the read after a request is retried.</summary>
@@ -115,6 +115,8 @@ internal sealed class Auditor
             if (await nextNode().GroupAsync(before?.Key ?? group, cancellation) is { } seen)
             {
                 _seen[group] = seen;
+                if (seen.State.Status is "DELETING")
+                    _missing[group] = true;
                 return seen.State.DesiredCapacity;
             }
 

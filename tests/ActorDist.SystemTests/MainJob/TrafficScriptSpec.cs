@@ -108,13 +108,16 @@ public sealed class TrafficScriptSpec
         Assert.Equal("violated", status.Audit.Verdict);
     }
 
-    [Fact]
-    public async Task A_deleted_group_is_reported_as_missing_and_not_as_a_repeated_request()
+    /// <summary>At the higher rate, the next read finds the group while it is still being deleted.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(50)]
+    public async Task A_deleted_group_is_reported_as_missing_and_not_as_a_repeated_request(int rate)
     {
         await using var cluster = await StartAsync(1, mutant: null);
         var groups = new GroupClient(cluster.Node("n1").Spec.Http, TrafficTenant.Name);
         using var stop = new CancellationTokenSource(RealCluster.Deadline);
-        var running = new TrafficRun(cluster.Home, new TrafficOptions(Rate: 1)).RunAsync(report: null, stop.Token);
+        var running = new TrafficRun(cluster.Home, new TrafficOptions(rate)).RunAsync(report: null, stop.Token);
         await Eventually.HoldsAsync(() => TrafficFiles.Read(cluster.Home)?.Requests.Any(IsBeforeRemoval) is true);
 
         foreach (var id in await groups.ListAsync(Cancellation))
