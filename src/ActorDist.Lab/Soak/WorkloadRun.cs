@@ -15,6 +15,7 @@ internal sealed class WorkloadRun(IFaultBackEnd cluster, IReadOnlyList<(string N
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(25);
     private static readonly TimeSpan HealTimeout = TimeSpan.FromMinutes(6);
     private static readonly TimeSpan FinishTimeout = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan RelatedOperationsTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The timeout of each remaining step after cancellation.</summary>
@@ -126,8 +127,14 @@ internal sealed class WorkloadRun(IFaultBackEnd cluster, IReadOnlyList<(string N
     /// <summary>After a timeout, the checker that had nothing to test makes the verdict unknown.</summary>
     private async Task AwaitRelatedOperationsAsync(CancellationToken stop)
     {
-        foreach (var (_, clients) in workloads.Where(each => each.Clients.NeedsRelatedOperations))
-            await Polling.UntilAsync(_ => Task.FromResult(IsTested(clients)), cluster.ProgressTimeout, Interval, stop);
+        var untested = workloads.Select(each => each.Clients).Where(clients => clients.NeedsRelatedOperations).ToList();
+        await Polling.UntilAsync(_ => Task.FromResult(AreAllTested()), RelatedOperationsTimeout, Interval, stop);
+
+        bool AreAllTested()
+        {
+            untested.RemoveAll(IsTested);
+            return untested.Count == 0;
+        }
 
         static bool IsTested(ISoakWorkload clients) => clients.Judge().All(judgement => judgement.Reason != UnknownReason.NothingTested);
     }

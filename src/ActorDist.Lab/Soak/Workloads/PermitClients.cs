@@ -13,6 +13,7 @@ namespace ActorDist.Lab.Soak.Workloads;
 internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWorkload
 {
     private const int Clients = 4;
+    private const int FewestHolds = 20;
     private const int WaitMs = 2000;
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
@@ -25,7 +26,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     private readonly long[] _tokens = new long[Clients];
     private readonly StandingHolder _standing = new(place, $"{kind}/{place.Prefix}-standing");
     private readonly RestoredRecipe _restored = new(place, $"{kind}/{place.Prefix}");
-    private volatile bool _hasReachedLimit;
+    private volatile bool _isLimitTested;
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(Clients);
@@ -56,19 +57,39 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
+        PermitHold[] holds;
         lock (_lock)
-            return [new PermitJudge(_limit).Judge([.. _holds])];
+            holds = [.. _holds.OrderBy(hold => hold.From)];
+
+        var judgement = new PermitJudge(_limit).Judge(holds);
+        if (judgement.Verdict != Verdict.Held || MissingEvidence(holds) is not { } missing)
+            return [judgement];
+
+        return [judgement with { Verdict = Verdict.Unknown, Reason = UnknownReason.NothingTested, Sentence = $"Undecided: {missing}." }];
     }
 
-    /// <summary>With a plan's long pauses, the clients could take turns forever, so they hurry until they reach the limit.</summary>
+    /// <summary>One writer reaches the limit alone, and a few grants may fit the limit by luck.</summary>
+    private string? MissingEvidence(PermitHold[] inOrder)
+    {
+        if (inOrder.Length < FewestHolds)
+            return $"only {inOrder.Length} of the required {FewestHolds} grants were made";
+
+        var isShared = inOrder.Zip(inOrder.Skip(1)).Any(pair => pair.Second.From < pair.First.Until);
+        if (_limit > 1 && !isShared)
+            return "no two clients held permits at the same time";
+
+        return null;
+    }
+
+    /// <summary>With a plan's long pauses, the clients could take turns forever, so they hurry until the limit is tested.</summary>
     private TimeSpan Pause(TimeSpan usual)
     {
         var planned = place.Pause(usual);
-        if (_hasReachedLimit || planned <= usual)
+        if (_isLimitTested || planned <= usual)
             return planned;
 
-        _hasReachedLimit = Judge().All(judgement => judgement.Reason != UnknownReason.NothingTested);
-        return _hasReachedLimit ? planned : usual;
+        _isLimitTested = Judge().All(judgement => judgement.Reason != UnknownReason.NothingTested);
+        return _isLimitTested ? planned : usual;
     }
 
     private object Request(string? session, int permits) => kind switch
