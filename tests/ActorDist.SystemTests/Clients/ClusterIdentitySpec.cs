@@ -53,6 +53,28 @@ public sealed class ClusterIdentitySpec(ThreeNodes cluster) : ClusterTest(cluste
     }
 
     [Fact]
+    public async Task An_event_stream_moves_to_another_cluster_only_after_the_first_cluster_is_gone()
+    {
+        await using var entry = await StubNode.StartAsync();
+        entry.ClusterId = "another";
+        using var client = new ClusterClient(new ClientOptions(entry.Address, RealNode) { Patience = TimeSpan.FromSeconds(3) });
+        await client.AskAsync("cluster/members", Cancellation);
+        entry.Answer = StubNode.FailAsync;
+
+        await Assert.ThrowsAsync<NotDoneException>(FirstEventAsync);
+
+        await entry.DisposeAsync();
+
+        Assert.NotEmpty((await FirstEventAsync()).Kind);
+
+        Task<ClusterEvent> FirstEventAsync()
+        {
+            var first = client.Events.WatchAsync(cancellation: Cancellation).FirstAsync(Cancellation);
+            return first.AsTask().WaitAsync(RealCluster.Deadline, Cancellation);
+        }
+    }
+
+    [Fact]
     public async Task A_client_behind_a_proxy_moves_to_a_node_of_the_same_cluster()
     {
         await using var entry = await StubNode.StartAsync();
