@@ -72,7 +72,14 @@ public sealed class ReleasedBehaviourSpec
         using var http = new HttpClient { BaseAddress = node.Http };
         List<JsonObject> answers = [];
         foreach (var step in steps)
-            answers.Add(step.Split(' ', 2) is ["pbm", var command] ? await PbmAsync(command) : await SendAsync(http, step));
+        {
+            var answer = step.Split(' ', 2) is ["pbm", var command] ? await PbmAsync(command) : await SendAsync(http, step);
+            if (answer["body"] is JsonObject body)
+                HostDiskWarnings.Remove(body, HostDiskWarnings.IsNearlyFull(cluster.Home.Folder));
+
+            answers.Add(answer);
+        }
+
         return answers;
 
         async Task<JsonObject> PbmAsync(string command)
