@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>A node rightly warns if this machine's disk is nearly full or slow, but a recorded answer cannot predict that.</summary>
+/// <summary>A node rightly warns if this machine's disk is nearly full or slow, but an expected answer cannot predict that.</summary>
 internal static partial class HostDiskWarnings
 {
     [GeneratedRegex(@"The disk is slow: a write took \d{4,} ms", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
@@ -27,6 +27,13 @@ internal static partial class HostDiskWarnings
         var wasOnlyCause = removed > 0 && warnings.Count == 0;
         if (wasOnlyCause && (string?)body["status"] is "warning")
             body["status"] = "ok";
+    }
+
+    /// <summary>The reasons in /ready that the node with this data folder would give on a healthy disk.</summary>
+    public static IReadOnlyList<string> Without(IEnumerable<string> reasons, string folder)
+    {
+        var isNearlyFull = IsNearlyFull(folder);
+        return [.. reasons.Where(reason => !DescribesHost(reason, isNearlyFull))];
     }
 
     private static bool DescribesHost(string warning, bool isNearlyFull)

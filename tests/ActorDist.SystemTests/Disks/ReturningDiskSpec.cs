@@ -56,7 +56,7 @@ public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
         await Eventually.HoldsAsync(
             async () =>
             {
-                var reasons = await client.ReasonsAsync(Cancellation);
+                var reasons = HostDiskWarnings.Without(await client.ReasonsAsync(Cancellation), Cluster.Home.Folder);
                 var metrics = PrometheusText.Parse(await http.GetStringAsync(new Uri("metrics", UriKind.Relative), Cancellation));
                 string[] stores = ["registers", "quorum store"];
                 var counts = stores.Select(store => metrics.Value("actordist_replicas_answering", ("actordist_store", store))).ToList();
