@@ -31,7 +31,9 @@ internal sealed class SecondCluster : IClusterExperiment
                 $"{First} bootstrapped a cluster alone, although its disk belongs to a cluster of {cluster.Nodes.Count}");
         var reasons = await first.Client.ReasonsAsync(cancellation);
         cluster.Say("waits", $"{First}: {string.Join(" ", reasons)}");
-        if (reasons.Count == 0)
+
+        // The reasons of a ready node are only warnings, such as a nearly full disk.
+        if (reasons.Count == 0 || await first.Client.IsReadyAsync(cancellation))
             return Finding.Unknown($"{First} did not report why it is waiting");
 
         foreach (var node in cluster.Nodes.Where(node => node != first))
