@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a benchmark together with its baseline. Commands with [options] accept --help.
-#   bench.sh figures [options]       the benchmarks of docs/figures.md; --write docs/figures.md updates that page
+#   bench.sh figures [options]       the benchmarks of docs/reference/benchmarks.md; --write docs/reference/benchmarks.md updates that page
 #   bench.sh scaling [options]       scaling requests over HTTP, against etcd and another build; --first-load measures cold nodes
 #   bench.sh requests                a scaling request through its shard region, against a bare Akka entity
 #   bench.sh clocks                  comparing and merging vector clocks with five entries

@@ -45,7 +45,7 @@ explain_failures() {
   while IFS=$'\t' read -r name message; do
     subject=$(message=${message:0:20000} awk -F ' [|] ' -v name="${name%%(*}" \
       '$1 == name && $3 != "" && ENVIRON["message"] ~ $3 { print $2 }' tests/release-differences.txt)
-    if [[ -n $subject ]] && grep -qF "| $subject |" docs/compatibility.md; then
+    if [[ -n $subject ]] && grep -qF "| $subject |" docs/operate/upgrade.md; then
       echo "expected: $name ($subject)"
     else
       echo "BREAK: $name. Fix the product, or give the difference an upgrade note and a line in tests/release-differences.txt."

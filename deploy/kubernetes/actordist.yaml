@@ -52,7 +52,7 @@ spec:
   replicas: 3
   # The cluster bootstraps only when all pods run.
   podManagementPolicy: Parallel
-  # A rolling update would restart the next pod as soon as this one is ready, before it has caught up. See docs/production.md.
+  # A rolling update would restart the next pod as soon as this one is ready, before it has caught up. See docs/operate/deploy.md.
   updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app: actordist}

@@ -7,9 +7,9 @@ namespace ActorDist.Architecture.Tests;
 public sealed partial class CodeGuideSpec
 {
     private static readonly string Docs = Path.GetFullPath("../../../../docs", AppContext.BaseDirectory);
-    private static readonly string Guide = File.ReadAllText(Path.Combine(Docs, "code-guide.md")).ReplaceLineEndings("\n");
+    private static readonly string Guide = File.ReadAllText(Path.Combine(Docs, "learn/code-in-30-minutes.md")).ReplaceLineEndings("\n");
 
-    [GeneratedRegex(@"(?<=\]\()\.\./(?:src|examples)/[^)]+", RegexOptions.None, 10_000)]
+    [GeneratedRegex(@"(?<=\]\(\.\./)\.\./(?:src|examples)/[^)]+", RegexOptions.None, 10_000)]
     private static partial Regex SourceLink { get; }
 
     [GeneratedRegex(@"(?<=^```csharp\n).+?(?=^```)", RegexOptions.Multiline | RegexOptions.Singleline, 10_000)]
@@ -33,7 +33,7 @@ public sealed partial class CodeGuideSpec
             foreach (var part in excerpt.Value.Split("// ...").Select(Unindented))
             {
                 position = source.IndexOf(part, position, StringComparison.Ordinal);
-                Assert.True(position >= 0, $"Update docs/code-guide.md. {file} no longer contains:\n{part}");
+                Assert.True(position >= 0, $"Update docs/learn/code-in-30-minutes.md. {file} no longer contains:\n{part}");
             }
         });
     }
@@ -41,7 +41,7 @@ public sealed partial class CodeGuideSpec
     [Fact]
     public void The_simulation_guide_shows_a_test_that_runs()
     {
-        var guide = File.ReadAllText(Path.Combine(Docs, "simulate-your-application.md")).ReplaceLineEndings("\n");
+        var guide = File.ReadAllText(Path.Combine(Docs, "test/simulate-an-application.md")).ReplaceLineEndings("\n");
         var test = Excerpt.Matches(guide).Single(excerpt => excerpt.Value.StartsWith("[SimulatedFact", StringComparison.Ordinal));
         var source = File.ReadAllText(Path.Combine(Docs, "../examples/shop/tests/SimulatedGuestBookTests.cs"));
         Assert.Contains(Unindented(test.Value), Unindented(source), StringComparison.Ordinal);

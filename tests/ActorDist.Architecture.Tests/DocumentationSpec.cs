@@ -52,12 +52,24 @@ public sealed partial class DocumentationSpec
     }
 
     [Fact]
-    public void Should_lead_to_every_page_from_a_readme_of_one_screen()
+    public void A_short_readme_links_to_the_index()
     {
         var readme = Text("README.md");
         Assert.InRange(readme.Count(character => character == '\n'), 1, 120);
-        Assert.All(Directory.GetFiles(Path.Combine(Root, "docs"), "*.md").Select(page => $"docs/{Path.GetFileName(page)}").Append("CONTRIBUTING.md"), page =>
-            Assert.Contains($"]({page})", readme, StringComparison.Ordinal));
+        Assert.Contains("](docs/README.md)", readme, StringComparison.Ordinal);
+        Assert.Contains("](CONTRIBUTING.md)", readme, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_index_links_to_every_page_of_each_section()
+    {
+        var docs = Path.Combine(Root, "docs");
+        var index = Text("docs/README.md");
+        var pages = Directory.GetDirectories(docs).SelectMany(section => Directory.GetFiles(section, "*.md"))
+            .Select(page => Path.GetRelativePath(docs, page).Replace('\\', '/'));
+
+        Assert.Equal("README.md", Path.GetFileName(Assert.Single(Directory.GetFiles(docs, "*.md"))));
+        Assert.All(pages, page => Assert.Contains($"]({page})", index, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -10,14 +10,15 @@ namespace ActorDist.SystemTests;
 public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<ReaderShell>
 {
     /// <summary>
-    /// <see cref="Machines.ThreeMachinesSpec"/> runs docs/production.md, and <see cref="ForeignNodes.LearnSpec"/> runs docs/learn.
+    /// <see cref="Machines.ThreeMachinesSpec"/> runs docs/operate/deploy.md, and <see cref="ForeignNodes.LearnSpec"/> runs the exercises.
     /// <see cref="PackagesScriptSpec"/> runs the guide that uses the packages.
     /// </summary>
     public static TheoryData<string> Pages =>
     [
-        .. Directory.GetFiles(Script.Root, "*.md").Concat(Directory.GetFiles(Path.Combine(Script.Root, "docs"), "*.md"))
+        .. Directory.GetFiles(Script.Root, "*.md")
+            .Concat(Directory.GetDirectories(Path.Combine(Script.Root, "docs")).SelectMany(section => Directory.GetFiles(section, "*.md")))
             .Select(path => Path.GetRelativePath(Script.Root, path))
-            .Where(page => page is not ("docs/production.md" or PackageGuide.Page or OpenStack.OpenStackGuideSpec.Guide))
+            .Where(page => page is not ("docs/operate/deploy.md" or PackageGuide.Page or OpenStack.OpenStackGuideSpec.Guide))
             .Where(page => Examples(page).Length > 0)
             .Order(StringComparer.Ordinal),
     ];
@@ -40,11 +41,11 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
     [Fact]
     public async Task The_guides_work_in_the_folder_that_the_readme_leaves()
     {
-        var readme = await File.ReadAllTextAsync(Path.Combine(Script.Root, "README.md"), TestContext.Current.CancellationToken);
-        var links = Regex.Matches(readme, @"docs/[\w-]+\.md", RegexOptions.None, TimeSpan.FromMinutes(1)).Select(link => link.Value);
+        var index = await File.ReadAllTextAsync(Path.Combine(Script.Root, "docs/README.md"), TestContext.Current.CancellationToken);
+        var links = Regex.Matches(index, @"\w+/[\w-]+\.md", RegexOptions.None, TimeSpan.FromMinutes(1)).Select(link => $"docs/{link.Value}");
         var guides = links.Intersect(Pages.Select(row => row.Data), StringComparer.Ordinal);
         if (Environment.GetEnvironmentVariable("ACTORDIST_ALL_GUIDES") is not "1")
-            guides = ["docs/local-cloud.md"];
+            guides = ["docs/use/local-cloud.md"];
 
         await using var reader = new ReaderShell();
         foreach (var example in guides.Prepend("README.md").SelectMany(Examples))

@@ -9,7 +9,7 @@ internal static partial class HostDiskWarnings
     [GeneratedRegex(@"The disk is slow: a write took \d{4,} ms", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex SlowWrite { get; }
 
-    /// <summary>Measures the disk against the limits in docs/doctor.md, so that a false warning still fails a test.</summary>
+    /// <summary>Measures the disk against the limits in docs/operate/check-health.md, so that a false warning still fails a test.</summary>
     public static bool IsNearlyFull(string folder)
     {
         const long TenGiB = 10L << 30;

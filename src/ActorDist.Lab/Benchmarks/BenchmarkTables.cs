@@ -7,7 +7,7 @@ using ActorDist.Lab.Experiments.Overload;
 
 namespace ActorDist.Lab.Benchmarks;
 
-/// <summary>The tables of docs/figures.md. Paths are relative to the checkout.</summary>
+/// <summary>The tables of docs/reference/benchmarks.md. Paths are relative to the checkout.</summary>
 internal static class BenchmarkTables
 {
     private const string Rate = "Per second (p50, p99 in ms)";

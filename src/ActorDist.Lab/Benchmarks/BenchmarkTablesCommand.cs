@@ -22,7 +22,7 @@ internal static class BenchmarkTablesCommand
         return new Command(
             "bench-figures",
             "Measure all tables of the benchmarks page. Takes over an hour, and requires etcd, root and a source checkout. "
-            + "Exit code 0: success, 1: a table could not be measured. Example: bench.sh figures --write docs/figures.md")
+            + "Exit code 0: success, 1: a table could not be measured. Example: bench.sh figures --write docs/reference/benchmarks.md")
         {
             only, write,
         }.WithAction((parsed, cancellation) => RunAsync(
@@ -92,7 +92,7 @@ internal static class BenchmarkTablesCommand
     }
 
     private static string Updated(string page, BenchmarkTable table, string text) => table.InsertInto(File.ReadAllText(page), text)
-        ?? throw new ClusterException($"{page} must contain {table.Marker} once, followed by its end marker, as docs/figures.md does.");
+        ?? throw new ClusterException($"{page} must contain {table.Marker} once, followed by its end marker, as docs/reference/benchmarks.md does.");
 
     private static async Task<(int ExitCode, string Output)> MeasureAsync(BenchmarkTable table, CancellationToken cancellation)
     {

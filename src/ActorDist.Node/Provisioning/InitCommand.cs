@@ -139,7 +139,7 @@ internal static class InitCommand
               1. Copy its folder to its machine: scp -r {folder.FolderOf(first)} {first.Host}:
               2. Validate it and list the ports to open: actordist check --config {first.Name}/node.conf
               3. Start it: actordist --config {first.Name}/node.conf
-            To run it as a service, set its data directory to /var/lib/actordist (--data) and follow docs/production.md.
+            To run it as a service, set its data directory to /var/lib/actordist (--data) and follow docs/operate/deploy.md.
 
             Keep {folder.AuthorityFolder} private and backed up. Its key can issue certificates that join the cluster.
             For pbm:

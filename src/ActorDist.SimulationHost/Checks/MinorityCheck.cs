@@ -4,7 +4,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.SimulationHost.Checks;
 
-/// <summary>Checks what each store offers just after a partition has cut a replica off, as docs/guarantees.md lists it.</summary>
+/// <summary>Checks what each store offers just after a partition has cut a replica off, as docs/use/guarantees.md lists it.</summary>
 internal sealed class MinorityCheck(SimulatedNode cutOff, SimulatedNode inMajority)
 {
     /// <summary>Longer than the stores' own timeouts.</summary>

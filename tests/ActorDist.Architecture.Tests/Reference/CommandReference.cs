@@ -22,7 +22,7 @@ internal static class CommandReference
             .OrderBy(palette => palette.ModuleName, StringComparer.Ordinal)
             .ToArray();
         yield return "# pbm commands";
-        yield return "[Use pbm](../pbm.md) covers the syntax, global options and exit codes.";
+        yield return "[Use pbm](../use/pbm.md) covers the syntax, global options and exit codes.";
         yield return Markdown.Table(
             ["Palette", "Description"],
             palettes.Select(palette => new[] { $"[{palette.ModuleName}](#{palette.ModuleName})", palette.Description }));

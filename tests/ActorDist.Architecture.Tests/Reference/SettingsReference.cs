@@ -7,7 +7,7 @@ internal static class SettingsReference
     {
         yield return "# Settings";
         yield return "These are the defaults from [actordist.conf](../../hocon/actordist.conf). "
-            + "[Profiles and your own settings](../operate.md#settings) override them.";
+            + "[Profiles and your own settings](../operate/run-and-monitor.md#settings) override them.";
         foreach (var section in Read(lines).GroupBy(entry => entry.Section, StringComparer.Ordinal))
         {
             yield return $"## {section.Key}";

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Requests;
 
-/// <summary>One case for each ledger rule in docs/scaling-requests.md. Every request adds one server.</summary>
+/// <summary>One case for each ledger rule in docs/internals/scaling-requests.md. Every request adds one server.</summary>
 public sealed class RequestLedgerTests
 {
     private Snapshot _register = new(1, true, GroupStateEncoding.Encode(GroupRegister.With(GroupRegister.Configuration(max: 1000)).Group));

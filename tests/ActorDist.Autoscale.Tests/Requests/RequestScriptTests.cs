@@ -6,7 +6,7 @@ using ModelNode = ActorDist.Autoscale.Tests.Requests.ModelCluster.Node;
 
 namespace ActorDist.Autoscale.Tests.Requests;
 
-/// <summary>One case for each rule of an attempt in docs/scaling-requests.md.</summary>
+/// <summary>One case for each rule of an attempt in docs/internals/scaling-requests.md.</summary>
 public sealed class RequestScriptTests
 {
     private readonly ModelCluster _cluster = new(1);

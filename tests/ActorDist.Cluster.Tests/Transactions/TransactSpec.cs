@@ -161,7 +161,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
         Assert.Null(await TextAsync(_name));
     }
 
-    /// <summary>The example of docs/transactions.md.</summary>
+    /// <summary>The example of docs/use/transactions.md.</summary>
     [Fact]
     public async Task A_tuple_is_stored_and_replayed_whole()
     {
@@ -191,7 +191,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     {
         Assert.True(await TransferExample.TransferAsync(nodes.All["n1"].Transactions, $"{_name}-checking", $"{_name}-savings", 30, $"order {_name}", Cancel));
         Assert.Equal(("70", "30"), (await TextAsync($"{_name}-checking"), await TextAsync($"{_name}-savings")));
-        var manual = Plain(await File.ReadAllTextAsync(Path.Combine(Folder(), "../../../docs/transactions.md"), Cancel));
+        var manual = Plain(await File.ReadAllTextAsync(Path.Combine(Folder(), "../../../docs/use/transactions.md"), Cancel));
         var example = Plain(await File.ReadAllTextAsync(Path.Combine(Folder(), "TransferExample.cs"), Cancel));
         var begin = manual.IndexOf("```csharp", StringComparison.Ordinal) + "```csharp".Length;
         Assert.Contains(manual[begin..manual.IndexOf("```", begin, StringComparison.Ordinal)], example, StringComparison.Ordinal);

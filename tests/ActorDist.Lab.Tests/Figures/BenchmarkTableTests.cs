@@ -46,7 +46,7 @@ public sealed class BenchmarkTableTests
     [Fact]
     public void The_page_has_only_these_tables_and_at_most_25_rows()
     {
-        var page = File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "docs/figures.md"));
+        var page = File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "docs/reference/benchmarks.md"));
 
         Assert.All(BenchmarkTables.All, table => Assert.Contains($"`{table.Command}`", page, StringComparison.Ordinal));
         Assert.DoesNotContain("\n|", BenchmarkTables.All.Aggregate(page, (text, table) => table.InsertInto(text, "")!), StringComparison.Ordinal);

@@ -8,7 +8,7 @@ namespace ActorDist.Lab.Tests.Simulation;
 public sealed partial class SeededBugTests
 {
     private static readonly string List = Read("tests/seeded-bugs.txt");
-    private static readonly string Pages = $"{Read("docs/guarantees.md")}\n{Read("docs/takeover.md")}";
+    private static readonly string Pages = $"{Read("docs/use/guarantees.md")}\n{Read("docs/internals/membership-and-failover.md")}";
 
     /// <summary>Code blocks, headings and the heads of tables.</summary>
     [GeneratedRegex(@"^```[^`]*```|^#.*|^\|.*\n\|---.*", RegexOptions.Multiline, matchTimeoutMilliseconds: 10_000)]

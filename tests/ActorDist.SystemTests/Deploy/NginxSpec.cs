@@ -53,7 +53,7 @@ public sealed class NginxSpec
             (await http.GetStringAsync("v1.0/acme/groups/web/state", Cancel)).Contains("\"desiredCapacity\":1", StringComparison.Ordinal));
     }
 
-    private static string Block(string language) => File.ReadAllText(Path.Combine(Script.Root, "docs/production.md"))
+    private static string Block(string language) => File.ReadAllText(Path.Combine(Script.Root, "docs/operate/deploy.md"))
         .Split("## Behind a proxy")[1].Split($"```{language}\n")[1].Split("```")[0];
 
     private static Script StartProxy(string folder, Uri url, LabCredentials.Files files, Uri node)

@@ -10,7 +10,7 @@ namespace ActorDist.SystemTests.Documentation;
 /// <param name="feed">The folder with the packages.</param>
 internal sealed partial class PackageGuide(string home, string feed) : IDisposable
 {
-    public const string Page = "docs/your-cluster.md";
+    public const string Page = "docs/use/add-a-dashboard-and-a-lease.md";
 
     private readonly string _folder = Directory.CreateDirectory(Path.Combine(home, "shop")).FullName;
     private readonly List<Script> _nodes = [];

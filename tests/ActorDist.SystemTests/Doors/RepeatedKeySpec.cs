@@ -168,7 +168,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
         Assert.Equal(422, (await door.SendAsync("PUT", $"{route}%252Fa", "tea", "k")).Status);
     }
 
-    /// <summary>One case for each row of the table in docs/idempotency.md. In a route or body, @ is the resource and # a number.</summary>
+    /// <summary>One case for each row of the table in docs/use/retries-and-idempotency-keys.md. In a route or body, @ is the resource and # a number.</summary>
     [Theory]
     [InlineData("POST", "v1/registers/@/increment", """{"delta":#}""", 422, false)]
     [InlineData("POST", "v1/recipes/queue/@/put", """{"value":"#"}""", 422, false)]

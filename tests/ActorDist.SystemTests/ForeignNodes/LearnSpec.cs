@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.ForeignNodes;
 
-/// <summary>Each exercise of docs/learn: where one begins, the page's command complains in the page's words, and it has nothing to say of the solution.</summary>
+/// <summary>Each exercise's starting point fails with the message that its page shows, and its solution passes.</summary>
 [FullTier]
 public sealed partial class LearnSpec : IDisposable
 {
@@ -17,7 +17,7 @@ public sealed partial class LearnSpec : IDisposable
     [Fact]
     public async Task Should_complain_where_one_begins_and_accept_the_solution()
     {
-        var pages = Directory.GetFiles(Path.Combine(Root, "docs/learn"), "?-*.md").Order(StringComparer.Ordinal).ToArray();
+        var pages = Directory.GetFiles(Path.Combine(Root, "docs/learn/exercises"), "?-*.md").Order(StringComparer.Ordinal).ToArray();
         Assert.Equal(7, pages.Length);
         using var turns = new SemaphoreSlim(AtOnce);
         var wrong = await Task.WhenAll(pages.SelectMany(page => (Task<string?>[])[RunAsync(page, "start", "Start"), RunAsync(page, "solved", "Solved")]));

@@ -2,7 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SystemTests.Machines;
 
-/// <summary>HAProxy with the settings of docs/production.md, where those are who use the cluster.</summary>
+/// <summary>HAProxy with the settings of docs/operate/deploy.md, where those are who use the cluster.</summary>
 internal sealed class Balancer(string folder, MachineNetwork network) : OwnedProcess(folder, "balancer")
 {
     /// <summary>The program.</summary>

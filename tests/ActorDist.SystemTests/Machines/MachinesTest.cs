@@ -91,10 +91,10 @@ public abstract class MachinesTest : IAsyncLifetime
             () => $"{name} sees {count} members: {last}");
     }
 
-    /// <summary>The lines of each code block under a heading of docs/production.md, without comments.</summary>
+    /// <summary>The lines of each code block under a heading of docs/operate/deploy.md, without comments.</summary>
     protected static IReadOnlyList<string[]> Manual(string heading, string language = "sh")
     {
-        var text = File.ReadAllText(Path.Combine(Script.Root, "docs/production.md")).Split($"\n## {heading}\n")[1].Split("\n## ")[0];
+        var text = File.ReadAllText(Path.Combine(Script.Root, "docs/operate/deploy.md")).Split($"\n## {heading}\n")[1].Split("\n## ")[0];
         var blocks = text.Split($"```{language}\n").Skip(1).Select(block => block.Split("```")[0]);
         return [.. blocks.Select(block => block.Split('\n').Where(line => line is [not '#', ..]).ToArray())];
     }

@@ -5,7 +5,7 @@ using static ActorDist.SystemTests.Machines.MachineNetwork;
 
 namespace ActorDist.SystemTests.Machines;
 
-/// <summary>Follows docs/production.md on servers without .NET. ACTORDIST_ARCHIVE names an archive to test instead of a new one.</summary>
+/// <summary>Follows docs/operate/deploy.md on servers without .NET. ACTORDIST_ARCHIVE names an archive to test instead of a new one.</summary>
 [FullTier]
 public sealed class ProductionGuideSpec : MachinesTest
 {

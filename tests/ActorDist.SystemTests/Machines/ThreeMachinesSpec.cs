@@ -5,7 +5,7 @@ namespace ActorDist.SystemTests.Machines;
 
 /// <summary>
 /// A cluster of three machines as <c>actordist init</c> prepares it: names, TLS with an authority of its own, a token. It works, loses a
-/// machine, is cut by a firewall, heals and is restarted machine by machine while somebody counts. The commands are those of docs/production.md.
+/// machine, is cut by a firewall, heals and is restarted machine by machine while somebody counts. The commands are those of docs/operate/deploy.md.
 /// </summary>
 [FullTier]
 public sealed class ThreeMachinesSpec : MachinesTest

@@ -8,7 +8,7 @@ namespace ActorDist.SystemTests.OpenStack;
 [FullTier]
 public sealed class OpenStackGuideSpec : IAsyncDisposable
 {
-    internal const string Guide = "docs/openstack.md";
+    internal const string Guide = "docs/use/openstack.md";
     private const string Group = "v1.0/acme/groups/web";
 
     private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(3);

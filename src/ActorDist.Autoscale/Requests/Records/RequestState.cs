@@ -1,6 +1,6 @@
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>The durable state of a request ID. docs/scaling-requests.md has the transitions.</summary>
+/// <summary>The durable state of a request ID. docs/internals/scaling-requests.md has the transitions.</summary>
 internal enum RequestState
 {
     /// <summary>The ID is unused.</summary>
