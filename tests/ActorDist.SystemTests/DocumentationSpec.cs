@@ -42,7 +42,8 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
     public async Task The_guides_work_in_the_folder_that_the_readme_leaves()
     {
         var index = await File.ReadAllTextAsync(Path.Combine(Script.Root, "docs/README.md"), TestContext.Current.CancellationToken);
-        var links = Regex.Matches(index, @"\w+/[\w-]+\.md", RegexOptions.None, TimeSpan.FromMinutes(1)).Select(link => $"docs/{link.Value}");
+        var links = Regex.Matches(index, @"\w+/[\w-]+\.md", RegexOptions.None, TimeSpan.FromMinutes(1))
+            .Select(link => $"docs/{link.Value}");
         var guides = links.Intersect(Pages.Select(row => row.Data), StringComparer.Ordinal);
         if (Environment.GetEnvironmentVariable("ACTORDIST_ALL_GUIDES") is not "1")
             guides = ["docs/use/local-cloud.md"];

@@ -81,6 +81,7 @@ public static class RegisterHosting
         services.AddSingleton<ArchiveCandidates>();
         services.AddSingleton<WritePriority>();
         services.AddSingleton<ReplicaEngine>();
+        services.AddSingleton<DiskGuard>();
         services.AddSingleton<HandOverTracker>();
         services.AddSingleton<ReplicaAdministration>();
         services.AddSingleton<IReplicas>(provider => provider.GetRequiredService<ReplicaAdministration>());
@@ -126,6 +127,7 @@ public static class RegisterHosting
             var options = services.GetService<EngineOptions>()!;
             var directory = services.GetService<NodeDirectory>()!;
             var disk = services.GetService<NodeDisk>()!;
+            var guard = services.GetService<DiskGuard>()!;
             var feed = services.GetService<ChosenFeed>()!;
             feed.DeliverTo(system.ActorOf(WatchKeeper.Props(options.Self, feed, directory, services.GetService<IConsensus>()!), WatchKeeper.Name));
             var receipts = services.GetService<ArchiveCandidates>()!;
@@ -145,11 +147,7 @@ public static class RegisterHosting
                 StoreReporter.Props(engine, options.Self, [.. services.GetService<IEnumerable<IReplicatedStore>>()!]), StoreReporter.Name);
             system.ActorOf(HandOverDriver.Props(
                 engine, options.Self, directory, services.GetService<HandOverTracker>()!, options.Settings.ResumeChangeAfter), "replica-hand-over");
-            system.ActorOf(
-                RollbackCheckActor.Props(new RollbackCheckActor.Parts(
-                    engine, disk.Storage, disk.Directory.Path, options.Node, options.Incarnation, options.Session, options.Settings.AcceptLoss,
-                    directory, options.OnFatal)),
-                RollbackCheckActor.Name);
+            system.ActorOf(RollbackCheckActor.Props(guard, directory), RollbackCheckActor.Name);
             system.ActorOf(
                 RejoiningActor.Props(new RejoiningActor.Parts(
                     engine, directory, services.GetService<PeersFile>()!, new PlainMembers(disk.Directory.Path),

@@ -61,11 +61,9 @@ public sealed class RegistersSerializer : ProtobufSerializer
             "ho", Schema.HandOver.Parser, (HandOverProtocol.HandOver m) => new Schema.HandOver { Epoch = m.Epoch, Round = m.Round },
             m => new HandOverProtocol.HandOver(m.Epoch, m.Round));
         Bind("hs", Schema.Stores.Parser, Encode, Decode);
-        Bind("dt", Schema.DiskMark.Parser, (ReturnProtocol.Told m) => Encode(m.Disk, m.Mark), m => new ReturnProtocol.Told(ReplicaWire.Decode(m.Disk), MarkOf(m)));
-        Bind(
-            "dc", Schema.DiskMark.Parser, (ReturnProtocol.Compare m) => Encode(m.Disk, m.Mark),
-            m => new ReturnProtocol.Compare(ReplicaWire.Decode(m.Disk), MarkOf(m)));
-        Bind("dr", Schema.Compared.Parser, Encode, Decode);
+        Bind("dt", Schema.DiskMark.Parser, ReturnWire.Encode, ReturnWire.Decode);
+        Bind("dc", Schema.Compare.Parser, ReturnWire.Encode, ReturnWire.Decode);
+        Bind("dr", Schema.Compared.Parser, ReturnWire.Encode, ReturnWire.Decode);
         Bind("ws", Schema.Subscribe.Parser, WatchWire.Encode, WatchWire.Decode);
         Bind("wn", Schema.Changed.Parser, WatchWire.Encode, WatchWire.Decode);
         Bind(
@@ -179,35 +177,6 @@ public sealed class RegistersSerializer : ProtobufSerializer
         ReplicaWire.Decode(schema.Replica),
         schema.Epoch,
         new StoreReport(schema.FollowedEpoch, schema.Round, schema.HasOwed ? schema.Owed : null));
-
-    private static Schema.DiskMark Encode(ReplicaId disk, DiskMark mark) => new()
-    {
-        Disk = ReplicaWire.Encode(disk),
-        Incarnation = mark.Incarnation,
-        Start = mark.Start,
-        Synced = mark.Synced,
-    };
-
-    private static DiskMark MarkOf(Schema.DiskMark schema) => new(schema.Incarnation, schema.Start, schema.Synced);
-
-    private static Schema.Compared Encode(ReturnProtocol.Compared compared)
-    {
-        var schema = new Schema.Compared
-        {
-            Disk = ReplicaWire.Encode(compared.Disk),
-            Name = compared.Name,
-            Others = { compared.Others.Select(other => Encode(other.Key, other.Value)) },
-        };
-        if (compared.Lacks is { } lacks)
-            schema.Lacks = lacks;
-        return schema;
-    }
-
-    private static ReturnProtocol.Compared Decode(Schema.Compared schema) => new(
-        ReplicaWire.Decode(schema.Disk),
-        schema.Name,
-        schema.HasLacks ? schema.Lacks : null,
-        [.. schema.Others.Select(other => KeyValuePair.Create(ReplicaWire.Decode(other.Disk), MarkOf(other)))]);
 
     private static Schema.Keys Encode(ReplicaProtocol.Keys keys)
     {

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using System.Text.RegularExpressions;
+using ActorDist.Core.Consensus.RollbackCheck;
 
 namespace ActorDist.Cluster.Storage;
 
@@ -35,6 +36,9 @@ public sealed partial class DataDirectory : IDisposable
 
     /// <summary>The directory that belongs to <see cref="NodeStorage"/>.</summary>
     public string StoragePath => System.IO.Path.Combine(Path, "storage");
+
+    /// <summary>The recent runs on this directory, including this one. Null before <see cref="CountStart"/>.</summary>
+    internal DiskHistory? History { get; private set; }
 
     /// <summary>Creates the directory if necessary, locks it, and increments the incarnation.</summary>
     /// <param name="path">The directory.</param>
@@ -125,7 +129,11 @@ public sealed partial class DataDirectory : IDisposable
         if (counted >= Identity.Incarnation)
             Write(Identity with { Incarnation = counted + 1 });
         Identity = Identity with { Start = Math.Max((time ?? TimeProvider.System).GetUtcNow().ToUnixTimeMilliseconds(), Read(StartKey) + 1) };
-        storage.Commit(new StorageBatch().Put(family, IncarnationKey, Bytes(Identity.Incarnation)).Put(family, StartKey, Bytes(Identity.Start)));
+        var runs = new DiskHistoryStore(storage);
+        History = runs.WithNewRun(Identity.Incarnation, previous: counted);
+        storage.Commit(runs.BatchOf(History)
+            .Put(family, IncarnationKey, Bytes(Identity.Incarnation))
+            .Put(family, StartKey, Bytes(Identity.Start)));
 
         long Read(byte[] key) => family.Get(key) is { Length: sizeof(long) } stored ? BinaryPrimitives.ReadInt64BigEndian(stored) : 0;
 

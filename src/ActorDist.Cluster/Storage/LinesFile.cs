@@ -3,9 +3,7 @@ using System.Text;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>
-/// A small text file of non-essential state. It is replaced without an fsync, so after a power loss it may be stale or missing.
-/// </summary>
+/// <summary>A small text file that is replaced as a whole. After a power loss it has the old content or the new.</summary>
 /// <remarks>It contains a heading with the version, the lines, and a checksum of everything above.</remarks>
 internal sealed class LinesFile(string path, string heading)
 {
@@ -21,12 +19,11 @@ internal sealed class LinesFile(string path, string heading)
             : [];
     }
 
-    /// <summary>Replaces the file.</summary>
+    /// <summary>Durably replaces the file.</summary>
     public void Save(IEnumerable<string> lines)
     {
         var text = string.Concat(lines.Prepend(heading).Select(line => line + "\n"));
-        File.WriteAllText(path + ".new", text + Checksum(text));
-        File.Move(path + ".new", path, overwrite: true);
+        DurableFile.Replace(path, Encoding.UTF8.GetBytes(text + Checksum(text)));
     }
 
     private static string Checksum(string lines) => string.Create(CultureInfo.InvariantCulture, $"crc32c {Crc32C.Of(Encoding.UTF8.GetBytes(lines)):x8}\n");

@@ -158,6 +158,9 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         }
     }
 
+    /// <summary>Fails every later read and write, as a disk error does.</summary>
+    internal void Disable(Exception cause) => _committer.Fail(cause);
+
     private RocksDbColumnFamily Family(string name) => new(this, name, _db.OpenColumnFamily(name));
 
     private void WriteSynced(IEnumerable<StorageWrite> writes) => _times.Measure(() => _mark.Raise(_journal.Commit(writes)));

@@ -92,7 +92,8 @@ internal static class BenchmarkTablesCommand
     }
 
     private static string Updated(string page, BenchmarkTable table, string text) => table.InsertInto(File.ReadAllText(page), text)
-        ?? throw new ClusterException($"{page} must contain {table.Marker} once, followed by its end marker, as docs/reference/benchmarks.md does.");
+        ?? throw new ClusterException(
+            $"{page} must contain {table.Marker} once, followed by its end marker, as docs/reference/benchmarks.md does.");
 
     private static async Task<(int ExitCode, string Output)> MeasureAsync(BenchmarkTable table, CancellationToken cancellation)
     {

@@ -20,8 +20,9 @@ internal sealed class NodeFailure(Logger log)
     /// <summary>Whether an automatic restart can recover from the failure.</summary>
     public bool StartsAgain => _failed.Task is { IsCompletedSuccessfully: true, Result: StartAgainException or StorageFailedException { IsFull: true } };
 
-    /// <summary>Whether a setting must change before another start can succeed.</summary>
-    public bool IsMisconfigured => _failed.Task is { IsCompletedSuccessfully: true, Result: ConfigurationException };
+    /// <summary>Whether a setting or the data directory must change before another start can succeed.</summary>
+    public bool NeedsOperator =>
+        _failed.Task is { IsCompletedSuccessfully: true, Result: ConfigurationException or DataDirectoryException { NeedsOperator: true } };
 
     /// <summary>Reports a fatal error. Only the first one is kept, but a broken invariant is always logged.</summary>
     public void Report(Exception failure)

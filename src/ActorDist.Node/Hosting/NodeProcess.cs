@@ -69,6 +69,8 @@ public static class NodeProcess
             if (isAgain)
                 await WaitForRoomAsync(settings.Data, storageOptions, cancellation);
             settings.CheckPorts();
+            if (!storageOptions.AcceptLoss)
+                new RefusalFile(settings.Data).ThrowIfPresent();
             using var directory = DataDirectory.Open(settings.Data, settings.Name);
             var log = NodeLog.Open(settings.Config, Path.Combine(directory.Path, "log"), level);
             try
@@ -94,7 +96,7 @@ public static class NodeProcess
                 }
                 // Print the reason last, after the shutdown's log output and after closing the storage, which can also fail.
                 await Console.Error.WriteLineAsync($"actordist has ended: {reason}");
-                return failure.IsMisconfigured ? ExitCannotStart : ExitFailed;
+                return failure.NeedsOperator ? ExitCannotStart : ExitFailed;
             }
             finally
             {

@@ -126,6 +126,8 @@ internal sealed class NodeCheck(NodeSettings settings)
         try
         {
             var isRunning = DataDirectory.Inspect(settings.Data, settings.Name).IsInUse;
+            if (!NodeStorageOptions.FromConfig(settings.Config.GetConfig("actordist.storage")).AcceptLoss)
+                new RefusalFile(settings.Data).ThrowIfPresent();
             _ports.Check(isRunning ? new EndpointsFile(settings.Data).Read() : null);
             return Finding.Good("ports", isRunning ? $"{settings.Name} is running. Changed settings apply at its restart" : "all are free");
         }

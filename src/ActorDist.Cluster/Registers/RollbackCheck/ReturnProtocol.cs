@@ -1,22 +1,23 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.RollbackCheck;
 
 namespace ActorDist.Cluster.Registers.RollbackCheck;
 
-/// <summary>The messages that detect a disk that was rolled back to an older copy.</summary>
+/// <summary>The messages that detect an old copy of a disk. Releases up to 0.1.1449 send no generation and no report.</summary>
 internal static class ReturnProtocol
 {
-    /// <summary>An active node's announcement of its disk's write position.</summary>
-    public sealed record Told(ReplicaId Disk, DiskMark Mark) : IRegistersMessage;
+    /// <summary>A voting node's announcement of its disk's write position.</summary>
+    public sealed record Told(ReplicaId Disk, DiskMark Mark, long? Generation) : IRegistersMessage;
 
-    /// <summary>
-    /// A starting node's request to check its disk against the last announced position. The reply is <see cref="Compared"/>.
-    /// </summary>
-    public sealed record Compare(ReplicaId Disk, DiskMark Mark) : IRegistersMessage;
+    /// <summary>Offers the sender's evidence, and asks for the receiver's. The reply is <see cref="Compared"/>.</summary>
+    public sealed record Compare(Member From, DiskMark Mark, DiskReport? Report, IReadOnlyList<KnownMark> Marks) : IRegistersMessage;
 
     /// <summary>The reply to <see cref="Compare"/>.</summary>
-    /// <param name="Disk">The responder's replica ID.</param>
-    /// <param name="Name">The responder's name.</param>
-    /// <param name="Lacks">Describes how the requester's disk is behind, or null if it is current.</param>
-    /// <param name="Others">The positions that the responder knows for all disks.</param>
-    public sealed record Compared(ReplicaId Disk, string Name, string? Lacks, IReadOnlyList<KeyValuePair<ReplicaId, DiskMark>> Others) : IRegistersMessage;
+    /// <param name="From">The responder.</param>
+    /// <param name="Report">The responder's own disk.</param>
+    /// <param name="Marks">The responder's evidence.</param>
+    /// <param name="Lacks">How the requester's disk is behind, or null. Only older releases read it.</param>
+    /// <param name="OtherProcess">The address of another reachable process with the requester's disk, or null.</param>
+    public sealed record Compared(Member From, DiskReport? Report, IReadOnlyList<KnownMark> Marks, string? Lacks, string? OtherProcess)
+        : IRegistersMessage;
 }

@@ -1,188 +1,221 @@
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
-using ActorDist.Cluster.Storage;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.RollbackCheck;
 using Akka.Actor;
 using Akka.Event;
 using static ActorDist.Cluster.Registers.RollbackCheck.ReturnProtocol;
 
 namespace ActorDist.Cluster.Registers.RollbackCheck;
 
-/// <summary>
-/// Enables this node's replica once its peers confirm that the disk has not been rolled back (<see cref="DiskReturn"/>), and stops the node
-/// if it has. Also tracks the write positions of the other disks.
-/// </summary>
+/// <summary>Exchanges the write positions of all disks with the peers, as the input of <see cref="DiskAdmission"/>.</summary>
 internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "replica-returning";
 
-    private const int SaveEvery = 10;
+    private const int TicksPerRound = 10;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly Parts _parts;
-    private readonly DiskMemoryFile _file;
-    private readonly DiskMemory _memory;
-    private readonly DiskReturn _return;
-    private readonly DiskMark _began;
+    private readonly DiskGuard _guard;
+    private readonly DiskAdmission _admission;
+    private readonly NodeDirectory _nodes;
     private readonly ReachableNodes _reachable;
-    private ulong _told;
-    private long _saved;
-    private int _ticks;
+    private readonly DiskEvidenceSaver _saver;
+    private List<NodeDescription> _connected = [];
+    private ulong _announced;
+    private long _ticks;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
-    public RollbackCheckActor(Parts parts)
+    public RollbackCheckActor(DiskGuard guard, NodeDirectory nodes)
     {
-        _parts = parts;
-        _file = new DiskMemoryFile(parts.Directory);
-        _memory = _file.Load();
-        _saved = _memory.Version;
-        _return = new DiskReturn(parts.Self.Id);
-        _began = Mark;
-        _reachable = new ReachableNodes(_cluster, parts.Nodes);
-        Receive<Tick>(_ => Look());
-        Receive<Told>(told => _memory.Hear(told.Disk, told.Mark));
-        Receive<Compare>(compare => Sender.Tell(
-            new Compared(parts.Self.Id, parts.Self.Name, _memory.Find(compare.Disk) is { } known ? compare.Mark.Lacks(known) : null, _memory.Disks)));
-        Receive<Compared>(Hear);
+        _guard = guard;
+        _admission = guard.Admission;
+        _nodes = nodes;
+        _reachable = new ReachableNodes(_cluster, nodes);
+        _saver = new DiskEvidenceSaver(_admission.Evidence, guard.EvidenceFile, _log);
+        Receive<Tick>(_ => OnTick());
+        Receive<Told>(told => told.Disk == guard.Self.Id, _ => Sender.Tell(Comparison()));
+        Receive<Told>(OnTold);
+        Receive<Compare>(OnCompare);
+        Receive<Compared>(OnCompared);
     }
-
-    /// <summary>The actor's dependencies.</summary>
-    /// <param name="Engine">The node's engine.</param>
-    /// <param name="Storage">Provides the synced write position.</param>
-    /// <param name="Directory">The data directory.</param>
-    /// <param name="Self">This node's name and replica ID.</param>
-    /// <param name="Incarnation">The node's start count.</param>
-    /// <param name="Start">A random ID for this run.</param>
-    /// <param name="AcceptsLoss">Whether to skip the rollback check.</param>
-    /// <param name="Nodes">Provides the peers' versions.</param>
-    /// <param name="OnFatal">Stops the node.</param>
-    public sealed record Parts(
-        ReplicaEngine Engine,
-        INodeStorage Storage,
-        string Directory,
-        Core.Consensus.Member Self,
-        long Incarnation,
-        ulong Start,
-        bool AcceptsLoss,
-        NodeDirectory Nodes,
-        Action<Exception> OnFatal);
 
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
-    private DiskMark Mark => new(_parts.Incarnation, _parts.Start, _parts.Storage.Synced);
+    private DiskReport Report => _admission.Report(_guard.Synced);
 
-    /// <summary>The actor's props.</summary>
-    public static Props Props(Parts parts) => Akka.Actor.Props.Create(() => new RollbackCheckActor(parts));
-
-    /// <inheritdoc />
-    protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero, Interval);
+    public static Props Props(DiskGuard guard, NodeDirectory nodes) =>
+        Akka.Actor.Props.Create(() => new RollbackCheckActor(guard, nodes)).WithDeploy(Deploy.Local);
 
     /// <inheritdoc />
-    protected override void PostStop() => Save();
+    protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), new Tick(), TimeSpan.Zero, Interval);
 
-    private void Look()
+    /// <inheritdoc />
+    protected override void PostStop() => _saver.SaveAndClose();
+
+    private void OnTick()
     {
-        if (_parts.Engine.Replica is not { } replica)
+        if (_guard.Replicas is not { } replicas || _admission.IsRefused)
             return;
-        if (!replica.IsTrusted)
-            Return(replica.Configuration);
-        else if (_parts.Storage.Synced != _told)
-            Tell();
-        if (++_ticks % SaveEvery != 0)
-            return;
+        if (_admission.TryAdmit(replicas, Environment.TickCount64))
+            _guard.StartVoting();
 
-        Save();
-        if (replica.IsTrusted)
-            AskAboutUnreachableReplicas(replica.Configuration);
+        if (_admission.WasAdmitted)
+        {
+            CompareWithNewPeers();
+            AnnouncePosition();
+        }
+        else
+        {
+            AskForConfirmations();
+        }
+
+        if (++_ticks % TicksPerRound != 0)
+            return;
+        _saver.SaveIfIdle();
+        _guard.PublishForks(replicas, _log);
+        Gossip(replicas);
+    }
+
+    private void AskForConfirmations()
+    {
+        SendToAll(Comparison());
+
+        // The first release does not support this check, so count its nodes as confirming during a rolling upgrade.
+        foreach (var node in _nodes.Nodes.Where(node => node.RegisterFormat == 0))
+            _admission.Confirm(new Member(ReplicaNodes.IdOf(node), node.Name));
+    }
+
+    /// <summary>A peer that was down or cut off may be the only one that knows of an old copy.</summary>
+    private void CompareWithNewPeers()
+    {
+        var before = _connected;
+        _connected = [.. ConnectedPeers()];
+        foreach (var peer in _connected.Except(before))
+            ActorAt(peer.Address).Tell(Comparison());
+    }
+
+    private void AnnouncePosition()
+    {
+        var report = Report;
+        if (report.Synced == _announced)
+            return;
+        _announced = report.Synced;
+        SendToAll(new Told(_guard.Self.Id, report.Mark, report.History.Generation));
     }
 
     /// <summary>
-    /// Behind a broken link, a replica keeps writing with the others. This node must learn its position from their answers, or it would
-    /// later confirm an old copy of that disk.
+    /// Compares with one peer per round, which makes up for lost messages. Behind a broken link, a replica keeps writing with the others.
+    /// This node then asks all peers for that position, or it would later confirm an old copy of that disk.
     /// </summary>
-    private void AskAboutUnreachableReplicas(Configuration configuration)
+    private void Gossip(Configuration replicas)
     {
-        var serving = _reachable.Serving();
-        if (configuration.Members.All(replica => serving.ContainsKey(replica.Id)))
+        if (_connected.Count == 0)
             return;
-
-        foreach (var peer in serving.Where(each => each.Key != _parts.Self.Id && each.Value.RegisterFormat > 0))
-            ActorAt(Address.Parse(peer.Value.Address)).Tell(new Compare(_parts.Self.Id, Mark));
+        var reached = _connected.Select(ReplicaNodes.IdOf).Append(_guard.Self.Id).ToHashSet();
+        var missesReplica = replicas.Members.Any(replica => !reached.Contains(replica.Id));
+        var next = _connected[(int)(_ticks / TicksPerRound % _connected.Count)];
+        foreach (var peer in _connected)
+        {
+            var hasUnprovenMarks = _admission.Evidence.MarksOf(ReplicaNodes.IdOf(peer)).Count > 1;
+            if (missesReplica || hasUnprovenMarks || peer == next)
+                ActorAt(peer.Address).Tell(Comparison());
+        }
     }
 
-    private void Return(Configuration configuration)
+    private void OnTold(Told told)
     {
-        if (_parts.AcceptsLoss || _return.IsTrusted(configuration))
+        if (told.Generation is not { } generation)
         {
-            _ = _parts.Engine.CallAsync((engine, _) => engine.Replica!.Trust());
+            _admission.Evidence.Replace(told.Disk, told.Mark);
             return;
         }
 
-        foreach (var peer in Peers())
-            peer.Tell(new Compare(_parts.Self.Id, _began));
-        // The first release does not support this check, so count its nodes as confirming during a rolling upgrade.
-        foreach (var (disk, node) in ReplicaNodes.ByDisk(_parts.Nodes.Nodes).Where(node => node.Value.RegisterFormat == 0 && node.Key != _parts.Self.Id))
-            _return.Hear(disk, node.Name, lacks: null);
+        _admission.Evidence.Add(new KnownMark(told.Disk, generation, told.Mark));
+        var knowsMore = _admission.Evidence.MarksOf(told.Disk).Any(mark => mark != told.Mark);
+        if (knowsMore)
+            Sender.Tell(Comparison());
     }
 
-    private void Hear(Compared compared)
+    private void OnCompare(Compare compare)
     {
-        foreach (var (disk, mark) in compared.Others)
-            _memory.Recall(disk, mark);
-        if (_parts.AcceptsLoss || _parts.Engine.Replica is { IsTrusted: true })
-            return;
-        _return.Hear(compared.Disk, compared.Name, compared.Lacks);
-        if (_return.Lacks is not { } lacks)
-            return;
-        Timers.CancelAll();
-        _parts.OnFatal(new DataDirectoryException(
-            $"The data directory {_parts.Directory} is an older copy: {lacks}. It lacks acknowledged writes that the other replicas have, "
-            + $"so {DiskAdvice.StartEmpty}."));
+        _admission.Hear(compare.From, compare.Report, compare.Marks, _guard.Synced);
+        StopIfRefused();
+
+        var disk = compare.From.Id;
+        var lacks = _admission.Evidence.MarksOf(disk).Select(compare.Mark.Lacks).FirstOrDefault(reason => reason is not null);
+        var otherProcess = ConnectedPeers().FirstOrDefault(
+            peer => ReplicaNodes.IdOf(peer) == disk && !Address.Parse(peer.Address).Equals(Sender.Path.Address));
+        Sender.Tell(new Compared(_guard.Self, Report, MarksInUse(disk), lacks, otherProcess?.Address));
     }
 
-    private void Tell()
+    private void OnCompared(Compared compared)
     {
-        var mark = Mark;
-        _told = mark.Synced;
-        foreach (var peer in Peers())
-            peer.Tell(new Told(_parts.Self.Id, mark));
+        _admission.Hear(compared.From, compared.Report, compared.Marks, _guard.Synced);
+        if (compared.From.Id == _guard.Self.Id)
+        {
+            var address = Sender.Path.Address;
+            _admission.MeetOtherProcess($"{address.Host}:{address.Port}", compared.Report, Environment.TickCount64);
+        }
+        else if (compared.OtherProcess is { } otherProcess)
+        {
+            _admission.SuspectOtherProcess(Environment.TickCount64);
+            ActorAt(otherProcess).Tell(Comparison());
+        }
+        else
+        {
+            _admission.Confirm(compared.From);
+        }
+
+        StopIfRefused();
     }
 
-    private IEnumerable<ActorSelection> Peers() => _cluster.State.Members
-        .Where(member => !member.Address.Equals(_cluster.SelfAddress) && _cluster.IsParticipant(member, _parts.Nodes))
-        .Select(member => member.Address)
-        .Union(_parts.Nodes.Contacts.Select(contact => Address.Parse(contact.Node.Address)))
-        .Select(ActorAt);
+    private void StopIfRefused()
+    {
+        // The last comparison gives every peer the evidence, so that each doctor can report it.
+        if (_guard.StopIfRefused(_log))
+            SendToAll(Comparison());
+    }
+
+    private Compare Comparison()
+    {
+        var report = Report;
+        return new Compare(_guard.Self, report.Mark, report, MarksInUse(_guard.Self.Id));
+    }
+
+    /// <summary>The marks of one disk, of the replicas and of the running nodes. Replaced disks are not passed on.</summary>
+    private List<KnownMark> MarksInUse(ReplicaId disk)
+    {
+        var replicas = (_guard.Replicas ?? Configuration.None).Members.Select(replica => replica.Id);
+        HashSet<ReplicaId> inUse = [disk, .. replicas, .. _nodes.Nodes.Select(ReplicaNodes.IdOf)];
+        return [.. _admission.Marks.Where(known => inUse.Contains(known.Disk))];
+    }
+
+    /// <summary>The other processes that support this check and answer now. Two of them may have the same disk.</summary>
+    private IEnumerable<NodeDescription> ConnectedPeers() =>
+        from node in _nodes.Nodes
+        let address = Address.Parse(node.Address)
+        where node.RegisterFormat > 0 && !address.Equals(_cluster.SelfAddress)
+        where _reachable.IsReachable(address) || _nodes.Contacts.Any(contact => contact.Node.Uid == node.Uid)
+        select node;
+
+    private void SendToAll(IRegistersMessage message)
+    {
+        var members = _cluster.State.Members
+            .Where(member => !member.Address.Equals(_cluster.SelfAddress) && _cluster.IsParticipant(member, _nodes))
+            .Select(member => member.Address);
+        var contacts = _nodes.Contacts.Select(contact => Address.Parse(contact.Node.Address));
+        foreach (var peer in members.Union(contacts))
+            ActorAt(peer).Tell(message);
+    }
+
+    private static ActorSelection ActorAt(string address) => ActorAt(Address.Parse(address));
 
     private static ActorSelection ActorAt(Address node) => Context.ActorSelection(new RootActorPath(node) / "user" / Name);
 
-    private void Save()
-    {
-        if (_memory.Version == _saved)
-            return;
-        try
-        {
-            _file.Save(_memory);
-            _saved = _memory.Version;
-        }
-        catch (IOException e)
-        {
-            // Log only at debug level: the other nodes store the same positions, and a full disk is reported elsewhere.
-            _log.Debug("Could not save the synced positions of the other nodes: {Error}", e.Message);
-        }
-    }
-
-    private sealed record Tick : INoSerializationVerificationNeeded
-    {
-        private Tick()
-        {
-        }
-
-        public static Tick Instance { get; } = new();
-    }
+    private sealed record Tick : INoSerializationVerificationNeeded;
 }

@@ -21,4 +21,6 @@ public readonly record struct DiskMark(long Incarnation, ulong Start, ulong Sync
         _ when Synced < known.Synced => $"{known.Synced - Synced} changes that were on it are missing",
         _ => null,
     };
+
+    internal bool IsOfSameRun(DiskMark other) => Incarnation == other.Incarnation && Start == other.Start;
 }

@@ -1,6 +1,7 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>The last reported progress of every node's disk.</summary>
+/// <remarks>Kept for compatibility. Nodes do not use it, because an old copy can overwrite the mark that would expose it.</remarks>
 public sealed class DiskMemory
 {
     /// <summary>Maximum number of disks tracked. The least recently updated is evicted. Each wipe creates a new disk ID.</summary>

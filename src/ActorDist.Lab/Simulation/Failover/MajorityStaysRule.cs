@@ -12,7 +12,7 @@ internal sealed class MajorityStaysRule(double toleratedSeconds)
     private readonly Dictionary<string, Absence> _absences = new(StringComparer.Ordinal);
     private double _sampledAt;
 
-    /// <summary>The times of docs/internals/membership-and-failover.md. They are not read from the nodes, so a wrong setting is a violation too.</summary>
+    /// <summary>The manual's times. They are not read from the nodes, so a wrong setting is a violation too.</summary>
     public static MajorityStaysRule Of(string profile) => profile switch
     {
         "production" => new(toleratedSeconds: 5),

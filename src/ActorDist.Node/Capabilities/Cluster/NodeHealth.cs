@@ -3,6 +3,7 @@ using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
 using ActorDist.Node.Access;
@@ -92,6 +93,13 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
 
     private IEnumerable<HealthFinding> Replication()
     {
+        foreach (var replica in services.GetRequiredService<DiskGuard>().Forked)
+        {
+            var remedy = $"Start {replica.Name} with an empty data directory, and run 'replicas replace -o {replica.Name}'. "
+                + "Then check the data that changed since the copy was made.";
+            yield return new("old-copy", HealthStatus.Warning, DiskGuard.DescribeFork(replica), remedy);
+        }
+
         foreach (var fallback in services.GetService<ReplicaStreamStatus>()?.Fallbacks ?? [])
             yield return new("streams", HealthStatus.Warning, fallback.Message);
         if (services.GetRequiredService<IReplicas>().View.Reconfiguration.WaitsFor is { } reason)
