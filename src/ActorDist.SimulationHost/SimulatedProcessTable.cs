@@ -67,6 +67,8 @@ internal sealed class SimulatedProcessTable : ProcessTable
         return true;
     }
 
+    public override void DelaySyncs(ProcessIdentity process, TimeSpan delay) => _processes[process].Machine.Disk.SyncDelay = delay;
+
     private sealed record Entry(Machine Machine)
     {
         public CancellationTokenSource Terminate { get; } = new();

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Serialization;
 using Akka.Actor;
 
@@ -21,6 +22,16 @@ internal sealed class HealthSerializer : ProtobufSerializer
                 Findings = { m.Findings.Select(Encode) },
             },
             m => new HealthReporter.Report(m.Version, m.AskedAt, m.AnsweredAt, [.. m.Findings.Select(Decode)]));
+        Bind(
+            "dp",
+            Schema.DiskProbe.Parser,
+            (DiskStallActor.Probe m) => new Schema.DiskProbe { SentAt = m.SentAt },
+            m => new DiskStallActor.Probe(m.SentAt));
+        Bind(
+            "ds",
+            Schema.DiskSynced.Parser,
+            (DiskStallActor.Synced m) => new Schema.DiskSynced { Disk = ReplicaWire.Encode(m.Disk), SentAt = m.SentAt },
+            m => new DiskStallActor.Synced(ReplicaWire.Decode(m.Disk), m.SentAt));
     }
 
     public override int Identifier => 1749;

@@ -53,6 +53,9 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     /// <inheritdoc cref="SyncedSequenceFile.ClusterVersion"/>
     internal int ClusterVersion => _mark.ClusterVersion;
 
+    /// <inheritdoc cref="SyncTimes.PendingWrite"/>
+    internal long? PendingWrite => _times.PendingWrite;
+
     /// <summary>Opens the storage in a directory, creates it if absent, replays its logs and verifies checksums.</summary>
     /// <param name="path">The directory; it belongs to this storage alone.</param>
     /// <param name="options">Limits.</param>

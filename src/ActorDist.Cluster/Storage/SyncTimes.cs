@@ -31,6 +31,16 @@ internal sealed class SyncTimes
         }
     }
 
+    /// <summary>The timestamp at which the oldest unfinished write began, or null.</summary>
+    public long? PendingWrite
+    {
+        get
+        {
+            lock (_gate)
+                return _underWay.Count == 0 ? null : _underWay[0];
+        }
+    }
+
     /// <summary>Measures a write.</summary>
     public void Measure(Action write)
     {

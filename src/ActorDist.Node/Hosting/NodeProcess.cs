@@ -3,6 +3,7 @@ using ActorDist.Node.Access;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Logging;
+using Akka.Actor;
 
 namespace ActorDist.Node.Hosting;
 
@@ -121,6 +122,17 @@ public static class NodeProcess
             await timer.WaitForNextTickAsync(cancellation);
     }
 
+    /// <summary>
+    /// A hung write cannot be cancelled, and the storage cannot be closed before it ends. An actor that waits for it keeps the ports open.
+    /// </summary>
+    private static async Task WaitForDiskAsync(NodeStorage storage, ActorSystem system)
+    {
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
+        while (storage.PendingWrite is not null)
+            await timer.WaitForNextTickAsync(CancellationToken.None);
+        await Task.WhenAny(system.WhenTerminated, Task.Delay(TimeSpan.FromSeconds(30), CancellationToken.None));
+    }
+
     /// <summary>The settings that a command line and the environment give.</summary>
     /// <exception cref="SettingException">Names the setting that keeps the node from starting.</exception>
     internal static NodeSettings Read(NodeOptions options) => NodeSettings.From(
@@ -161,6 +173,8 @@ public static class NodeProcess
         try
         {
             await app.WaitForShutdownAsync(cancellation);
+            if (failure.StartsAgain && resources.Storage is NodeStorage { PendingWrite: not null } storage)
+                await WaitForDiskAsync(storage, app.Services.GetRequiredService<ActorSystem>());
         }
         finally
         {

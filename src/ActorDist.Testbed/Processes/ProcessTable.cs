@@ -35,4 +35,8 @@ internal abstract class ProcessTable
 
     /// <inheritdoc cref="ProcessIdentity.Send"/>
     public abstract bool Send(ProcessIdentity process, Signal signal);
+
+    /// <summary>Delays each fsync that the process begins from now on.</summary>
+    public virtual void DelaySyncs(ProcessIdentity process, TimeSpan delay) =>
+        throw new NotSupportedException("Only the syncs of a simulated process can be delayed.");
 }

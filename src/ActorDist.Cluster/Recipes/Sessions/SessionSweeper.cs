@@ -11,7 +11,8 @@ namespace ActorDist.Cluster.Recipes.Sessions;
 
 /// <summary>
 /// Expires sessions that were not renewed within their lease, and releases their grants. Rendezvous hashing over the reachable nodes
-/// assigns each session group to one sweeper.
+/// assigns each session group to one sweeper, and to a backup that looks less often. A reachable node may still be unable to sweep,
+/// because its disk is hung or full.
 /// </summary>
 /// <remarks>
 /// Concurrent or newly assigned sweepers are safe: an expiry names the renewal that it saw, and is rejected if a newer one exists. The
@@ -25,13 +26,15 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     private const int AtOnce = 64;
 
     /// <summary>
-    /// The interval at which one node scans all recipes for ended sessions. A partition can delay an acquire until its session is
+    /// The interval at which two nodes scan all recipes for ended sessions. A partition can delay an acquire until its session is
     /// forgotten, and only a scan finds such a holder.
     /// </summary>
     private const long ScanEveryMs = 30_000;
 
     /// <summary>The next regular scan is postponed by this multiple of a scan's duration, which bounds the cost with many recipes.</summary>
     private const int RestPerScanTime = 20;
+
+    private const long BackupEveryMs = 5_000;
 
     /// <summary>By group, then by the session's number.</summary>
     private readonly Dictionary<string, Dictionary<long, Seen>> _seen = new(StringComparer.Ordinal);
@@ -49,6 +52,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     /// </summary>
     private readonly Dictionary<SessionId, bool> _toScan = [];
 
+    private long _nextBackupAt;
     private Task _scan = Task.CompletedTask;
     private long _nextScanAt = Environment.TickCount64 + ScanEveryMs;
 
@@ -77,13 +81,17 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         try
         {
             var mayScan = _scan.IsCompleted;
-            var groups = (await _groups.ReadAsync()).Where(IsMine).ToHashSet(StringComparer.Ordinal);
+            var groups = (await _groups.ReadAsync()).Where(group => RankOf(group) <= 1).ToHashSet(StringComparer.Ordinal);
             foreach (var group in _seen.Keys.Where(group => !groups.Contains(group)).ToArray())
                 _seen.Remove(group);
+            if (Environment.TickCount64 >= _nextBackupAt)
+                _nextBackupAt = Environment.TickCount64 + BackupEveryMs;
+            else
+                groups.RemoveWhere(group => RankOf(group) > 0);
             await Task.WhenAll(groups.Select(SweepAsync));
             if (!mayScan)
                 _nextScanAt += RestPerScanTime * (long)_interval.TotalMilliseconds;
-            else if (_toScan.Count > 0 || (Environment.TickCount64 >= _nextScanAt && IsMine(group: "")))
+            else if (_toScan.Count > 0 || (Environment.TickCount64 >= _nextScanAt && RankOf(group: "") <= 1))
                 StartScan();
         }
         catch (Exception e) when (e is QuorumUnavailableException or StorageFailedException)
@@ -164,16 +172,17 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     }
 
     /// <summary>
-    /// Whether this node sweeps the group. Unreachable members are skipped, because they may have lost access to a majority.
+    /// 0 if this node is the group's sweeper, and 1 if it is the backup. Unreachable members are skipped, because they may have lost
+    /// access to a majority.
     /// </summary>
-    private bool IsMine(string group)
+    private int RankOf(string group)
     {
-        var (self, unreachable) = (_cluster.SelfAddress.ToString(), _cluster.State.Unreachable);
-        var sweeper = _directory.Members.Select(node => node.Address)
-            .Where(address => !unreachable.Any(member => string.Equals(member.Address.ToString(), address, StringComparison.Ordinal)))
-            .DefaultIfEmpty(self)
-            .MaxBy(address => (uint)MurmurHash.StringHash($"{group}|{address}"));
-        return string.Equals(sweeper, self, StringComparison.Ordinal);
+        var unreachable = _cluster.State.Unreachable.Select(member => member.Address.ToString());
+        var reachable = _directory.Members.Select(node => node.Address).Except(unreachable, StringComparer.Ordinal);
+        var ownWeight = WeightOf(_cluster.SelfAddress.ToString());
+        return reachable.Count(address => WeightOf(address) > ownWeight);
+
+        uint WeightOf(string address) => (uint)MurmurHash.StringHash($"{group}|{address}");
     }
 
     private sealed record Seen(long Renewed, bool HasEnded, long At);

@@ -1,6 +1,10 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Health;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Palettes;
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Storage;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Node.Http;
@@ -24,8 +28,18 @@ internal sealed class RegisterCapability(Config config) : Capability
     /// <inheritdoc/>
     public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services)
     {
-        var peers = services.GetRequiredService<NodeFoundation>().Settings.Peers;
+        var node = services.GetRequiredService<NodeFoundation>();
+        var peers = node.Settings.Peers;
         akka.AddRegisters(peers.Search is null ? peers.IsFirstSeed : null, peers.Seeds);
+        if (node.Storage is not NodeStorage storage)
+            return;
+        akka.WithActors((system, _) =>
+        {
+            var engine = services.GetRequiredService<ReplicaEngine>();
+            var options = services.GetRequiredService<EngineOptions>();
+            var nodes = services.GetRequiredService<NodeDirectory>();
+            system.ActorOf(DiskStallActor.Props(storage, engine, options, nodes), DiskStallActor.Name);
+        });
     }
 
     /// <inheritdoc/>
