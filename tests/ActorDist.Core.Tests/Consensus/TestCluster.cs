@@ -134,6 +134,13 @@ internal sealed class TestCluster
         }
     }
 
+    /// <summary>Moves the clock to a node's next timer, and fires it. No message is delivered.</summary>
+    public void FireTimer(TestNode node)
+    {
+        Now = Math.Max(Now, node.Replica.NextWake);
+        Step(node, outbox => node.Replica.Tick(Now, outbox));
+    }
+
     /// <summary>Delivers everything under way without letting time pass.</summary>
     public void DeliverAll()
     {
