@@ -1,0 +1,135 @@
+using ActorDist.SystemTests.Doors;
+using Xunit;
+
+namespace ActorDist.SystemTests.Disks;
+
+/// <summary>A node opens the data directory of each release before the last one, as SIGKILL left it.</summary>
+[FullTier]
+public sealed class OlderStoredDataSpec : StoredDataTest
+{
+    [Theory]
+    [InlineData("786902d")]
+    [InlineData("be13fe2")]
+    [InlineData("1d6f1c0a")]
+    [InlineData("fd468a0a")]
+    [InlineData("346c75ae")]
+    public async Task Should_open_whole(string release)
+    {
+        await StartAsync(release);
+        await AssertStoresAsync();
+    }
+
+    [Theory]
+    [InlineData("1d6f1c0a")]
+    [InlineData("fd468a0a")]
+    [InlineData("346c75ae")]
+    public async Task Should_keep_maps_and_scaling_requests(string release)
+    {
+        await StartAsync(release);
+        await AssertMapsAndScalingRequestsAsync();
+    }
+
+    [Theory]
+    [InlineData("be13fe2")]
+    [InlineData("1d6f1c0a")]
+    [InlineData("fd468a0a")]
+    [InlineData("346c75ae")]
+    public async Task Should_keep_idempotency_records_and_queues(string release)
+    {
+        await StartAsync(release);
+        await AssertIdempotencyRecordsAndQueuesAsync();
+    }
+
+    [Fact]
+    public async Task Should_keep_former_group_names_and_a_text_with_a_frozen_history()
+    {
+        await StartAsync("346c75ae");
+        await AssertFormerNamesAndFrozenTextAsync();
+    }
+
+    [Theory]
+    [InlineData("fd468a0a")]
+    [InlineData("346c75ae")]
+    public async Task Should_keep_scale_keys_and_schedules(string release)
+    {
+        await StartAsync(release);
+        await AssertScaleKeysAndSchedulesAsync();
+    }
+
+    [Fact]
+    public async Task Should_write_new_formats_only_after_the_upgrade_is_finalized()
+    {
+        await StartAsync("fd468a0a");
+        var node = Home.Nodes[0];
+        using var http = new KeyedDoor([node]);
+
+        Assert.Contains("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
+        Assert.Equal(200, await ScaleByFormerNameAsync(http, "mail"));
+
+        await Cluster.PbmAsync(node, "cluster", "finalize-upgrade");
+        await node.StopAsync(RealCluster.Deadline, Cancellation);
+        await Cluster.ResetAsync(Cancellation);
+
+        Assert.DoesNotContain("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
+        Assert.Equal(409, await ScaleByFormerNameAsync(http, "shop"));
+    }
+
+    [Theory]
+    [InlineData(null, "autoscale-")]
+    [InlineData(null, "crdt/text/")]
+    [InlineData((byte)8, "crdt/text/")]
+    public async Task Should_restore_new_formats_only_after_the_upgrade_is_finalized(byte? clusterVersion, string prefix)
+    {
+        using var files = new TemporaryDirectory();
+        await using (var finalized = new RealCluster(RealCluster.Of(1)))
+        {
+            await finalized.ResetAsync(Cancellation);
+            await finalized.PbmAsync(finalized.Nodes[0], "autoscale", "create", "-t", "other", "-n", "web");
+            using var http = new KeyedDoor(finalized.Nodes);
+            await http.OnceAsync(
+                "PUT", "v1.0/other/groups/web/config", """{"metadata":{},"name":"www","cooldown":0,"minEntities":0,"maxEntities":5}""");
+            await WriteLongHistoryAsync(http);
+            await finalized.PbmAsync(finalized.Nodes[0], "backup", "create", "-f", files["all"]);
+        }
+
+        await StartAsync("fd468a0a", clusterVersion);
+        string[] restore = ["backup", "restore", "-f", files["all"], "--prefix", prefix];
+        using var pbm = await PbmSocket.ConnectAsync(Home.Nodes[0].Spec.PbmPort, Cancellation);
+        Assert.Matches("Nothing was restored.*finalize-upgrade", (await pbm.RunAsync(restore, isStreaming: false, Cancellation)).Text);
+
+        await Cluster.PbmAsync(Home.Nodes[0], "cluster", "finalize-upgrade");
+        await Cluster.PbmAsync(Home.Nodes[0], restore);
+    }
+
+    [Fact]
+    public async Task Should_keep_the_formats_of_version_8_until_the_upgrade_is_finalized()
+    {
+        await StartAsync("fd468a0a", clusterVersion: 8);
+        using var http = new KeyedDoor(Home.Nodes);
+        Assert.Contains("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
+        Assert.Equal(409, await ScaleByFormerNameAsync(http, "shop"));
+
+        // A restore accepts only the formats that the cluster may write.
+        using var files = new TemporaryDirectory();
+        await WriteLongHistoryAsync(http);
+        await Cluster.PbmAsync(Home.Nodes[0], "backup", "create", "-f", files["all"]);
+        await Cluster.PbmAsync(Home.Nodes[0], "backup", "restore", "-f", files["all"], "--prefix", "crdt/text/");
+
+        await Cluster.PbmAsync(Home.Nodes[0], "cluster", "finalize-upgrade");
+        Assert.DoesNotContain("not finalized", (await http.SendAsync("GET", "v1/doctor")).Body, StringComparison.Ordinal);
+    }
+
+    private static async Task<int> ScaleByFormerNameAsync(KeyedDoor http, string name)
+    {
+        await http.OnceAsync(
+            "PUT", $"v1.0/acme/groups/{name}/config",
+            $$"""{"metadata":{},"name":"old-{{name}}","cooldown":0,"minEntities":0,"maxEntities":50}""");
+        return (await http.SendAsync("PUT", $"v1/requests/former-{name}", $$"""{"groupId":"acme/{{name}}","change":1}""")).Status;
+    }
+
+    private static async Task WriteLongHistoryAsync(KeyedDoor http)
+    {
+        await http.OnceAsync("POST", "v1/crdts/text/note", $$"""{"act":"edit","insert":"{{new string('x', 150_000)}}"}""");
+        await http.OnceAsync("POST", "v1/crdts/text/note", """{"act":"edit","delete":149999}""");
+    }
+}
