@@ -8,7 +8,7 @@
 # Exit code 0: passed. 1: failed. 2: bad options, or the clone lacks the release. 3: an old test was skipped, or a verdict is unknown.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-release=346c75ae
+release=86934b94
 old=$PWD/artifacts/old-tests
 old_projects=(ActorDist.SystemTests ActorDist.Lab.Tests)
 

@@ -6,7 +6,7 @@ namespace ActorDist.SystemTests;
 [FullTier]
 public sealed class UpgradeScriptSpec : IDisposable
 {
-    private const string LastRelease = "346c75ae";
+    private const string LastRelease = "86934b94";
 
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-upgrade-spec-").FullName;
 

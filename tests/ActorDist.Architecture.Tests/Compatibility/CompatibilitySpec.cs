@@ -14,25 +14,37 @@ public sealed class CompatibilitySpec
     private static readonly string Released =
         Path.GetFullPath("../../../../tests/ActorDist.Architecture.Tests/Compatibility/Released", AppContext.BaseDirectory);
 
+    /// <summary>The snapshots count too, so that a package cannot disappear unnoticed.</summary>
+    public static TheoryData<string> Assemblies =>
+    [
+        .. Directory.GetFiles(Released, "api-*.txt").Select(file => Path.GetFileNameWithoutExtension(file)["api-".Length..])
+            .Union(PackedAssemblies, StringComparer.Ordinal),
+    ];
+
+    private static IEnumerable<string> PackedAssemblies =>
+        PackedProject.All.Where(project => project.HasAssembly).Select(project => project.AssemblyName);
+
     [Theory]
-    [InlineData("ActorDist.Autoscale")]
-    [InlineData("ActorDist.Client")]
-    [InlineData("ActorDist.Cluster")]
-    [InlineData("ActorDist.Coordination")]
-    [InlineData("ActorDist.Coordination.Embedded")]
-    [InlineData("ActorDist.Core")]
-    [InlineData("ActorDist.Dashboard")]
-    [InlineData("ActorDist.Faults")]
-    [InlineData("ActorDist.Testbed")]
-    [InlineData("ActorDist.Testbed.Simulation")]
-    [InlineData("ActorDist.Verification")]
-    [InlineData("actordist")]
-    [InlineData("lab")]
+    [MemberData(nameof(Assemblies))]
     public void The_released_api_is_intact(string assembly)
     {
+        Assert.Contains(assembly, PackedAssemblies, StringComparer.Ordinal);
         using var module = Read(assembly);
         Check($"api-{assembly}", PublicApi.Of(module));
     }
+
+    [Fact]
+    public void The_libraries_accept_the_released_dependency_versions() =>
+        Check("dependencies", DependencyBounds.OfLibraries(), DependencyBounds.StillAccept);
+
+    [Theory]
+    [InlineData("Akka [1.5.73, 1.6.0)", true)]
+    [InlineData("Akka [1.5.9, )", true)]
+    [InlineData("Other [9.0.0, )", true)]
+    [InlineData("Akka [1.5.100, 1.6.0)", false)]
+    [InlineData("Akka [1.5.73, 1.5.80)", false)]
+    public void A_version_range_may_widen_but_not_narrow(string now, bool isCompatible) => Assert.Equal(
+        isCompatible, DependencyBounds.StillAccept("Akka [1.5.73, 1.6.0)", new HashSet<string>([now], StringComparer.Ordinal)));
 
     [Fact]
     public void The_released_pbm_commands_are_intact() => Check("commands-pbm", ProgramSurfaces.Pbm());
@@ -82,14 +94,13 @@ public sealed class CompatibilitySpec
         return module;
     }
 
-    /// <summary>The OpenAPI document of 0.1.868 had five references without a target. They made it invalid, and are now inline schemas.</summary>
-    private static bool IsPromise(string line) => !line.Contains(" $ref #/properties/", StringComparison.Ordinal);
-
-    private static void Check(string name, Surface current)
+    private static void Check(string name, Surface current, Surface.Keeps? keeps = null)
     {
         var file = Path.Combine(Released, $"{name}.txt");
         var isRecording = Environment.GetEnvironmentVariable("ACTORDIST_RECORD_RELEASE") is "1";
-        string[] breaks = isRecording && !File.Exists(file) ? [] : [.. current.BreaksSince(Surface.Parse(File.ReadLines(file).Where(IsPromise)))];
+        Assert.True(isRecording || File.Exists(file), $"The snapshot {name}.txt is missing. Record it with ACTORDIST_RECORD_RELEASE=1.");
+        var released = Surface.Parse(File.Exists(file) ? File.ReadLines(file) : []);
+        string[] breaks = [.. current.BreaksSince(released, keeps)];
         Assert.True(
             breaks.Length == 0,
             $"These changes break users of a release. Keep the old form and add the new one beside it:\n{string.Join('\n', breaks)}");

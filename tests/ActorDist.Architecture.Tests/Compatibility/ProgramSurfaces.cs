@@ -3,9 +3,7 @@ using System.CommandLine.Completions;
 using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using ActorDist.Autoscale.Doors.Palettes;
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Names;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Http;
 using ActorDist.Testing.Http;
@@ -28,6 +26,13 @@ internal static partial class ProgramSurfaces
         return surface;
     }
 
+    /// <summary>Every palette that a packed assembly defines. A nested handler only wraps another one.</summary>
+    public static IEnumerable<CommandPalette> Palettes() => PackedProject.All
+        .Where(project => project.HasAssembly)
+        .SelectMany(project => Assembly.Load(project.AssemblyName).GetTypes())
+        .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)) && !type.IsNested)
+        .Select(type => (CommandPalette)type.GetProperty("Definition")!.GetValue(null)!);
+
     public static Surface Pbm()
     {
         var surface = new Surface();
@@ -35,11 +40,7 @@ internal static partial class ProgramSurfaces
         // pbm's own options have no table other than its help.
         var help = (string)Assembly.Load("pbm").GetType("ActorDist.Pbm.CommandLine.HelpText")!.GetField("General")!.GetValue(null)!;
         surface.Add("pbm", OptionInHelp().Matches(help).Select(option => option.Value));
-        var palettes = new[] { typeof(CommandPalette), typeof(NameKinds), typeof(AutoscalePalette) }
-            .SelectMany(type => type.Assembly.GetTypes())
-            .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)))
-            .Select(type => (CommandPalette)type.GetProperty("Definition")!.GetValue(null)!);
-        foreach (var (palette, command) in palettes.SelectMany(palette => palette.Commands.Select(command => (palette, command))))
+        foreach (var (palette, command) in Palettes().SelectMany(palette => palette.Commands.Select(command => (palette, command))))
         {
             var item = $"pbm {palette.ModuleName} {command.Name}";
             surface.Require(item, command.Arguments.Where(argument => argument.IsMandatory).Select(argument => argument.Name));

@@ -10,6 +10,9 @@ internal sealed class Surface
     private const string Indent = "  ";
     private readonly SortedDictionary<string, SortedSet<string>> _items = new(StringComparer.Ordinal);
 
+    /// <summary>Whether an item's current facts keep the promise of a released one.</summary>
+    public delegate bool Keeps(string released, IReadOnlySet<string> current);
+
     /// <summary>The snapshot format: each item, followed by its facts, indented.</summary>
     public IEnumerable<string> Lines => _items.SelectMany(item => item.Value.Select(fact => Indent + fact).Prepend(item.Key));
 
@@ -36,10 +39,24 @@ internal sealed class Surface
     /// <summary>Records something that users must supply, such as an abstract member or a mandatory flag.</summary>
     public void Require(string item, params IEnumerable<string> requirements) => Add(item, requirements.Select(name => Requires + name));
 
-    public IEnumerable<string> BreaksSince(Surface released) => released._items.SelectMany(item => _items.TryGetValue(item.Key, out var now)
-        ? item.Value.Where(fact => !IsRequirement(fact) && !now.Contains(fact)).Select(fact => $"{item.Key}: lost {fact}")
-            .Concat(now.Where(fact => IsRequirement(fact) && !item.Value.Contains(fact)).Select(fact => $"{item.Key}: now {fact}"))
-        : [$"{item.Key}: removed"]);
+    /// <summary>By default, a released fact must still be there word for word.</summary>
+    public IEnumerable<string> BreaksSince(Surface released, Keeps? keeps = null)
+    {
+        keeps ??= (fact, current) => current.Contains(fact);
+        foreach (var (item, before) in released._items)
+        {
+            if (!_items.TryGetValue(item, out var now))
+            {
+                yield return $"{item}: removed";
+                continue;
+            }
+
+            foreach (var fact in before.Where(fact => !IsRequirement(fact) && !keeps(fact, now)))
+                yield return $"{item}: lost {fact}";
+            foreach (var fact in now.Where(fact => IsRequirement(fact) && !before.Contains(fact)))
+                yield return $"{item}: now {fact}";
+        }
+    }
 
     private static bool IsRequirement(string fact) => fact.StartsWith(Requires, StringComparison.Ordinal);
 }
