@@ -129,13 +129,14 @@ public static class RegisterHosting
             var disk = services.GetService<NodeDisk>()!;
             var guard = services.GetService<DiskGuard>()!;
             var feed = services.GetService<ChosenFeed>()!;
-            feed.DeliverTo(system.ActorOf(WatchKeeper.Props(options.Self, feed, directory, services.GetService<IConsensus>()!), WatchKeeper.Name));
+            var consensus = services.GetService<IConsensus>()!;
+            feed.DeliverTo(system.ActorOf(WatchKeeper.Props(options.Self, feed, directory, consensus), WatchKeeper.Name));
             var receipts = services.GetService<ArchiveCandidates>()!;
-            var book = services.GetService<IdempotencyStore>()!;
-            receipts.DeliverTo(system.ActorOf(IdempotencyArchiver.Props(book, engine, options), IdempotencyArchiver.Name));
-            system.ActorOf(IdempotencyExpiry.Props(book, engine, store, options), "receipt-expiry");
-            var way = services.GetService<WritePriority>()!;
-            way.DeliverTo(system.ActorOf(ClaimKeeper.Props(way, directory), ClaimKeeper.Name));
+            var idempotency = services.GetService<IdempotencyStore>()!;
+            receipts.DeliverTo(system.ActorOf(IdempotencyArchiver.Props(idempotency, engine, options), IdempotencyArchiver.Name));
+            system.ActorOf(IdempotencyExpiry.Props(idempotency, engine, store, options), "receipt-expiry");
+            var priority = services.GetService<WritePriority>()!;
+            priority.DeliverTo(system.ActorOf(ClaimKeeper.Props(priority, directory), ClaimKeeper.Name));
             ReplicaMembership.Get(system).Follow(new ReplicaMembership.Source(
                 () => engine.Replica?.Configuration ?? Configuration.None, directory, ReplicaNodes.ByDisk, () => engine.Cluster));
             engine.Start();

@@ -8,28 +8,34 @@ namespace ActorDist.Cluster.Transactions;
 internal sealed class BlockingTransactions
 {
     /// <summary>The table is cleared at this size. Most entries are finished by then, and the rest are added again.</summary>
-    private const int Most = 4096;
+    private const int MaxEntries = 4096;
 
     /// <summary>The usual time for a committed transaction to release its locks, in milliseconds.</summary>
-    private const long Usual = 2;
+    private const long UsualLockMs = 2;
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<OpId, (long Since, bool IsLingering)> _met = [];
+    private readonly Dictionary<OpId, (long Since, bool WasChecked)> _blockers = [];
 
     /// <summary>Records that a transaction is blocking an operation.</summary>
     /// <param name="holder">The transaction.</param>
     /// <param name="now">The monotonic time in milliseconds.</param>
-    /// <param name="patience">The milliseconds after which it is overdue. Its timer then restarts.</param>
-    public BlockerAction Meet(OpId holder, long now, long patience)
+    /// <param name="timeout">The milliseconds after which it is overdue. Its timer then restarts.</param>
+    public BlockerAction Observe(OpId holder, long now, long timeout)
     {
         lock (_lock)
         {
-            if (_met.Count >= Most)
-                _met.Clear();
-            var (since, isLingering) = _met.GetValueOrDefault(holder, (now, false));
-            var meeting = now - since >= patience ? BlockerAction.Overdue : now - since >= Usual && !isLingering ? BlockerAction.Lingering : BlockerAction.NothingNew;
-            _met[holder] = (meeting == BlockerAction.Overdue ? now : since, isLingering || meeting != BlockerAction.NothingNew);
-            return meeting;
+            if (_blockers.Count >= MaxEntries)
+                _blockers.Clear();
+            var (since, wasChecked) = _blockers.GetValueOrDefault(holder, (now, false));
+            if (now - since >= timeout)
+            {
+                _blockers[holder] = (Since: now, WasChecked: true);
+                return BlockerAction.Overdue;
+            }
+
+            var isLingering = now - since >= UsualLockMs;
+            _blockers[holder] = (since, wasChecked || isLingering);
+            return isLingering && !wasChecked ? BlockerAction.Lingering : BlockerAction.Wait;
         }
     }
 }
@@ -38,7 +44,7 @@ internal sealed class BlockingTransactions
 internal enum BlockerAction
 {
     /// <summary>Keep waiting.</summary>
-    NothingNew,
+    Wait,
 
     /// <summary>The lock has lasted longer than usual. Check whether the transaction has committed.</summary>
     Lingering,

@@ -11,14 +11,14 @@ internal sealed class CommitClock(NodeClock clock)
 {
     /// <summary>Takes a timestamp, and waits until it has certainly passed.</summary>
     /// <returns>Unix milliseconds.</returns>
-    public async Task<long> StampAsync(CommitTimestamp asked)
+    public async Task<long> TakeTimestampAsync(CommitTimestamp requested)
     {
-        var stamp = Now(asked).Latest;
-        while (asked.Waits && Now(asked).CommitWait(stamp) is > 0 and var wait)
+        var timestamp = Now(requested).Latest;
+        while (requested.Waits && Now(requested).CommitWait(timestamp) is > 0 and var wait)
             await Task.Delay(TimeSpan.FromMilliseconds(wait));
-        return stamp;
+        return timestamp;
     }
 
-    private TimeInterval Now(CommitTimestamp asked) =>
-        TimeInterval.Around(clock.GetUtcNow().ToUnixTimeMilliseconds(), (long)Math.Ceiling(asked.ClockBound.TotalMilliseconds));
+    private TimeInterval Now(CommitTimestamp requested) =>
+        TimeInterval.Around(clock.GetUtcNow().ToUnixTimeMilliseconds(), (long)Math.Ceiling(requested.ClockBound.TotalMilliseconds));
 }

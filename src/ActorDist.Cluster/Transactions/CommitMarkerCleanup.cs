@@ -13,14 +13,14 @@ namespace ActorDist.Cluster.Transactions;
 internal sealed class CommitMarkerCleanup(ConsensusClient registers, NodeDirectory directory)
 {
     /// <summary>The longest delay of a removal, in milliseconds. A crash in this window leaves markers of a few bytes each.</summary>
-    private const long Longest = 2000;
+    private const long MaxDelayMs = 2000;
 
     /// <summary>Due times are rounded to this many milliseconds, so that removals share frames and fsyncs.</summary>
-    private const long Together = 250;
+    private const long RoundingMs = 250;
 
-    private const int AtOnce = 256;
+    private const int BatchSize = 256;
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, List<OpId>> _marks = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<OpId>> _markers = new(StringComparer.Ordinal);
     private readonly Queue<(long Due, string Key, OpId Transaction)> _queue = new();
     private bool _isSweeping;
 
@@ -28,14 +28,18 @@ internal sealed class CommitMarkerCleanup(ConsensusClient registers, NodeDirecto
     public void Add(TransactionLock transaction)
     {
         // In a large cluster, remove markers at once. Each node leaves one or two on a hot register, which can hold only a few.
-        var due = directory.Nodes.Count() <= RegisterLocks.MaxOpen / 2 ? (Environment.TickCount64 + Longest) / Together * Together : Environment.TickCount64;
+        var mayDelay = directory.Nodes.Count() <= RegisterLocks.MaxOpen / 2;
+        var due = Environment.TickCount64;
+        if (mayDelay)
+            due = (due + MaxDelayMs) / RoundingMs * RoundingMs;
+
         lock (_lock)
         {
             foreach (var participant in transaction.Participants)
             {
-                if (!_marks.TryGetValue(participant.Key, out var marks))
-                    _marks.Add(participant.Key, marks = []);
-                marks.Add(transaction.Transaction);
+                if (!_markers.TryGetValue(participant.Key, out var markers))
+                    _markers.Add(participant.Key, markers = []);
+                markers.Add(transaction.Transaction);
                 _queue.Enqueue((due, participant.Key, transaction.Transaction));
             }
 
@@ -53,7 +57,7 @@ internal sealed class CommitMarkerCleanup(ConsensusClient registers, NodeDirecto
         if (!directory.AllSpeak(NodeDescription.WireOfGroupCommit))
             return [];
         lock (_lock)
-            return _marks.Remove(key, out var marks) ? marks : [];
+            return _markers.Remove(key, out var markers) ? markers : [];
     }
 
     private async Task SweepAsync()
@@ -81,14 +85,18 @@ internal sealed class CommitMarkerCleanup(ConsensusClient registers, NodeDirecto
         List<(RegisterKey, ReadOnlyMemory<byte>)> due = [];
         lock (_lock)
         {
-            while (due.Count < AtOnce && _queue.TryPeek(out var next) && next.Due <= Environment.TickCount64)
+            while (due.Count < BatchSize && _queue.TryPeek(out var next) && next.Due <= Environment.TickCount64)
             {
                 _queue.Dequeue();
-                if (!_marks.TryGetValue(next.Key, out var marks) || !marks.Remove(next.Transaction))
+
+                // A vote has already carried this removal.
+                if (!_markers.TryGetValue(next.Key, out var markers) || !markers.Remove(next.Transaction))
                     continue;
-                due.Add((new RegisterKey(next.Key), new TransactionStep(StepKind.Forget, new TransactionLock(next.Transaction, [], Write: null), default).Encode()));
-                if (marks.Count == 0)
-                    _marks.Remove(next.Key);
+
+                var step = new TransactionStep(StepKind.Forget, new TransactionLock(next.Transaction, [], Write: null), default);
+                due.Add((new RegisterKey(next.Key), step.Encode()));
+                if (markers.Count == 0)
+                    _markers.Remove(next.Key);
             }
         }
 

@@ -24,13 +24,22 @@ internal static class Comparisons
         var op = condition.Operator;
         if (condition.Exists is { } exists && exists != register.Exists)
             return false;
-        if (condition.Version is { } version && !Accepts(op, (register.Exists ? register.Version : 0).CompareTo(version)))
+        var visibleVersion = register.Exists ? register.Version : 0;
+        if (condition.Version is { } version && !Accepts(op, visibleVersion.CompareTo(version)))
             return false;
         if (condition.Value is not { Span: var operand })
             return true;
-        if (op is ComparisonOperator.Equal or ComparisonOperator.NotEqual || !Number.TryParse(operand, out var right))
-            return register.Exists ? Accepts(op, register.Content.Span.SequenceCompareTo(operand)) : op == ComparisonOperator.NotEqual;
-        return Number.TryParse(register.Exists ? register.Content.Span : "0"u8, out var left) ? Accepts(op, left.Compare(right)) : null;
+
+        var isOrdering = op is not (ComparisonOperator.Equal or ComparisonOperator.NotEqual);
+        if (isOrdering && Number.TryParse(operand, out var right))
+        {
+            var content = register.Exists ? register.Content.Span : "0"u8;
+            return Number.TryParse(content, out var left) ? Accepts(op, left.Compare(right)) : null;
+        }
+
+        if (!register.Exists)
+            return op == ComparisonOperator.NotEqual;
+        return Accepts(op, register.Content.Span.SequenceCompareTo(operand));
     }
 
     public static TransactionAnswer NotANumber(TransactionCondition condition) => TransactionAnswer.Failed(
@@ -52,7 +61,15 @@ internal static class Comparisons
         private readonly ReadOnlySpan<byte> _whole = whole.TrimStart((byte)'0');
         private readonly ReadOnlySpan<byte> _fraction = fraction.TrimEnd((byte)'0');
 
-        private int Sign => _whole.IsEmpty && _fraction.IsEmpty ? 0 : isNegative ? -1 : 1;
+        private int Sign
+        {
+            get
+            {
+                if (_whole.IsEmpty && _fraction.IsEmpty)
+                    return 0;
+                return isNegative ? -1 : 1;
+            }
+        }
 
         public static bool TryParse(ReadOnlySpan<byte> text, out Number number)
         {
@@ -65,9 +82,19 @@ internal static class Comparisons
                 && !before.ContainsAnyExceptInRange((byte)'0', (byte)'9') && !after.ContainsAnyExceptInRange((byte)'0', (byte)'9');
         }
 
-        public int Compare(Number other) => Sign != other.Sign ? Sign - other.Sign
-            : _whole.Length != other._whole.Length ? Sign * (_whole.Length - other._whole.Length)
-            : _whole.SequenceCompareTo(other._whole) is not 0 and var order ? Sign * order
-            : Sign * _fraction.SequenceCompareTo(other._fraction);
+        public int Compare(Number other)
+        {
+            if (Sign != other.Sign)
+                return Sign - other.Sign;
+            return Sign * CompareMagnitude(other);
+        }
+
+        private int CompareMagnitude(Number other)
+        {
+            if (_whole.Length != other._whole.Length)
+                return _whole.Length - other._whole.Length;
+            var order = _whole.SequenceCompareTo(other._whole);
+            return order != 0 ? order : _fraction.SequenceCompareTo(other._fraction);
+        }
     }
 }

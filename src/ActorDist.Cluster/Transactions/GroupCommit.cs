@@ -13,11 +13,11 @@ namespace ActorDist.Cluster.Transactions;
 /// the same registers commit as one. The registers vote once for the group, so many clients on a few hot keys cost about as much as one.
 /// </summary>
 internal sealed class GroupCommit(
-    TransactionReads reads, TransactionVotes votes, StripedKeyLocks turns, IdempotencyStore idempotency, NodeDirectory directory)
+    TransactionReads reads, TransactionVotes votes, StripedKeyLocks keyLocks, IdempotencyStore idempotency, NodeDirectory directory)
 {
-    private const int Most = 64;
+    private const int MaxGroupSize = 64;
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, Group> _gathering = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Group> _openGroups = new(StringComparer.Ordinal);
 
     /// <summary>
     /// Whether a transaction can join a group. It must have no timestamp or earlier reads, and a write step for each of its registers.
@@ -26,7 +26,7 @@ internal sealed class GroupCommit(
         request is { Timestamp: null, Reads.Count: 0 }
         && request is { Name: null } or { Memo: null }
         && !request.Isolation.SeesPlans()
-        && keys.Changed.Count == keys.All.Count
+        && keys.Written.Count == keys.All.Count
         && keys.All.Any(IsShared)
         && directory.AllSpeak(NodeDescription.WireOfGroupCommit);
 
@@ -36,128 +36,140 @@ internal sealed class GroupCommit(
         RegisterKey[] shared = [.. keys.All.Where(IsShared)];
         var name = $"{member.Request.Isolation}\n{string.Join('\n', shared)}";
         Group? group;
-        int seat;
+        int position;
         lock (_lock)
         {
-            if (!_gathering.TryGetValue(name, out group) || !group.HasRoomFor(member))
-                _gathering[name] = group = new Group(shared);
-            seat = group.Members.Count;
+            if (!_openGroups.TryGetValue(name, out group) || !group.HasRoomFor(member))
+            {
+                group = new Group(shared);
+                _openGroups[name] = group;
+            }
+
+            position = group.Members.Count;
             group.Members.Add(member);
         }
 
-        if (seat == 0)
+        // The first member runs the whole group. The others join while it waits for the local locks.
+        if (position == 0)
             group.Answers.SetResult(LeadAsync(name, group, contender));
-        return (await await group.Answers.Task)[seat];
+        var run = await group.Answers.Task;
+        var answers = await run;
+        return answers[position];
     }
 
     private static bool IsShared(RegisterKey key) => key.Kind is not TransactionResultStateMachine.KindName;
 
     private async Task<IReadOnlyList<TransactionAnswer?>> LeadAsync(string name, Group group, Contender contender)
     {
-        using var turn = turns.Of(group.Shared.Select(key => key.Text));
-        await turn.TakeAsync();
+        using var localLocks = keyLocks.For(group.Shared.Select(key => key.Text));
+        await localLocks.AcquireAsync();
         lock (_lock)
         {
-            if (_gathering.GetValueOrDefault(name) == group)
-                _gathering.Remove(name);
+            if (_openGroups.GetValueOrDefault(name) == group)
+                _openGroups.Remove(name);
         }
 
-        return await turn.RepeatAsync(contender, () => TryAsync(group, turn, contender)) ?? group.All(TransactionClient.Late);
+        var answers = await localLocks.RetryAsync(contender, () => AttemptAsync(group, localLocks, contender));
+        return answers ?? group.AnswerAll(TransactionClient.TimedOut);
     }
 
     /// <summary>Makes one attempt. Returns null, with no effect, after a conflict.</summary>
-    private async Task<IReadOnlyList<TransactionAnswer?>?> TryAsync(Group group, KeyTurn turn, Contender contender)
+    private async Task<IReadOnlyList<TransactionAnswer?>?> AttemptAsync(Group group, LocalLocks localLocks, Contender contender)
     {
-        if (await TryWithoutReadingAsync(group, turn) is { } answers)
+        if (await AttemptWithoutReadingAsync(group, localLocks) is { } answers)
             return answers;
 
-        var records = group.Named.Select(named => new RegisterKey(named.Key)).Distinct();
-        var (read, _, error) = await reads.ReadAsync([.. group.Shared, .. records], contender);
-        if (read is null)
-            return [.. group.Members.Select(member => TransactionClient.NotRead(error, member.Named))];
+        var records = group.Keyed.Select(keyed => new RegisterKey(keyed.Key)).Distinct();
+        var (states, _, error) = await reads.ReadAsync([.. group.Shared, .. records], contender);
+        if (states is null)
+            return [.. group.Members.Select(member => TransactionClient.ReadFailed(error, member.Keyed))];
 
-        var period = group.Named.Any() ? await idempotency.PeriodAsync() : 0;
+        var period = group.Keyed.Any() ? await idempotency.PeriodAsync() : 0;
         if (period < 0)
-            return group.All(answer: null);
+            return group.AnswerAll(answer: null);
 
-        var shared = group.Shared.ToDictionary(key => key.Text, key => read[key.Text], StringComparer.Ordinal);
-        var plan = GroupPlan.Of(group.Members, shared, await FreeRecordsAsync(group, read), period);
-        return await CommitAsync(group, plan, turn);
+        var shared = group.Shared.ToDictionary(key => key.Text, key => states[key.Text], StringComparer.Ordinal);
+        var plan = GroupPlan.Of(group.Members, shared, await FreeRecordsAsync(group, states), period);
+        return await CommitAsync(group, plan, localLocks);
     }
 
     /// <summary>
     /// Tries the locally known states, which saves the read round. They are nearly always current, and the vote validates them.
     /// An idempotency key must be looked up at a majority.
     /// </summary>
-    private async Task<IReadOnlyList<TransactionAnswer?>?> TryWithoutReadingAsync(Group group, KeyTurn turn)
+    private async Task<IReadOnlyList<TransactionAnswer?>?> AttemptWithoutReadingAsync(Group group, LocalLocks localLocks)
     {
-        if (group.Named.Any() || turn.IsContended || !directory.AllSpeak(NodeDescription.WireOfFirstVotes))
+        if (group.Keyed.Any() || localLocks.IsContended || !directory.AllSpeak(NodeDescription.WireOfFirstVotes))
             return null;
-        if (await reads.KnownAsync(group.Shared) is not { } known)
+        if (await reads.LocalStatesAsync(group.Shared) is not { } known)
             return null;
 
         var plan = GroupPlan.Of(group.Members, known, ReadOnlyDictionary<string, RegisterState>.Empty, period: 0);
-        return plan.Count == group.Members.Count ? await CommitAsync(group, plan, turn) : null;
+
+        // Only the vote validates the local states. If a member writes nothing, its reply could rest on a stale value.
+        if (plan.Writers != group.Members.Count)
+            return null;
+        return await CommitAsync(group, plan, localLocks);
     }
 
-    /// <summary>A retry, or a key that is refused, gets its answer when it runs alone.</summary>
-    private async Task<Dictionary<string, RegisterState>> FreeRecordsAsync(Group group, Dictionary<string, RegisterState> read)
+    /// <summary>Finds the idempotency records that may be written. A retry or a refused key gets its answer when it runs alone.</summary>
+    private async Task<Dictionary<string, RegisterState>> FreeRecordsAsync(Group group, Dictionary<string, RegisterState> states)
     {
         var free = new Dictionary<string, RegisterState>(StringComparer.Ordinal);
-        foreach (var named in group.Named)
+        foreach (var keyed in group.Keyed)
         {
-            if (read[named.Key].Exists)
+            if (states[keyed.Key].Exists)
             {
-                named.NoteRecordFound();
+                keyed.NoteRecordFound();
                 continue;
             }
 
-            named.NoteLookedUp();
-            if (await idempotency.RefusalAsync(named.Fingerprint) is null)
-                free[named.Key] = read[named.Key];
+            keyed.NoteLookedUp();
+            if (await idempotency.RefusalAsync(keyed.Fingerprint) is null)
+                free[keyed.Key] = states[keyed.Key];
         }
 
         return free;
     }
 
     /// <summary>Commits a plan. Returns null, with no effect, after a conflict.</summary>
-    private async Task<IReadOnlyList<TransactionAnswer?>?> CommitAsync(Group group, GroupPlan plan, KeyTurn turn)
+    private async Task<IReadOnlyList<TransactionAnswer?>?> CommitAsync(Group group, GroupPlan plan, LocalLocks localLocks)
     {
-        if (plan.Count == 0 || plan.Draft.Bytes > TransactionPlan.MaxBytes)
-            return group.All(answer: null);
+        if (plan.Writers == 0 || plan.Draft.Bytes > TransactionPlan.MaxBytes)
+            return group.AnswerAll(answer: null);
 
-        var ended = await votes.CommitAsync(plan.Draft.Participants, plan.Draft.Writes, turn, plan.Count);
-        reads.Forget(plan.Draft.Writes.Keys);
-        if (ended == OutcomeKind.Failed)
+        var outcome = await votes.CommitAsync(plan.Draft.Participants, plan.Draft.Writes, localLocks, plan.Writers);
+        reads.InvalidateSnapshots(plan.Draft.Writes.Keys);
+        if (outcome == OutcomeKind.Failed)
             return null;
-        if (ended != OutcomeKind.Done)
-            return group.All(TransactionClient.Unknown);
+        if (outcome != OutcomeKind.Done)
+            return group.AnswerAll(TransactionClient.Unknown);
 
         foreach (var (member, answer) in group.Members.Zip(plan.Answers))
         {
-            if (member.Named is not null && answer is not null)
-                idempotency.Count(member.Named.Fingerprint);
+            if (member.Keyed is not null && answer is not null)
+                idempotency.Count(member.Keyed.Fingerprint);
         }
 
         return plan.Answers;
     }
 
-    /// <summary>A batch of transactions. The first request runs it, and the batch closes once that request gets its turn.</summary>
+    /// <summary>A batch of transactions. The first request runs it, and the batch closes once that request has its local locks.</summary>
     private sealed class Group(RegisterKey[] shared)
     {
         public RegisterKey[] Shared => shared;
 
         public List<GroupMember> Members { get; } = [];
 
-        public IEnumerable<IdempotentTransaction> Named => Members.Select(member => member.Named).OfType<IdempotentTransaction>();
+        public IEnumerable<IdempotentTransaction> Keyed => Members.Select(member => member.Keyed).OfType<IdempotentTransaction>();
 
         public TaskCompletionSource<Task<IReadOnlyList<TransactionAnswer?>>> Answers { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         /// <summary>Each idempotency record is one more register that votes.</summary>
         public bool HasRoomFor(GroupMember member) =>
-            Members.Count < Most && (member.Named is null || shared.Length + Named.Count() < TransactionLock.MaxParticipants);
+            Members.Count < MaxGroupSize && (member.Keyed is null || shared.Length + Keyed.Count() < TransactionLock.MaxParticipants);
 
-        public TransactionAnswer?[] All(TransactionAnswer? answer) => [.. Members.Select(_ => answer)];
+        public TransactionAnswer?[] AnswerAll(TransactionAnswer? answer) => [.. Members.Select(_ => answer)];
     }
 }

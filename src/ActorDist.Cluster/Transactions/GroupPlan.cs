@@ -7,8 +7,8 @@ namespace ActorDist.Cluster.Transactions;
 /// <summary>A plan for transactions that commit together. Each sees the writes of those before it.</summary>
 /// <param name="Answers">Each transaction's reply if the group commits. Null for one that must run alone.</param>
 /// <param name="Draft">The registers as read, with the combined writes and the idempotency records.</param>
-/// <param name="Count">The number of transactions that write.</param>
-internal sealed record GroupPlan(IReadOnlyList<TransactionAnswer?> Answers, TransactionDraft Draft, int Count)
+/// <param name="Writers">The number of transactions that write.</param>
+internal sealed record GroupPlan(IReadOnlyList<TransactionAnswer?> Answers, TransactionDraft Draft, int Writers)
 {
     /// <summary>Plans the transactions in order.</summary>
     /// <param name="members">The transactions.</param>
@@ -23,11 +23,11 @@ internal sealed record GroupPlan(IReadOnlyList<TransactionAnswer?> Answers, Tran
     {
         var isolation = members[0].Request.Isolation;
         var voters = new Dictionary<string, RegisterState>(shared, StringComparer.Ordinal);
-        var together = new TransactionDraft(voters, isolation);
+        var combined = new TransactionDraft(voters, isolation);
         var answers = new TransactionAnswer?[members.Count];
         var current = shared;
-        var count = 0;
-        foreach (var (seat, member) in members.Index())
+        var writers = 0;
+        foreach (var (position, member) in members.Index())
         {
             var draft = new TransactionDraft(current, isolation);
             var answer = TransactionPlan.Execute(member.Request, draft);
@@ -36,31 +36,31 @@ internal sealed record GroupPlan(IReadOnlyList<TransactionAnswer?> Answers, Tran
             // Every register's version rises by one per writing transaction, so one that writes only some of them must run alone.
             if (writes > 0 && writes < shared.Count)
                 continue;
-            if (member.Named is { } named && !TryRecord(named, answer))
+            if (member.Keyed is { } keyed && !TryRecord(keyed, answer))
                 continue;
-            answers[seat] = answer;
+            answers[position] = answer;
             if (writes == 0)
                 continue;
             foreach (var (key, write) in draft.Writes)
-                together.Write(key, write);
+                combined.Write(key, write);
             current = draft.After();
-            count++;
+            writers++;
         }
 
-        return new GroupPlan(answers, together, count);
+        return new GroupPlan(answers, combined, writers);
 
-        bool TryRecord(IdempotentTransaction named, TransactionAnswer answer)
+        bool TryRecord(IdempotentTransaction keyed, TransactionAnswer answer)
         {
-            var isRepeatedInGroup = voters.ContainsKey(named.Key);
-            if (isRepeatedInGroup || !freeRecords.TryGetValue(named.Key, out var absent))
+            var isRepeatedInGroup = voters.ContainsKey(keyed.Key);
+            if (isRepeatedInGroup || !freeRecords.TryGetValue(keyed.Key, out var absent))
                 return false;
 
-            var record = named.Record(answer, period);
+            var record = keyed.EncodeRecord(answer, period);
             if (record.Length > RegisterState.MaxContentBytes)
                 return false;
 
-            voters.Add(named.Key, absent);
-            together.Write(named.Key, new PlannedWrite(Exists: true, record));
+            voters.Add(keyed.Key, absent);
+            combined.Write(keyed.Key, new PlannedWrite(Exists: true, record));
             return true;
         }
     }
@@ -68,5 +68,5 @@ internal sealed record GroupPlan(IReadOnlyList<TransactionAnswer?> Answers, Tran
 
 /// <summary>One transaction of a group.</summary>
 /// <param name="Request">The transaction.</param>
-/// <param name="Named">Its idempotency key, or null if it has none.</param>
-internal sealed record GroupMember(TransactionRequest Request, IdempotentTransaction? Named);
+/// <param name="Keyed">Its idempotency key, or null if it has none.</param>
+internal sealed record GroupMember(TransactionRequest Request, IdempotentTransaction? Keyed);

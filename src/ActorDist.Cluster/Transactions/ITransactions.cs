@@ -15,7 +15,8 @@ public interface ITransactions
     /// unknown outcome if no majority answers.
     /// </summary>
     /// <exception cref="FormatException">The name is not allowed.</exception>
-    Task<TransactionAnswer?> FindAsync(string name) => throw new NotSupportedException($"{GetType().Name} does not support lookup by name.");
+    Task<TransactionAnswer?> FindAsync(string name) =>
+        throw new NotSupportedException($"{GetType().Name} does not support lookup by name.");
 
     /// <summary>Waits until one of the registers differs from the version that was read.</summary>
     Task ChangedAsync(IReadOnlyCollection<TransactionRead> reads, CancellationToken cancellation) =>

@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Transactions;
 internal sealed class IdempotentTransaction(TransactionRequest request, string name)
 {
     /// <summary>The fingerprint input for all requests with a memo, so that they match by idempotency key alone.</summary>
-    private static readonly byte[] ToldByName = [0];
+    private static readonly byte[] AnyRequest = [0];
 
     private bool _isLookedUp;
 
@@ -22,11 +22,11 @@ internal sealed class IdempotentTransaction(TransactionRequest request, string n
     /// <summary>Notes that a majority was asked for the record, so that a later failure is certain.</summary>
     public void NoteLookedUp() => _isLookedUp = true;
 
-    /// <summary>Notes that another copy has committed since the lookup. Until its record is recalled, no failure is certain.</summary>
+    /// <summary>Notes that another copy has committed since the lookup. Until its record is read, no failure is certain.</summary>
     public void NoteRecordFound() => _isLookedUp = false;
 
     /// <summary>Returns the reply implied by the stored idempotency record, or null if the key is new.</summary>
-    public TransactionAnswer? Recall(RegisterState record)
+    public TransactionAnswer? FindEarlierAnswer(RegisterState record)
     {
         NoteLookedUp();
         if (!record.Exists)
@@ -34,35 +34,46 @@ internal sealed class IdempotentTransaction(TransactionRequest request, string n
         var result = TransactionResult.Decode(record.Content);
 
         // Stored fingerprints include Delta even for steps that ignore it. It is 0 from pbm and C#, and 1 from HTTP, so accept both.
-        ulong[] spellings = [Fingerprint, FingerprintWith(unusedDelta: 0), FingerprintWith(unusedDelta: 1)];
-        return Array.Exists(spellings, each => KeyedRequest.IsSame(result.Request, each) || result.Request == OfRejected(each))
-            ? TransactionAnswerEncoding.DecodeAnswer(result.Answer)
-            : TransactionAnswer.Failed(
-                "the idempotency key was used for another transaction; nothing was done", TransactionRefusal.NameReused);
+        ulong[] accepted = [Fingerprint, FingerprintWith(unusedDelta: 0), FingerprintWith(unusedDelta: 1)];
+        if (Array.Exists(accepted, each => KeyedRequest.IsSame(result.Request, each) || result.Request == FingerprintOfRejection(each)))
+            return TransactionAnswerEncoding.DecodeAnswer(result.Answer);
+        return TransactionAnswer.Failed(
+            "the idempotency key was used for another transaction; nothing was done", TransactionRefusal.NameReused);
     }
 
-    public byte[] Record(TransactionAnswer answer, long period) => new TransactionResult(
-        answer.Outcome == OutcomeKind.Done ? Fingerprint : OfRejected(Fingerprint), period, TransactionAnswerEncoding.Encode(answer)).Encode();
+    public byte[] EncodeRecord(TransactionAnswer answer, long period)
+    {
+        var fingerprint = answer.Outcome == OutcomeKind.Done ? Fingerprint : FingerprintOfRejection(Fingerprint);
+        return new TransactionResult(fingerprint, period, TransactionAnswerEncoding.Encode(answer)).Encode();
+    }
 
     /// <summary>Adjusts a failure that came before the key was looked up, because an earlier attempt may have committed.</summary>
-    public TransactionAnswer Conclude(TransactionAnswer answer) => _isLookedUp || answer.Outcome != OutcomeKind.Failed
-        ? answer
-        : answer with { Outcome = GeneratedKey.OutcomeWithoutLookup(name), Error = IdempotencyStore.NotLookedUp(answer.Error) };
+    public TransactionAnswer Conclude(TransactionAnswer answer)
+    {
+        if (_isLookedUp || answer.Outcome != OutcomeKind.Failed)
+            return answer;
+        return answer with { Outcome = GeneratedKey.OutcomeWithoutLookup(name), Error = IdempotencyStore.NotLookedUp(answer.Error) };
+    }
 
     /// <summary>
     /// The fingerprint stored with a rejection. An older node would replay the rejection as a success, but a different fingerprint makes it
     /// reject the retry instead.
     /// </summary>
-    private static ulong OfRejected(ulong fingerprint) => KeyedRequest.EpochOf(fingerprint) is null ? fingerprint ^ 1 : fingerprint;
+    private static ulong FingerprintOfRejection(ulong fingerprint) =>
+        KeyedRequest.EpochOf(fingerprint) is null ? fingerprint ^ 1 : fingerprint;
 
-    private static ulong FingerprintOf(TransactionRequest named) =>
-        GeneratedKey.Fingerprint(named.Name!, named.Memo is null ? TransactionAnswerEncoding.Encode(named) : ToldByName);
+    private static ulong FingerprintOf(TransactionRequest keyed) =>
+        GeneratedKey.Fingerprint(keyed.Name!, keyed.Memo is null ? TransactionAnswerEncoding.Encode(keyed) : AnyRequest);
 
     private ulong FingerprintWith(long unusedDelta)
     {
-        return FingerprintOf(request with { Success = [.. request.Success.Select(Spell)], Failure = [.. request.Failure.Select(Spell)] });
+        return FingerprintOf(request with
+        {
+            Success = [.. request.Success.Select(WithDelta)],
+            Failure = [.. request.Failure.Select(WithDelta)],
+        });
 
-        TransactionOperation Spell(TransactionOperation step) =>
+        TransactionOperation WithDelta(TransactionOperation step) =>
             step.Kind == TransactionOperationKind.Increment ? step : step with { Delta = unusedDelta };
     }
 }

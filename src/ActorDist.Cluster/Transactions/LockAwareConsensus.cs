@@ -13,7 +13,8 @@ namespace ActorDist.Cluster.Transactions;
 /// Makes plain operations respect transaction locks. A write waits until its register is unlocked. A linearizable read waits for a write
 /// lock, because its transaction may already be committed.
 /// </summary>
-internal sealed class LockAwareConsensus(IdempotentOperations operations, TransactionLocks locks, WritePriority way, RegisterSettings settings) : IConsensus
+internal sealed class LockAwareConsensus(
+    IdempotentOperations operations, TransactionLocks locks, WritePriority priority, RegisterSettings settings) : IConsensus
 {
     /// <inheritdoc/>
     public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => operations.ListAsync(kind, after, limit);
@@ -26,19 +27,26 @@ internal sealed class LockAwareConsensus(IdempotentOperations operations, Transa
     public async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
     {
         if (options.Read is null)
-            await way.GiveAsync(key);
+            await priority.GiveAsync(key);
         var answer = await operations.ExecuteAsync(key, body, options);
-        return IsHeld(answer.Outcome, options.Read) ? await WaitAsync(key, body, options, answer) : answer;
+        if (MustWait(answer.Outcome, options.Read))
+            return await RetryUntilUnlockedAsync(key, body, options, answer);
+        return answer;
     }
 
-    private static bool IsHeld(in Outcome outcome, ReadMode? read) =>
-        outcome.Name == NameVerdict.Locked || read == ReadMode.Linearizable && outcome.State?.Locks?.Writer is not null;
+    private static bool MustWait(in Outcome outcome, ReadMode? read) =>
+        outcome.Name == NameVerdict.Locked || (read == ReadMode.Linearizable && outcome.State?.Locks?.Writer is not null);
 
-    private async Task<ConsensusAnswer> WaitAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, ConsensusAnswer answer)
+    private static TransactionLock? HolderIn(in Outcome outcome) =>
+        outcome.Name == NameVerdict.Locked ? Vote.Decode(outcome.Reply).Holder : outcome.State!.Locks!.Writer;
+
+    private async Task<ConsensusAnswer> RetryUntilUnlockedAsync(
+        RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, ConsensusAnswer answer)
     {
         var began = Stopwatch.GetTimestamp();
-        using var contender = new Contender(way, [key], settings.OperationTimeout);
-        for (var wait = new LockWait(locks, contender); IsHeld(answer.Outcome, options.Read); answer = await operations.ExecuteAsync(key, body, options))
+        using var contender = new Contender(priority, [key], settings.OperationTimeout);
+        var backoff = new LockWait(locks, contender);
+        while (MustWait(answer.Outcome, options.Read))
         {
             if (contender.IsLate)
             {
@@ -46,7 +54,8 @@ internal sealed class LockAwareConsensus(IdempotentOperations operations, Transa
                 return RegisterMetrics.GivenUp(began, answer with { Outcome = held }, options.Read is not null);
             }
 
-            await wait.ForAsync(answer.Outcome.Name == NameVerdict.Locked ? Vote.Decode(answer.Outcome.Reply).Holder : answer.Outcome.State!.Locks!.Writer);
+            await backoff.WaitAsync(HolderIn(answer.Outcome));
+            answer = await operations.ExecuteAsync(key, body, options);
         }
 
         return answer;

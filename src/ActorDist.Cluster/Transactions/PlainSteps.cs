@@ -19,8 +19,9 @@ internal sealed class PlainSteps(IConsensus consensus)
     /// <summary>
     /// Whether the request is a single unconditional put, increment or delete, without an idempotency key, prior reads or a timestamp.
     /// </summary>
-    public static bool IsOneChange(TransactionRequest request) =>
-        request is { Compare.Count: 0, Success: [{ Kind: not (TransactionOperationKind.Get or TransactionOperationKind.Append) }], Name: null, Reads.Count: 0, Timestamp: null };
+    public static bool IsSingleWrite(TransactionRequest request) =>
+        request is { Compare.Count: 0, Name: null, Reads.Count: 0, Timestamp: null, Success: [var step] }
+        && step.Kind is not (TransactionOperationKind.Get or TransactionOperationKind.Append);
 
     /// <summary>Runs the steps in order. Completed steps are not rolled back if a later one fails.</summary>
     /// <exception cref="FormatException">The request has an idempotency key, which requires an atomic transaction.</exception>
@@ -34,25 +35,30 @@ internal sealed class PlainSteps(IConsensus consensus)
             var (register, error) = await ReadAsync(condition.Key);
             if (error is not null)
                 return TransactionAnswer.Failed($"{error}; nothing was done");
-            if ((succeeded ? Comparisons.Holds(condition, register) : false) is not { } holds)
+            if (!succeeded)
+                continue;
+            if (Comparisons.Holds(condition, register) is not { } holds)
                 return Comparisons.NotANumber(condition);
             succeeded = holds;
         }
 
         var steps = succeeded ? request.Success : request.Failure;
-        var (responses, told) = (new List<TransactionResponse>(), 0);
+        var responses = new List<TransactionResponse>();
+        var returnedBytes = 0;
         foreach (var step in steps)
         {
-            if (told > TransactionPlan.MaxAnswerBytes)
+            if (returnedBytes > TransactionPlan.MaxAnswerBytes)
                 return Stopped(steps, responses.Count, OutcomeKind.Failed, TransactionPlan.AnswerTooLarge);
+
             var isRead = step.Kind == TransactionOperationKind.Get;
-            var outcome = (await consensus.ExecuteAsync(
-                TransactionPlan.Key(step.Key), TransactionPlan.Command(step), new OperationOptions(isRead ? ReadMode.Linearizable : null))).Outcome;
+            var options = new OperationOptions(isRead ? ReadMode.Linearizable : null);
+            var outcome = (await consensus.ExecuteAsync(TransactionPlan.Key(step.Key), TransactionPlan.Command(step), options)).Outcome;
             if (outcome.Kind != OutcomeKind.Done)
                 return Stopped(steps, responses.Count, outcome.Kind, outcome.Reason);
             var reply = RegisterReply.Decode(outcome.Reply);
             if (TransactionPlan.Refusal(step, reply.Status) is { } refusal)
                 return responses.Count == 0 ? refusal : Stopped(steps, responses.Count, OutcomeKind.Failed, refusal.Error);
+
             var exists = step.Kind != TransactionOperationKind.Delete && reply.Status == RegisterStatus.Ok;
             var value = step.Kind switch
             {
@@ -62,7 +68,7 @@ internal sealed class PlainSteps(IConsensus consensus)
                 _ => default,
             };
             responses.Add(new TransactionResponse(step.Key, exists, value) { Version = exists ? outcome.Version ?? 0 : 0 });
-            told += value.Length;
+            returnedBytes += value.Length;
         }
 
         return new TransactionAnswer(OutcomeKind.Done, succeeded, responses);
@@ -78,12 +84,13 @@ internal sealed class PlainSteps(IConsensus consensus)
     }
 
     /// <summary>Reports "failed" only if the first step definitely had no effect. A partial execution is reported as unknown.</summary>
-    private static TransactionAnswer Stopped(IReadOnlyList<TransactionOperation> steps, int done, OutcomeKind ended, string? reason) =>
-        done == 0
-            ? new TransactionAnswer(ended, false, [], reason ?? "nothing was done")
-            : new TransactionAnswer(
-                OutcomeKind.Unknown,
-                false,
-                [],
-                $"of {steps.Count} steps {done} were done, and then '{steps[done].Key}' {(ended == OutcomeKind.Failed ? "was not changed" : "may have been changed")}: {reason}");
+    private static TransactionAnswer Stopped(IReadOnlyList<TransactionOperation> steps, int done, OutcomeKind outcome, string? reason)
+    {
+        if (done == 0)
+            return new TransactionAnswer(outcome, false, [], reason ?? "nothing was done");
+
+        var effect = outcome == OutcomeKind.Failed ? "was not changed" : "may have been changed";
+        var error = $"of {steps.Count} steps {done} were done, and then '{steps[done].Key}' {effect}: {reason}";
+        return new TransactionAnswer(OutcomeKind.Unknown, false, [], error);
+    }
 }

@@ -7,16 +7,17 @@ namespace ActorDist.Cluster.Transactions;
 /// <summary>
 /// Settles committed transactions: tells each register to apply its write and unlock. Once all have, the commit markers can be removed.
 /// </summary>
-internal sealed class Settlements(ConsensusClient registers, CommitMarkerCleanup spent)
+internal sealed class Settlements(ConsensusClient registers, CommitMarkerCleanup markers)
 {
-    private static readonly TimeSpan Together = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan BatchWindow = TimeSpan.FromMilliseconds(50);
     private readonly Lock _lock = new();
 
     /// <summary>The transactions waiting for the next batch, or null if no batching window is open.</summary>
-    private List<TransactionLock>? _gathered;
+    private List<TransactionLock>? _nextBatch;
 
     /// <summary>Decodes a register's reply to a step. Returns null if no quorum confirmed it.</summary>
-    public static Vote? VoteIn(ConsensusAnswer answer) => answer.Outcome.Kind == OutcomeKind.Done ? Vote.Decode(answer.Outcome.Reply) : null;
+    public static Vote? VoteIn(ConsensusAnswer answer) =>
+        answer.Outcome.Kind == OutcomeKind.Done ? Vote.Decode(answer.Outcome.Reply) : null;
 
     /// <summary>Settles transactions now.</summary>
     /// <returns>The answers of all their registers, in order.</returns>
@@ -25,17 +26,19 @@ internal sealed class Settlements(ConsensusClient registers, CommitMarkerCleanup
         var answers = await registers.ExecuteAllAsync([..
             from transaction in transactions
             from participant in transaction.Participants
-            select (new RegisterKey(participant.Key), (ReadOnlyMemory<byte>)new TransactionStep(StepKind.Commit, transaction, participant.Stamp).Encode())]);
-        Vote?[] settled = [.. answers.Select(VoteIn)];
+            select CommitCommand(transaction, participant)]);
+        Vote?[] replies = [.. answers.Select(VoteIn)];
         var first = 0;
         foreach (var transaction in transactions)
         {
-            if (Array.IndexOf(settled, null, first, transaction.Participants.Count) < 0)
-                spent.Add(transaction);
+            // If one register may still hold its lock, the others must keep their markers, or that lock would be aborted.
+            var haveAllReplied = Array.IndexOf(replies, null, first, transaction.Participants.Count) < 0;
+            if (haveAllReplied)
+                markers.Add(transaction);
             first += transaction.Participants.Count;
         }
 
-        return settled;
+        return replies;
     }
 
     /// <summary>
@@ -47,26 +50,32 @@ internal sealed class Settlements(ConsensusClient registers, CommitMarkerCleanup
     {
         lock (_lock)
         {
-            if (_gathered is not null)
+            if (_nextBatch is not null)
             {
-                _gathered.Add(transaction);
+                _nextBatch.Add(transaction);
                 return;
             }
 
-            _gathered = [];
+            _nextBatch = [];
         }
 
-        _ = GatherAsync([transaction]);
+        _ = SettleBatchesAsync([transaction]);
     }
 
-    private async Task GatherAsync(List<TransactionLock> due)
+    private static (RegisterKey Key, ReadOnlyMemory<byte> Body) CommitCommand(TransactionLock transaction, Participant participant) =>
+        (new RegisterKey(participant.Key), new TransactionStep(StepKind.Commit, transaction, participant.Stamp).Encode());
+
+    private async Task SettleBatchesAsync(List<TransactionLock> batch)
     {
-        while (due.Count > 0)
+        while (batch.Count > 0)
         {
-            _ = SettleAsync(due);
-            await Task.Delay(Together);
+            _ = SettleAsync(batch);
+            await Task.Delay(BatchWindow);
             lock (_lock)
-                (due, _gathered) = (_gathered!, _gathered!.Count == 0 ? null : []);
+            {
+                batch = _nextBatch!;
+                _nextBatch = batch.Count == 0 ? null : [];
+            }
         }
     }
 }

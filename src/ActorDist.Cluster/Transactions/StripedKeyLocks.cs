@@ -3,22 +3,24 @@ using ActorDist.Cluster.Registers.Fairness;
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
-/// Striped locks ("turns") that serialize this node's transactions by register. A hash collision costs only a few milliseconds of waiting.
+/// Striped locks that serialize this node's transactions by register. A hash collision costs only a few milliseconds of waiting.
 /// </summary>
 internal sealed class StripedKeyLocks
 {
-    private const int Count = 1024;
-    private readonly TurnPlace[] _places = [.. Enumerable.Range(0, Count).Select(_ => new TurnPlace())];
+    private const int StripeCount = 1024;
+    private readonly LockStripe[] _stripes = [.. Enumerable.Range(0, StripeCount).Select(_ => new LockStripe())];
 
-    /// <summary>Creates a turn for the given keys, without acquiring it.</summary>
-    public KeyTurn Of(IEnumerable<string> keys) =>
-        new(() => [.. keys.Select(key => (uint)string.GetHashCode(key, StringComparison.Ordinal) % Count).Distinct().Order().Select(place => _places[place])]);
+    /// <summary>Returns the locks of the given keys, without acquiring them.</summary>
+    public LocalLocks For(IEnumerable<string> keys) =>
+        new(() => [.. keys.Select(StripeOf).Distinct().Order().Select(index => _stripes[index])]);
+
+    private static uint StripeOf(string key) => (uint)string.GetHashCode(key, StringComparison.Ordinal) % StripeCount;
 }
 
 /// <summary>One lock stripe.</summary>
-internal sealed class TurnPlace
+internal sealed class LockStripe
 {
-    public SemaphoreSlim Turn { get; } = new(1, 1);
+    public SemaphoreSlim Semaphore { get; } = new(1, 1);
 
     /// <summary>Until this time, other nodes are assumed to compete for the stripe's registers.</summary>
     public long ContendedUntil { get; set; }
@@ -28,60 +30,61 @@ internal sealed class TurnPlace
 }
 
 /// <summary>A transaction's local locks on its registers.</summary>
-/// <param name="find">Returns the distinct stripes in a fixed order, which prevents deadlock.</param>
-internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
+/// <param name="findStripes">Returns the distinct stripes in a fixed order, which prevents deadlock.</param>
+internal sealed class LocalLocks(Func<LockStripe[]> findStripes) : IDisposable
 {
-    private const int LongestPause = 16;
-    private const long ContentionLasts = 1000;
-    private const long DemandLasts = 50;
-    private int _taken;
+    private const int MaxPauseMs = 16;
+    private const long ContentionMs = 1000;
+    private const long DemandMs = 50;
+    private int _held;
 
     /// <summary>The locks are released only after this task completes.</summary>
-    public Task Until { get; set; } = Task.CompletedTask;
+    public Task ReleaseAfter { get; set; } = Task.CompletedTask;
 
     /// <summary>Whether these registers recently had conflicts with other nodes' transactions.</summary>
-    public bool IsContended => Places.Any(place => Environment.TickCount64 < place.ContendedUntil);
+    public bool IsContended => Stripes.Any(stripe => Environment.TickCount64 < stripe.ContendedUntil);
 
     /// <summary>Whether the next transaction is likely to want one of its registers soon.</summary>
     public bool IsInDemand { get => field || IsContended; private set; }
 
     /// <summary>The stripes to lock. Computed lazily, because most read-only transactions take no locks.</summary>
-    private TurnPlace[] Places => field ??= find();
+    private LockStripe[] Stripes => field ??= findStripes();
 
     /// <summary>Acquires the locks, unless they are already held.</summary>
-    public async Task TakeAsync()
+    public async Task AcquireAsync()
     {
-        while (_taken < Places.Length && await TakeNextAsync(Timeout.InfiniteTimeSpan))
-        {
-        }
+        while (_held < Stripes.Length)
+            await AcquireNextAsync(Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>
     /// Acquires the locks, but gives up after a timeout. For callers that can proceed without them and could otherwise deadlock.
     /// </summary>
-    /// <param name="patience">The timeout per stripe.</param>
-    public async Task TryTakeAsync(TimeSpan patience)
+    /// <param name="timeout">The timeout per stripe.</param>
+    public async Task TryAcquireAsync(TimeSpan timeout)
     {
-        while (_taken < Places.Length && await TakeNextAsync(patience))
+        while (_held < Stripes.Length)
         {
+            if (!await AcquireNextAsync(timeout))
+                return;
         }
     }
 
     /// <summary>Retries with random backoff until an attempt returns a result. Returns null at the deadline.</summary>
     /// <param name="contender">Tracks the deadline and the conflicts.</param>
     /// <param name="attempt">Makes one attempt, and returns null after a conflict.</param>
-    public async Task<T?> RepeatAsync<T>(Contender contender, Func<Task<T?>> attempt)
+    public async Task<T?> RetryAsync<T>(Contender contender, Func<Task<T?>> attempt)
         where T : class
     {
-        for (var pause = 1; !contender.IsLate; pause = Math.Min(2 * pause, LongestPause))
+        for (var pause = 1; !contender.IsLate; pause = Math.Min(2 * pause, MaxPauseMs))
         {
             if (await attempt() is { } answer)
                 return answer;
             contender.Lost();
-            foreach (var place in Places)
-                place.ContendedUntil = Environment.TickCount64 + ContentionLasts;
+            foreach (var stripe in Stripes)
+                stripe.ContendedUntil = Environment.TickCount64 + ContentionMs;
             await Task.Delay(Random.Shared.Next(pause, 2 * pause + 1));
-            await TakeAsync();
+            await AcquireAsync();
         }
 
         return null;
@@ -90,27 +93,33 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
     /// <summary>Releases the locks.</summary>
     public void Dispose()
     {
-        if (Until.IsCompleted)
+        if (ReleaseAfter.IsCompleted)
+        {
             Release();
-        else
-            _ = Until.ContinueWith(_ => Release(), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+            return;
+        }
+
+        _ = ReleaseAfter.ContinueWith(
+            _ => Release(), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
     }
 
-    private async Task<bool> TakeNextAsync(TimeSpan patience)
+    private async Task<bool> AcquireNextAsync(TimeSpan timeout)
     {
-        if (!await Places[_taken].Turn.WaitAsync(patience))
+        var stripe = Stripes[_held];
+        if (!await stripe.Semaphore.WaitAsync(timeout))
             return false;
-        if (Environment.TickCount64 < Places[_taken++].InDemandUntil)
+        _held++;
+        if (Environment.TickCount64 < stripe.InDemandUntil)
             IsInDemand = true;
         return true;
     }
 
     private void Release()
     {
-        for (; _taken > 0; _taken--)
+        for (; _held > 0; _held--)
         {
-            Places[_taken - 1].InDemandUntil = Environment.TickCount64 + DemandLasts;
-            Places[_taken - 1].Turn.Release();
+            Stripes[_held - 1].InDemandUntil = Environment.TickCount64 + DemandMs;
+            Stripes[_held - 1].Semaphore.Release();
         }
     }
 }

@@ -8,7 +8,8 @@ namespace ActorDist.Cluster.Transactions;
 /// <param name="Succeeded">Whether all conditions were true.</param>
 /// <param name="Responses">The result of each step in the executed branch.</param>
 /// <param name="Error">The reason for a failed or unknown outcome.</param>
-public sealed record TransactionAnswer(OutcomeKind Outcome, bool Succeeded, IReadOnlyList<TransactionResponse> Responses, string? Error = null)
+public sealed record TransactionAnswer(
+    OutcomeKind Outcome, bool Succeeded, IReadOnlyList<TransactionResponse> Responses, string? Error = null)
 {
     /// <summary>Whether this is the stored reply of an earlier request with the same idempotency key.</summary>
     public bool IsRepeated { get; init; }

@@ -10,34 +10,35 @@ namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
 /// Coordinates transactions: reads the registers, plans the writes, and asks the registers to vote in parallel. It replies once all have
-/// voted yes. The writes are applied afterwards, and any node can complete that step.
+/// voted yes. The writes are applied afterwards, and any node can complete that step. See docs/internals/transaction-commit.md.
 /// </summary>
 internal sealed class TransactionClient(
     TransactionReads reads,
     TransactionVotes votes,
     TransactionWatch watch,
     CommitClock clock,
-    PlainSteps plain,
-    GroupCommit groups,
-    StripedKeyLocks turns,
-    WritePriority way,
-    IdempotencyStore book,
+    PlainSteps plainSteps,
+    GroupCommit groupCommit,
+    StripedKeyLocks keyLocks,
+    WritePriority priority,
+    IdempotencyStore idempotency,
     NodeDirectory directory,
     RegisterSettings settings) : ITransactions
 {
-    /// <summary>The reply after a timeout.</summary>
-    public static readonly TransactionAnswer Late = TransactionAnswer.Failed("the transaction timed out after repeated conflicts; nothing was done. Try again");
+    /// <summary>The reply if every attempt until the deadline lost a conflict.</summary>
+    public static readonly TransactionAnswer TimedOut =
+        TransactionAnswer.Failed("the transaction timed out after repeated conflicts; nothing was done. Try again");
 
     /// <summary>The reply if some registers' votes could not be determined.</summary>
     public static readonly TransactionAnswer Unknown = new(
         OutcomeKind.Unknown, false, [], "no majority of the replicas confirmed the outcome; it may have been done");
 
     /// <summary>Lets transactions that span several requests claim their registers.</summary>
-    public WritePriority Way => way;
+    public WritePriority Priority => priority;
 
     /// <summary>The reply if the registers could not be read. With an idempotency key, an earlier attempt may have committed.</summary>
-    public static TransactionAnswer NotRead(string? error, IdempotentTransaction? named) =>
-        TransactionAnswer.Failed(named is null ? $"{error}; nothing was done" : $"{error}");
+    public static TransactionAnswer ReadFailed(string? error, IdempotentTransaction? keyed) =>
+        TransactionAnswer.Failed(keyed is null ? $"{error}; nothing was done" : $"{error}");
 
     /// <inheritdoc/>
     public async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
@@ -45,125 +46,149 @@ internal sealed class TransactionClient(
         // Raise the isolation level if an earlier read must stay unchanged, because only an atomic commit can guarantee that.
         if (request is { Isolation: Isolation.None, Name: null } && request.Reads.Any(read => read.IsHeld))
             request = request with { Isolation = Isolation.ReadCommitted };
+
         var keys = TransactionKeys.Of(request);
-        if (request.Success.Concat(request.Failure).FirstOrDefault(step => step.Value.Length > RegisterState.MaxContentBytes) is { } large)
-        {
-            return TransactionAnswer.Failed(
-                $"the value for '{large.Key}' has {large.Value.Length} bytes, the limit is {RegisterState.MaxContentBytes}; nothing was done", TransactionRefusal.TooLarge);
-        }
+        if (RejectLargeValue(request) is { } rejection)
+            return rejection;
+        CheckClockBound(request);
 
-        if (request.Timestamp?.ClockBound is { } bound && (bound < TimeSpan.Zero || bound > CommitTimestamp.MostBound))
-            throw new FormatException($"the clock bound must be 0 to {CommitTimestamp.MostBound.TotalMilliseconds:0} ms; it is {bound.TotalMilliseconds:0.###} ms");
-        if (request.Isolation == Isolation.None || PlainSteps.IsOneChange(request) && !request.IsUnderWay)
-            return await plain.ExecuteAsync(request);
-        var named = request.Name is { } name ? new IdempotentTransaction(request, name) : null;
-        var answer = await CoordinateAsync(request, keys, named);
-        return named?.Conclude(answer) ?? answer;
-    }
+        // A plain write waits for claims, and a retry would then wait for its own.
+        var isPlainWrite = PlainSteps.IsSingleWrite(request) && !request.IsRetry;
+        if (request.Isolation == Isolation.None || isPlainWrite)
+            return await plainSteps.ExecuteAsync(request);
 
-    private async Task<TransactionAnswer> CoordinateAsync(TransactionRequest request, TransactionKeys keys, IdempotentTransaction? named)
-    {
-        if (directory.Nodes.FirstOrDefault(node => node.RegisterFormat < RegisterState.NewestFormat) is { } old)
-            return TransactionAnswer.Failed($"{old.Name} runs a version without transactions; upgrade it first. Nothing was done");
-        using var contender = new Contender(way, keys.All, settings.OperationTimeout);
-        if (keys.Changed.Count > 0 && !request.IsUnderWay)
-            await way.GiveAsync(keys.All);
-        if (groups.MayJoin(request, keys) && await groups.ExecuteAsync(new GroupMember(request, named), keys, contender) is { } together)
-            return together;
-
-        // Serialize local transactions on the same registers to reduce conflicts. A read-only transaction blocks no others, so it takes
-        // these locks only after a conflict.
-        using var turn = turns.Of((request.Isolation.ReadsOneMoment() ? keys.All : keys.Changed).Select(key => key.Text));
-        if (keys.Changed.Count > 0)
-            await turn.TakeAsync();
-        return await turn.RepeatAsync(contender, () => TryAsync(request, keys, named, turn, contender)) ?? Late;
+        var keyed = request.Name is { } name ? new IdempotentTransaction(request, name) : null;
+        var answer = await CoordinateAsync(request, keys, keyed);
+        return keyed?.Conclude(answer) ?? answer;
     }
 
     /// <inheritdoc/>
     public async Task<TransactionAnswer?> FindAsync(string name)
     {
         var key = TransactionResultStateMachine.KeyOf(name);
-        using var contender = new Contender(way, [key], settings.OperationTimeout);
-        var (read, _, error) = await reads.ReadAsync([key], contender);
-        if (read is null)
+        using var contender = new Contender(priority, [key], settings.OperationTimeout);
+        var (states, _, error) = await reads.ReadAsync([key], contender);
+        if (states is null)
             return Unknown with { Error = $"whether '{name}' was done is not known: {error}" };
-        return read[key.Text] is { Exists: true } standing
-            && TransactionAnswerEncoding.DecodeAnswer(TransactionResult.Decode(standing.Content).Answer) is { Outcome: OutcomeKind.Done } done
-            ? done
-            : null;
+
+        var record = states[key.Text];
+        if (!record.Exists)
+            return null;
+        var answer = TransactionAnswerEncoding.DecodeAnswer(TransactionResult.Decode(record.Content).Answer);
+        return answer.Outcome == OutcomeKind.Done ? answer : null;
     }
 
     /// <inheritdoc/>
-    public Task ChangedAsync(IReadOnlyCollection<TransactionRead> known, CancellationToken cancellation) => watch.ChangedAsync(known, cancellation);
+    public Task ChangedAsync(IReadOnlyCollection<TransactionRead> known, CancellationToken cancellation) =>
+        watch.ChangedAsync(known, cancellation);
 
-    /// <summary>Makes one attempt. Returns null, with no effect, after a conflict.</summary>
-    private async Task<TransactionAnswer?> TryAsync(
-        TransactionRequest request, TransactionKeys keys, IdempotentTransaction? named, KeyTurn turn, Contender contender)
+    private async Task<TransactionAnswer> CoordinateAsync(TransactionRequest request, TransactionKeys keys, IdempotentTransaction? keyed)
     {
-        var mayBePast = request.Isolation.MayReadThePast() && keys.Changed.Count == 0 && request.Reads.Count == 0;
-        if (mayBePast && reads.Past(keys.All) is { } past)
-            return TransactionPlan.Execute(request, new TransactionDraft(past));
-        var (read, isOfOneMoment, error) = await reads.ReadAsync(keys.All, contender, key => request.Isolation.SeesPlans() && !keys.Changed.Contains(key));
-        if (read is null)
-            return NotRead(error, named);
-        if (named?.Recall(read[named.Key]) is { } recalled)
-            return recalled;
-        if (named is not null && await book.RefusalAsync(named.Fingerprint) is { } refusal)
-            return TransactionAnswer.Failed(refusal);
-        if (keys.Expected.FirstOrDefault(one => VersionOf(read[TransactionPlan.Key(one.Key).Text]) != one.Version) is { } changed)
+        // An older node could not decode a register that has locks.
+        if (directory.Nodes.FirstOrDefault(node => node.RegisterFormat < RegisterState.NewestFormat) is { } old)
+            return TransactionAnswer.Failed($"{old.Name} runs a version without transactions; upgrade it first. Nothing was done");
+
+        // New writers wait for operations that keep losing conflicts, which would otherwise starve.
+        using var contender = new Contender(priority, keys.All, settings.OperationTimeout);
+        if (keys.MayWrite && !request.IsRetry)
+            await priority.GiveAsync(keys.All);
+
+        if (groupCommit.MayJoin(request, keys))
         {
-            reads.Forget(read.Keys);
-            return TransactionAnswer.Failed(
-                $"'{changed.Key}' has changed since it was read at version {changed.Version}; nothing was done. Read again", TransactionRefusal.Changed) with
-            {
-                ChangedKey = changed.Key,
-            };
+            var answer = await groupCommit.ExecuteAsync(new GroupMember(request, keyed), keys, contender);
+            if (answer is not null)
+                return answer;
         }
 
-        var draft = new TransactionDraft(read, request.Isolation);
-        foreach (var held in request.Reads.Where(one => one.IsHeld))
-            draft.Hold(TransactionPlan.Key(held.Key).Text);
+        // Serialize local transactions on the same registers to reduce conflicts. A read-only transaction blocks no others, so it takes
+        // these locks only after a conflict.
+        var conflicting = request.Isolation.ReadsOneMoment() ? keys.All : keys.Written;
+        using var localLocks = keyLocks.For(conflicting.Select(key => key.Text));
+        if (keys.MayWrite)
+            await localLocks.AcquireAsync();
+        return await localLocks.RetryAsync(contender, () => AttemptAsync(request, keys, keyed, localLocks, contender)) ?? TimedOut;
+    }
+
+    /// <summary>Reads, plans and commits once. Returns null, with no effect, after a conflict.</summary>
+    private async Task<TransactionAnswer?> AttemptAsync(
+        TransactionRequest request, TransactionKeys keys, IdempotentTransaction? keyed, LocalLocks localLocks, Contender contender)
+    {
+        var mayUseCache = request.Isolation.MayReadThePast() && !keys.MayWrite && request.Reads.Count == 0;
+        if (mayUseCache && reads.CachedSnapshot(keys.All) is { } cached)
+            return TransactionPlan.Execute(request, new TransactionDraft(cached));
+
+        var (states, isSnapshot, error) = await reads.ReadAsync(
+            keys.All, contender, seesUncommitted: key => request.Isolation.SeesPlans() && !keys.Written.Contains(key));
+        if (states is null)
+            return ReadFailed(error, keyed);
+
+        // Look for an earlier commit first. Its own writes would fail the checks below, and the retry would be told "nothing was done".
+        if (keyed?.FindEarlierAnswer(states[keyed.Key]) is { } earlier)
+            return earlier;
+        if (keyed is not null && await idempotency.RefusalAsync(keyed.Fingerprint) is { } refusal)
+            return TransactionAnswer.Failed(refusal);
+        if (RejectChangedRead(keys, states) is { } rejection)
+        {
+            reads.InvalidateSnapshots(states.Keys);
+            return rejection;
+        }
+
+        var draft = NewDraft(request, states);
         var answer = TransactionPlan.Execute(request, draft) with { Memo = request.Memo };
-        if (answer.Outcome == OutcomeKind.Done && request.Timestamp is { } timestamp && keys.Changed.Count > 0)
-            answer = answer with { Timestamp = await clock.StampAsync(timestamp) };
-        var period = named is null ? 0 : await book.PeriodAsync();
+        if (answer.Outcome == OutcomeKind.Done && request.Timestamp is { } timestamp && keys.MayWrite)
+            answer = answer with { Timestamp = await clock.TakeTimestampAsync(timestamp) };
+
+        var period = keyed is null ? 0 : await idempotency.PeriodAsync();
         if (period < 0)
             return TransactionAnswer.Failed("no majority of the replicas answers; nothing was done");
-        var record = named?.Record(answer, period);
-        if (answer.Outcome == OutcomeKind.Done && TooLarge(draft.Bytes, record?.Length ?? 0) is { } tooLarge)
-            answer = TransactionAnswer.Failed(tooLarge, TransactionRefusal.TooLarge);
+        var record = keyed?.EncodeRecord(answer, period);
+        if (answer.Outcome == OutcomeKind.Done && ExceededLimit(draft.Bytes, record?.Length ?? 0) is { } limit)
+            answer = TransactionAnswer.Failed(limit, TransactionRefusal.TooLarge);
+
         if (answer.Outcome != OutcomeKind.Done)
         {
             // Record the rejection too, or a retry could succeed after it. Requests with a memo are exempt, because their steps vary
             // between runs.
-            if (named is null || request.Memo is not null)
+            if (keyed is null || request.Memo is not null)
                 return answer;
-            (draft, record) = (new TransactionDraft(read, request.Isolation), named.Record(answer, period));
+            draft = new TransactionDraft(states, request.Isolation);
+            record = keyed.EncodeRecord(answer, period);
         }
 
-        if (named is not null)
-            draft.Write(named.Key, new PlannedWrite(Exists: true, record));
+        // The record commits with the writes, so a crash cannot leave one without the other.
+        if (keyed is not null)
+            draft.Write(keyed.Key, new PlannedWrite(Exists: true, record));
         var participants = draft.Writes.Count == 0 ? [] : draft.Participants;
 
         // The vote validates the reads of participating registers. The others need a second read.
-        if (request.Isolation.ReadsOneMoment() && !isOfOneMoment && !await reads.AreUnchangedAsync(read, participants.Select(one => one.Key).ToHashSet(StringComparer.Ordinal), contender))
-            return null;
+        if (request.Isolation.ReadsOneMoment() && !isSnapshot)
+        {
+            var voting = participants.Select(participant => participant.Key).ToHashSet(StringComparer.Ordinal);
+            if (!await reads.AreUnchangedAsync(states, except: voting, contender))
+                return null;
+        }
+
         if (participants.Count > 0)
-            return await CommitAsync(named, participants, draft, turn, answer);
-        if (mayBePast)
-            reads.Remember(keys.All, read);
+            return await CommitAsync(keyed, participants, draft, localLocks, answer);
+        if (mayUseCache)
+            reads.CacheSnapshot(keys.All, states);
         return answer;
     }
 
     private async Task<TransactionAnswer?> CommitAsync(
-        IdempotentTransaction? named, IReadOnlyList<Participant> participants, TransactionDraft draft, KeyTurn turn,
+        IdempotentTransaction? keyed,
+        IReadOnlyList<Participant> participants,
+        TransactionDraft draft,
+        LocalLocks localLocks,
         TransactionAnswer answer)
     {
-        var ended = await votes.CommitAsync(participants, draft.Writes, turn);
-        reads.Forget(draft.Writes.Keys);
-        if (ended == OutcomeKind.Done && named is not null)
-            book.Count(named.Fingerprint);
-        return ended switch
+        var outcome = await votes.CommitAsync(participants, draft.Writes, localLocks);
+        reads.InvalidateSnapshots(draft.Writes.Keys);
+        if (outcome == OutcomeKind.Done && keyed is not null)
+            idempotency.Count(keyed.Fingerprint);
+
+        // Only a certain failure is retried. After an unknown outcome, another attempt could apply the writes twice.
+        return outcome switch
         {
             OutcomeKind.Done => answer,
             OutcomeKind.Failed => null,
@@ -171,10 +196,52 @@ internal sealed class TransactionClient(
         };
     }
 
+    private static TransactionDraft NewDraft(TransactionRequest request, Dictionary<string, RegisterState> states)
+    {
+        var draft = new TransactionDraft(states, request.Isolation);
+        foreach (var held in request.Reads.Where(read => read.IsHeld))
+            draft.Hold(TransactionPlan.Key(held.Key).Text);
+        return draft;
+    }
+
+    private static TransactionAnswer? RejectLargeValue(TransactionRequest request)
+    {
+        var large = request.Success.Concat(request.Failure).FirstOrDefault(step => step.Value.Length > RegisterState.MaxContentBytes);
+        if (large is null)
+            return null;
+        return TransactionAnswer.Failed(
+            $"the value for '{large.Key}' has {large.Value.Length} bytes, the limit is {RegisterState.MaxContentBytes}; nothing was done",
+            TransactionRefusal.TooLarge);
+    }
+
+    private static void CheckClockBound(TransactionRequest request)
+    {
+        if (request.Timestamp?.ClockBound is not { } bound)
+            return;
+        if (bound < TimeSpan.Zero || bound > CommitTimestamp.MostBound)
+        {
+            var max = CommitTimestamp.MostBound.TotalMilliseconds;
+            throw new FormatException($"the clock bound must be 0 to {max:0} ms; it is {bound.TotalMilliseconds:0.###} ms");
+        }
+    }
+
+    private static TransactionAnswer? RejectChangedRead(TransactionKeys keys, Dictionary<string, RegisterState> states)
+    {
+        var changed = keys.Expected.FirstOrDefault(read => VersionOf(states[TransactionPlan.Key(read.Key).Text]) != read.Version);
+        if (changed is null)
+            return null;
+        var error = $"'{changed.Key}' has changed since it was read at version {changed.Version}; nothing was done. Read again";
+        return TransactionAnswer.Failed(error, TransactionRefusal.Changed) with { ChangedKey = changed.Key };
+    }
+
     private static long VersionOf(RegisterState state) => state.Exists ? state.Version : 0;
 
-    private static string? TooLarge(int written, int record) =>
-        record > RegisterState.MaxContentBytes ? $"the answer has {record} bytes, too many to store for a named transaction"
-        : written + record > TransactionPlan.MaxBytes ? $"it writes {written + record} bytes; the limit is {TransactionPlan.MaxBytes}"
-        : null;
+    private static string? ExceededLimit(int writtenBytes, int recordBytes)
+    {
+        if (recordBytes > RegisterState.MaxContentBytes)
+            return $"the answer has {recordBytes} bytes, too many to store for a named transaction";
+        if (writtenBytes + recordBytes > TransactionPlan.MaxBytes)
+            return $"it writes {writtenBytes + recordBytes} bytes; the limit is {TransactionPlan.MaxBytes}";
+        return null;
+    }
 }

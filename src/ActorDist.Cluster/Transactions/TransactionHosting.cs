@@ -13,7 +13,7 @@ public static class TransactionHosting
         services.AddSingleton<CommitMarkerCleanup>();
         services.AddSingleton<Settlements>();
         services.AddSingleton<TransactionLocks>();
-        services.AddSingleton<AbandonedLockHandler>(provider => provider.GetRequiredService<TransactionLocks>().EndAsync);
+        services.AddSingleton<AbandonedLockHandler>(provider => provider.GetRequiredService<TransactionLocks>().ResolveAsync);
         services.AddSingleton<IConsensus, LockAwareConsensus>();
         services.AddSingleton<TransactionReads>();
         services.AddSingleton<TransactionVotes>();

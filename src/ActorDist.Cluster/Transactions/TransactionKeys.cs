@@ -5,16 +5,20 @@ namespace ActorDist.Cluster.Transactions;
 
 /// <summary>The registers that a transaction accesses.</summary>
 /// <param name="All">All registers that it reads.</param>
-/// <param name="Changed">Those that either branch may write, including the idempotency record.</param>
+/// <param name="Written">Those that either branch may write, including the idempotency record.</param>
 /// <param name="Expected">The client's earlier reads that must still be current.</param>
 internal sealed record TransactionKeys(
-    IReadOnlyCollection<RegisterKey> All, IReadOnlySet<RegisterKey> Changed, IReadOnlyList<TransactionRead> Expected)
+    IReadOnlyCollection<RegisterKey> All, IReadOnlySet<RegisterKey> Written, IReadOnlyList<TransactionRead> Expected)
 {
+    public bool MayWrite => Written.Count > 0;
+
     /// <summary>Collects a request's registers.</summary>
     /// <exception cref="FormatException">A name is invalid, or there are too many registers.</exception>
     public static TransactionKeys Of(TransactionRequest request)
     {
-        var (all, changed) = (new SortedSet<RegisterKey>(), new HashSet<RegisterKey>());
+        // The keys are sorted, so that competing transactions try the same register first.
+        var all = new SortedSet<RegisterKey>();
+        var written = new HashSet<RegisterKey>();
         foreach (var condition in request.Compare)
             all.Add(TransactionPlan.Key(condition.Key));
         foreach (var step in request.Failure.Count == 0 ? request.Success : request.Success.Concat(request.Failure))
@@ -22,7 +26,7 @@ internal sealed record TransactionKeys(
             var key = TransactionPlan.Key(step.Key);
             all.Add(key);
             if (step.Kind != TransactionOperationKind.Get)
-                changed.Add(key);
+                written.Add(key);
         }
 
         var expected = request.Reads.Count == 0 ? [] : ExpectedOf(request);
@@ -35,23 +39,31 @@ internal sealed record TransactionKeys(
             if (name.Length == 0)
                 throw new FormatException("the name of a transaction must not be empty; omit it instead");
             all.Add(TransactionResultStateMachine.KeyOf(name));
-            changed.Add(TransactionResultStateMachine.KeyOf(name));
+            written.Add(TransactionResultStateMachine.KeyOf(name));
         }
 
-        return all.Count <= TransactionRequest.MaxRegisters
-            ? new TransactionKeys(all.ToArray(), changed, expected)
-            : throw new FormatException($"a transaction has 1 to {TransactionRequest.MaxRegisters} registers, counting its name as one; this one has {all.Count}");
+        if (all.Count > TransactionRequest.MaxRegisters)
+        {
+            throw new FormatException(
+                $"a transaction has 1 to {TransactionRequest.MaxRegisters} registers, counting its name as one; this one has {all.Count}");
+        }
+
+        return new TransactionKeys(all.ToArray(), written, expected);
     }
 
     private static TransactionRead[] ExpectedOf(TransactionRequest request)
     {
-        var named = request.Compare.Select(condition => condition.Key)
-            .Concat(request.Success.Concat(request.Failure).Select(step => step.Key)).ToHashSet(StringComparer.Ordinal);
+        if (!request.Isolation.ReadsOneMoment())
+            return [.. request.Reads.Where(read => read.IsHeld)];
+
+        var accessed = request.Compare.Select(condition => condition.Key)
+            .Concat(request.Success.Concat(request.Failure).Select(step => step.Key))
+            .ToHashSet(StringComparer.Ordinal);
 
         // Under snapshot isolation, accessing a new register requires all earlier reads to be current. If the request uses only registers
         // that it has read, the remaining ones may have changed.
-        return !request.Isolation.ReadsOneMoment() ? [.. request.Reads.Where(read => read.IsHeld)]
-            : request.Isolation == Isolation.Snapshot && !named.IsSubsetOf(request.Reads.Select(read => read.Key)) ? [.. request.Reads]
-            : [.. request.Reads.Where(read => read.IsHeld || named.Contains(read.Key) || request.Isolation.Holds(read.Key))];
+        if (request.Isolation == Isolation.Snapshot && !accessed.IsSubsetOf(request.Reads.Select(read => read.Key)))
+            return [.. request.Reads];
+        return [.. request.Reads.Where(read => read.IsHeld || accessed.Contains(read.Key) || request.Isolation.Holds(read.Key))];
     }
 }

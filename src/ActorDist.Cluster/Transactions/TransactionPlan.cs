@@ -32,27 +32,30 @@ internal static class TransactionPlan
             succeeded = holds;
         }
 
-        var (responses, told) = (new List<TransactionResponse>(), 0);
+        var responses = new List<TransactionResponse>();
+        var returnedBytes = 0;
         foreach (var operation in succeeded ? request.Success : request.Failure)
         {
             var key = Key(operation.Key).Text;
-            if (Refusal(operation, draft.Apply(key, Command(operation)).Status) is { } refusal)
+            var reply = draft.Apply(key, Command(operation));
+            if (Refusal(operation, reply.Status) is { } refusal)
                 return refusal;
+
             var after = draft[key];
-            responses.Add(new TransactionResponse(operation.Key, after.Exists, IsTold(operation) && after.Exists ? after.Content : default));
-            if ((told += responses[^1].Value.Length) > MaxAnswerBytes)
+            var value = ReturnsValue(operation) && after.Exists ? after.Content : default;
+            responses.Add(new TransactionResponse(operation.Key, after.Exists, value));
+            returnedBytes += value.Length;
+            if (returnedBytes > MaxAnswerBytes)
                 return TransactionAnswer.Failed($"{AnswerTooLarge}; nothing was done", TransactionRefusal.TooLarge);
         }
 
-        return new TransactionAnswer(
-            OutcomeKind.Done, succeeded, [.. responses.Select(response => response with { Version = draft.VersionAfter(Key(response.Key).Text) })]);
+        // The versions are known only now, because a later step may write or delete the same register.
+        var withVersions = responses.Select(response => response with { Version = draft.VersionAfter(Key(response.Key).Text) });
+        return new TransactionAnswer(OutcomeKind.Done, succeeded, [.. withVersions]);
     }
 
     /// <summary>The register of a name.</summary>
     public static RegisterKey Key(string name) => new(RegisterStateMachine.KindName, name);
-
-    /// <summary>Whether a step's answer has the value.</summary>
-    public static bool IsTold(TransactionOperation operation) => operation.Kind is not (TransactionOperationKind.Put or TransactionOperationKind.Delete);
 
     /// <summary>Returns the failure for a rejected step, or null if the step succeeded.</summary>
     public static TransactionAnswer? Refusal(TransactionOperation operation, RegisterStatus status) => status switch
@@ -62,7 +65,8 @@ internal static class TransactionPlan
         RegisterStatus.Overflow => TransactionAnswer.Failed(
             $"register '{operation.Key}' would leave the range of 64-bit integers; nothing was done", TransactionRefusal.Step),
         RegisterStatus.TooLarge => TransactionAnswer.Failed(
-            $"register '{operation.Key}' would have more than {RegisterState.MaxContentBytes} bytes; nothing was done", TransactionRefusal.TooLarge),
+            $"register '{operation.Key}' would have more than {RegisterState.MaxContentBytes} bytes; nothing was done",
+            TransactionRefusal.TooLarge),
         _ => null,
     };
 
@@ -75,4 +79,7 @@ internal static class TransactionPlan
         TransactionOperationKind.Append => RegisterCommand.Append(operation.Value.Span),
         _ => RegisterCommand.Delete(),
     };
+
+    private static bool ReturnsValue(TransactionOperation operation) =>
+        operation.Kind is not (TransactionOperationKind.Put or TransactionOperationKind.Delete);
 }

@@ -34,7 +34,7 @@ public sealed record TransactionRequest(
     public IReadOnlyList<TransactionRead> Reads { get; init; } = [];
 
     /// <summary>Whether this is a retry after a conflict. It does not wait for claims, because one of them may be its own.</summary>
-    internal bool IsUnderWay { get; init; }
+    internal bool IsRetry { get; init; }
 }
 
 /// <summary>Requests an externally consistent timestamp: a transaction that starts after another's reply gets a later one.</summary>

@@ -35,11 +35,14 @@ public static class TransactionText
     private static List<T> Parse<T>(string text, Func<TransactionScanner, T?> parse, string expected)
         where T : class
     {
-        var (scanner, items) = (new TransactionScanner(text), new List<T>());
+        var scanner = new TransactionScanner(text);
+        var items = new List<T>();
         while (scanner.NextItem())
         {
             var start = scanner.Position;
-            items.Add(parse(scanner) is { } item && scanner.IsAtEndOfItem ? item : throw scanner.Invalid(start, expected));
+            if (parse(scanner) is not { } item || !scanner.IsAtEndOfItem)
+                throw scanner.Invalid(start, expected);
+            items.Add(item);
         }
 
         return items;

@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Transactions;
 /// <summary>Waits for a change in a transaction's read set.</summary>
 internal sealed class TransactionWatch(IRegisterWatch watch)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan PollTimeout = TimeSpan.FromSeconds(30);
     private static readonly byte[] Get = RegisterCommand.Get();
 
     /// <summary>Waits until one of the registers differs from the version that was read.</summary>
@@ -30,13 +30,15 @@ internal sealed class TransactionWatch(IRegisterWatch watch)
     /// </summary>
     private async Task ChangedAsync(TransactionRead read, CancellationToken cancellation)
     {
-        for (var known = read.Version == 0 ? -1 : read.Version; ;)
+        var known = read.Version == 0 ? -1 : read.Version;
+        while (true)
         {
-            if (await watch.NextAsync(TransactionPlan.Key(read.Key), known, Get, Patience, cancellation) is not { } now)
+            if (await watch.NextAsync(TransactionPlan.Key(read.Key), known, Get, PollTimeout, cancellation) is not { } current)
                 continue;
-            if ((now.Exists ? now.Version : 0) != read.Version)
+            var visibleVersion = current.Exists ? current.Version : 0;
+            if (visibleVersion != read.Version)
                 return;
-            known = now.Version;
+            known = current.Version;
         }
     }
 }

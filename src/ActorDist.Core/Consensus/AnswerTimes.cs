@@ -16,10 +16,15 @@ public sealed class AnswerTimes(long least, long most)
     public void Answered(ReplicaId replica, long after)
     {
         ref var time = ref CollectionsMarshal.GetValueRefOrAddDefault(_times, replica, out var isKnown);
+        if (!isKnown)
+        {
+            time = (Smoothed: after, Deviation: after / 2.0);
+            return;
+        }
+
         var error = after - time.Smoothed;
-        time = isKnown
-            ? (time.Smoothed + (error / 8), time.Deviation + ((Math.Abs(error) - time.Deviation) / 4))
-            : (after, after / 2.0);
+        time.Smoothed += error / 8;
+        time.Deviation += (Math.Abs(error) - time.Deviation) / 4;
     }
 
     /// <summary>The timeout for a replica, in milliseconds.</summary>

@@ -22,13 +22,13 @@ internal sealed class Outgoing(ReplicaOptions options, IAcceptorStore store)
     public void SaveMeta(ReplicaMeta meta) => _metaCommit = store.SaveMeta(meta);
 
     /// <summary>Sends without waiting for the disk.</summary>
-    public void Send(ReplicaId to, Message message, bool mayWait = false) => Send(Enclose(to, message) with { MayWait = mayWait });
+    public void Send(ReplicaId to, Message message, bool mayWait = false) => Send(EnvelopeFor(to, message) with { MayWait = mayWait });
 
     /// <summary>Replies to another replica once the reply's commit and the metadata are durable.</summary>
     public void Reply(ReplicaId to, in AcceptorReply reply)
     {
         var after = Math.Max(reply.After, _metaCommit);
-        var envelope = Enclose(to, reply.Message);
+        var envelope = EnvelopeFor(to, reply.Message);
         if (after <= store.DurableCommit)
             Send(envelope);
         else
@@ -48,7 +48,7 @@ internal sealed class Outgoing(ReplicaOptions options, IAcceptorStore store)
     }
 
     /// <summary>Releases the output that was waiting for this commit.</summary>
-    public void Release(long commit) => _held.Release(commit, Leave);
+    public void Release(long commit) => _held.Release(commit, Emit);
 
     /// <summary>Drops held messages, which a replica that is added again may still have from its earlier membership.</summary>
     public void ForgetHeldMessages() => _held.Forget(held => held.Completion.Request is null);
@@ -56,10 +56,10 @@ internal sealed class Outgoing(ReplicaOptions options, IAcceptorStore store)
     /// <summary>The next message to this replica itself.</summary>
     public bool TryTakeOwn(out Envelope envelope) => _toSelf.TryDequeue(out envelope);
 
-    private Envelope Enclose(ReplicaId to, Message message) =>
+    private Envelope EnvelopeFor(ReplicaId to, Message message) =>
         new(options.Self, to, options.Cluster, store.Meta.Configuration.Epoch, message);
 
-    private void Leave(Held held)
+    private void Emit(Held held)
     {
         if (held.Completion.Request is null)
             Send(held.Envelope);

@@ -72,7 +72,7 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// </summary>
     public long? RepairAfter { get; init; }
 
-    /// <summary>Milliseconds between two comparisons with the other replicas, which find and repair missed writes. Null turns that off.</summary>
+    /// <summary>Milliseconds between comparisons with the other replicas, which repair missed writes. Null disables them.</summary>
     public long? CompareEvery { get; init; }
 
     /// <summary>The number of hashes in such a comparison. It must be the same on all replicas.</summary>

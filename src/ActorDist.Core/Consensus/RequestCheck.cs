@@ -37,6 +37,10 @@ internal static class RequestCheck
             return null;
         if (request.Purpose == RequestPurpose.StaleRead)
             return "a stale read cannot change a register";
-        return command.Id == OpId.None ? "a command that may change a register needs an operation ID" : null;
+
+        // Without an ID, a second proposer could not tell that the command has been applied already.
+        if (command.Id == OpId.None)
+            return "a command that may change a register needs an operation ID";
+        return null;
     }
 }

@@ -1,13 +1,13 @@
 namespace ActorDist.Core.StateMachines;
 
 /// <summary>
-/// Numbers the operations of one session and knows which of them are over, so that registers may forget those
+/// Numbers the operations of one session, and tracks which have finished, so that registers may drop their records
 /// (Lee et al., "Implementing Linearizability at Large Scale and Low Latency", SOSP 2015: completion records and their acknowledgement).
 /// </summary>
 /// <param name="session">Unique for each start of each node.</param>
 public sealed class OperationIds(ulong session)
 {
-    private readonly HashSet<ulong> _doneAhead = [];
+    private readonly HashSet<ulong> _completedOutOfOrder = [];
     private ulong _last;
 
     /// <summary>All of the session's operations with a lower number have finished and will not be resubmitted.</summary>
@@ -21,8 +21,8 @@ public sealed class OperationIds(ulong session)
     {
         if (id.Session != session || id.Sequence < Settled)
             return;
-        _doneAhead.Add(id.Sequence);
-        while (_doneAhead.Remove(Settled))
+        _completedOutOfOrder.Add(id.Sequence);
+        while (_completedOutOfOrder.Remove(Settled))
             Settled++;
     }
 }

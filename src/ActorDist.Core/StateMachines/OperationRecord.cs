@@ -11,7 +11,7 @@ public readonly record struct OperationRecord(OpId Id, ulong Settled, long Versi
     /// Whether the operation has an idempotency key. The register keeps it until its idempotency record is written
     /// (<see cref="StateEvaluation.Release"/>). Older states store 0 instead of its fingerprint.
     /// </summary>
-    public bool IsKeyed => Settled == 0 && !IsReleaseMark || KeyedRequest.Is(Settled);
+    public bool IsKeyed => (Settled == 0 && !IsReleaseMark) || KeyedRequest.Is(Settled);
 
     /// <summary>Whether this is the pseudo-record that stores the register's release count.</summary>
     internal bool IsReleaseMark => Id.Session == 0;

@@ -34,9 +34,11 @@ public sealed class RegisterState
 
     /// <summary>The newest format that this version reads.</summary>
     public const int NewestFormat = FormatWithLocks;
+
     private ReadOnlyMemory<byte> _encoded;
 
-    internal RegisterState(long version, long forgotten, bool exists, ReadOnlyMemory<byte> content, OperationRecord[] operations, RegisterLocks? locks = null)
+    internal RegisterState(
+        long version, long forgotten, bool exists, ReadOnlyMemory<byte> content, OperationRecord[] operations, RegisterLocks? locks = null)
     {
         Locks = locks;
         Version = version;
@@ -109,8 +111,8 @@ public sealed class RegisterState
         {
             var id = new OpId(reader.Fixed64("session"), reader.Unsigned("sequence"));
             var settled = reader.Unsigned("settled");
-            var at = reader.NonNegative("operation version");
-            operations[i] = new OperationRecord(id, settled, at, encoded[reader.Bytes("reply", MaxReplyBytes)]);
+            var operationVersion = reader.NonNegative("operation version");
+            operations[i] = new OperationRecord(id, settled, operationVersion, encoded[reader.Bytes("reply", MaxReplyBytes)]);
         }
 
         var locks = format == FormatWithLocks ? LockEncoding.ReadLocks(ref reader, encoded) : null;
@@ -148,7 +150,9 @@ public sealed class RegisterState
         var version = reader.NonNegative("version");
         var forgotten = reader.NonNegative("forgotten") - 1;
         var exists = reader.Byte("exists");
-        return exists <= 1 ? (format, version, forgotten, exists == 1) : throw new FormatException($"exists: {exists}");
+        if (exists > 1)
+            throw new FormatException($"exists: {exists}");
+        return (format, version, forgotten, exists == 1);
     }
 
     internal static long ReleasesOf(ReadOnlySpan<OperationRecord> operations)

@@ -5,7 +5,7 @@ namespace ActorDist.Core.StateMachines;
 
 /// <summary>
 /// Applies a batch of commands to one register's state: each sees the result of the one before. Keeps the version, the remembered
-/// operations and the tombstone, which are the same for all kinds. Nothing outside is touched until <see cref="Result"/> is chosen.
+/// operations and the tombstone, which are the same for all kinds. It has no effect until <see cref="Result"/> is chosen.
 /// </summary>
 public sealed class StateEvaluation
 {
@@ -45,33 +45,41 @@ public sealed class StateEvaluation
     /// <inheritdoc cref="Consensus.ReplicaOptions.RememberedOperations"/>
     internal int RememberedOperations { get; init; } = RegisterState.MaxOperations;
 
+    private ReadOnlySpan<OperationRecord> Records => _operations is null ? _base.Operations.Span : CollectionsMarshal.AsSpan(_operations);
+
     /// <summary>The state after all commands so far.</summary>
     public RegisterState Result()
     {
         Invariant.Check(_version >= _base.Version, "a register's version, the source of fencing tokens, never falls");
-        return Changed ? new RegisterState(_version, _forgotten, _exists, _content, Remembered.ToArray(), _locks) : _base;
+        return Changed ? new RegisterState(_version, _forgotten, _exists, _content, Records.ToArray(), _locks) : _base;
     }
 
     /// <summary>Applies one command.</summary>
-    /// <param name="command">A command that the kind found well-formed.</param>
-    /// <param name="since">Version current before the operation was first presented, if known.</param>
+    /// <param name="command">A command that its state machine has validated.</param>
+    /// <param name="since">A version from before the operation was first submitted, if known.</param>
     public Evaluated Apply(Command command, long? since) => ApplyFrom(command, since, command.MinVersion);
 
     /// <summary>Applies one command whose <see cref="Command.MinVersion"/> the proposer may have raised.</summary>
     internal Evaluated ApplyFrom(Command command, long? since, long? minVersion)
     {
         if (TransactionStep.Is(command.Body.Span))
-            return Step(TransactionStep.Decode(command.Body), isFirst: since is null && !command.IsRetry);
+            return ApplyTransactionStep(TransactionStep.Decode(command.Body), isFirst: since is null && !command.IsRetry);
+
+        // Check for a duplicate first. An operation that has been applied must get its reply even if the register is locked now.
         var hasId = command.Id != OpId.None;
-        if (hasId && Recall(command, since, minVersion) is { } known)
-            return known;
+        if (hasId && CheckForDuplicate(command, since, minVersion) is { } duplicate)
+            return duplicate;
+
+        // A write would invalidate the vote of a transaction that may already be committed.
         if (_locks is { IsLocked: true } && !_machine.IsRead(command.Body.Span))
             return new Evaluated(Evaluation.Locked, _version, new Vote(VoteKind.Busy, _locks.Writer ?? _locks.Readers[0]).Encode());
+
         var transition = _machine.Apply(new Snapshot(_version, _exists, _content), command.Body);
         if (transition.Kind == TransitionKind.Unchanged)
         {
+            // Record the rejection, or another copy could succeed after the client has seen this one fail.
             if (hasId && command.IsRetry)
-                Remember(command, transition.Reply);
+                Record(command, transition.Reply);
             return new Evaluated(Evaluation.Unchanged, _version, transition.Reply);
         }
 
@@ -82,7 +90,7 @@ public sealed class StateEvaluation
         _version++;
         _exists = transition.Kind == TransitionKind.Changed;
         _content = transition.Content;
-        Remember(command, transition.Reply);
+        Record(command, transition.Reply);
         return new Evaluated(Evaluation.Applied, _version, transition.Reply) { Sequels = transition.Sequels };
     }
 
@@ -93,16 +101,19 @@ public sealed class StateEvaluation
     /// <param name="operations">The operations to drop. Unknown IDs are ignored.</param>
     public void Release(IReadOnlyList<OpId> operations)
     {
-        var before = Remembered;
+        var before = Records;
         var releases = RegisterState.ReleasesOf(before);
         List<OperationRecord> kept = [];
         foreach (ref readonly var operation in before)
         {
-            if (!operation.IsReleaseMark && !(operation.IsKeyed && operations.Contains(operation.Id)))
+            var isReleased = operation.IsKeyed && operations.Contains(operation.Id);
+            if (!isReleased && !operation.IsReleaseMark)
                 kept.Add(operation);
         }
 
-        if (kept.Count + (releases == 0 ? 0 : 1) == before.Length)
+        var releaseMarks = releases == 0 ? 0 : 1;
+        var isAnyReleased = kept.Count + releaseMarks != before.Length;
+        if (!isAnyReleased)
             return;
         kept.Add(OperationRecord.ReleaseMark(releases + 1, _version));
         _operations = kept;
@@ -116,107 +127,155 @@ public sealed class StateEvaluation
     {
         ArgumentNullException.ThrowIfNull(backup);
         // An unused register has the garbage collection floor as its version, so test its records instead.
-        var knowsBetter = isOfThisCluster ? backup.Version <= _version : _exists || Remembered.Length > 0;
-        if (knowsBetter || _locks is { IsLocked: true })
+        var isOwnStateNewer = isOfThisCluster ? backup.Version <= _version : _exists || Records.Length > 0;
+        if (isOwnStateNewer || _locks is { IsLocked: true })
             return;
         _version = Math.Max(backup.Version, _version + 1);
-        (_forgotten, _exists, _content, _locks) = (Math.Max(backup.Forgotten, _forgotten), backup.Exists, backup.Content, null);
+        _forgotten = Math.Max(backup.Forgotten, _forgotten);
+        _exists = backup.Exists;
+        _content = backup.Content;
+        _locks = null;
         _operations = [.. backup.Operations.Span];
     }
 
-    /// <summary>Replaces the content if the register is unlocked and at the expected version. It keeps its own idempotency records.</summary>
-    internal void Replace(RegisterState with, long expectedVersion, long minVersion)
+    /// <summary>Replaces the content if the register is unlocked and at the expected version. Its operation records stay.</summary>
+    internal void Replace(RegisterState replacement, long expectedVersion, long minVersion)
     {
         if (_version != expectedVersion || _locks is { IsLocked: true })
             return;
 
         // A value of 0 or more makes keyed operations look for an idempotency record, which the backup may have restored.
         _forgotten = Math.Max(_forgotten, 0);
-        (_version, _exists, _content) = (Math.Max(minVersion, _version + 1), with.Exists, with.Content);
+        _version = Math.Max(minVersion, _version + 1);
+        _exists = replacement.Exists;
+        _content = replacement.Content;
     }
 
     /// <summary>Applies a transaction step, such as a vote, commit or abort.</summary>
     /// <param name="step">The step.</param>
     /// <param name="isFirst">Whether this is its first submission, so that no earlier vote can have been forgotten.</param>
-    private Evaluated Step(TransactionStep step, bool isFirst)
+    private Evaluated ApplyTransactionStep(TransactionStep step, bool isFirst)
     {
-        var (locks, id) = (_locks ?? RegisterLocks.None, step.Lock.Transaction);
-        var hasVotedFor = locks.Find(id) is not null || locks.Open.Any(open => open.Transaction == id);
-        foreach (ref readonly var operation in Remembered)
-            hasVotedFor |= operation.Id == id;
+        var locks = _locks ?? RegisterLocks.None;
+        var transaction = step.Lock.Transaction;
         var forgotten = isFirst && step.Kind == StepKind.Lock ? 0 : _forgotten;
-        var voted = Voting.Apply(new Voter(_version, forgotten, _exists, locks, hasVotedFor), step);
-        if (!ReferenceEquals(voted.Locks, locks))
-            _locks = voted.Locks;
-        if (voted.Write is { } write)
-            (_exists, _content) = (write.Exists, write.Content);
-        _version += voted.Versions;
-        if (voted.IsCommitted)
-            Remember(new Command(id, default) { Settled = 1 }, default);
-        var kind = ReferenceEquals(voted.Locks, locks) && voted.Versions == 0 ? Evaluation.Unchanged : Evaluation.Applied;
-        return new Evaluated(kind, _version, voted.Vote.Encode());
+        var result = Voting.Apply(new Voter(_version, forgotten, _exists, locks, HasVotedFor(transaction, locks)), step);
+
+        var haveLocksChanged = !ReferenceEquals(result.Locks, locks);
+        if (haveLocksChanged)
+            _locks = result.Locks;
+        if (result.Write is { } write)
+        {
+            _exists = write.Exists;
+            _content = write.Content;
+        }
+
+        _version += result.AddedVersions;
+
+        // The commit marker is removed soon. A slow coordinator that asks afterwards must still not be told that the transaction failed.
+        if (result.IsCommitted)
+            Record(new Command(transaction, default) { Settled = 1 }, default);
+
+        var hasChanged = haveLocksChanged || result.AddedVersions != 0;
+        return new Evaluated(hasChanged ? Evaluation.Applied : Evaluation.Unchanged, _version, result.Vote.Encode());
     }
 
-    private ReadOnlySpan<OperationRecord> Remembered => _operations is null ? _base.Operations.Span : CollectionsMarshal.AsSpan(_operations);
-
-    private Evaluated? Recall(Command command, long? since, long? minVersion)
+    private bool HasVotedFor(OpId transaction, RegisterLocks locks)
     {
-        var settled = false;
-        foreach (ref readonly var operation in Remembered)
+        if (locks.Find(transaction) is not null || locks.Open.Any(open => open.Transaction == transaction))
+            return true;
+        foreach (ref readonly var operation in Records)
+        {
+            if (operation.Id == transaction)
+                return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>Returns the result of a command that must not run, because it has run or may have run before. Otherwise null.</summary>
+    private Evaluated? CheckForDuplicate(Command command, long? since, long? minVersion)
+    {
+        var isSettled = false;
+        foreach (ref readonly var operation in Records)
         {
             if (operation.Id.Session != command.Id.Session)
                 continue;
             if (operation.Id.Sequence == command.Id.Sequence)
             {
-                return KeyedRequest.IsSame(operation.Settled, command.Settled)
-                    ? new Evaluated(Evaluation.Duplicate, operation.Version, operation.Reply)
-                    : new Evaluated(Evaluation.NameReused, _version, default);
+                if (!KeyedRequest.IsSame(operation.Settled, command.Settled))
+                    return NotApplied(Evaluation.NameReused);
+                return new Evaluated(Evaluation.Duplicate, operation.Version, operation.Reply);
             }
 
-            settled |= !operation.IsKeyed && command.Id.Sequence < operation.Settled;
+            isSettled |= !operation.IsKeyed && command.Id.Sequence < operation.Settled;
         }
 
-        if (settled)
-            return new Evaluated(Evaluation.Settled, _version, default);
-        var isUnsafe = minVersion is { } min ? !KnowsAllCopiesFrom(min) : !command.IsKeyed && MayBeForgotten(command, since);
-        if (command.IsKeyed)
-            return isUnsafe || MayHaveReceipt(command) ? new Evaluated(Evaluation.LookAgain, _version, default) : FullOfKeyed();
-        return isUnsafe ? new Evaluated(Evaluation.Forgotten, _version, default) : null;
+        // The sender has finished this operation, so its record may have been dropped. This is a late copy.
+        if (isSettled)
+            return NotApplied(Evaluation.Settled);
+
+        // A missing record proves nothing if it may have been evicted, or moved to an idempotency record.
+        if (!command.IsKeyed)
+        {
+            var mayBeEvicted = minVersion is null ? MayBeEvicted(command, since) : !HasAllRecordsFrom(minVersion.Value);
+            return mayBeEvicted ? NotApplied(Evaluation.Forgotten) : null;
+        }
+
+        var lacksRecords = minVersion is not null && !HasAllRecordsFrom(minVersion.Value);
+        if (lacksRecords || MayHaveIdempotencyRecord(command))
+            return NotApplied(Evaluation.LookAgain);
+
+        // Evicting a keyed operation before its idempotency record is written would let a retry run again.
+        return IsFullOfKeyed() ? NotApplied(Evaluation.NoRoom) : null;
     }
+
+    private Evaluated NotApplied(Evaluation reason) => new(reason, _version, default);
 
     /// <summary>
     /// Whether duplicates can be detected from this version on. If the register is still at that version, no copy has changed it, and an
     /// earlier rejection would simply repeat.
     /// </summary>
-    private bool KnowsAllCopiesFrom(long minVersion) =>
-        _version == minVersion || _version > minVersion && Math.Min(_forgotten, InheritedVersion) < minVersion;
-
-    /// <summary>
-    /// Whether the caller must look for an idempotency record. None can exist if the register has never released or forgotten an operation
-    /// and was never collected.
-    /// </summary>
-    private bool MayHaveReceipt(Command command)
+    private bool HasAllRecordsFrom(long minVersion)
     {
-        var releases = RegisterState.ReleasesOf(Remembered);
-        return command.Releases is { } seen ? seen != releases : releases > 0 || _forgotten >= 0;
+        if (_version == minVersion)
+            return true;
+        var evictedThrough = Math.Min(_forgotten, InheritedVersion);
+        return _version > minVersion && evictedThrough < minVersion;
     }
 
-    private Evaluated? FullOfKeyed()
+    /// <summary>Whether the caller must look for an idempotency record.</summary>
+    private bool MayHaveIdempotencyRecord(Command command)
+    {
+        // The caller has found none, but a release since its lookup may have written one.
+        var releases = RegisterState.ReleasesOf(Records);
+        if (command.Releases is { } releasesAtLookup)
+            return releasesAtLookup != releases;
+
+        // None can exist if the register has never released or evicted an operation, and was never collected.
+        return releases > 0 || _forgotten >= 0;
+    }
+
+    private bool IsFullOfKeyed()
     {
         var keyed = 0;
-        foreach (ref readonly var operation in Remembered)
-            keyed += operation.IsKeyed ? 1 : 0;
-        return keyed < RegisterState.MaxKeyedOperations ? null : new Evaluated(Evaluation.NoRoom, _version, default);
+        foreach (ref readonly var operation in Records)
+        {
+            if (operation.IsKeyed)
+                keyed++;
+        }
+
+        return keyed >= RegisterState.MaxKeyedOperations;
     }
 
     /// <summary>
     /// Whether an earlier copy's record may have been evicted. A change is recorded above the starting version, but a retry's rejection is
     /// recorded at that version. For a retry without a version, any eviction counts.
     /// </summary>
-    private bool MayBeForgotten(Command command, long? since) =>
+    private bool MayBeEvicted(Command command, long? since) =>
         command.IsRetry ? _forgotten >= (since ?? 0) : _forgotten > since;
 
-    private void Remember(Command command, ReadOnlyMemory<byte> reply)
+    private void Record(Command command, ReadOnlyMemory<byte> reply)
     {
         if (reply.Length > RegisterState.MaxReplyBytes)
             throw new InvalidOperationException($"kind '{_machine.Kind}' made a reply of {reply.Length} bytes to remember");
@@ -226,24 +285,37 @@ public sealed class StateEvaluation
             _operations.AddRange(_base.Operations.Span);
         }
 
-        for (var i = _operations.Count - 1; i >= 0; i--)
-        {
-            if (!command.IsKeyed && _operations[i].Id.Session == command.Id.Session && _operations[i].Id.Sequence < command.Settled)
-                _operations.RemoveAt(i);
-        }
-
+        if (!command.IsKeyed)
+            DropSettled(_operations, command);
         _operations.Add(new OperationRecord(command.Id, command.Settled, _version, reply));
-        if (_operations.Count <= RegisterState.MaxOperations
-            && (_operations.Count <= RememberedOperations || _operations.Count(CanBeForgotten) <= RememberedOperations))
-        {
-            return;
-        }
-
-        var oldest = Math.Max(_operations.FindIndex(CanBeForgotten), 0);
-        _forgotten = Math.Max(_forgotten, _operations[oldest].Version);
-        BranchProbe.Reached(RareBranch.RegisterForgotOperation);
-        _operations.RemoveAt(oldest);
-
-        static bool CanBeForgotten(OperationRecord operation) => !operation.IsKeyed && !operation.IsReleaseMark;
+        if (IsOverLimit(_operations))
+            EvictOldest(_operations);
     }
+
+    /// <summary>Drops the records of the operations that the command's sender has finished. Its own record rejects late copies.</summary>
+    private static void DropSettled(List<OperationRecord> records, Command command)
+    {
+        for (var i = records.Count - 1; i >= 0; i--)
+        {
+            if (records[i].Id.Session == command.Id.Session && records[i].Id.Sequence < command.Settled)
+                records.RemoveAt(i);
+        }
+    }
+
+    private bool IsOverLimit(List<OperationRecord> records)
+    {
+        if (records.Count > RegisterState.MaxOperations)
+            return true;
+        return records.Count > RememberedOperations && records.Count(CanBeEvicted) > RememberedOperations;
+    }
+
+    private void EvictOldest(List<OperationRecord> records)
+    {
+        var oldest = Math.Max(records.FindIndex(CanBeEvicted), 0);
+        _forgotten = Math.Max(_forgotten, records[oldest].Version);
+        BranchProbe.Reached(RareBranch.RegisterForgotOperation);
+        records.RemoveAt(oldest);
+    }
+
+    private static bool CanBeEvicted(OperationRecord operation) => !operation.IsKeyed && !operation.IsReleaseMark;
 }

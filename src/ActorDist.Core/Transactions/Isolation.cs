@@ -29,7 +29,7 @@ public enum Isolation
     None,
 }
 
-/// <summary>The levels' names, and what each does.</summary>
+/// <summary>The names and properties of the isolation levels.</summary>
 public static class IsolationLevels
 {
     private static readonly string[] Texts =
@@ -41,7 +41,7 @@ public static class IsolationLevels
     /// <summary>A level's name.</summary>
     public static string Name(this Isolation level) => Texts[(int)level];
 
-    /// <summary>Reads a name, as SQL writes it too: <c>READ COMMITTED</c>.</summary>
+    /// <summary>Parses a name. It also accepts SQL's spelling, such as <c>READ COMMITTED</c>.</summary>
     /// <exception cref="FormatException">The name is unknown.</exception>
     public static Isolation Parse(string text)
     {
@@ -50,9 +50,9 @@ public static class IsolationLevels
         if (name.EndsWith(Isolation, StringComparison.Ordinal))
             name = name[..^Isolation.Length];
         var level = Array.FindIndex(Texts, each => string.Equals(Letters(each), name, StringComparison.Ordinal));
-        return level >= 0
-            ? (Isolation)level
-            : throw new FormatException($"isolation must be one of {string.Join(", ", Texts)}; it is '{text}'");
+        if (level < 0)
+            throw new FormatException($"isolation must be one of {string.Join(", ", Texts)}; it is '{text}'");
+        return (Isolation)level;
     }
 
     /// <summary>
@@ -63,7 +63,7 @@ public static class IsolationLevels
 
     /// <summary>Whether a register that was only read must stay as it is until the transaction commits.</summary>
     public static bool Holds(this Isolation level, string name) =>
-        level <= Isolation.Serializable || level == Isolation.RepeatableRead && !IsDirectory(name);
+        level <= Isolation.Serializable || (level == Isolation.RepeatableRead && !IsDirectory(name));
 
     /// <summary>Whether all reads must come from one snapshot.</summary>
     public static bool ReadsOneMoment(this Isolation level) => level <= Isolation.Snapshot;

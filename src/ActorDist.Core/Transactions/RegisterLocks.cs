@@ -6,7 +6,7 @@ namespace ActorDist.Core.Transactions;
 /// <param name="Fence">Rises when the register denies a transaction.</param>
 /// <param name="Writer">The write lock, if any.</param>
 /// <param name="Readers">The read locks. Empty if there is a writer.</param>
-/// <param name="Open">Transactions that have committed here and may still hold locks elsewhere.</param>
+/// <param name="Open">The commit markers: transactions that have committed here and may still hold locks elsewhere.</param>
 public sealed record RegisterLocks(
     long Fence, TransactionLock? Writer, IReadOnlyList<TransactionLock> Readers, IReadOnlyList<TransactionLock> Open)
 {
@@ -36,11 +36,15 @@ public sealed record RegisterLocks(
 
     /// <summary>Whether another lock fits within the size limit.</summary>
     internal bool HasRoomFor(TransactionLock wanted) =>
-        Readers.Concat(Open).Append(wanted).Sum(one => one.NamingBytes) <= MaxBytes;
+        Readers.Concat(Open).Append(wanted).Sum(entry => entry.BytesWithoutWrite) <= MaxBytes;
 
     /// <summary>Removes finished transactions from the open list. Returns this instance if none is listed.</summary>
-    internal RegisterLocks Forget(IReadOnlyList<OpId> spent) =>
-        Open.Any(open => spent.Contains(open.Transaction)) ? this with { Open = [.. Open.Where(open => !spent.Contains(open.Transaction))] } : this;
+    internal RegisterLocks Forget(IReadOnlyList<OpId> finished)
+    {
+        if (!Open.Any(open => finished.Contains(open.Transaction)))
+            return this;
+        return this with { Open = [.. Open.Where(open => !finished.Contains(open.Transaction))] };
+    }
 
     internal RegisterLocks Without(OpId transaction) => this with
     {

@@ -24,29 +24,33 @@ public sealed class TransactionDraft(IReadOnlyDictionary<string, RegisterState> 
         get
         {
             var state = read[key];
-            return _writes.TryGetValue(key, out var write) ? new Snapshot(state.Version, write.Exists, write.Content)
-                : isolation.SeesPlans() && state.Locks?.Writer is { Write: { } plan } writer ? new Snapshot(state.Version + writer.Count, plan.Exists, plan.Content)
-                : new Snapshot(state.Version, state.Exists, state.Content);
+            if (_writes.TryGetValue(key, out var write))
+                return new Snapshot(state.Version, write.Exists, write.Content);
+            if (isolation.SeesPlans() && state.Locks?.Writer is { Write: { } uncommitted } writer)
+                return new Snapshot(state.Version + writer.Count, uncommitted.Exists, uncommitted.Content);
+            return new Snapshot(state.Version, state.Exists, state.Content);
         }
     }
 
     /// <summary>The registers that must vote: those written, and those whose reads must be validated.</summary>
     public IReadOnlyList<Participant> Participants =>
     [
-        .. read.Where(one => _writes.ContainsKey(one.Key) || _held.Contains(one.Key) || isolation.Holds(one.Key))
-            .Select(one => new Participant(one.Key, StampOf(one.Value), _writes.ContainsKey(one.Key))),
+        .. read.Where(register => MustVote(register.Key))
+            .Select(register => new Participant(register.Key, StampOf(register.Value), _writes.ContainsKey(register.Key))),
     ];
 
     /// <summary>A register's version after the commit, or 0 if it will not exist.</summary>
-    public long VersionAfter(string key) => this[key] is { Exists: true } after ? after.Version + (_writes.ContainsKey(key) ? 1 : 0) : 0;
+    public long VersionAfter(string key)
+    {
+        var register = this[key];
+        if (!register.Exists)
+            return 0;
+        return _writes.ContainsKey(key) ? register.Version + 1 : register.Version;
+    }
 
     /// <summary>The registers after the commit, as seen by the next transaction in the same batch.</summary>
-    public IReadOnlyDictionary<string, RegisterState> After() => read.ToDictionary(
-        one => one.Key,
-        one => _writes.TryGetValue(one.Key, out var write)
-            ? new RegisterState(one.Value.Version + 1, one.Value.Forgotten, write.Exists, write.Content, [])
-            : one.Value,
-        StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, RegisterState> After() =>
+        read.ToDictionary(register => register.Key, register => StateAfter(register.Key, register.Value), StringComparer.Ordinal);
 
     /// <summary>A register's stamp.</summary>
     public static Stamp StampOf(RegisterState state) =>
@@ -66,4 +70,13 @@ public sealed class TransactionDraft(IReadOnlyDictionary<string, RegisterState> 
 
     /// <summary>Buffers a write.</summary>
     public void Write(string key, PlannedWrite write) => _writes[key] = write;
+
+    private bool MustVote(string key) => _writes.ContainsKey(key) || _held.Contains(key) || isolation.Holds(key);
+
+    private RegisterState StateAfter(string key, RegisterState before)
+    {
+        if (!_writes.TryGetValue(key, out var write))
+            return before;
+        return new RegisterState(before.Version + 1, before.Forgotten, write.Exists, write.Content, []);
+    }
 }

@@ -22,7 +22,7 @@ public sealed record TransactionLock(OpId Transaction, IReadOnlyList<Participant
     public long Count => (long)Transaction.Sequence;
 
     /// <summary>An upper bound on the encoded size of the ID and the participant list.</summary>
-    internal int NamingBytes => HeadBytes + Participants.Sum(participant => HeadBytes + Encoding.UTF8.GetByteCount(participant.Key));
+    internal int BytesWithoutWrite => HeadBytes + Participants.Sum(participant => HeadBytes + Encoding.UTF8.GetByteCount(participant.Key));
 }
 
 /// <summary>A write that is applied when its transaction commits.</summary>

@@ -19,9 +19,11 @@ public sealed record TransactionResult(ulong Request, long Period, ReadOnlyMemor
     {
         var reader = new SpanReader(encoded.Span);
         var format = reader.Byte("result format");
-        return format == Format
-            ? new TransactionResult(reader.Fixed64("request"), reader.NonNegative("period"), encoded[reader.Position..])
-            : throw new FormatException($"result format {format} is not known; this node reads format {Format}");
+        if (format != Format)
+            throw new FormatException($"result format {format} is not known; this node reads format {Format}");
+        var request = reader.Fixed64("request");
+        var period = reader.NonNegative("period");
+        return new TransactionResult(request, period, encoded[reader.Position..]);
     }
 
     /// <summary>The binary form.</summary>

@@ -54,9 +54,10 @@ public sealed class TransactionResultStateMachine : IStateMachine
     {
         if (body.Span[1] == GetOperation)
             return Transition.Unchanged(current.Exists ? current.Content : default);
+
+        // The period is checked here, so that a late removal cannot delete a newer result of the same key.
         var reader = new SpanReader(body.Span[HeadBytes..]);
-        return current.Exists && TransactionResult.Decode(current.Content).Period <= reader.NonNegative("period")
-            ? Transition.Deleted(default)
-            : Transition.Unchanged(default);
+        var hasExpired = current.Exists && TransactionResult.Decode(current.Content).Period <= reader.NonNegative("period");
+        return hasExpired ? Transition.Deleted(default) : Transition.Unchanged(default);
     }
 }

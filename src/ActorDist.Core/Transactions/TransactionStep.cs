@@ -39,9 +39,9 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
         var stamp = new Stamp(reader.NonNegative("version"), reader.NonNegative("fence"));
         var held = LockEncoding.Read(ref reader, encoded);
         var spent = ReadSpent(ref reader);
-        var step = new TransactionStep(kind, held, stamp with { WasAbsent = spent.Remove(AbsentMark) }) { Spent = spent };
         reader.End("step");
-        return step;
+        var wasAbsent = spent.Remove(AbsentMark);
+        return new TransactionStep(kind, held, stamp with { WasAbsent = wasAbsent }) { Spent = spent };
     }
 
     /// <summary>The binary form.</summary>
@@ -84,6 +84,6 @@ public enum StepKind : byte
     /// <summary>Release the lock, because a participant will never vote.</summary>
     Abort,
 
-    /// <summary>Drop the commit record, because no participant holds the transaction's lock any more.</summary>
+    /// <summary>Drop the commit marker, because no participant holds the transaction's lock any more.</summary>
     Forget,
 }

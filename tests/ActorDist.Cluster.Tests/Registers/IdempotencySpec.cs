@@ -187,7 +187,7 @@ public sealed class IdempotencySpec
             var transaction = TransactionLocks.Create([new Participant(key, default, IsWritten: false)]);
             foreach (var step in steps)
             {
-                var votes = await node.Part<TransactionLocks>().StepAllAsync(step, transaction);
+                var votes = await node.Part<TransactionLocks>().SendStepAsync(step, transaction);
                 Assert.Equal(step == StepKind.Lock ? VoteKind.Voted : VoteKind.Settled, Assert.Single(votes)?.Kind);
             }
         }

@@ -24,7 +24,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
         var (key, locks) = (TransactionPlan.Key(name), dead.Part<TransactionLocks>());
         await dead.Registers.PutAsync(name, "5"u8.ToArray());
         var reader = TransactionLocks.Create([new Participant(key.Text, await StampAsync(key), IsWritten: false)]);
-        Assert.Equal(VoteKind.Voted, Assert.Single(await locks.StepAllAsync(StepKind.Lock, reader))?.Kind);
+        Assert.Equal(VoteKind.Voted, Assert.Single(await locks.SendStepAsync(StepKind.Lock, reader))?.Kind);
 
         var answer = await nodes.All["n2"].Transactions.ExecuteAsync(
             new TransactionRequest([], TransactionText.Steps($"incr {name} -1; incr {name}-other 1"), []) { Name = isNamed ? name : null });
@@ -76,7 +76,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
             await nodes.All["n1"].Registers.PutAsync(name, "old"u8.ToArray());
         var transaction = await VoteAsync(names, voted);
         foreach (var participant in transaction.Participants.TakeLast(applied))
-            await nodes.All["n1"].Part<TransactionLocks>().StepAllAsync(StepKind.Commit, transaction, [participant]);
+            await nodes.All["n1"].Part<TransactionLocks>().SendStepAsync(StepKind.Commit, transaction, [participant]);
 
         var snapshot = await SnapshotSpec.TakeAsync(nodes.All["n2"]);
 
@@ -90,8 +90,8 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
         for (var i = 0; i < RegisterLocks.MaxOpen; i++)
         {
             var transaction = await VoteAsync([full, other], voted: 2);
-            await locks.StepAllAsync(StepKind.Commit, transaction);
-            await locks.StepAllAsync(StepKind.Forget, transaction, [transaction.Participants[1]]);
+            await locks.SendStepAsync(StepKind.Commit, transaction);
+            await locks.SendStepAsync(StepKind.Forget, transaction, [transaction.Participants[1]]);
         }
 
         // Beside the marks, a register remembers its last operations.
@@ -119,7 +119,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
     }
 
     private async Task<Stamp> StampAsync(RegisterKey key) =>
-        TransactionDraft.StampOf((await nodes.All["n1"].Part<TransactionLocks>().ReadAllAsync([key], isPlanSeen: null))[0]!.Value.Now);
+        TransactionDraft.StampOf((await nodes.All["n1"].Part<TransactionLocks>().ReadAllAsync([key], seesUncommitted: null))[0]!.Value.Now);
 
     /// <summary>A transaction that writes "new" to registers, of which the first ones have voted.</summary>
     private async Task<TransactionLock> VoteAsync(string[] names, int voted)
@@ -128,7 +128,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
         var transaction = TransactionLocks.Create(await Task.WhenAll(names.Select(TransactionPlan.Key).Select(async key =>
             new Participant(key.Text, await StampAsync(key), IsWritten: true))));
         var writes = transaction.Participants.ToDictionary(one => one.Key, _ => new PlannedWrite(Exists: true, "new"u8.ToArray()), StringComparer.Ordinal);
-        var votes = await locks.StepAllAsync(StepKind.Lock, transaction, [.. transaction.Participants.Take(voted)], writes);
+        var votes = await locks.SendStepAsync(StepKind.Lock, transaction, [.. transaction.Participants.Take(voted)], writes);
         Assert.All(votes, vote => Assert.Equal(VoteKind.Voted, vote?.Kind));
         return transaction;
     }

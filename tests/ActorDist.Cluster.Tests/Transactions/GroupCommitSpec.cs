@@ -81,11 +81,11 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
         var request = Keyed(1);
         var named = new IdempotentTransaction(request, request.Name!);
         named.NoteLookedUp();
-        Assert.Equal(OutcomeKind.Failed, named.Conclude(TransactionClient.Late).Outcome);
+        Assert.Equal(OutcomeKind.Failed, named.Conclude(TransactionClient.TimedOut).Outcome);
 
         named.NoteRecordFound();
 
-        Assert.Equal(OutcomeKind.Unknown, named.Conclude(TransactionClient.Late).Outcome);
+        Assert.Equal(OutcomeKind.Unknown, named.Conclude(TransactionClient.TimedOut).Outcome);
     }
 
     [Fact]

@@ -3,15 +3,15 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Cluster.Registers.Fairness;
 
 /// <summary>Tracks an operation's retry deadline, and claims its registers if it keeps losing conflicts. Not thread-safe.</summary>
-internal sealed class Contender(WritePriority way, IReadOnlyCollection<RegisterKey> keys, TimeSpan timeout) : IDisposable
+internal sealed class Contender(WritePriority priority, IReadOnlyCollection<RegisterKey> keys, TimeSpan timeout) : IDisposable
 {
     /// <summary>
     /// How long to keep retrying after the first conflict before claiming the registers, in milliseconds. A claim delays other operations,
     /// and most succeed within a few rounds without one.
     /// </summary>
-    private const long Patience = 50;
+    private const long ClaimAfterMs = 50;
 
-    private static readonly long Renewal = (long)Claim.Life.TotalMilliseconds / 4;
+    private static readonly long RenewalMs = (long)Claim.Life.TotalMilliseconds / 4;
     private long _deadline = Environment.TickCount64 + (long)timeout.TotalMilliseconds;
     private long? _claimAt;
     private Claim? _claim;
@@ -29,11 +29,12 @@ internal sealed class Contender(WritePriority way, IReadOnlyCollection<RegisterK
     public void Lost(IReadOnlyCollection<RegisterKey> wanted)
     {
         var now = Environment.TickCount64;
-        _claimAt ??= now + Patience;
+        _claimAt ??= now + ClaimAfterMs;
         if (now >= _claimAt || wanted.Count > _claim?.Keys.Count)
         {
-            (_claim, _claimAt) = (new Claim(_claim?.Id ?? Random.Shared.NextInt64(), wanted), now + Renewal);
-            way.Announce(_claim);
+            _claim = new Claim(_claim?.Id ?? Random.Shared.NextInt64(), wanted);
+            _claimAt = now + RenewalMs;
+            priority.Announce(_claim);
         }
     }
 
@@ -50,7 +51,8 @@ internal sealed class Contender(WritePriority way, IReadOnlyCollection<RegisterK
     public void Dispose()
     {
         if (_claim is not null)
-            way.Announce(_claim with { Keys = [] });
-        (_claim, _claimAt) = (null, null);
+            priority.Announce(_claim with { Keys = [] });
+        _claim = null;
+        _claimAt = null;
     }
 }

@@ -70,11 +70,16 @@ internal sealed class TransactionCommands : CommandHandlerActor
         return new ErroredCommandResponse("") { Fault = CommandFault.Refused };
     }
 
-    private static async Task<CommandResponse> FindAsync(ITransactions transactions, string name) => await transactions.FindAsync(name) is { } answer
-        ? Row(answer)
-        : new ErroredCommandResponse($"{name} | no transaction with this name has committed, or its record has expired") { Fault = CommandFault.Absent };
+    private static async Task<CommandResponse> FindAsync(ITransactions transactions, string name)
+    {
+        if (await transactions.FindAsync(name) is { } answer)
+            return Row(answer);
+        var error = $"{name} | no transaction with this name has committed, or its record has expired";
+        return new ErroredCommandResponse(error) { Fault = CommandFault.Absent };
+    }
 
-    private void Answer(Task<CommandResponse> answer) => _ = answer.PipeTo(Sender, Self, failure: e => new ErroredCommandResponse(e.Message));
+    private void Answer(Task<CommandResponse> answer) =>
+        _ = answer.PipeTo(Sender, Self, failure: e => new ErroredCommandResponse(e.Message));
 
     private static CommandResponse Row(TransactionAnswer answer)
     {
@@ -96,13 +101,23 @@ internal sealed class TransactionCommands : CommandHandlerActor
         };
         if (answer.Outcome != OutcomeKind.Done)
             return new ErroredCommandResponse($"{data.Outcome} | {answer.Error}", data: data) { Fault = CommandFaults.Of(answer.Outcome) };
-        var head = $"{(answer.Succeeded ? "succeeded" : "compared otherwise")}{(answer.IsRepeated ? " | answered before" : "")}{(answer.Timestamp is { } at ? $" | at {at}" : "")}";
+
+        var head = answer.Succeeded ? "succeeded" : "compared otherwise";
+        if (answer.IsRepeated)
+            head += " | answered before";
+        if (answer.Timestamp is { } timestamp)
+            head += $" | at {timestamp}";
         return new CommandResponse(
-            string.Join('\n', answer.Responses.Select(response => $"{response.Key} | {Told(response)}").Prepend(head)), data: data);
+            string.Join('\n', answer.Responses.Select(response => $"{response.Key} | {Describe(response)}").Prepend(head)), data: data);
     }
 
-    private static string Told(TransactionResponse response) =>
-        !response.Exists ? "absent" : $"{(response.Value.IsEmpty ? "done" : ValueText.Of(response.Value.Span))} | version {response.Version}";
+    private static string Describe(TransactionResponse response)
+    {
+        if (!response.Exists)
+            return "absent";
+        var value = response.Value.IsEmpty ? "done" : ValueText.Of(response.Value.Span);
+        return $"{value} | version {response.Version}";
+    }
 
     /// <summary>
     /// Shows a register's transaction locks. It uses a stale read, because a linearizable one would wait for the write lock to be released.
@@ -120,9 +135,10 @@ internal sealed class TransactionCommands : CommandHandlerActor
             Writes = held.Write is not null,
             Registers = held.Participants.Select(participant => participant.Key).ToArray(),
         }).ToArray();
-        return new CommandResponse(
-            string.Join('\n', held.Select(one => $"{name} | {one.Transaction} | {(one.Writes ? "writes" : "has read")} | {string.Join(", ", one.Registers)}")
-                .DefaultIfEmpty($"{name} | no transaction")),
-            data: held);
+        var rows =
+            from holder in held
+            let access = holder.Writes ? "writes" : "has read"
+            select $"{name} | {holder.Transaction} | {access} | {string.Join(", ", holder.Registers)}";
+        return new CommandResponse(string.Join('\n', rows.DefaultIfEmpty($"{name} | no transaction")), data: held);
     }
 }

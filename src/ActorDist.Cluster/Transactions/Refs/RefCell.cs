@@ -26,7 +26,8 @@ internal sealed class RefCell
     /// <summary>Records a read, and applies any pending commutative functions to it.</summary>
     public void Read(TransactionResponse found)
     {
-        (Version, Content) = (found.Version, found.Found);
+        Version = found.Version;
+        Content = found.Found;
         if (_commuted.Count == 0)
             return;
         Write(Commuted(Content));
@@ -36,7 +37,8 @@ internal sealed class RefCell
     /// <summary>Buffers a write.</summary>
     public void Write(ReadOnlyMemory<byte> content)
     {
-        (Content, IsWritten) = (content, true);
+        Content = content;
+        IsWritten = true;
         _commuted.Clear();
     }
 

@@ -11,11 +11,11 @@ namespace ActorDist.Cluster.Transactions.Refs;
 internal sealed class RefTransaction(ITransactions transactions, Isolation isolation, Contender contender) : ITransaction, IDisposable
 {
     private readonly SortedDictionary<string, RefCell> _cells = new(StringComparer.Ordinal);
-    private readonly SemaphoreSlim _turn = new(1, 1);
-    private bool _isOver;
+    private readonly SemaphoreSlim _readGate = new(1, 1);
+    private bool _hasBodyReturned;
 
     /// <summary>The reason that this run was aborted and must be repeated, or null.</summary>
-    public string? Off { get; private set; }
+    public string? AbortReason { get; private set; }
 
     /// <summary>Whether its commit ended as unknown.</summary>
     public bool IsInDoubt { get; private set; }
@@ -28,10 +28,13 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
 
     /// <summary>The read set, with versions.</summary>
     public IReadOnlyList<TransactionRead> Reads =>
-        [.. _cells.Where(each => each.Value.Version is not null).Select(each => new TransactionRead(each.Key, each.Value.Version!.Value) { IsHeld = each.Value.IsEnsured })];
+    [
+        .. _cells.Where(cell => cell.Value.Version is not null)
+            .Select(cell => new TransactionRead(cell.Key, cell.Value.Version!.Value) { IsHeld = cell.Value.IsEnsured }),
+    ];
 
     /// <inheritdoc/>
-    public async Task<T> GetAsync<T>(Ref<T> source) => source.Read((await KnownAsync(source.Name)).Content);
+    public async Task<T> GetAsync<T>(Ref<T> source) => source.Read((await LoadAsync(source.Name)).Content);
 
     /// <inheritdoc/>
     public void Set<T>(Ref<T> target, T value) => Cell(target.Name).Write(target.Write(value));
@@ -59,10 +62,10 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
     /// <inheritdoc/>
     public Task RetryAsync()
     {
-        IsWaiting = _cells.Values.Any(cell => cell.Version is not null)
-            ? true
-            : throw new InvalidOperationException("The transaction has read nothing, so it would wait for ever: read before RetryAsync.");
-        return Task.FromException(Stop("it waits for a change"));
+        if (!_cells.Values.Any(cell => cell.Version is not null))
+            throw new InvalidOperationException("The transaction has read nothing, so it would wait for ever: read before RetryAsync.");
+        IsWaiting = true;
+        return Task.FromException(Abort("it waits for a change"));
     }
 
     /// <summary>Commits the buffered writes. Returns null if the body must run again.</summary>
@@ -70,12 +73,14 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
     /// <param name="result">The body's serialized result, to store with the key.</param>
     public async Task<TransactionAnswer?> CommitAsync(string? name, ReadOnlyMemory<byte>? result)
     {
-        _isOver = true;
+        _hasBodyReturned = true;
         var commuted = _cells.Where(cell => cell.Value.IsCommuted).ToArray();
-        while (Off is null)
+        while (AbortReason is null)
         {
             // Commutative updates use the latest values, independently of the body's snapshot.
-            var newest = commuted.Length == 0 ? [] : await AskAsync(new TransactionRequest([], [.. commuted.Select(cell => Get(cell.Key))], []));
+            IReadOnlyList<TransactionResponse>? newest = [];
+            if (commuted.Length > 0)
+                newest = await ReadAsync(new TransactionRequest([], [.. commuted.Select(cell => Get(cell.Key))], []));
             if (newest is null)
                 break;
             TransactionOperation[] writes =
@@ -94,54 +99,61 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
             });
             if (answer.Outcome == OutcomeKind.Done)
                 return answer;
-            if (answer.Refusal == TransactionRefusal.Changed && !contender.IsLate && newest.Any(found => string.Equals(found.Key, answer.ChangedKey, StringComparison.Ordinal)))
+
+            // If a commuted register has changed, only its functions need to run again.
+            if (answer.Refusal == TransactionRefusal.Changed && !contender.IsLate && Includes(newest, answer.ChangedKey))
                 continue;
 
             // An unknown outcome can be retried only with an idempotency key, which lets the retry find its record.
-            if (answer.Refusal is not (TransactionRefusal.None or TransactionRefusal.Changed) || answer.Outcome == OutcomeKind.Unknown && name is null)
+            var isRejectedForGood = answer.Refusal is not (TransactionRefusal.None or TransactionRefusal.Changed);
+            var isUnknown = answer.Outcome == OutcomeKind.Unknown;
+            if (isRejectedForGood || (isUnknown && name is null))
                 throw new TransactException(answer.Outcome, name, answer.Error!);
-            (Off, IsInDoubt) = (answer.Error, answer.Outcome == OutcomeKind.Unknown);
+            AbortReason = answer.Error;
+            IsInDoubt = isUnknown;
         }
 
         return null;
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _turn.Dispose();
+    public void Dispose() => _readGate.Dispose();
 
-    private async Task<RefCell> KnownAsync(string name)
+    private async Task<RefCell> LoadAsync(string name)
     {
         // The body may read concurrently. Serialize the reads, so that each validates all earlier ones.
-        await _turn.WaitAsync();
+        await _readGate.WaitAsync();
         try
         {
             var cell = Cell(name);
             if (!cell.IsKnown)
             {
-                var found = await AskAsync(new TransactionRequest([], [Get(name)], []) { Isolation = isolation, Reads = Reads });
-                cell.Read(found is [var one] ? one : throw Stop(Off!));
+                var found = await ReadAsync(new TransactionRequest([], [Get(name)], []) { Isolation = isolation, Reads = Reads });
+                if (found is not [var response])
+                    throw Abort(AbortReason!);
+                cell.Read(response);
             }
 
             return cell;
         }
         finally
         {
-            _turn.Release();
+            _readGate.Release();
         }
     }
 
-    private async Task<IReadOnlyList<TransactionResponse>?> AskAsync(TransactionRequest request)
+    private async Task<IReadOnlyList<TransactionResponse>?> ReadAsync(TransactionRequest request)
     {
         var answer = await ExecuteAsync(request);
         if (answer.Outcome == OutcomeKind.Done)
             return answer.Responses;
-        Off = answer.Error;
+        AbortReason = answer.Error;
         return null;
     }
 
     private async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
     {
-        var answer = await transactions.ExecuteAsync(request with { IsUnderWay = contender.HasLost });
+        var answer = await transactions.ExecuteAsync(request with { IsRetry = contender.HasLost });
         if (answer.Refusal == TransactionRefusal.Changed)
             contender.Lost(TransactionKeys.Of(request).All);
         return answer;
@@ -149,23 +161,27 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
 
     private RefCell Cell(string name)
     {
-        if (_isOver)
+        if (_hasBodyReturned)
             throw new InvalidOperationException("The transaction is over: its body has returned. Await everything that it begins.");
         if (!_cells.TryGetValue(name, out var cell))
             _cells.Add(name, cell = new RefCell());
         return cell;
     }
 
-    private RunAgainException Stop(string why)
+    private RunAgainException Abort(string reason)
     {
-        Off = why;
-        return new RunAgainException(why);
+        AbortReason = reason;
+        return new RunAgainException(reason);
     }
+
+    private static bool Includes(IReadOnlyList<TransactionResponse> responses, string? key) =>
+        responses.Any(response => string.Equals(response.Key, key, StringComparison.Ordinal));
 
     private static TransactionOperation Get(string name) => new(TransactionOperationKind.Get, name);
 
     private static TransactionOperation Put(string name, ReadOnlyMemory<byte> content) => new(TransactionOperationKind.Put, name, content);
 
     /// <summary>Unwinds a body that must run again. The run is discarded even if the body catches it.</summary>
-    private sealed class RunAgainException(string why) : Exception($"The transaction will be retried: {why}. Do not catch this exception.");
+    private sealed class RunAgainException(string reason)
+        : Exception($"The transaction will be retried: {reason}. Do not catch this exception.");
 }

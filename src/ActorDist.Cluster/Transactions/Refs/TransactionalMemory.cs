@@ -8,14 +8,14 @@ namespace ActorDist.Cluster.Transactions.Refs;
 /// <summary>Transactions as C# code: typed registers, and a body that runs until it commits.</summary>
 public static class TransactionalMemory
 {
-    private const int LongestPause = 32;
+    private const int MaxPauseMs = 32;
 
     /// <summary>
     /// Limits the wait for local locks. A body may await another transaction that needs the same lock, which would otherwise deadlock.
     /// </summary>
-    private static readonly TimeSpan LongestTurn = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan LocalLockTimeout = TimeSpan.FromMilliseconds(500);
 
-    private static readonly ConditionalWeakTable<ITransactions, StripedKeyLocks> Turns = [];
+    private static readonly ConditionalWeakTable<ITransactions, StripedKeyLocks> KeyLocks = [];
 
     /// <summary>
     /// Serializer options that include fields. By default, System.Text.Json drops them, and so writes every tuple as <c>{}</c>.
@@ -45,49 +45,53 @@ public static class TransactionalMemory
     /// <exception cref="TransactException">The transaction failed, or its outcome is unknown.</exception>
     /// <exception cref="FormatException">A name is invalid, or there are too many registers.</exception>
     public static async Task<T> TransactAsync<T>(
-        this ITransactions transactions, Func<ITransaction, Task<T>> body, TransactOptions? options = null, CancellationToken cancellation = default)
+        this ITransactions transactions,
+        Func<ITransaction, Task<T>> body,
+        TransactOptions? options = null,
+        CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(transactions);
         ArgumentNullException.ThrowIfNull(body);
         options ??= new TransactOptions();
 
         // A custom ITransactions implementation cannot broadcast claims, so they have no effect.
-        using var contender = new Contender((transactions as TransactionClient)?.Way ?? new WritePriority(), [], options.Timeout);
+        var priority = (transactions as TransactionClient)?.Priority ?? new WritePriority();
+        using var contender = new Contender(priority, [], options.Timeout);
         IReadOnlyCollection<string> contended = [];
         var isInDoubt = false;
         try
         {
-            for (var pause = 1; ; pause = Math.Min(2 * pause, LongestPause))
+            for (var pause = 1; ; pause = Math.Min(2 * pause, MaxPauseMs))
             {
                 cancellation.ThrowIfCancellationRequested();
 
                 // After a conflict, serialize this process's retries on the same registers to reduce further conflicts.
-                using var turn = Turns.GetOrCreateValue(transactions).Of(contended);
-                await turn.TryTakeAsync(LongestTurn);
-                var before = options.Name is { } name ? await transactions.FindAsync(name) : null;
-                if (before?.Outcome == OutcomeKind.Done)
-                    return Result<T>(before, options.Name!);
+                using var localLocks = KeyLocks.GetOrCreateValue(transactions).For(contended);
+                await localLocks.TryAcquireAsync(LocalLockTimeout);
+                var earlier = options.Name is { } name ? await transactions.FindAsync(name) : null;
+                if (earlier?.Outcome == OutcomeKind.Done)
+                    return Result<T>(earlier, options.Name!);
+
+                // If the lookup failed, the body does not run, because the transaction may already be committed.
                 using var run = new RefTransaction(transactions, options.Isolation, contender);
-                if (before is null && await RunAsync(run, body, options.Name, cancellation) is (true, var result))
+                if (earlier is null && await RunAsync(run, body, options.Name, cancellation) is (true, var result))
                     return result;
                 isInDoubt |= run.IsInDoubt;
                 if (run.IsWaiting)
                 {
-                    turn.Dispose();
+                    localLocks.Dispose();
                     await contender.StandAsideAsync(transactions.ChangedAsync(run.Reads, cancellation));
                     contended = [];
                 }
                 else if (contender.IsLate)
                 {
-                    var (outcome, what) =
-                        isInDoubt || before is not null ? (OutcomeKind.Unknown, "confirmed") : (OutcomeKind.Failed, "done");
-                    throw new TransactException(
-                        outcome, options.Name, $"not {what} within {options.Timeout.TotalSeconds:0.#} s: {before?.Error ?? run.Off}");
+                    var mayBeCommitted = isInDoubt || earlier is not null;
+                    throw TimedOut(options, mayBeCommitted, earlier?.Error ?? run.AbortReason);
                 }
                 else
                 {
                     contended = run.Names;
-                    turn.Dispose();
+                    localLocks.Dispose();
                     await Task.Delay(Random.Shared.Next(pause, 2 * pause + 1), cancellation);
                 }
             }
@@ -100,7 +104,10 @@ public static class TransactionalMemory
 
     /// <inheritdoc cref="TransactAsync{T}"/>
     public static Task TransactAsync(
-        this ITransactions transactions, Func<ITransaction, Task> body, TransactOptions? options = null, CancellationToken cancellation = default)
+        this ITransactions transactions,
+        Func<ITransaction, Task> body,
+        TransactOptions? options = null,
+        CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(body);
         return transactions.TransactAsync(
@@ -121,7 +128,7 @@ public static class TransactionalMemory
         {
             result = await body(run);
         }
-        catch (Exception) when (run.Off is not null)
+        catch (Exception) when (run.AbortReason is not null)
         {
             // Ignore exceptions from a run that was already aborted.
             return default;
@@ -130,11 +137,28 @@ public static class TransactionalMemory
         cancellation.ThrowIfCancellationRequested();
         var memo = name is null ? default(ReadOnlyMemory<byte>?) : JsonSerializer.SerializeToUtf8Bytes(result, WithFields);
         var answer = await run.CommitAsync(name, memo);
-        return answer is null ? default : (true, answer.IsRepeated ? Result<T>(answer, name!) : result);
+        if (answer is null)
+            return default;
+
+        // Another copy has committed first. Its result is the one that matches the stored writes.
+        if (answer.IsRepeated)
+            result = Result<T>(answer, name!);
+        return (true, result);
     }
 
-    private static T Result<T>(TransactionAnswer answer, string name) => answer.Memo is { } memo
-        ? JsonSerializer.Deserialize<T>(memo.Span, WithFields)!
-        : throw new TransactException(OutcomeKind.Failed, name,
-            $"the idempotency key '{name}' was used for another transaction; nothing was done");
+    private static T Result<T>(TransactionAnswer answer, string name)
+    {
+        if (answer.Memo is { } memo)
+            return JsonSerializer.Deserialize<T>(memo.Span, WithFields)!;
+        throw new TransactException(
+            OutcomeKind.Failed, name, $"the idempotency key '{name}' was used for another transaction; nothing was done");
+    }
+
+    private static TransactException TimedOut(TransactOptions options, bool mayBeCommitted, string? cause)
+    {
+        var detail = $"within {options.Timeout.TotalSeconds:0.#} s: {cause}";
+        if (mayBeCommitted)
+            return new TransactException(OutcomeKind.Unknown, options.Name, $"not confirmed {detail}");
+        return new TransactException(OutcomeKind.Failed, options.Name, $"not done {detail}");
+    }
 }

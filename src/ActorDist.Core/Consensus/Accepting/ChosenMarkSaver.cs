@@ -7,16 +7,16 @@ namespace ActorDist.Core.Consensus;
 internal sealed class ChosenMarkSaver(IAcceptorStore store, ReplicaOptions options)
 {
     /// <summary>The queue limit. Beyond it, the oldest entry is dropped.</summary>
-    private const int MostWaiting = 64 * 1024;
+    private const int MaxWaiting = 64 * 1024;
 
     /// <summary>
     /// The batch size and the milliseconds between batches. Each change since the last batch reduces the size by one, so a busy replica
     /// saves nothing.
     /// </summary>
-    private const int AtOnce = 256, Pause = 250;
+    private const int BatchSize = 256, BatchInterval = 250;
 
     /// <summary>Saving rewrites the whole record, so a register uses one extra batch slot per this many bytes.</summary>
-    private const int BytesOfOne = 4096;
+    private const int BytesPerSlot = 4096;
 
     /// <summary>The latest chosen ballot of each queued register.</summary>
     private readonly Dictionary<RegisterKey, ChosenMark> _waiting = [];
@@ -25,7 +25,7 @@ internal sealed class ChosenMarkSaver(IAcceptorStore store, ReplicaOptions optio
     private readonly PriorityQueue<RegisterKey, long> _due = new();
 
     private long _notBefore = long.MinValue;
-    private long _changes;
+    private long _changesSinceBatch;
 
     /// <summary>When <see cref="Wake"/> is due.</summary>
     public long NextWake => _due.TryPeek(out _, out var due) ? Math.Max(_notBefore, due) : long.MaxValue;
@@ -46,13 +46,13 @@ internal sealed class ChosenMarkSaver(IAcceptorStore store, ReplicaOptions optio
     {
         if (options.SaveChosenAfter is null)
             return;
-        _changes++;
+        _changesSinceBatch++;
         var mark = new ChosenMark(ballot, now);
         if (_waiting.TryAdd(key, mark))
             _due.Enqueue(key, DueOf(mark));
         else if (_waiting[key].Ballot < ballot)
             _waiting[key] = mark;
-        if (_waiting.Count > MostWaiting)
+        if (_waiting.Count > MaxWaiting)
             _waiting.Remove(_due.Dequeue());
     }
 
@@ -60,9 +60,10 @@ internal sealed class ChosenMarkSaver(IAcceptorStore store, ReplicaOptions optio
     {
         if (now < NextWake)
             return;
-        var room = store.IsFull ? 0 : AtOnce - _changes;
-        (_notBefore, _changes) = (now + Pause, 0);
-        while (room > 0 && _due.TryPeek(out var key, out var due) && due <= now)
+        var slots = store.IsFull ? 0 : BatchSize - _changesSinceBatch;
+        _notBefore = now + BatchInterval;
+        _changesSinceBatch = 0;
+        while (slots > 0 && _due.TryPeek(out var key, out var due) && due <= now)
         {
             var mark = _waiting[key];
             if (DueOf(mark) > now)
@@ -72,7 +73,8 @@ internal sealed class ChosenMarkSaver(IAcceptorStore store, ReplicaOptions optio
             }
 
             _waiting.Remove(_due.Dequeue());
-            room -= 1 + ((Save(store, key, mark.Ballot, out _)?.State.Length ?? 0) / BytesOfOne);
+            var bytes = Save(store, key, mark.Ballot, out _)?.State.Length ?? 0;
+            slots -= 1 + (bytes / BytesPerSlot);
         }
     }
 

@@ -19,7 +19,11 @@ internal sealed class ChosenMarks(int capacity)
         if (known > ballot)
             return false;
         if (_young.Count >= capacity / 2 && !_young.ContainsKey(key))
-            (_old, _young) = (_young, []);
+        {
+            _old = _young;
+            _young = [];
+        }
+
         _young[key] = new ChosenMark(ballot, now);
         return known != ballot;
     }

@@ -26,8 +26,8 @@ internal sealed class ChosenNotices(IReplicaPort port, ReplicaOptions options)
     public void Send()
     {
         var configuration = port.Configuration;
-        var self = configuration.IndexOf(options.Self);
-        port.Send(configuration.All & ~(self < 0 ? 0 : 1u << self), new ChosenNotice(_waiting));
+        var others = configuration.All & ~configuration.BitOf(options.Self);
+        port.Send(others, new ChosenNotice(_waiting));
         _waiting = [];
         Due = long.MaxValue;
     }

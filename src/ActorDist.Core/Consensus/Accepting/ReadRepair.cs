@@ -7,7 +7,7 @@ namespace ActorDist.Core.Consensus;
 internal sealed class ReadRepair(IReplicaPort port, Acceptor acceptor, IAcceptorStore store, ReplicaOptions options) : IInternalClient
 {
     /// <summary>The rate limit: distinct registers per period, and the period in milliseconds.</summary>
-    private const int AtMost = 100, Period = 1000;
+    private const int MaxPerPeriod = 100, Period = 1000;
 
     private readonly HashSet<RegisterKey> _asked = [];
     private long _periodEnds = long.MinValue;
@@ -20,20 +20,24 @@ internal sealed class ReadRepair(IReplicaPort port, Acceptor acceptor, IAcceptor
 
     /// <summary>Starts a repair if a stale read needs one.</summary>
     /// <param name="key">The register.</param>
-    /// <param name="shown">The ballot of the state that the read returned.</param>
+    /// <param name="returned">The ballot of the state that the read returned.</param>
     /// <param name="mark">The latest ballot known to be chosen.</param>
-    public void After(RegisterKey key, Ballot shown, ChosenMark mark)
+    public void OnStaleRead(RegisterKey key, Ballot returned, ChosenMark mark)
     {
         var now = port.Now;
-        if (options.RepairAfter is not { } lasts || mark != default && mark.Ballot == shown && now - mark.At < lasts)
+        if (options.RepairAfter is not { } repairAfter)
             return;
+        var wasConfirmedRecently = mark != default && mark.Ballot == returned && now - mark.At < repairAfter;
+        if (wasConfirmedRecently)
+            return;
+
         if (now >= _periodEnds)
         {
             _asked.Clear();
             _periodEnds = now + Period;
         }
 
-        if (_asked.Count < AtMost && MayRepair && _asked.Add(key))
+        if (_asked.Count < MaxPerPeriod && MayRepair && _asked.Add(key))
             port.Submit(new RegisterRequest(key, RequestPurpose.Inspect, Command: null, now + Period, this));
     }
 

@@ -71,22 +71,12 @@ public sealed class Founding(bool isFounder, int replicas)
         }
 
         var heard = others.Select(id => _heard.GetValueOrDefault(id)).OfType<Standing>().ToList();
-        // If seed lists differ, the first seed with the lowest disk ID bootstraps. A bootstrap that has begun stays with its node.
-        var rivals = heard.Where(standing => isFounder && standing.IsFirstSeed).Select(standing => standing.Self.Id).ToList();
-        var isFirst = isFounder && rivals.Append(self.Self.Id).Min() == self.Self.Id;
-        var begun = IsOldest is null && rivals.Count == 0 ? null
-            : heard.Select(standing => standing.Cluster).Prepend(self.Cluster).FirstOrDefault(name => name is not null);
-        if (!(begun is null ? IsOldest ?? isFirst : string.Equals(begun, self.Self.Id.ToString(), StringComparison.Ordinal)))
-        {
-            return Wait(begun is not null && !others.Any(id => string.Equals(id.ToString(), begun, StringComparison.Ordinal))
-                ? $"the node with disk {begun} started the bootstrap and is missing. If that disk is lost, no data was stored yet: start "
-                  + "all nodes with empty data directories"
-                : $"no node has reported a replica set yet. The {(IsOldest is null ? "first seed" : "oldest member")} bootstraps it once "
-                  + $"{replicas} nodes are up");
-        }
-
+        if (ReasonToDefer(self, heard, others) is { } reason)
+            return Wait(reason);
         if (Obstacle is not null)
             return Wait(Obstacle);
+
+        // A member that has not reported may hold the configuration of an existing cluster.
         if (members < replicas || heard.Count + 1 < members)
         {
             return Wait(string.Create(
@@ -96,18 +86,49 @@ public sealed class Founding(bool isFounder, int replicas)
         }
 
         var cluster = self.Self.Id.ToString();
-        if (heard.Find(standing => standing.Cluster is { } other && !string.Equals(other, cluster, StringComparison.Ordinal)) is { } stranger)
+        var stranger = heard.Find(standing => standing.Cluster is { } other && !string.Equals(other, cluster, StringComparison.Ordinal));
+        if (stranger is not null)
         {
             return Wait($"node {stranger.Self.Name} belongs to cluster {stranger.Cluster}, whose bootstrapping node lost its disk. That "
                 + "cluster stored no data, so start its nodes with empty data directories");
         }
 
+        // Bind every disk first. If this node then loses its own, the others still know that a bootstrap has begun.
         var unbound = heard.Where(standing => standing.Cluster is null).Select(standing => standing.Self.Id).ToImmutableArray();
         if (!unbound.IsEmpty)
             return new FoundingStep { Join = unbound, Cluster = cluster };
-        var first = heard.OrderBy(standing => standing.Self.Name.Length).ThenBy(standing => standing.Self.Name, StringComparer.Ordinal)
-            .Take(replicas - 1).Select(standing => standing.Self).Append(self.Self);
-        return new FoundingStep { Bind = cluster, Install = Configuration.Stable(1, first), Announce = true };
+
+        var firstReplicas = heard.Select(standing => standing.Self)
+            .OrderBy(member => member.Name.Length).ThenBy(member => member.Name, StringComparer.Ordinal)
+            .Take(replicas - 1)
+            .Append(self.Self);
+        return new FoundingStep { Bind = cluster, Install = Configuration.Stable(1, firstReplicas), Announce = true };
+    }
+
+    /// <summary>Why another node bootstraps, or null if this one does. If two nodes did, there would be two clusters.</summary>
+    private string? ReasonToDefer(Standing self, List<Standing> heard, IReadOnlyCollection<ReplicaId> others)
+    {
+        // If seed lists differ, the first seed with the lowest disk ID bootstraps.
+        var rivals = heard.Where(standing => isFounder && standing.IsFirstSeed).Select(standing => standing.Self.Id).ToList();
+        var isLowestFirstSeed = isFounder && rivals.Append(self.Self.Id).Min() == self.Self.Id;
+
+        // The oldest member or the lowest seed can change. A bootstrap that has begun stays with its node, whose ID names the cluster.
+        string? begunBy = null;
+        if (IsOldest is not null || rivals.Count > 0)
+            begunBy = heard.Select(standing => standing.Cluster).Prepend(self.Cluster).FirstOrDefault(name => name is not null);
+
+        if (begunBy is null && (IsOldest ?? isLowestFirstSeed))
+            return null;
+        if (string.Equals(begunBy, self.Self.Id.ToString(), StringComparison.Ordinal))
+            return null;
+        if (begunBy is not null && !others.Any(id => string.Equals(id.ToString(), begunBy, StringComparison.Ordinal)))
+        {
+            return $"the node with disk {begunBy} started the bootstrap and is missing. If that disk is lost, no data was stored yet: "
+                + "start all nodes with empty data directories";
+        }
+
+        var founder = IsOldest is null ? "first seed" : "oldest member";
+        return $"no node has reported a replica set yet. The {founder} bootstraps it once {replicas} nodes are up";
     }
 
     private static FoundingStep Wait(string reason) => new() { Waits = reason };

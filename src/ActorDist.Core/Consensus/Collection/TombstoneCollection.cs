@@ -18,32 +18,37 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
 {
     private readonly HashSet<RegisterKey> _confirming = [];
     private readonly List<ChosenBallot> _confirmed = [];
-    private HashSet<Tombstone>? _seen;
+    private HashSet<Tombstone>? _selected;
     private Floor _floor;
-    private uint _raised;
-    private long? _survey;
-    private uint _surveyed;
+    private uint _raisedFloor;
+    private long? _floorReadId;
+    private uint _reportedFloor;
     private long _epoch;
-    private int _asked;
+    private int _candidates;
     private CollectionPhase _phase;
 
-    public CollectionStatus Status => new(_phase, _asked, _confirmed.Count);
+    public CollectionStatus Status => new(_phase, _candidates, _confirmed.Count);
 
     /// <summary>When <see cref="Wake"/> is due: the deadline.</summary>
     public long NextWake { get; private set; } = long.MaxValue;
 
     /// <summary>Starts a collection and abandons any that is in progress.</summary>
     /// <param name="keys">The candidate registers.</param>
-    /// <param name="seen">The tombstones that may be removed, or null to allow any.</param>
+    /// <param name="selected">The tombstones that may be removed, or null to allow any.</param>
     /// <param name="deadline">When to give up.</param>
-    public void Begin(IReadOnlyList<RegisterKey> keys, HashSet<Tombstone>? seen, long deadline)
+    public void Begin(IReadOnlyList<RegisterKey> keys, HashSet<Tombstone>? selected, long deadline)
     {
-        (_seen, _survey, _surveyed) = (seen, null, 0);
+        _selected = selected;
+        _floorReadId = null;
+        _reportedFloor = 0;
         _confirming.Clear();
         _confirmed.Clear();
         _confirming.UnionWith(keys);
-        (_asked, _floor, _raised, _epoch) = (_confirming.Count, default, 0, port.Configuration.Epoch);
-        if (port.Configuration.IsJoint || _asked == 0 || deadline <= port.Now)
+        _candidates = _confirming.Count;
+        _floor = default;
+        _raisedFloor = 0;
+        _epoch = port.Configuration.Epoch;
+        if (port.Configuration.IsJoint || _candidates == 0 || deadline <= port.Now)
         {
             GiveUp();
             return;
@@ -73,11 +78,13 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
     {
         if (_phase != CollectionPhase.Confirming || !_confirming.Remove(request.Key))
             return;
-        if (outcome is { Kind: OutcomeKind.Done, State: { } state } && MayGo(request.Key, state))
+        if (outcome is { Kind: OutcomeKind.Done, State: { } state } && IsCollectable(request.Key, state))
         {
             _confirmed.Add(new ChosenBallot(request.Key, outcome.Ballot));
+
             // Keep the version above 0 if the register was ever used, so that a recreated one knows that it may have existed before.
-            _floor = Floor.Max(_floor, new Floor(outcome.Ballot.Next(), Math.Max(state.Version, state.IsTombstone ? 1 : 0)));
+            var version = Math.Max(state.Version, state.IsTombstone ? 1 : 0);
+            _floor = Floor.Max(_floor, new Floor(outcome.Ballot.Next(), version));
         }
 
         if (_confirming.Count > 0)
@@ -88,19 +95,20 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
             return;
         }
 
-        _survey = proposer.NextRead();
-        port.Send(port.Configuration.All, new Read(_confirmed[0].Key, _survey.Value, _confirmed[0].Ballot));
+        // Every reply to a read includes the replica's floor, so any key will do.
+        _floorReadId = proposer.NextReadId();
+        port.Send(port.Configuration.All, new Read(_confirmed[0].Key, _floorReadId.Value, _confirmed[0].Ballot));
     }
 
     /// <summary>Whether a sample answers this collection's question for the replicas' floors.</summary>
-    public bool Awaits(Sample sample) => _phase == CollectionPhase.Confirming && sample.Round == _survey;
+    public bool Awaits(Sample sample) => _phase == CollectionPhase.Confirming && sample.Round == _floorReadId;
 
     public void OnSample(int member, Sample sample)
     {
         if (_floor.Version > 0)
             _floor = _floor with { Version = Math.Max(_floor.Version, sample.FloorVersion + 1) };
-        _surveyed |= 1u << member;
-        if (_surveyed != port.Configuration.All)
+        _reportedFloor |= 1u << member;
+        if (_reportedFloor != port.Configuration.All)
             return;
         _floor = _floor with { Ballot = proposer.NextBallot(_floor.Ballot) };
         _phase = CollectionPhase.RaisingFloor;
@@ -111,8 +119,10 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
     {
         if (_phase != CollectionPhase.RaisingFloor || floor != _floor || port.Configuration.Epoch != _epoch)
             return;
-        _raised |= 1u << member;
-        if (_raised != port.Configuration.All)
+        _raisedFloor |= 1u << member;
+
+        // A replica that dropped the tombstone without the floor would take a late accept of the deleted value.
+        if (_raisedFloor != port.Configuration.All)
             return;
         port.Send(port.Configuration.All, new Drop([.. _confirmed]));
         _phase = CollectionPhase.Done;
@@ -123,10 +133,16 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
     /// Whether a register is still the tombstone that was selected for collection. A write-back gives a never-written register the floor's
     /// version, which does not count as a change.
     /// </summary>
-    private bool MayGo(RegisterKey key, RegisterState state) => _seen is null
-        ? state.IsTombstone
-        : Tombstone.OfUnused(key, state) is { } tombstone
-            && (_seen.Contains(tombstone) || state.Operations.IsEmpty && _seen.Contains(tombstone with { Version = 0 }));
+    private bool IsCollectable(RegisterKey key, RegisterState state)
+    {
+        if (_selected is null)
+            return state.IsTombstone;
+        if (Tombstone.OfUnused(key, state) is not { } tombstone)
+            return false;
+        if (_selected.Contains(tombstone))
+            return true;
+        return state.Operations.IsEmpty && _selected.Contains(tombstone with { Version = 0 });
+    }
 
     private void GiveUp()
     {

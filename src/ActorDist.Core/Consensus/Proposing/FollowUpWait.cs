@@ -13,38 +13,51 @@ internal struct FollowUpWait
     /// The smallest batch worth waiting for. Two requests often coincide by accident, so two suffice only if the state machine predicts
     /// them.
     /// </summary>
-    private const int Fewest = 3;
+    private const int MinBatch = 3;
 
-    private const int MostCredit = 8;
-    private const int CostOfMiss = 2;
-    private const int RoundsWithout = 32;
+    private const int MaxCredit = 8;
+    private const int CostOfTimeout = 2;
+    private const int SuspendedRounds = 32;
 
     private int _credit;
-    private int _roundsLeft;
+    private int _suspendedFor;
 
-    /// <summary>The batch size to wait for, as set by <see cref="AreAwaited"/>.</summary>
+    /// <summary>The batch size to wait for, as set by <see cref="ShouldWait"/>.</summary>
     public int Expected { get; private set; }
 
     /// <summary>Whether the next round should wait for follow-up requests from the clients of the last one.</summary>
-    /// <param name="sequels">The expected number of follow-up requests.</param>
-    /// <param name="areForetold">Whether the state machine predicted that number.</param>
+    /// <param name="followUps">The expected number of follow-up requests.</param>
+    /// <param name="arePredicted">Whether the state machine predicted that number.</param>
     /// <param name="waiting">Requests already queued.</param>
     /// <param name="limit">The maximum batch size.</param>
-    public bool AreAwaited(int sequels, bool areForetold, int waiting, int limit)
+    public bool ShouldWait(int followUps, bool arePredicted, int waiting, int limit)
     {
-        if (_roundsLeft > 0)
+        if (_suspendedFor > 0)
         {
-            _roundsLeft--;
+            _suspendedFor--;
             return false;
         }
 
-        Expected = Math.Min(sequels + waiting, limit);
-        return Expected >= (areForetold ? 2 : Fewest) && waiting < Expected;
+        Expected = Math.Min(followUps + waiting, limit);
+        var minBatch = arePredicted ? 2 : MinBatch;
+        return Expected >= minBatch && waiting < Expected;
     }
 
     /// <summary>Records that all expected requests arrived in time.</summary>
-    public void Came() => _credit = Math.Min(_credit + 1, MostCredit);
+    public void RecordArrival() => _credit = Math.Min(_credit + 1, MaxCredit);
 
     /// <summary>Records that the wait timed out.</summary>
-    public void Missed() => (_credit, _roundsLeft) = _credit >= CostOfMiss ? (_credit - CostOfMiss, 0) : (0, RoundsWithout);
+    public void RecordTimeout()
+    {
+        if (_credit >= CostOfTimeout)
+        {
+            _credit -= CostOfTimeout;
+            _suspendedFor = 0;
+        }
+        else
+        {
+            _credit = 0;
+            _suspendedFor = SuspendedRounds;
+        }
+    }
 }

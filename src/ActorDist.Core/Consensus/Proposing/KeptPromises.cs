@@ -8,7 +8,7 @@ namespace ActorDist.Core.Consensus;
 /// </summary>
 internal sealed class KeptPromises(IReplicaPort port, ReplicaOptions options)
 {
-    private long _void;
+    private long _invalidThrough;
 
     /// <summary>Returns the record if its state is certainly chosen and a quorum has promised its next ballot. Otherwise null.</summary>
     /// <param name="key">A register with no accept under way here.</param>
@@ -21,16 +21,18 @@ internal sealed class KeptPromises(IReplicaPort port, ReplicaOptions options)
         var record = port.Peek(key);
         var accepted = record.Accepted;
         var isOwn = accepted.Replica == options.Self && accepted.Incarnation == options.Incarnation;
-        return isOwn && accepted.Counter > _void && record.Promised == accepted.Next() ? record : null;
+        var isOfThisConfiguration = accepted.Counter > _invalidThrough;
+        var isNextBallotUnused = record.Promised == accepted.Next();
+        return isOwn && isOfThisConfiguration && isNextBallotUnused ? record : null;
     }
 
     /// <summary>Marks an accept as abandoned by raising the promise, so that the record no longer counts as prepared.</summary>
-    public void GiveUp(RegisterKey key)
+    public void Abandon(RegisterKey key)
     {
         if (Find(key) is { } record)
             port.Promise(key, record.Promised.Next());
     }
 
     /// <summary>Invalidates ballots up to this counter, which were promised under an older configuration.</summary>
-    public void Void(long counter) => _void = counter;
+    public void InvalidateThrough(long counter) => _invalidThrough = counter;
 }

@@ -21,7 +21,11 @@ internal sealed class Pending(RegisterRequest request, bool isRead)
     /// <summary>Whether this copy was rejected for its <see cref="MinVersion"/> without ever being proposed.</summary>
     public bool IsOutOfRange => Result.Kind == Evaluation.Forgotten && MinVersion is not null && !AcceptSent;
 
-    public Outcome Expired() => AcceptSent
-        ? Outcome.Unknown(Since, "no quorum confirmed it in time; it may have taken effect or may still do so")
-        : Outcome.Failed(IsRead ? "no quorum answered in time" : "no quorum answered in time; it was not proposed");
+    /// <summary>The outcome at the deadline. After an accept, "failed" could be false, because that message may still arrive.</summary>
+    public Outcome Expired()
+    {
+        if (AcceptSent)
+            return Outcome.Unknown(Since, "no quorum confirmed it in time; it may have taken effect or may still do so");
+        return Outcome.Failed(IsRead ? "no quorum answered in time" : "no quorum answered in time; it was not proposed");
+    }
 }

@@ -11,18 +11,18 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     private const int ReadsPerIncarnationBits = 40;
 
     /// <summary>The smoothing window of the average quorum latency, in rounds.</summary>
-    private const int Remembered = 8;
+    private const int LatencyWindow = 8;
 
     private readonly Dictionary<RegisterKey, RegisterRound> _rounds = [];
     private readonly LinkedList<RegisterRound> _idle = [];
     private readonly PriorityQueue<RegisterRound, long> _timers = new();
     private long _idleBytes;
-    private long _counter;
-    private long _reads = options.Incarnation << ReadsPerIncarnationBits;
+    private long _ballotCounter;
+    private long _lastReadId = options.Incarnation << ReadsPerIncarnationBits;
     private uint _silent;
-    private uint _lastQuorum;
-    private uint _turn;
-    private double _usualAnswer;
+    private uint _lastWriteQuorum;
+    private uint _readRotation;
+    private double _averageLatency;
 
     /// <summary>When <see cref="Wake"/> is due; <see cref="long.MaxValue"/> when nothing waits.</summary>
     public long NextWake => _timers.TryPeek(out _, out var at) ? at : long.MaxValue;
@@ -31,25 +31,35 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     /// The retry timeout in milliseconds. It is at least twice the average quorum latency, because a retry invalidates replies to the
     /// earlier attempt.
     /// </summary>
-    public long Patience => Math.Max(options.ResendAfter, (long)(2 * _usualAnswer));
+    public long ReplyTimeout => Math.Max(options.ResendAfter, (long)(2 * _averageLatency));
 
     /// <summary>The responsive members. A member is excluded from a timeout until its next message.</summary>
-    public uint Answering => ~_silent;
+    public uint Responsive => ~_silent;
 
     /// <summary>The promises of registers that are not in memory.</summary>
-    public KeptPromises Kept { get; } = new(port, options);
+    public KeptPromises KeptPromises { get; } = new(port, options);
 
     public IEnumerable<RoundStatus> Busy => _rounds.Values.Where(round => !round.IsIdle).Select(round => round.Status);
 
     public void Submit(RegisterRequest request, IStateMachine machine, bool isRead, long now)
     {
         if (!_rounds.TryGetValue(request.Key, out var round))
-            _rounds.Add(request.Key, round = new RegisterRound(request.Key, machine, this, port, options));
+        {
+            round = new RegisterRound(request.Key, machine, this, port, options);
+            _rounds.Add(request.Key, round);
+        }
+
         if (round.Waiting < options.MaxWaiting)
+        {
             round.Add(new Pending(request, isRead), now);
+        }
         else
-            port.Complete(request, Outcome.Failed($"{round.Waiting} operations wait for register '{request.Key}', which is the limit; try again"));
-        Settle(round);
+        {
+            var reason = $"{round.Waiting} operations wait for register '{request.Key}', which is the limit; try again";
+            port.Complete(request, Outcome.Failed(reason));
+        }
+
+        Reschedule(round);
     }
 
     public void Receive(int member, Message message, long now)
@@ -59,26 +69,27 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
         {
             case Promise promise when Find(promise.Key) is { } round:
                 round.OnPromise(member, promise, now);
-                Settle(round);
+                Reschedule(round);
                 break;
             case Accepted accepted when Find(accepted.Key) is { } round:
                 round.OnAccepted(member, accepted, now);
-                Settle(round);
+                Reschedule(round);
                 break;
             case Refused refused:
-                _counter = Math.Max(_counter, refused.Promised.Counter);
+                // Otherwise the next ballot would be refused too.
+                _ballotCounter = Math.Max(_ballotCounter, refused.Promised.Counter);
                 if (Find(refused.Key) is not { } refusedRound)
                     break;
                 refusedRound.OnRefused(member, refused, now);
-                Settle(refusedRound);
+                Reschedule(refusedRound);
                 break;
             case Sample sample when Find(sample.Key) is { } round:
                 round.OnSample(member, sample, now);
-                Settle(round);
+                Reschedule(round);
                 break;
             case ChosenSample sample when Find(sample.Key) is { } round:
                 round.OnChosenSample(sample, now);
-                Settle(round);
+                Reschedule(round);
                 break;
         }
     }
@@ -88,6 +99,8 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
         while (_timers.TryPeek(out var round, out var at) && at <= now)
         {
             _timers.Dequeue();
+
+            // The queue cannot remove an entry, so one that was replaced by an earlier timer is skipped here.
             if (at != round.TimerAt)
                 continue;
             round.TimerAt = long.MaxValue;
@@ -95,74 +108,83 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
                 continue;
             if (round.WakeAt <= now)
                 round.Wake(now);
-            Settle(round);
+            Reschedule(round);
         }
     }
 
     /// <summary>Discards the promises of the old configuration and restarts the active rounds.</summary>
     public void ConfigurationChanged(long now)
     {
-        (_silent, _lastQuorum) = (0, 0);
-        Kept.Void(_counter);
+        // These are bits by position, and the positions have changed.
+        _silent = 0;
+        _lastWriteQuorum = 0;
+        KeptPromises.InvalidateThrough(_ballotCounter);
         foreach (var round in _rounds.Values.ToArray())
         {
             round.Restart(now);
-            Settle(round);
+            Reschedule(round);
         }
     }
 
     /// <summary>Records a quorum's response time in milliseconds.</summary>
-    public void Answered(long after) => _usualAnswer += (after - _usualAnswer) / Remembered;
+    public void RecordLatency(long latency) => _averageLatency += (latency - _averageLatency) / LatencyWindow;
 
     /// <summary>A ballot never used before by this replica, above what is known to be promised.</summary>
     public Ballot NextBallot(Ballot promised)
     {
-        _counter = Math.Max(_counter, promised.Counter) + 1;
-        return new Ballot(_counter, options.Self, options.Incarnation);
+        _ballotCounter = Math.Max(_ballotCounter, promised.Counter) + 1;
+        return new Ballot(_ballotCounter, options.Self, options.Incarnation);
     }
 
     /// <summary>Reserves a ballot that an acceptor promises along with accepting.</summary>
-    public void Use(Ballot ballot) => _counter = Math.Max(_counter, ballot.Counter);
+    public void Reserve(Ballot ballot) => _ballotCounter = Math.Max(_ballotCounter, ballot.Counter);
 
     /// <summary>A read ID that is unique across restarts, so that a reply from before a crash cannot satisfy a later read.</summary>
-    public long NextRead() => ++_reads;
+    public long NextReadId() => ++_lastReadId;
 
-    /// <summary>Excludes members that timed out from <see cref="Answering"/> until they respond again.</summary>
-    public void Silent(uint members) => _silent |= members;
+    /// <summary>Excludes members that timed out from <see cref="Responsive"/> until they respond again.</summary>
+    public void MarkSilent(uint members) => _silent |= members;
 
     /// <summary>A minimal read quorum: this replica, then responsive members in rotation to spread the load.</summary>
-    public uint ReadTargets() => Quorum(++_turn, [Answering, uint.MaxValue]);
+    public uint ReadTargets() => Quorum(++_readRotation, [Responsive, uint.MaxValue]);
 
     /// <summary>Records the quorum that answered the last accept first.</summary>
-    public void AcceptedBy(uint members) => _lastQuorum = members;
+    public void RecordWriteQuorum(uint members) => _lastWriteQuorum = members;
 
     /// <summary>
     /// A minimal write quorum: this replica, the replica that forwarded the request and must wake for the reply anyway, then the last
     /// round's fastest members. A dead or slow member delays only one round, until the others receive the accept.
     /// </summary>
-    public uint WriteTargets(ReplicaId? handedOverBy) => Quorum(turn: 0, [handedOverBy is { } waiting ? BitOf(waiting) : 0, _lastQuorum, uint.MaxValue]);
+    public uint WriteTargets(ReplicaId? forwardedBy)
+    {
+        var forwarder = forwardedBy is { } replica ? BitOf(replica) : 0;
+        return Quorum(firstMember: 0, [forwarder, _lastWriteQuorum, uint.MaxValue]);
+    }
 
     /// <summary>Builds a quorum from this replica and the candidate sets, in order of preference.</summary>
-    private uint Quorum(uint turn, ReadOnlySpan<uint> choices)
+    private uint Quorum(uint firstMember, ReadOnlySpan<uint> candidateSets)
     {
         var configuration = port.Configuration;
         var count = configuration.Members.Length;
         var targets = BitOf(options.Self);
-        foreach (var choice in choices)
+        foreach (var candidates in candidateSets)
         {
             for (var i = 0; i < count && !options.Quorums.IsQuorum(configuration, targets); i++)
-                targets |= choice & 1u << (int)((turn + i) % count);
+            {
+                var member = (int)((firstMember + i) % count);
+                targets |= candidates & (1u << member);
+            }
         }
 
         return targets;
     }
 
-    private uint BitOf(ReplicaId replica) => port.Configuration.IndexOf(replica) is >= 0 and var index ? 1u << index : 0;
+    private uint BitOf(ReplicaId replica) => port.Configuration.BitOf(replica);
 
     private RegisterRound? Find(RegisterKey key) => _rounds.GetValueOrDefault(key);
 
     /// <summary>Updates a round's timer after a step, and caches or evicts the round if it is idle.</summary>
-    private void Settle(RegisterRound round)
+    private void Reschedule(RegisterRound round)
     {
         if (round.WakeAt < round.TimerAt)
         {
@@ -172,7 +194,7 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
 
         if (!round.IsIdle)
         {
-            LeaveIdle(round);
+            RemoveFromIdleCache(round);
             return;
         }
 
@@ -197,10 +219,10 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     private void Remove(RegisterRound round)
     {
         _rounds.Remove(round.Key);
-        LeaveIdle(round);
+        RemoveFromIdleCache(round);
     }
 
-    private void LeaveIdle(RegisterRound round)
+    private void RemoveFromIdleCache(RegisterRound round)
     {
         if (round.IdleNode is not { List: not null } node)
             return;

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>The requests for one register that share a round: commands apply one after the other, each to the result of the last.</summary>
-internal sealed class RoundBatch(int remembered)
+internal sealed class RoundBatch(int rememberedOperations)
 {
     private readonly List<Pending> _items = [];
 
@@ -12,43 +12,46 @@ internal sealed class RoundBatch(int remembered)
     public bool OnlyReads => _items.TrueForAll(item => item.IsRead);
 
     /// <summary>
-    /// Whether the round needs an accept phase even if nothing changed. If a command was proposed earlier and is now rejected, the
-    /// rejection is final only once a higher ballot without that command is chosen.
+    /// Whether the round needs an accept phase even if nothing changed. If a command was proposed earlier and is now rejected, its old
+    /// proposal could still take effect. The rejection is final only once a higher ballot without that command is chosen.
     /// </summary>
-    /// <remarks>
-    /// A command that was proposed before and is now rejected is definite only when its old proposal can never surface, that is, when a
-    /// higher ballot without it is chosen.
-    /// </remarks>
-    public bool MustWrite => _items.Exists(item => item.AcceptSent
-        || item.Request.Purpose is not (RequestPurpose.Command or RequestPurpose.Inspect or RequestPurpose.Restore));
+    public bool MustWrite => _items.Exists(item => item.AcceptSent || IsMaintenanceWrite(item.Request.Purpose));
 
     /// <summary>Whether every replica must accept, not just a quorum.</summary>
-    public bool NeedsAll => _items.Exists(item => item.Request.Purpose == RequestPurpose.WriteBackToAll);
+    public bool NeedsAllReplicas => _items.Exists(item => item.Request.Purpose == RequestPurpose.WriteBackToAll);
 
     /// <summary>The replica that forwarded the first request, if any.</summary>
-    public ReplicaId? HandedOverBy => _items[0].Request.HandedOverBy;
+    public ReplicaId? ForwardedBy => _items[0].Request.HandedOverBy;
 
     /// <summary>The expected number of immediate follow-up requests.</summary>
-    public int Sequels => _items.Sum(item => item.Result.Sequels ?? 1);
+    public int FollowUps => _items.Sum(item => item.Result.Sequels ?? 1);
 
-    /// <summary>Whether <see cref="Sequels"/> includes a prediction by the state machine.</summary>
-    public bool AreSequelsForetold => _items.Exists(item => item.Result.Sequels is not null);
+    /// <summary>Whether <see cref="FollowUps"/> includes a prediction by the state machine.</summary>
+    public bool AreFollowUpsPredicted => _items.Exists(item => item.Result.Sequels is not null);
 
-    public long EarliestDeadline => Earliest(_items);
+    public long EarliestDeadline => EarliestDeadlineOf(_items);
 
-    /// <summary>Whether a repair still needs a promise: that of a holder, or of a replica that answers and may have an even newer state.</summary>
-    public bool AwaitsPromise(uint heard, uint answering)
+    /// <summary>
+    /// Whether a repair must wait for more than a quorum of promises. If a disk has lost an acknowledged write, a quorum without the
+    /// <see cref="RegisterRequest.Holders"/> would overwrite its last copy. Any other responsive replica may have an even newer state.
+    /// </summary>
+    public bool RepairNeedsMorePromises(uint heard, uint responsive)
     {
         foreach (var item in _items)
         {
-            if (item.Request.Holders is not 0 and var holders && ((heard & holders) == 0 || (answering & ~heard) != 0))
+            var holders = item.Request.Holders;
+            if (holders == 0)
+                continue;
+            var hasHeardHolder = (heard & holders) != 0;
+            var hasHeardAllResponsive = (responsive & ~heard) == 0;
+            if (!hasHeardHolder || !hasHeardAllResponsive)
                 return true;
         }
 
         return false;
     }
 
-    public static long Earliest(List<Pending> items)
+    public static long EarliestDeadlineOf(List<Pending> items)
     {
         var earliest = long.MaxValue;
         foreach (var item in items)
@@ -59,11 +62,11 @@ internal sealed class RoundBatch(int remembered)
     /// <summary>Moves requests from the front of the queue into the batch, up to the limit.</summary>
     public void Fill(List<Pending> waiting, int limit)
     {
-        var room = Math.Min(limit - _items.Count, waiting.Count);
-        for (var i = 0; i < room; i++)
+        var count = Math.Min(limit - _items.Count, waiting.Count);
+        for (var i = 0; i < count; i++)
             _items.Add(waiting[i]);
-        if (room > 0)
-            waiting.RemoveRange(0, room);
+        if (count > 0)
+            waiting.RemoveRange(0, count);
     }
 
     /// <summary>
@@ -72,7 +75,11 @@ internal sealed class RoundBatch(int remembered)
     /// </summary>
     public StateEvaluation Evaluate(RegisterState state, IStateMachine machine, long inheritedVersion)
     {
-        var evaluation = new StateEvaluation(state, machine) { InheritedVersion = inheritedVersion, RememberedOperations = remembered };
+        var evaluation = new StateEvaluation(state, machine)
+        {
+            InheritedVersion = inheritedVersion,
+            RememberedOperations = rememberedOperations,
+        };
         foreach (var isRead in (ReadOnlySpan<bool>)[false, true])
         {
             foreach (var item in _items)
@@ -90,11 +97,8 @@ internal sealed class RoundBatch(int remembered)
     {
         foreach (var item in _items)
         {
-            if (item.Request.Command is not { } command || item.IsOutOfRange
-                || item.Result.Kind == Evaluation.Unchanged && !(command.IsRetry && !item.IsRead))
-            {
+            if (!IsInProposedState(item))
                 continue;
-            }
 
             item.AcceptSent = true;
 
@@ -113,8 +117,12 @@ internal sealed class RoundBatch(int remembered)
     {
         foreach (var item in _items)
         {
-            var answer = Answer(item, state) with { Ballot = chosen };
-            port.Complete(item.Request, chosen == Ballot.None ? answer with { Version = null } : answer);
+            var outcome = OutcomeOf(item, state) with { Ballot = chosen };
+
+            // Without an accepted state, the version is only the floor that garbage collection has left.
+            if (chosen == Ballot.None)
+                outcome = outcome with { Version = null };
+            port.Complete(item.Request, outcome);
         }
 
         _items.Clear();
@@ -134,6 +142,18 @@ internal sealed class RoundBatch(int remembered)
 
     public void Expire(IReplicaPort port, long now) => Expire(_items, port, now);
 
+    private static bool IsMaintenanceWrite(RequestPurpose purpose) =>
+        purpose is not (RequestPurpose.Command or RequestPurpose.Inspect or RequestPurpose.Restore);
+
+    /// <summary>A read or a rejected write leaves no trace in the state, except that the rejection of a retry is recorded.</summary>
+    private static bool IsInProposedState(Pending item)
+    {
+        if (item.Request.Command is not { } command || item.IsOutOfRange)
+            return false;
+        var isRetriedWrite = command.IsRetry && !item.IsRead;
+        return item.Result.Kind != Evaluation.Unchanged || isRetriedWrite;
+    }
+
     private static void Apply(StateEvaluation evaluation, Pending item)
     {
         if (item.Request.Command is { } command)
@@ -146,9 +166,12 @@ internal sealed class RoundBatch(int remembered)
             evaluation.Release(item.Request.Receipted);
     }
 
-    private static Outcome Answer(Pending item, RegisterState state) => item.Request.Command is null
-        ? new Outcome(OutcomeKind.Done, state.Version, default, Reason: null) { State = state }
-        : item.Result.Kind switch
+    private static Outcome OutcomeOf(Pending item, RegisterState state)
+    {
+        if (item.Request.Command is null)
+            return new Outcome(OutcomeKind.Done, state.Version, default, Reason: null) { State = state };
+
+        return item.Result.Kind switch
         {
             Evaluation.Settled => Outcome.Unknown(item.Since,
                 "the sender has already finished this operation, so the late copy was rejected"),
@@ -179,4 +202,5 @@ internal sealed class RoundBatch(int remembered)
             },
             _ => new Outcome(OutcomeKind.Done, item.Result.Version, item.Result.Reply, Reason: null) { State = state },
         };
+    }
 }

@@ -64,9 +64,10 @@ public sealed class Configuration
     /// <summary>Creates a joint configuration for the transition between two replica sets.</summary>
     public static Configuration Joint(long epoch, IEnumerable<Member> from, IEnumerable<Member> to)
     {
-        var (left, right) = (from.ToArray(), to.ToArray());
-        var ordered = Order(left.Union(right));
-        return new Configuration(epoch, ordered, Mask(ordered, left), Mask(ordered, right));
+        var oldMembers = from.ToArray();
+        var newMembers = to.ToArray();
+        var ordered = Order(oldMembers.Union(newMembers));
+        return new Configuration(epoch, ordered, Mask(ordered, oldMembers), Mask(ordered, newMembers));
     }
 
     /// <summary>Position of a replica among the members, or -1.</summary>
@@ -79,6 +80,13 @@ public sealed class Configuration
         }
 
         return -1;
+    }
+
+    /// <summary>A replica's vote, or 0 if it is not a member.</summary>
+    internal uint BitOf(ReplicaId replica)
+    {
+        var index = IndexOf(replica);
+        return index < 0 ? 0 : 1u << index;
     }
 
     /// <summary>Whether the votes hold a majority of every active set.</summary>
@@ -94,12 +102,17 @@ public sealed class Configuration
     /// The replicas that must copy every register before the old set is retired. Added replicas always must. If the new majority is smaller
     /// than the old one, it could miss every replica that accepted a value, so the whole new set must copy.
     /// </summary>
-    public uint MustCopy() => !IsJoint ? 0
-        : MajorityOf(_new) < MajorityOf(_old) ? _new
-        : _new & ~_old;
+    public uint MustCopy()
+    {
+        if (!IsJoint)
+            return 0;
+        if (MajorityOf(_new) < MajorityOf(_old))
+            return _new;
+        return _new & ~_old;
+    }
 
     /// <summary>Whether the replica belongs to the old set.</summary>
-    public bool IsInOld(ReplicaId replica) => IndexOf(replica) is >= 0 and var index && (_old >> index & 1) != 0;
+    public bool IsInOld(ReplicaId replica) => (_old & BitOf(replica)) != 0;
 
     /// <summary>The epoch and the member names.</summary>
     public override string ToString() => IsJoint
@@ -120,9 +133,9 @@ public sealed class Configuration
                 throw new ArgumentException($"replica {ordered[i].Id} appears twice", nameof(members));
         }
 
-        return ordered.Length is > 0 and <= MaxMembers
-            ? ordered
-            : throw new ArgumentException($"{ordered.Length} replicas; 1 to {MaxMembers} are possible", nameof(members));
+        if (ordered.Length is 0 or > MaxMembers)
+            throw new ArgumentException($"{ordered.Length} replicas; 1 to {MaxMembers} are possible", nameof(members));
+        return ordered;
     }
 
     private static uint Mask(ImmutableArray<Member> ordered, Member[] members) =>

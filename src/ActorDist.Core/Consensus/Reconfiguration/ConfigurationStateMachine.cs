@@ -27,13 +27,14 @@ public sealed class ConfigurationStateMachine : IStateMachine
     /// <param name="to">The successor, with the next epoch.</param>
     public static byte[] Advance(Configuration from, Configuration to)
     {
-        var (left, right) = (ConfigurationEncoding.Encode(from), ConfigurationEncoding.Encode(to));
-        var buffer = new byte[2 + SpanWriter.SizeOfBytes(left.Length) + SpanWriter.SizeOfBytes(right.Length)];
+        var encodedFrom = ConfigurationEncoding.Encode(from);
+        var encodedTo = ConfigurationEncoding.Encode(to);
+        var buffer = new byte[2 + SpanWriter.SizeOfBytes(encodedFrom.Length) + SpanWriter.SizeOfBytes(encodedTo.Length)];
         var writer = new SpanWriter(buffer);
         writer.Byte(Format);
         writer.Byte(AdvanceOperation);
-        writer.Bytes(left);
-        writer.Bytes(right);
+        writer.Bytes(encodedFrom);
+        writer.Bytes(encodedTo);
         return buffer;
     }
 
@@ -70,6 +71,8 @@ public sealed class ConfigurationStateMachine : IStateMachine
         if (body.Span[1] == GetOperation)
             return Transition.Unchanged(current.Content);
         var (from, to) = ReadPair(body.Span);
+
+        // Another replica has advanced the configuration first. Overwriting it would give one epoch two configurations.
         if (current.Exists && !current.Content.Span.SequenceEqual(ConfigurationEncoding.Encode(from)))
             return Transition.Unchanged(current.Content);
         var content = ConfigurationEncoding.Encode(to);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Numerics;
 using ActorDist.Core.StateMachines;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 
@@ -17,10 +16,10 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
     private ImmutableDictionary<ReplicaId, CopyProgress> _copies = ImmutableDictionary<ReplicaId, CopyProgress>.Empty;
     private ReconfigurationPhase _phase;
     private ulong _session;
-    private RegisterRequest? _deciding;
+    private RegisterRequest? _pendingDecision;
     private string? _failure;
-    private long _handedOver;
-    private bool _hasJoined;
+    private long _handedOverEpoch;
+    private bool _hasSeenJoint;
 
     public ReconfigurationStatus Status => new(_phase, _target, _copies, _failure);
 
@@ -31,7 +30,11 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
 
     public void Begin(IReadOnlyList<Member> target, ulong session)
     {
-        (_target, _session, _failure, _deciding, _hasJoined) = ([.. target], session, null, null, false);
+        _target = [.. target];
+        _session = session;
+        _failure = null;
+        _pendingDecision = null;
+        _hasSeenJoint = false;
         _copies = _copies.Clear();
         Continue();
     }
@@ -44,9 +47,10 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
 
     public void OnInstalled(ReplicaId from, long epoch)
     {
-        if (IsOver || epoch != port.Configuration.Epoch || !_installed.Add((from, epoch)))
+        if (IsOver || epoch != port.Configuration.Epoch)
             return;
-        if (_phase is ReconfigurationPhase.InstallingJoint or ReconfigurationPhase.InstallingStable)
+        var isNew = _installed.Add((from, epoch));
+        if (isNew && _phase is ReconfigurationPhase.InstallingJoint or ReconfigurationPhase.InstallingStable)
             Continue();
     }
 
@@ -55,14 +59,14 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
         if (_phase != ReconfigurationPhase.Copying || progress.Epoch != port.Configuration.Epoch)
             return;
         _copies = _copies.SetItem(port.Configuration.Members[member].Id, progress);
-        if (AllCopied())
+        if (HaveAllCopied())
             Continue();
     }
 
     /// <summary>Records that the other stores have transferred their data to the new set of this joint epoch.</summary>
     public void OnHandedOver(long epoch)
     {
-        _handedOver = epoch;
+        _handedOverEpoch = epoch;
         if (_phase == ReconfigurationPhase.HandingOver)
             Continue();
     }
@@ -70,17 +74,16 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
     /// <inheritdoc/>
     public void Completed(RegisterRequest request, in Outcome outcome)
     {
-        if (!ReferenceEquals(request, _deciding))
+        if (!ReferenceEquals(request, _pendingDecision))
             return;
-        _deciding = null;
+        _pendingDecision = null;
 
         // If no newer configuration was decided, do nothing. The timer retries the step.
-        if (outcome.Kind != OutcomeKind.Done
-            || ConfigurationStateMachine.DecodeReply(outcome.Reply) is not { } decided
-            || decided.Epoch <= port.Configuration.Epoch)
-        {
+        if (outcome.Kind != OutcomeKind.Done)
             return;
-        }
+        var decided = ConfigurationStateMachine.DecodeReply(outcome.Reply);
+        if (decided is null || decided.Epoch <= port.Configuration.Epoch)
+            return;
 
         port.Learn(decided);
         Continue();
@@ -92,25 +95,29 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
         NextWake = port.Now + options.ResendAfter;
         var configuration = port.Configuration;
         if (configuration.IsJoint)
-            Join(configuration);
+            ContinueJoint(configuration);
         else if (Configuration.AreSame(configuration.New, _target))
-            Finish(configuration);
-        else if (_hasJoined)
+            InstallStable(configuration);
+        else if (_hasSeenJoint)
             End(ReconfigurationPhase.Failed, $"the change was cancelled: {configuration}");
         else
             Decide(ReconfigurationPhase.DecidingJoint, configuration);
     }
 
-    private void Join(Configuration joint)
+    private void ContinueJoint(Configuration joint)
     {
-        if (!Configuration.AreSame(joint.New, _target) && !Configuration.AreSame(joint.Old, _target))
+        var goesToNewSet = Configuration.AreSame(joint.New, _target);
+        var returnsToOldSet = Configuration.AreSame(joint.Old, _target);
+        if (!goesToNewSet && !returnsToOldSet)
         {
             End(ReconfigurationPhase.Failed, $"another change is under way: {joint}");
             return;
         }
 
-        _hasJoined = true;
-        var installed = Votes(joint);
+        _hasSeenJoint = true;
+
+        // Until a majority of the old set has the joint epoch, that set alone could still choose states that the copy would miss.
+        var installed = InstalledOn(joint);
         if (!joint.IsMajority(installed))
         {
             _phase = ReconfigurationPhase.InstallingJoint;
@@ -118,7 +125,8 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
             return;
         }
 
-        if (Configuration.AreSame(joint.New, _target) && !AllCopied())
+        // Without the copy, a majority of the new set might know nothing of a register. An abort needs no copy.
+        if (goesToNewSet && !HaveAllCopied())
         {
             _phase = ReconfigurationPhase.Copying;
             port.Send(joint.All & ~installed, new Install(joint));
@@ -126,7 +134,7 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
             return;
         }
 
-        if (Configuration.AreSame(joint.New, _target) && options.HasOtherStores && _handedOver != joint.Epoch)
+        if (goesToNewSet && options.HasOtherStores && _handedOverEpoch != joint.Epoch)
         {
             _phase = ReconfigurationPhase.HandingOver;
             return;
@@ -138,7 +146,7 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
     private void Decide(ReconfigurationPhase phase, Configuration from)
     {
         _phase = phase;
-        if (_deciding is not null)
+        if (_pendingDecision is not null)
             return;
         Configuration to;
         try
@@ -154,14 +162,14 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
         }
 
         var command = new Command(new OpId(_session, (ulong)to.Epoch), ConfigurationStateMachine.Advance(from, to)) { Settled = 1 };
-        _deciding = new RegisterRequest(
+        _pendingDecision = new RegisterRequest(
             ConfigurationStateMachine.Key, RequestPurpose.Command, command, port.Now + 10 * options.ResendAfter, this);
-        port.Submit(_deciding);
+        port.Submit(_pendingDecision);
     }
 
-    private void Finish(Configuration stable)
+    private void InstallStable(Configuration stable)
     {
-        var installed = Votes(stable);
+        var installed = InstalledOn(stable);
         if (stable.IsMajority(installed))
         {
             // A majority is enough. The other replicas learn the configuration when their next message is rejected for its old epoch.
@@ -175,37 +183,38 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
 
     private void End(ReconfigurationPhase phase, string? failure)
     {
-        (_phase, _failure) = (phase, failure);
+        _phase = phase;
+        _failure = failure;
         _installed.Clear();
         NextWake = long.MaxValue;
     }
 
-    private bool AllCopied()
+    private bool HaveAllCopied()
     {
         var configuration = port.Configuration;
-        var must = configuration.MustCopy();
-        while (must != 0)
+        var mustCopy = configuration.MustCopy();
+        for (var member = 0; member < configuration.Members.Length; member++)
         {
-            var member = BitOperations.TrailingZeroCount(must);
-            must &= must - 1;
-            if (!_copies.TryGetValue(configuration.Members[member].Id, out var progress)
-                || progress.Epoch != configuration.Epoch
-                || !progress.Done)
-            {
+            if ((mustCopy & (1u << member)) == 0)
+                continue;
+            if (!_copies.TryGetValue(configuration.Members[member].Id, out var progress))
                 return false;
-            }
+
+            // A copy from an earlier change lacks the writes since then.
+            if (progress.Epoch != configuration.Epoch || !progress.Done)
+                return false;
         }
 
         return true;
     }
 
-    private uint Votes(Configuration configuration)
+    private uint InstalledOn(Configuration configuration)
     {
         var votes = 0u;
         foreach (var (replica, epoch) in _installed)
         {
-            if (epoch == configuration.Epoch && configuration.IndexOf(replica) is >= 0 and var index)
-                votes |= 1u << index;
+            if (epoch == configuration.Epoch)
+                votes |= configuration.BitOf(replica);
         }
 
         return votes;

@@ -14,9 +14,9 @@ namespace ActorDist.Core.Consensus;
 public sealed class StoreHandOver(Configuration joint, long patience)
 {
     private readonly Dictionary<ReplicaId, StoreReport> _reports = [];
-    private readonly HashSet<ReplicaId> _followers = [];
+    private readonly HashSet<ReplicaId> _participants = [];
     private long _round;
-    private long? _waitsUntil;
+    private long? _deadline;
 
     /// <summary>The joint configuration.</summary>
     public Configuration Joint => joint;
@@ -32,18 +32,18 @@ public sealed class StoreHandOver(Configuration joint, long patience)
     {
         ArgumentNullException.ThrowIfNull(reachable);
         ArgumentNullException.ThrowIfNull(silent);
-        _waitsUntil ??= now + patience;
-        var away = joint.New.Where(member => !reachable.ContainsKey(member.Id)).ToArray();
-        var awaited = away.Union(joint.Old.Where(member => silent.Contains(member.Id))).ToArray();
-        var behind = reachable.Keys.Where(node => !Follows(node)).ToImmutableArray();
+        _deadline ??= now + patience;
+        var unreachable = joint.New.Where(member => !reachable.ContainsKey(member.Id)).ToArray();
+        var awaited = unreachable.Union(joint.Old.Where(member => silent.Contains(member.Id))).ToArray();
+        var behind = reachable.Keys.Where(node => !HasAdoptedJoint(node)).ToImmutableArray();
         var passedOver = joint.New.UnionBy(joint.Old, member => member.Name, StringComparer.Ordinal)
             .Where(member => !reachable.ContainsKey(member.Id)).Select(member => member.Name).Order(StringComparer.Ordinal);
         var step = new HandOverStep { Round = _round, Behind = behind, PassedOver = [.. passedOver] };
         if (!behind.IsEmpty)
             return step with { WaitsFor = $"{Names(behind.Select(node => reachable[node]))} to adopt the new replica set" };
-        if (awaited.Length > 0 && now < _waitsUntil)
+        if (awaited.Length > 0 && now < _deadline)
         {
-            var seconds = (_waitsUntil.Value - now + 999) / 1000;
+            var seconds = (_deadline.Value - now + 999) / 1000;
             return step with
             {
                 WaitsFor = string.Create(
@@ -52,16 +52,26 @@ public sealed class StoreHandOver(Configuration joint, long patience)
             };
         }
 
-        if (reachable.Keys.Count(_followers.Add) > 0)
+        // A node that appears late may have data for nodes that have finished, or lack theirs, so all of them start again.
+        var participantsBefore = _participants.Count;
+        _participants.UnionWith(reachable.Keys);
+        if (_participants.Count > participantsBefore)
             _round++;
-        var owing = reachable.Where(node => _reports[node.Key].Round < _round || _reports[node.Key].Owed is not null)
-            .Select(node => _reports[node.Key].Owed is { } owed ? $"{node.Value}: {owed}" : node.Value)
+
+        var unfinished = reachable.Where(node => !HasFinishedRound(node.Key))
+            .Select(node => DescribeProgress(node.Key, node.Value))
             .Order(StringComparer.Ordinal)
             .ToArray();
-        return step with { Round = _round, IsDone = owing.Length == 0, WaitsFor = owing.Length == 0 ? null : string.Join("; ", owing) };
+        if (unfinished.Length == 0)
+            return step with { Round = _round, IsDone = true };
+        return step with { Round = _round, WaitsFor = string.Join("; ", unfinished) };
     }
 
-    private bool Follows(ReplicaId node) => _reports.TryGetValue(node, out var report) && report.FollowedEpoch >= joint.Epoch;
+    private bool HasAdoptedJoint(ReplicaId node) => _reports.TryGetValue(node, out var report) && report.FollowedEpoch >= joint.Epoch;
+
+    private bool HasFinishedRound(ReplicaId node) => _reports[node].Round >= _round && _reports[node].Owed is null;
+
+    private string DescribeProgress(ReplicaId node, string name) => _reports[node].Owed is { } owed ? $"{name}: {owed}" : name;
 
     private static string Names(IEnumerable<string> names) => string.Join(", ", names.Order(StringComparer.Ordinal));
 }

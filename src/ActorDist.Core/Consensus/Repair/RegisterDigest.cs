@@ -21,13 +21,18 @@ internal sealed class RegisterDigest(int buckets)
     /// <summary>The last key that the build has counted.</summary>
     public RegisterKey? BuiltThrough { get; private set; }
 
-    /// <summary>A ballot identifies its state, so the state itself is not hashed. A register that accepted nothing has the hash 0.</summary>
+    /// <summary>A ballot identifies its state, so the state is not hashed. A register that accepted nothing has the hash 0.</summary>
     public static ulong HashOf(RegisterKey key, Ballot accepted) => HashOf(StableHash.Of(key.Text), accepted);
 
     public void Reset()
     {
         Array.Clear(_buckets);
-        (Root, Registers, IsBuilt, BuiltThrough, _recent, _older) = (0, 0, false, null, [], []);
+        Root = 0;
+        Registers = 0;
+        IsBuilt = false;
+        BuiltThrough = null;
+        _recent = [];
+        _older = [];
     }
 
     /// <summary>Counts the page that follows <see cref="BuiltThrough"/>.</summary>
@@ -51,7 +56,8 @@ internal sealed class RegisterDigest(int buckets)
     /// Whether this replica has everything that a peer's bucket stands for. Under load, two replicas pass through the same hashes at
     /// slightly different times. Ballots only rise, so a hash that this replica had earlier is as good as its current one.
     /// </summary>
-    public bool Covers(int bucket, ulong hash) => hash == 0 || hash == _buckets[bucket] || _recent.Contains(hash) || _older.Contains(hash);
+    public bool Covers(int bucket, ulong hash) =>
+        hash == 0 || hash == _buckets[bucket] || _recent.Contains(hash) || _older.Contains(hash);
 
     /// <summary>Forgets the hashes that were replaced before the previous call.</summary>
     public void ForgetOldHashes()
@@ -74,7 +80,14 @@ internal sealed class RegisterDigest(int buckets)
         var hash = StableHash.Of(key.Text);
         var change = HashOf(hash, before) ^ HashOf(hash, after);
         Root ^= change;
-        Registers += (after == Ballot.None ? 0 : 1) - (before == Ballot.None ? 0 : 1);
-        return (_buckets[hash % (ulong)_buckets.Length] ^= change) ^ change;
+        if (before != Ballot.None)
+            Registers--;
+        if (after != Ballot.None)
+            Registers++;
+
+        var bucket = hash % (ulong)_buckets.Length;
+        var previous = _buckets[bucket];
+        _buckets[bucket] ^= change;
+        return previous;
     }
 }

@@ -17,11 +17,14 @@ internal sealed class RepairPages(IAcceptorStore store, ReplicaOptions options)
     public AcceptorReply Answer(AskDifference question)
     {
         var own = Read(question.After, out var commit);
+
+        // The answer covers only the keys that are on the pages of both replicas.
         var through = own.Through is null || own.Through > question.Through ? question.Through : own.Through;
         HashSet<ulong> held = [0, .. question.Held];
         var differing = own.Records.TakeWhile(pair => !(pair.Key > through)).Where(pair => !held.Contains(HashOf(pair)))
             .Select(pair => new PagedRegister(pair.Key, pair.Value.Accepted, pair.Value.State));
-        return new AcceptorReply(new Difference(question.Asked, new Page(question.After, [.. differing], through, store.Meta.Floor)), commit);
+        var page = new Page(question.After, [.. differing], through, store.Meta.Floor);
+        return new AcceptorReply(new Difference(question.Asked, page), commit);
     }
 
     private static ulong HashOf(KeyValuePair<RegisterKey, RegisterRecord> pair) => RegisterDigest.HashOf(pair.Key, pair.Value.Accepted);
@@ -29,7 +32,8 @@ internal sealed class RepairPages(IAcceptorStore store, ReplicaOptions options)
     /// <summary>Reads one page of records. It is larger than a page of the state copy, because most of it is usually not sent.</summary>
     private RecordPage<RegisterKey, RegisterRecord> Read(RegisterKey? after, out long commit)
     {
-        var page = new RecordPage<RegisterKey, RegisterRecord>(2 * options.PageRegisters, 8L * options.PageBytes, record => record.State.Length);
+        var page = new RecordPage<RegisterKey, RegisterRecord>(
+            2 * options.PageRegisters, 8L * options.PageBytes, record => record.State.Length);
         commit = store.Fill(page, after);
         return page;
     }

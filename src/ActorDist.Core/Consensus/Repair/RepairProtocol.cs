@@ -19,7 +19,8 @@ internal static class RepairProtocol
     public sealed record Digest(Stamp Asked, long Registers, IReadOnlyList<ulong> Buckets) : RepairMessage(Asked);
 
     /// <summary>Asks for the registers of a key range, except those whose hashes are in <paramref name="Held"/>.</summary>
-    public sealed record AskDifference(Stamp Asked, RegisterKey? After, RegisterKey? Through, IReadOnlyList<ulong> Held) : RepairMessage(Asked);
+    public sealed record AskDifference(Stamp Asked, RegisterKey? After, RegisterKey? Through, IReadOnlyList<ulong> Held)
+        : RepairMessage(Asked);
 
     /// <summary>The answer to <see cref="AskDifference"/>. It may end before the range does. Its states are durable.</summary>
     public sealed record Difference(Stamp Asked, Page Page) : RepairMessage(Asked);

@@ -5,9 +5,10 @@ namespace ActorDist.Core.Consensus;
 
 /// <summary>
 /// One pass over all keys that fetches the states which this replica lacks. A state that a majority reports is chosen, so it is stored
-/// directly. Any other state may be the leftover of a failed round. Copying it could make it look chosen, so it is written back by consensus.
+/// directly. Any other state may be left from a failed round. Copying it could make it look chosen, so it is written back by consensus.
 /// </summary>
-internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPages disk, ReplicaOptions options, uint peers) : IInternalClient
+internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPages disk, ReplicaOptions options, uint peers)
+    : IInternalClient
 {
     /// <summary>
     /// These set the pause after a page, in milliseconds. It grows with the page's copies and write-backs, to leave most of the time to
@@ -39,7 +40,12 @@ internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPag
 
     private long Timeout => 10 * options.ResendAfter;
 
-    public void Abort() => (IsOver, HasGaps, NextWake) = (true, true, long.MaxValue);
+    public void Abort()
+    {
+        IsOver = true;
+        HasGaps = true;
+        NextWake = long.MaxValue;
+    }
 
     /// <summary>Asks for the next page, or repeats the question to the peers that still answer comparisons.</summary>
     public void Wake(uint answering)
@@ -51,7 +57,8 @@ internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPag
         {
             _pages.Clear();
             _collected.Clear();
-            (_question, _answered) = (disk.Question(new Stamp(options.Incarnation, port.Now), _cursor), 0);
+            _question = disk.Question(new Stamp(options.Incarnation, port.Now), _cursor);
+            _answered = 0;
         }
 
         NextWake = port.Now + Timeout;
@@ -82,7 +89,8 @@ internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPag
             Store(new PagedRegister(request.Key, outcome.Ballot, state.Encode()));
         else
             HasGaps = true;
-        if (--_writingBack == 0)
+        _writingBack--;
+        if (_writingBack == 0)
             EndPage();
     }
 
@@ -91,18 +99,27 @@ internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPag
         if ((Peers & ~_answered) != 0)
             return;
         var merged = new MergedPages(_pages);
-        var lacking = merged.Highest.Where(each => Lacks(each.Register)).ToLookup(each => port.Configuration.IsMajority(each.Holders));
-        (_question, _cursor, _writingBack, NextWake) = (null, merged.Through, lacking[false].Count(), long.MaxValue);
-        _pause = ShortestPause + (lacking[true].Count() / CopiesPerMillisecond) + (_writingBack / WriteBacksPerMillisecond);
-        foreach (var (register, _) in lacking[true])
+        var lacking = merged.Highest.Where(each => Lacks(each.Register)).ToList();
+        var chosen = lacking.FindAll(each => port.Configuration.IsMajority(each.Holders));
+        var inDoubt = lacking.FindAll(each => !port.Configuration.IsMajority(each.Holders));
+        _question = null;
+        _cursor = merged.Through;
+        _writingBack = inDoubt.Count;
+        _pause = ShortestPause + (chosen.Count / CopiesPerMillisecond) + (inDoubt.Count / WriteBacksPerMillisecond);
+        NextWake = long.MaxValue;
+
+        foreach (var (register, _) in chosen)
             Store(register);
         if (_writingBack == 0)
             EndPage();
-        foreach (var (register, holders) in lacking[false])
-            port.Submit(new RegisterRequest(register.Key, RequestPurpose.WriteBack, Command: null, port.Now + (3 * Timeout), this) { Holders = holders });
+
+        var deadline = port.Now + (3 * Timeout);
+        foreach (var (register, holders) in inDoubt)
+            port.Submit(new RegisterRequest(register.Key, RequestPurpose.WriteBack, Command: null, deadline, this) { Holders = holders });
     }
 
-    private bool Lacks(PagedRegister register) => !_collected.Contains(register.Key) && register.Accepted > acceptor.Peek(register.Key).Accepted;
+    private bool Lacks(PagedRegister register) =>
+        !_collected.Contains(register.Key) && register.Accepted > acceptor.Peek(register.Key).Accepted;
 
     private void Store(PagedRegister chosen)
     {
@@ -112,5 +129,9 @@ internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPag
         HasGaps |= Lacks(chosen);
     }
 
-    private void EndPage() => (IsOver, NextWake) = (_cursor is null, port.Now + _pause);
+    private void EndPage()
+    {
+        IsOver = _cursor is null;
+        NextWake = port.Now + _pause;
+    }
 }

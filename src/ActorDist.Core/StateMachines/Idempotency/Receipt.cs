@@ -21,7 +21,9 @@ public readonly record struct Receipt(ulong Request, long Version, ReadOnlyMemor
         var format = reader.Byte("receipt format");
         if (format != Format)
             throw new FormatException($"receipt format {format} is not known; this node reads format {Format}");
-        var (period, request, version) = (reader.NonNegative("period"), reader.Fixed64("request"), reader.NonNegative("version"));
+        var period = reader.NonNegative("period");
+        var request = reader.Fixed64("request");
+        var version = reader.NonNegative("version");
         var reply = encoded[reader.Bytes("reply", RegisterState.MaxReplyBytes)];
         reader.End("receipt");
         return new Receipt(request, version, reply, period);
@@ -30,8 +32,8 @@ public readonly record struct Receipt(ulong Request, long Version, ReadOnlyMemor
     /// <summary>The binary form.</summary>
     public byte[] Encode()
     {
-        var buffer = new byte[
-            1 + SpanWriter.SizeOf((ulong)Period) + sizeof(ulong) + SpanWriter.SizeOf((ulong)Version) + SpanWriter.SizeOfBytes(Reply.Length)];
+        var headBytes = 1 + SpanWriter.SizeOf((ulong)Period) + sizeof(ulong) + SpanWriter.SizeOf((ulong)Version);
+        var buffer = new byte[headBytes + SpanWriter.SizeOfBytes(Reply.Length)];
         var writer = new SpanWriter(buffer);
         writer.Byte(Format);
         writer.Unsigned((ulong)Period);

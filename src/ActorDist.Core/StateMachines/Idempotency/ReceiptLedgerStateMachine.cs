@@ -46,7 +46,10 @@ public sealed class ReceiptLedgerStateMachine : IStateMachine
         var operation = (Operation)reader.Byte("operation");
         if (operation > Operation.Advance)
             throw new FormatException($"operation {(byte)operation} is not known to kind '{KindName}'");
-        for (var i = 0; i < (int)operation; i++)
+
+        // Get has no argument, Add has one, and Advance has two.
+        var arguments = (int)operation;
+        for (var i = 0; i < arguments; i++)
             reader.NonNegative("number");
         reader.End("command");
         return operation == Operation.Get;

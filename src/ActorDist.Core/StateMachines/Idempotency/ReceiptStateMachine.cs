@@ -42,10 +42,10 @@ public sealed class ReceiptStateMachine : IStateMachine
     /// <summary>Replaces the record if it equals the expected one.</summary>
     public static byte[] Replace(in Receipt standing, in Receipt receipt)
     {
-        var (old, changed) = (standing.Encode(), receipt.Encode());
-        var length = new byte[SpanWriter.SizeOf((ulong)old.Length)];
-        new SpanWriter(length).Unsigned((ulong)old.Length);
-        return [Format, (byte)Operation.Replace, .. length, .. old, .. changed];
+        var expected = standing.Encode();
+        var length = new byte[SpanWriter.SizeOf((ulong)expected.Length)];
+        new SpanWriter(length).Unsigned((ulong)expected.Length);
+        return [Format, (byte)Operation.Replace, .. length, .. expected, .. receipt.Encode()];
     }
 
     /// <summary>Removes the record if it equals the given one.</summary>
@@ -94,29 +94,30 @@ public sealed class ReceiptStateMachine : IStateMachine
     /// <inheritdoc/>
     public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body)
     {
-        switch ((Operation)body.Span[1])
+        var argument = body[HeadBytes..];
+        return (Operation)body.Span[1] switch
         {
-            case Operation.Write when !current.Exists:
-                return Transition.Changed(body[HeadBytes..], default);
-            case Operation.Claim:
-                return current.Exists ? Transition.Unchanged(current.Content) : Transition.Changed(body[HeadBytes..], body[HeadBytes..]);
-            case Operation.Replace when current.Exists:
-                var replaced = new SpanReader(body.Span[HeadBytes..]);
-                var old = body[HeadBytes..][replaced.Bytes("receipt", RegisterState.MaxContentBytes)];
-                return current.Content.Span.SequenceEqual(old.Span)
-                    ? Transition.Changed(body[(HeadBytes + replaced.Position)..], default)
-                    : Transition.Unchanged(default);
-            case Operation.Withdraw when current.Exists && current.Content.Span.SequenceEqual(body.Span[HeadBytes..]):
-                return Transition.Deleted(default);
-            case Operation.Remove when current.Exists:
-                var reader = new SpanReader(body.Span[HeadBytes..]);
-                return Receipt.Decode(current.Content).Period <= reader.NonNegative("period")
-                    ? Transition.Deleted(default)
-                    : Transition.Unchanged(default);
-            case Operation.Get:
-                return Transition.Unchanged(current.Content);
-            default:
-                return Transition.Unchanged(default);
-        }
+            Operation.Get => Transition.Unchanged(current.Content),
+            Operation.Write when !current.Exists => Transition.Changed(argument, default),
+            Operation.Claim when !current.Exists => Transition.Changed(argument, argument),
+            Operation.Claim => Transition.Unchanged(current.Content),
+            Operation.Replace when current.Exists => ReplaceIfEqual(current.Content.Span, argument),
+            Operation.Withdraw when current.Exists && current.Content.Span.SequenceEqual(argument.Span) => Transition.Deleted(default),
+            Operation.Remove when current.Exists && HasExpired(current.Content, argument.Span) => Transition.Deleted(default),
+            _ => Transition.Unchanged(default),
+        };
     }
+
+    private static Transition ReplaceIfEqual(ReadOnlySpan<byte> stored, ReadOnlyMemory<byte> argument)
+    {
+        var reader = new SpanReader(argument.Span);
+        var expected = argument[reader.Bytes("receipt", RegisterState.MaxContentBytes)];
+        if (!stored.SequenceEqual(expected.Span))
+            return Transition.Unchanged(default);
+        return Transition.Changed(argument[reader.Position..], default);
+    }
+
+    /// <summary>The period is checked here, so that a late removal cannot delete a newer record of the same key.</summary>
+    private static bool HasExpired(ReadOnlyMemory<byte> stored, ReadOnlySpan<byte> argument) =>
+        Receipt.Decode(stored).Period <= new SpanReader(argument).NonNegative("period");
 }
