@@ -12,7 +12,7 @@ public sealed class DurationTextTests
     [InlineData("2h", 7_200_000)]
     [InlineData("-5s", -5_000)]
     [InlineData("0", 0)]
-    public void Should_read_what_people_write(string text, double milliseconds)
+    public void Common_spellings_of_a_duration_are_parsed(string text, double milliseconds)
     {
         Assert.True(DurationText.TryParse(text, out var duration));
         Assert.Equal(milliseconds, duration.TotalMilliseconds);
@@ -30,5 +30,5 @@ public sealed class DurationTextTests
     [InlineData("NaN")]
     [InlineData("Infinityh")]
     [InlineData("99999999999999h")]
-    public void Should_refuse_what_is_no_duration_or_has_no_room(string text) => Assert.False(DurationText.TryParse(text, out _));
+    public void An_invalid_or_overflowing_duration_is_rejected(string text) => Assert.False(DurationText.TryParse(text, out _));
 }

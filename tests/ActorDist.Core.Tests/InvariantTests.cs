@@ -9,7 +9,7 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Core.Tests;
 
-/// <summary>A broken invariant stops the node, so a bug in the node must trip one and its input must not.</summary>
+/// <summary>A broken invariant stops the node. So a bug must trigger one, and bad input must not.</summary>
 public sealed class InvariantTests
 {
     private static readonly RegisterKey Key = new("register", "x");

@@ -12,7 +12,7 @@ public sealed class LongChoicesTests
     [InlineData("run --help", "write-skew")]
     [InlineData("soak --help", "power-loss")]
     [InlineData("killmatrix --help", "blind-swap")]
-    public void Help_leaves_room_for_what_things_mean(string line, string said)
+    public void Long_lists_of_choices_do_not_widen_the_columns_of_the_help(string line, string said)
     {
         using var help = new StringWriter();
         Assert.Equal(0, LabCommand.Create().Parse(line).Invoke(new InvocationConfiguration { Output = help }));

@@ -7,10 +7,10 @@ using Xunit;
 
 namespace ActorDist.Verification.Tests;
 
-/// <summary>The package's first page is a program that somebody types off.</summary>
+/// <summary>Users copy the sample from the package's README, so it must compile and run.</summary>
 public sealed class ReadmeSampleTests
 {
-    /// <summary>What <c>dotnet new console</c> has by itself.</summary>
+    /// <summary>The implicit usings of <c>dotnet new console</c>.</summary>
     private const string ImplicitUsings = """
         global using System;
         global using System.Collections.Generic;

@@ -7,13 +7,13 @@ using static ActorDist.Core.Tests.Broadcast.Replica;
 
 namespace ActorDist.Core.Tests.Broadcast;
 
-/// <summary>One replica at a time, with the messages in its hand.</summary>
+/// <summary>Tests single replicas, and delivers their messages by hand.</summary>
 public sealed class CausalBroadcastTests
 {
     private static readonly BroadcastOptions Small = new(MaxUnstable: 4, MaxPending: 2, CompactEvery: 2);
 
     [Fact]
-    public void Should_deliver_what_comes_twice_once()
+    public void A_duplicate_operation_is_delivered_once()
     {
         var (one, two) = Pair();
         one.Add(5);
@@ -25,7 +25,7 @@ public sealed class CausalBroadcastTests
     }
 
     [Fact]
-    public void Should_deliver_after_what_the_maker_had_seen()
+    public void An_operation_is_delivered_after_its_causal_predecessors()
     {
         Replica[] all = [new(1), new(2), new(3)];
         foreach (var replica in all)
@@ -43,7 +43,7 @@ public sealed class CausalBroadcastTests
     }
 
     [Fact]
-    public void Should_ask_for_what_was_lost()
+    public void A_replica_requests_a_lost_operation_again()
     {
         var (one, two) = Pair();
         for (var i = 0; i < 1000; i++)
@@ -54,7 +54,7 @@ public sealed class CausalBroadcastTests
     }
 
     [Fact]
-    public void Should_let_nothing_leave_before_it_is_durable()
+    public void No_message_is_sent_before_its_operation_is_durable()
     {
         var (one, _) = Pair();
         one.Broadcast.Broadcast(() => OperationCounter.Add(1), out var dot);
@@ -68,7 +68,7 @@ public sealed class CausalBroadcastTests
     }
 
     [Fact]
-    public void Should_refuse_operations_past_the_log_and_take_them_again_once_all_have_them()
+    public void A_full_log_rejects_operations_until_every_member_has_received_them()
     {
         var (one, two) = Pair(Small);
         for (var i = 0; i < 4; i++)
@@ -93,14 +93,14 @@ public sealed class CausalBroadcastTests
     }
 
     [Fact]
-    public void Should_let_only_those_make_operations_who_stay_while_members_change()
+    public void During_a_membership_change_only_the_remaining_members_create_operations()
     {
         Member Of(int number) => new(IdOf(number), $"n{number}");
         var view = BroadcastView.Of(Configuration.Joint(2, [Of(1), Of(2)], [Of(2), Of(3)]));
         Assert.Equal([false, true, false], new[] { 1, 2, 3 }.Select(number => view.MayMake(IdOf(number))));
         Assert.Equal(3, view.Members.Count);
 
-        // Where nobody stays, those who come do.
+        // If no member stays, the new members create the operations.
         view = BroadcastView.Of(Configuration.Joint(2, [Of(1)], [Of(2)]));
         Assert.Equal([false, true], new[] { 1, 2 }.Select(number => view.MayMake(IdOf(number))));
 
@@ -116,7 +116,7 @@ public sealed class CausalBroadcastTests
     }
 
     [Fact]
-    public void Should_forget_what_all_have_and_nothing_that_one_has_not()
+    public void The_log_drops_an_operation_only_after_every_member_has_it()
     {
         var (one, two) = Pair(Small);
         one.Add(1);
@@ -129,7 +129,7 @@ public sealed class CausalBroadcastTests
     }
 
     [Fact]
-    public void Should_go_on_without_an_evicted_member_which_takes_a_snapshot_and_brings_what_only_it_has()
+    public void An_evicted_member_returns_with_a_snapshot_and_delivers_its_own_missing_operations()
     {
         var (one, two) = Pair(Small);
         one.Add(1);
@@ -168,7 +168,7 @@ public sealed class CausalBroadcastTests
     }
 
     [Fact]
-    public void Should_go_on_where_the_disk_stopped()
+    public void A_restarted_replica_continues_from_its_stored_state()
     {
         var (one, two) = Pair(Small);
         one.Add(1);
@@ -206,7 +206,7 @@ public sealed class CausalBroadcastTests
     }
 
     [Fact]
-    public void Should_keep_no_more_waiting_than_its_limit()
+    public void The_buffer_of_early_operations_stays_within_its_limit()
     {
         var (one, two) = Pair(Small);
         two.Broadcast.Receive(one.Id, new BroadcastMessage.Operations([.. Enumerable.Range(2, 10).Select(counter => Operation(1, counter))]));

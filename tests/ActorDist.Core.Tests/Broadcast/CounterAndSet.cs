@@ -4,7 +4,7 @@ using ActorDist.Core.Crdts.Operations;
 
 namespace ActorDist.Core.Tests.Broadcast;
 
-/// <summary>A counter, which exactly-once delivery matters to, and a set, which the order matters to, under one broadcast.</summary>
+/// <summary>Two CRDTs on one broadcast. The counter detects duplicate delivery, and the set detects a wrong order.</summary>
 internal sealed class CounterAndSet : IDelivery
 {
     public OperationCounter Counter { get; } = new();

@@ -6,7 +6,7 @@ using ActorDist.Core.Crdts.Operations;
 
 namespace ActorDist.Core.Tests.Broadcast;
 
-/// <summary>A counter on a broadcast with a disk that is synced by hand, and everything that left.</summary>
+/// <summary>A counter on a broadcast. The test syncs its disk by hand, and can inspect every message that it has sent.</summary>
 internal sealed class Replica : IBroadcastPort, IBroadcastStore
 {
     private long _commit;
@@ -69,14 +69,14 @@ internal sealed class Replica : IBroadcastPort, IBroadcastStore
         Broadcast.Durable(_commit);
     }
 
-    /// <summary>A tick brings everyone what is missing, and a second one tells everyone of it.</summary>
+    /// <summary>The first tick delivers the missing operations, and the second delivers the acknowledgements.</summary>
     public static void Settle(params Replica[] replicas)
     {
         Exchange(replicas);
         Exchange(replicas);
     }
 
-    /// <summary>A tick, and everything that leaves, until nothing leaves any more.</summary>
+    /// <summary>Runs a tick, and delivers messages until none is left.</summary>
     private static void Exchange(Replica[] replicas)
     {
         foreach (var replica in replicas)

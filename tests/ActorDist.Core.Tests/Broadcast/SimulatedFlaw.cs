@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Tests.Broadcast;
 
-/// <summary>What is broken in a run, which its end must show.</summary>
+/// <summary>A bug that is injected into a run. The final check must detect it.</summary>
 public enum SimulatedFlaw
 {
     None,

@@ -5,9 +5,9 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Tests.Broadcast;
 
 /// <summary>
-/// Four replicas, three of them members at first, on a network that loses, repeats and reorders, with crashes that lose what was not
-/// synced, evictions and returns; all by one seed. Under way, and at the end when everyone is back, states are judged by the operations that were
-/// made: the counter by their sum, the set by its definition over what each operation's maker had seen.
+/// A seeded run of four replicas, of which three are members at first. Messages are lost, duplicated and reordered, crashes lose unsynced
+/// data, and members are evicted and return. During the run and at its end, the counter must equal the sum of the operations, and the set
+/// must match its definition for each operation's causal past.
 /// </summary>
 internal sealed class SimulatedGroup
 {
@@ -45,7 +45,7 @@ internal sealed class SimulatedGroup
 
     public int Made => _made.Count;
 
-    /// <summary>What is wrong at the end of a run, or null.</summary>
+    /// <summary>The violation found at the end of a run, or null.</summary>
     public static string? Run(int seed, SimulatedFlaw flaw, out SimulatedGroup group)
     {
         group = new SimulatedGroup(seed, flaw);
@@ -117,7 +117,7 @@ internal sealed class SimulatedGroup
         member.Broadcast.Change(_view);
     }
 
-    /// <summary>A configuration changes once those whom the last one brought in have caught up.</summary>
+    /// <summary>The configuration changes again only after its new members have caught up.</summary>
     private bool CanChange()
     {
         _caughtUp.UnionWith(_members.Where(member => member.IsUp && member.Broadcast.View == _view && member.Broadcast.IsCaughtUp)

@@ -8,7 +8,7 @@ public sealed class SimulatedGroupTests
     private const int Seeds = 120;
 
     [Fact]
-    public void Should_come_to_one_state_of_exactly_the_operations_made()
+    public void All_replicas_converge_on_exactly_the_submitted_operations()
     {
         var (lost, repeated, crashes, evictions, snapshots, made) = (0, 0, 0, 0, 0, 0);
         for (var seed = 1; seed <= Seeds; seed++)
@@ -28,6 +28,6 @@ public sealed class SimulatedGroupTests
     [InlineData(SimulatedFlaw.AnswersUnsynced)]
     [InlineData(SimulatedFlaw.ForgetsTheLog)]
     [InlineData(SimulatedFlaw.IgnoresCauses)]
-    public void Should_catch_what_is_broken(SimulatedFlaw flaw) =>
+    public void The_simulation_catches_each_injected_bug(SimulatedFlaw flaw) =>
         Assert.Contains(Enumerable.Range(1, Seeds), seed => SimulatedGroup.Run(seed, flaw, out _) is not null);
 }

@@ -5,7 +5,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Tests.Broadcast;
 
-/// <summary>A replica with a disk that loses in a crash what was not synced.</summary>
+/// <summary>A replica whose unsynced writes are lost in a crash.</summary>
 internal sealed class SimulatedMember : IBroadcastPort, IBroadcastStore
 {
     private static readonly BroadcastOptions Options = new(MaxUnstable: 12, MaxPending: 6, MaxBatch: 5, CompactEvery: 4);

@@ -4,8 +4,8 @@ using Xunit;
 namespace ActorDist.Core.Tests.Clocks;
 
 /// <summary>
-/// Replicas of one object beside a model that knows only sets: which values each replica has heard of, and which of those it knows to
-/// have been replaced. A replica shows what it has heard of and does not know to be replaced.
+/// Replicas of one object, and a model that uses sets instead of clocks. The model tracks the values that each replica has received, and
+/// those that it knows to be replaced. A replica must show exactly the rest.
 /// </summary>
 internal sealed class DottedModel
 {

@@ -5,14 +5,14 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Clocks;
 
-/// <summary>The vectors of dvvset.erl, and its laws.</summary>
+/// <summary>The test vectors of the reference implementation, dvvset.erl, and the laws of the data type.</summary>
 public sealed class DottedVersionVectorSetTests
 {
     private static readonly DottedVersionVectorSet<string> A0 = Empty<string>().Update(VectorClock.Empty, "v1", Events.Of('a'));
     private static readonly DottedVersionVectorSet<string> A1 = A0.Update(A0.Context, "v2", Events.Of('a'));
 
     [Fact]
-    public void Updates_GiveTheStatesOfTheTable()
+    public void Updates_match_the_test_vectors_of_the_reference_implementation()
     {
         AssertIs("{a,1,[v1]}", A0);
         AssertIs("{a,2,[v2]}", A1);
@@ -35,14 +35,14 @@ public sealed class DottedVersionVectorSetTests
     [InlineData("{x,1,[]}", "{a,1,[v1]}", "{a,1,[v1]},{x,1,[]}")]
     [InlineData("{a,1,[v1]}", "{b,1,[v2]}", "{a,1,[v1]},{b,1,[v2]}")]
     [InlineData("{a,2,[v2]}", "{a,1,[v1]}", "{a,2,[v2]}")]
-    public void States_Sync_AsInTheTable(string left, string right, string expected)
+    public void Sync_matches_the_test_vectors_of_the_reference_implementation(string left, string right, string expected)
     {
         AssertIs(expected, Parse(left).Sync(Parse(right)));
         AssertIs(expected, Parse(right).Sync(Parse(left)));
     }
 
     [Fact]
-    public void TheSameUpdateAtTwoServers_LeavesBoth()
+    public void The_same_update_at_two_servers_creates_two_siblings()
     {
         var s = A0.Update(A0.Context, "v2", Events.Of('a'));
         AssertIs(
@@ -51,7 +51,7 @@ public sealed class DottedVersionVectorSetTests
     }
 
     [Fact]
-    public void LastAndReconcile_GiveTheValuesOfTheTable()
+    public void Last_and_Reconcile_match_the_test_vectors_of_the_reference_implementation()
     {
         var x = DottedVersionVectorSet<int>.Of([Entry('a', 4, 5, 2), Entry('b', 1), Entry('c', 1, 3)], []);
         Assert.Equal(5, x.Last(Comparer<int>.Default));
@@ -70,7 +70,7 @@ public sealed class DottedVersionVectorSetTests
     }
 
     [Fact]
-    public void AnonymousValues_GoWithTheirHistory()
+    public void A_value_without_a_dot_is_dropped_once_a_newer_context_covers_it()
     {
         var none = DottedVersionVectorSet<string>.New("v1");
         Assert.Equal(["v1", "v2"], none.Sync(DottedVersionVectorSet<string>.New("v2")).Anonymous);
@@ -92,7 +92,7 @@ public sealed class DottedVersionVectorSetTests
     public void MoreValuesThanEvents_AreRefused() => Assert.Throws<FormatException>(() => Parse("{a,1,[v2,v1]}"));
 
     [Fact]
-    public void AnyScript_KeepsExactlyTheValuesThatNobodyReplaced() => Script.Sample(script =>
+    public void Any_sequence_of_operations_keeps_exactly_the_values_that_no_write_replaced() => Script.Sample(script =>
     {
         var world = new DottedModel(replicas: 4);
         foreach (var step in script)
@@ -104,7 +104,7 @@ public sealed class DottedVersionVectorSetTests
         world.AssertLaws();
     });
 
-    // What to do, at which replica, and another replica or an earlier context.
+    // A step has an operation, a replica, and either a second replica or an earlier context.
     private static Gen<(int Kind, int At, int Other)[]> Script => Gen.Select(Gen.Int[0, 4], Gen.Int[0, 3], Gen.Int[0, 20]).Array[1, 40];
 
     private static DottedVersionVectorSet<T> Empty<T>() => DottedVersionVectorSet<T>.Empty;

@@ -3,7 +3,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Tests.Clocks;
 
-/// <summary>Origins by number or letter, and clocks as the field's tables write them: a list of who counted.</summary>
+/// <summary>Builds origins from numbers or letters, and clocks from a list with one origin per event.</summary>
 internal static class Events
 {
     public static Origin Of(int number) => new(new ReplicaId(0, (ulong)number), 1);

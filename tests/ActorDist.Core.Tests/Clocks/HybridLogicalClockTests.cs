@@ -11,7 +11,7 @@ public sealed class HybridLogicalClockTests
     private static readonly HybridLogicalClock Fresh = HybridLogicalClock.Start(default, MaxSkew, Lease);
 
     [Fact]
-    public void PhysicalTime_LeadsWhereItIsAhead()
+    public void The_clock_follows_physical_time_if_that_is_ahead()
     {
         var reading = Fresh.Send(10);
         Assert.Equal(new HybridTimestamp(10, 0), reading.Timestamp);
@@ -19,7 +19,7 @@ public sealed class HybridLogicalClockTests
     }
 
     [Fact]
-    public void TheCounter_LeadsWhereTimeStandsStillOrGoesBack()
+    public void The_counter_advances_if_physical_time_stops_or_goes_back()
     {
         var clock = Fresh.Send(10).Clock;
         Assert.Equal(new HybridTimestamp(10, 1), clock.Send(10).Timestamp);
@@ -32,7 +32,8 @@ public sealed class HybridLogicalClockTests
     [InlineData(10, 4, 9, 7, 5, 10, 5)]
     [InlineData(10, 4, 12, 7, 5, 12, 8)]
     [InlineData(10, 4, 12, 7, 13, 13, 0)]
-    public void AReceivedTime_IsPassed(long own, int ownCounter, long sent, int sentCounter, long physical, long expected, int counter)
+    public void The_clock_moves_past_a_received_timestamp(
+        long own, int ownCounter, long sent, int sentCounter, long physical, long expected, int counter)
     {
         var clock = Fresh with { Last = new HybridTimestamp(own, (ushort)ownCounter) };
         var reading = clock.Receive(new HybridTimestamp(sent, (ushort)sentCounter), physical);
@@ -47,14 +48,14 @@ public sealed class HybridLogicalClockTests
     }
 
     [Fact]
-    public void AUsedUpCounter_GoesOnInTheNextMillisecond()
+    public void A_counter_overflow_advances_to_the_next_millisecond()
     {
         var clock = Fresh with { Last = new HybridTimestamp(10, ushort.MaxValue) };
         Assert.Equal(new HybridTimestamp(11, 0), clock.Send(5).Timestamp);
     }
 
     [Fact]
-    public void NoTime_IsGivenTwice_ThroughAnyKillsAndJumpsOfThePhysicalClock() => Gen.Select(Gen.Int[0, 2], Gen.Long[0, 500]).Array[1, 60]
+    public void No_timestamp_repeats_despite_crashes_and_clock_jumps() => Gen.Select(Gen.Int[0, 2], Gen.Long[0, 500]).Array[1, 60]
         .Sample(script =>
         {
             var (clock, durable, last) = (Fresh, default(HybridTimestamp), default(HybridTimestamp));
@@ -76,7 +77,7 @@ public sealed class HybridLogicalClockTests
         });
 
     [Fact]
-    public void TheHighWaterMark_IsNotRaisedWithEachTime()
+    public void The_high_water_mark_is_not_raised_for_every_timestamp()
     {
         var (clock, raised) = (Fresh, 0);
         for (var physical = 1000; physical < 1500; physical++)

@@ -15,5 +15,5 @@ public sealed class LamportClockTests
     });
 
     [Fact]
-    public void TheEndOfTime_IsAnError() => Assert.Throws<OverflowException>(() => new LamportClock(ulong.MaxValue).Tick());
+    public void A_counter_overflow_is_an_error() => Assert.Throws<OverflowException>(() => new LamportClock(ulong.MaxValue).Tick());
 }

@@ -19,7 +19,7 @@ public sealed class TimeIntervalTests
         Assert.False(first.IsBefore(105));
     }
 
-    // Spanner, section 4.1.2: what commits at the latest time of a reading, and is shown after the wait, lies before all that begins later.
+    // Spanner, section 4.1.2: after the commit wait, a commit's timestamp is below that of every transaction that starts later.
     [Fact]
     public void ACommitWait_EndsWhenTheTimeHasPassedOnEveryClockWithinTheUncertainty() =>
         Gen.Select(Gen.Long[0, 20], Gen.Long[-20, 20], Gen.Long[-20, 20]).Where((bound, a, b) => Math.Abs(a) <= bound && Math.Abs(b) <= bound)

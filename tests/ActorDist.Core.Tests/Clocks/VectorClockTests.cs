@@ -52,7 +52,7 @@ public sealed class VectorClockTests
     [InlineData("1,2,3,3; 1,1,2,3; 1,1,2,3; 1,2,3,3; 1,1,2,3", "1,1,2,3; 1,2,3,3")]
     [InlineData("1,2,3,3; 1,2,3,4; 1,1,2,3; 1,2,3,4; 1,1,2,3", "1,1,2,3; 1,2,3,3; 1,2,3,4")]
     [InlineData("1,2,3,3; 1,2,3,4; 1,2,3,3,4,4", "1,2,3,3,4,4")]
-    public void OfASet_TheUndominatedRemain_AsInTheTable(string clocks, string expected)
+    public void Only_the_clocks_that_no_other_clock_dominates_remain(string clocks, string expected)
     {
         var all = clocks.Split("; ").Select(text => Events.Clock(Events.Parse(text))).ToArray();
         var left = all.Where(clock => !all.Any(other => other.Dominates(clock))).ToHashSet();
@@ -101,7 +101,7 @@ public sealed class VectorClockTests
     }
 
     [Fact]
-    public void ACounterAtItsEnd_IsNotRaised() =>
+    public void A_counter_at_its_maximum_cannot_be_incremented() =>
         Assert.Throws<OverflowException>(() => VectorClock.Of(new Dot(Events.Of(1), ulong.MaxValue)).Increment(Events.Of(1)));
 
     [Fact]
@@ -144,7 +144,7 @@ public sealed class VectorClockTests
     });
 
     [Fact]
-    public void Bytes_GiveTheClockBack_AndShortenedOnesAreRefused() => Increments.Where(each => each.Length > 0).Sample(increments =>
+    public void Encoding_round_trips_and_truncation_is_rejected() => Increments.Where(each => each.Length > 0).Sample(increments =>
     {
         var clock = Events.Clock(increments);
         var bytes = Encode(clock);
@@ -153,14 +153,14 @@ public sealed class VectorClockTests
     });
 
     [Fact]
-    public void AnOriginTwice_OrWithoutEvents_IsRefused()
+    public void A_duplicate_origin_or_one_without_events_is_rejected()
     {
         Assert.Throws<FormatException>(() => Counted((1, 1), (1, 2)));
         Assert.Throws<FormatException>(() => Counted((1, 0)));
     }
 
     [Fact]
-    public void People_SeeTheNames() =>
+    public void A_clock_is_printed_with_node_names() =>
         Assert.Equal("{n1:3, n2:1}", Events.Clock(1, 2, 1, 1).ToString(origin => $"n{origin.Replica.Low}"));
 
     [Fact]

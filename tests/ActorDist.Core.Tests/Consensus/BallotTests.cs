@@ -22,7 +22,7 @@ public sealed class BallotTests
         Assert.True(new Ballot(2, new ReplicaId(0, 0), 0) > new Ballot(1, new ReplicaId(9, 9), 9));
 
     [Fact]
-    public void Next_IsAboveAndTheSameProposers() => Ballots.Sample(ballot =>
+    public void The_next_ballot_is_higher_and_has_the_same_proposer() => Ballots.Sample(ballot =>
         ballot.Next() > ballot && ballot.Next().Replica == ballot.Replica && ballot.Next().Incarnation == ballot.Incarnation);
 
     [Fact]

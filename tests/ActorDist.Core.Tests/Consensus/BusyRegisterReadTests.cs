@@ -6,14 +6,14 @@ using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>Reads of a register whose replicas differ, because a change is under way or one of them has missed some.</summary>
+/// <summary>Reads of a register whose replicas differ, because a write is in progress or one replica has missed some.</summary>
 public sealed class BusyRegisterReadTests
 {
     [Theory]
     [InlineData(3, 2)]
     [InlineData(3, 4)]
     [InlineData(5, 2)]
-    public void AReader_LeavesTheBallotToWhoeverKeepsChanging_AndSeesAllThatWasAnswered(int members, int reader)
+    public void A_read_does_not_preempt_a_busy_writer_and_sees_every_acknowledged_write(int members, int reader)
     {
         var cluster = new TestCluster(members, spares: 1) { Latency = 1 };
         cluster.Step(cluster[1], outbox => cluster[1].Replica.Tell(cluster.Now, [Id(reader)], outbox));
@@ -21,7 +21,7 @@ public sealed class BusyRegisterReadTests
         cluster.DeliverAll();
         cluster.Sent.Clear();
 
-        // One of those that are asked first is always behind.
+        // One replica of the first read quorum is always behind.
         cluster.Drop = envelope => envelope.Message is Accept && Number(envelope.To) == 2;
         var (answered, change) = (1, cluster.Begin(1, RegisterCommand.Increment(1)));
         for (var i = 0; i < 20; i++)
@@ -41,7 +41,7 @@ public sealed class BusyRegisterReadTests
     }
 
     [Fact]
-    public void AChosenStateThatIsOlderThanWhatAQuorumReports_IsNoAnswer()
+    public void A_read_ignores_a_chosen_state_that_is_older_than_the_reports_of_a_quorum()
     {
         var cluster = new TestCluster();
         cluster.Reply(3, RegisterCommand.Put("old"u8));
@@ -55,7 +55,7 @@ public sealed class BusyRegisterReadTests
     }
 
     [Fact]
-    public void WhatAnAttemptLeftOnAMinority_NeverSurfacesAfterAReaderWasToldOtherwise()
+    public void A_value_on_a_minority_never_appears_after_a_read_has_returned_the_older_one()
     {
         var cluster = new TestCluster();
         cluster.Reply(3, RegisterCommand.Put("old"u8));

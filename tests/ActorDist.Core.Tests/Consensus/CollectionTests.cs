@@ -20,7 +20,7 @@ public sealed class CollectionTests
     }
 
     [Fact]
-    public void ARegisterMadeAnew_HasAHigherVersion()
+    public void A_recreated_register_has_a_higher_version()
     {
         Delete();
         ReconfigurationTests.Collect(_cluster, 2, [Key]);
@@ -47,7 +47,7 @@ public sealed class CollectionTests
     }
 
     [Fact]
-    public void WithAReplicaAway_NothingIsRemoved()
+    public void Nothing_is_collected_while_a_replica_is_down()
     {
         Delete();
         _cluster.Drop = Isolated(3);
@@ -57,7 +57,7 @@ public sealed class CollectionTests
     }
 
     [Fact]
-    public void WhatIsNotDeleted_StaysAsItIs()
+    public void A_live_register_is_not_collected()
     {
         _cluster.Reply(1, RegisterCommand.Put("a"u8));
         ReconfigurationTests.Collect(_cluster, 2, [Key]);
@@ -66,7 +66,7 @@ public sealed class CollectionTests
     }
 
     [Fact]
-    public void ATombstoneThatALostDropLeft_IsRemovedByTheNextCollection()
+    public void The_next_collection_removes_a_tombstone_whose_Drop_message_was_lost()
     {
         Delete();
         _cluster.Drop = envelope => envelope.Message is Drop && Number(envelope.To) == 3;
@@ -94,7 +94,7 @@ public sealed class CollectionTests
     }
 
     [Fact]
-    public void ATombstoneAsItWasSeen_IsRemoved_AndOneThatWasDeletedAgainSince_IsNot()
+    public void A_selected_tombstone_is_collected_only_if_it_is_unchanged()
     {
         Delete();
         var first = Seen();
@@ -104,7 +104,7 @@ public sealed class CollectionTests
     }
 
     [Fact]
-    public void ATombstoneThatHasAnsweredARetrySinceItWasSeen_Stays()
+    public void A_tombstone_stays_if_it_has_recorded_a_retry_since_it_was_selected()
     {
         Delete();
         var first = Seen();

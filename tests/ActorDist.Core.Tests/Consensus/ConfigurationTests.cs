@@ -21,7 +21,7 @@ public sealed class ConfigurationTests
     });
 
     [Fact]
-    public void WhatMustBeCopied_LeavesNoQuorumOfTheNewSetWithoutIt() => Gen.Select(Sets, Sets).Sample((from, to) =>
+    public void After_the_required_copies_every_quorum_of_the_new_set_has_each_chosen_state() => Gen.Select(Sets, Sets).Sample((from, to) =>
     {
         var joint = Configuration.Joint(2, from, to);
         if (!joint.IsJoint)
@@ -64,7 +64,7 @@ public sealed class ConfigurationTests
     });
 
     [Fact]
-    public void NoMembers_OrTooMany_OrOneTwice_IsRefused()
+    public void An_empty_or_oversized_set_or_a_duplicate_member_is_rejected()
     {
         Assert.Throws<ArgumentException>(() => Configuration.Stable(1, []));
         Assert.Throws<ArgumentException>(() => Configuration.Stable(1, Enumerable.Range(1, 17).Select(TestCluster.Member)));

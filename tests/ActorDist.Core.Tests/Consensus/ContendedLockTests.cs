@@ -7,7 +7,9 @@ using static ActorDist.Core.Recipes.RecipeOperation;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>What a lock costs that goes round among those who queue for it. Messages take no time, so all that passes is waiting.</summary>
+/// <summary>
+/// The latency of a lock that passes between queued contenders. Messages take no time, so all elapsed time is deliberate waiting.
+/// </summary>
 public sealed class ContendedLockTests
 {
     private const long GatherFor = 2;
@@ -21,7 +23,7 @@ public sealed class ContendedLockTests
     });
 
     [Fact]
-    public void ThoseWhoQueue_AreNotWaitedFor()
+    public void A_round_does_not_wait_for_contenders_that_are_queued_for_the_lock()
     {
         var began = _cluster.Now;
 
@@ -32,7 +34,7 @@ public sealed class ContendedLockTests
     }
 
     [Fact]
-    public void ARelease_SharesItsRound_WithTheLastHolderWhoQueuesAgain()
+    public void A_release_shares_its_round_with_the_next_acquire_of_the_previous_holder()
     {
         QueueAll();
         Do(Command(Release, 0));
@@ -47,7 +49,7 @@ public sealed class ContendedLockTests
     }
 
     [Fact]
-    public void WhereNobodyQueuesAgain_AReleaseSeldomWaits()
+    public void A_release_seldom_waits_if_holders_do_not_queue_again()
     {
         QueueAll();
         var began = _cluster.Now;
@@ -59,7 +61,7 @@ public sealed class ContendedLockTests
     }
 
     [Fact]
-    public void AState_IsDecodedOnce_ForAllWhoWait()
+    public void A_state_is_decoded_once_for_all_waiters()
     {
         var state = QueueAll();
         var seen = new SeenRecipe(new Snapshot(state.Version, state.Exists, state.Content));

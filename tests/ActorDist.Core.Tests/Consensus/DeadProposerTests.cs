@@ -7,10 +7,12 @@ using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>What a replica began before it died holds nobody up for long: a majority that talks ends every operation before its deadline.</summary>
+/// <summary>
+/// A crashed replica's unfinished rounds block nothing for long: a connected majority completes every operation before its deadline.
+/// </summary>
 public sealed class DeadProposerTests
 {
-    /// <summary>The one that refused and the dead one never make a quorum for this ballot, however often they are asked.</summary>
+    /// <summary>One replica has refused this ballot and one is dead, so resending it could never reach a quorum.</summary>
     [Fact]
     public void AnAcceptThatOneRefusesAndOneNeverAnswers_IsProposedAgainWithAHigherBallot()
     {
@@ -28,7 +30,7 @@ public sealed class DeadProposerTests
     }
 
     [Fact]
-    public void OneThatHasLetAWaitRunOut_IsNotWaitedForAfterTheNextRefusal()
+    public void After_a_refusal_the_proposer_does_not_wait_for_a_replica_that_has_timed_out_before()
     {
         var cluster = new TestCluster();
         cluster[3].IsUp = false;
@@ -37,9 +39,9 @@ public sealed class DeadProposerTests
         Assert.InRange(TimeAfterALostChange(cluster, RegisterCommand.Increment(1)), 0, cluster[1].Options.ResendAfter / 10);
     }
 
-    /// <summary>The two that live differ whenever a change is under way, and the third might side with either.</summary>
+    /// <summary>The two live replicas differ during every write, and the dead one could agree with either.</summary>
     [Fact]
-    public void AReadThatFindsTheLivingAtOdds_WaitsForTheDeadOneOnce()
+    public void If_the_live_replicas_disagree_a_read_waits_for_the_dead_one_only_once()
     {
         var cluster = new TestCluster();
         cluster[3].IsUp = false;
@@ -52,7 +54,7 @@ public sealed class DeadProposerTests
     [InlineData(3)]
     [InlineData(4)]
     [InlineData(5)]
-    public void WhateverWasLostBeforeAMinorityDied_EveryOperationOfTheLivingIsDoneOnce(int members)
+    public void After_a_minority_crashes_each_operation_applies_once_despite_lost_messages(int members)
     {
         const int Seeds = 300;
         var living = members / 2 + 1;
@@ -78,7 +80,7 @@ public sealed class DeadProposerTests
         }
     }
 
-    /// <summary>How long an operation of node 1 takes after node 2 has begun a change that nobody else heard of.</summary>
+    /// <summary>How long an operation on node 1 takes after node 2 has begun a write that reached no other replica.</summary>
     private static long TimeAfterALostChange(TestCluster cluster, byte[] command)
     {
         cluster.DeliverAll();

@@ -5,7 +5,7 @@ using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>A disk that comes back must be the one that its node left.</summary>
+/// <summary>A restarted node must have the disk that it stopped with, and not an older copy.</summary>
 public sealed class DiskReturnTests
 {
     private static readonly DiskMark Known = new(Incarnation: 7, Start: 70, Synced: 500);
@@ -17,7 +17,7 @@ public sealed class DiskReturnTests
     [InlineData(7, 71, 500, "started 7 times already")]
     [InlineData(6, 60, 900, "records 6 starts, but the node has been started 7 times")]
     [InlineData(8, 80, 499, "1 changes that were on it are missing")]
-    public void AMark_SaysWhatIsMissing(long incarnation, ulong start, ulong synced, string? lacks)
+    public void Comparing_two_marks_describes_how_a_disk_is_behind(long incarnation, ulong start, ulong synced, string? lacks)
     {
         var said = new DiskMark(incarnation, start, synced).Lacks(Known);
         if (lacks is null)
@@ -27,7 +27,7 @@ public sealed class DiskReturnTests
     }
 
     [Fact]
-    public void AMemory_KeepsTheLatest_AndNoMoreThanItsCapacity()
+    public void The_memory_keeps_the_latest_mark_of_each_disk_up_to_its_capacity()
     {
         var memory = new DiskMemory();
         memory.Hear(Id(1), Known);
@@ -36,7 +36,7 @@ public sealed class DiskReturnTests
         memory.Recall(Id(1), Known with { Synced = 501 });
         Assert.Equal(501UL, memory.Find(Id(1))!.Value.Synced);
 
-        // Who takes part says how it is, though it was accepted with a loss.
+        // A voting node's own report replaces the known mark, even if it is lower after an accepted loss.
         memory.Hear(Id(1), new DiskMark(3, 30, 100));
         Assert.Equal(100UL, memory.Find(Id(1))!.Value.Synced);
         for (var disk = 2; disk <= DiskMemory.Capacity + 1; disk++)
@@ -45,7 +45,7 @@ public sealed class DiskReturnTests
     }
 
     [Fact]
-    public void AReplica_TakesPart_OnceAMajorityHasFoundNothingMissing()
+    public void A_replica_votes_once_a_majority_has_confirmed_its_disk()
     {
         var five = Configuration.Stable(1, Enumerable.Range(1, 5).Select(Member));
         var back = new DiskReturn(Id(1));

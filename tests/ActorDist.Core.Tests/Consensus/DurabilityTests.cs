@@ -6,7 +6,7 @@ using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>Nothing that a crash can take back leaves a replica, and everything else leaves at once.</summary>
+/// <summary>A replica holds back every message that a crash could make false, and sends all others immediately.</summary>
 public sealed class DurabilityTests
 {
     private readonly TestCluster _cluster = new();
@@ -55,7 +55,7 @@ public sealed class DurabilityTests
     }
 
     [Fact]
-    public void ASample_OfWhatIsNotDurable_WaitsForTheDisk()
+    public void The_reply_to_a_read_waits_until_its_state_is_durable()
     {
         _cluster[2].HoldDisk = true;
         _cluster.Reply(1, RegisterCommand.Put("a"u8));
@@ -70,7 +70,7 @@ public sealed class DurabilityTests
     }
 
     [Fact]
-    public void ADoubledAccept_IsNotAnsweredBeforeTheFirstIsDurable()
+    public void A_duplicate_accept_is_not_answered_before_the_original_is_durable()
     {
         _cluster[2].HoldDisk = true;
         _cluster.Reply(1, RegisterCommand.Put("a"u8));
@@ -94,7 +94,7 @@ public sealed class DurabilityTests
     }
 
     [Fact]
-    public void ACrash_TakesWhatWasNotDurable_AndNobodyHadCountedOnIt()
+    public void A_crash_loses_only_changes_that_were_never_acknowledged()
     {
         _cluster[2].HoldDisk = true;
         _cluster.Drop = Isolated(3);
@@ -154,7 +154,7 @@ public sealed class DurabilityTests
     }
 
     [Fact]
-    public void HowFarACopyIs_IsNotTold_BeforeItIsDurable()
+    public void Copy_progress_is_reported_only_after_it_is_durable()
     {
         var cluster = new TestCluster(members: 3, spares: 1);
         cluster.Reply(1, RegisterCommand.Put("a"u8));

@@ -5,8 +5,8 @@ using Xunit;
 namespace ActorDist.Core.Tests.Consensus;
 
 /// <summary>
-/// The founding of a cluster in every order of events: what a disk ever stood for may be told to anybody at any time, every node may
-/// stop, and two disks may be wiped.
+/// Explores every order of events in a bootstrap. Any past state of a disk may be reported to any node at any time, every node may crash,
+/// and two disks may be wiped.
 /// </summary>
 public sealed class FoundingTests(ITestOutputHelper output)
 {
@@ -37,7 +37,7 @@ public sealed class FoundingTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void ADiskOfAnotherCluster_IsNamed()
+    public void A_disk_of_another_cluster_is_reported_by_name()
     {
         var step = new Founding(isFounder: false, Replicas).Hear(
             Fresh(1, 0) with { Cluster = "a" }, Fresh(2, 0) with { Cluster = "b", Configuration = Configuration.Stable(1, [Disk(2, 0)]) });
@@ -47,7 +47,7 @@ public sealed class FoundingTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void WhoIsMissing_IsCounted()
+    public void A_waiting_bootstrap_reports_how_many_nodes_are_present()
     {
         var founding = new Founding(isFounder: true, Replicas);
         founding.Hear(Fresh(0, 0), Fresh(1, 0));
@@ -56,7 +56,7 @@ public sealed class FoundingTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void WithoutAFirstSeed_TheOldestMemberFounds_UnlessAnotherHasBegun()
+    public void Without_a_first_seed_the_oldest_member_bootstraps_unless_another_has_begun()
     {
         var (self, others) = (Fresh(0, 0), new[] { Disk(1, 0).Id, Disk(2, 0).Id });
         var founding = new Founding(isFounder: false, Replicas) { IsOldest = false };
@@ -82,7 +82,7 @@ public sealed class FoundingTests(ITestOutputHelper output)
 
     private static Member Disk(int node, int wiped) => new(new ReplicaId((ulong)wiped, (ulong)node + 1), $"n{node + 1}");
 
-    /// <summary>Node 0 is the founder; what it has heard is lost when it stops, everything else is durable.</summary>
+    /// <summary>Node 0 bootstraps. A crash loses the reports that it has received, and everything else is durable.</summary>
     private sealed record World(
         ImmutableArray<Standing> Nodes,
         ImmutableDictionary<ReplicaId, Standing> Heard,
@@ -141,7 +141,7 @@ public sealed class FoundingTests(ITestOutputHelper output)
             return founding;
         }
 
-        /// <summary>The step done, and the step cut short by a crash between its two writes.</summary>
+        /// <summary>Returns the state after the whole step, and after a crash between its two writes.</summary>
         private IEnumerable<World> Do(int node, FoundingStep step)
         {
             var world = this with { Joins = Joins.Union(step.Join.Select(to => (to, step.Cluster!))) };
@@ -157,7 +157,7 @@ public sealed class FoundingTests(ITestOutputHelper output)
             yield return world;
         }
 
-        /// <summary>What only told that the disk was there is of no use to anybody any more.</summary>
+        /// <summary>Reports that only announced the wiped disk can no longer affect any node, so they are dropped.</summary>
         private World Wipe(int node)
         {
             var old = Nodes[node].Self.Id;

@@ -5,7 +5,7 @@ using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>When the next round of a busy register waits for the clients that the last one has answered.</summary>
+/// <summary>A busy register may delay its next round, to batch the next requests of the clients that it has just answered.</summary>
 public sealed class GatheredRoundTests
 {
     private const long GatherFor = 2;
@@ -16,7 +16,7 @@ public sealed class GatheredRoundTests
     [InlineData(3)]
     [InlineData(8)]
     [InlineData(32)]
-    public void ClientsThatAskAgainAtOnce_ShareOneRound(int clients)
+    public void Clients_that_resubmit_immediately_share_one_round(int clients)
     {
         Assert.Equal(0, AskAgainAndAgain(clients, rounds: 10));
 
@@ -35,7 +35,7 @@ public sealed class GatheredRoundTests
     }
 
     [Fact]
-    public void OneWhoComesAlone_WaitsNoLongerThanIsSet_AndStillTakesOneRound()
+    public void A_lone_request_waits_at_most_the_configured_delay_and_takes_one_round()
     {
         AskAgainAndAgain(clients: 4, rounds: 1);
         _cluster.Sent.Clear();
@@ -46,7 +46,7 @@ public sealed class GatheredRoundTests
     }
 
     [Fact]
-    public void WhereNobodyComes_TheRegisterComesToRest()
+    public void The_register_becomes_idle_if_no_follow_up_request_arrives()
     {
         AskAgainAndAgain(clients: 4, rounds: 1);
         var began = _cluster.Now;
@@ -57,7 +57,7 @@ public sealed class GatheredRoundTests
     }
 
     [Fact]
-    public void ClientsThatDoNotAskAgain_AreSeldomWaitedFor()
+    public void A_round_seldom_waits_for_clients_that_do_not_resubmit()
     {
         var waits = Enumerable.Range(0, 100).Sum(_ => Increment(4) + Increment(1)) / GatherFor;
 
@@ -65,7 +65,7 @@ public sealed class GatheredRoundTests
     }
 
     [Fact]
-    public void OneMissAmongMany_DoesNotEndTheWaiting()
+    public void One_timeout_among_many_successful_waits_does_not_suspend_batching()
     {
         AskAgainAndAgain(clients: 4, rounds: 5);
         Assert.Equal(GatherFor, Increment(3));
@@ -84,13 +84,13 @@ public sealed class GatheredRoundTests
         Assert.Equal(0, Increment(1 + (2 * limit)));
     }
 
-    /// <summary>So many ask at once, and not again.</summary>
+    /// <summary>That many clients submit one request each, at the same time.</summary>
     private long Increment(int clients) => Ask(clients, clients);
 
-    /// <summary>The first of them has a round for himself before the others are there.</summary>
+    /// <summary>The first request gets its own round, because the others have not arrived yet.</summary>
     private long AskAgainAndAgain(int clients, int rounds) => Ask(clients, 1 + (rounds * clients));
 
-    /// <returns>The milliseconds until all increments are answered; messages take none.</returns>
+    /// <returns>The milliseconds until all increments are answered. Messages take no time.</returns>
     private long Ask(int clients, int increments)
     {
         var began = _cluster.Now;

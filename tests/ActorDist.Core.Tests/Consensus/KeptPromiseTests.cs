@@ -6,7 +6,7 @@ using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>A proposer with no register in memory: when its own record spares it the first round, and when it must not.</summary>
+/// <summary>The proposer caches no register. These tests show when its stored record lets it skip Prepare, and when it must not.</summary>
 public sealed class KeptPromiseTests
 {
     private readonly TestCluster _cluster = new(spares: 1, customize: (_, options) => options with { PreparedRegisters = 0 });
@@ -54,7 +54,7 @@ public sealed class KeptPromiseTests
     }
 
     [Fact]
-    public void AChangeThatWasNotHeardOf_IsNotOverwritten()
+    public void A_write_that_the_proposer_missed_is_not_overwritten()
     {
         _cluster.DeliverAll();
         _cluster.Drop = Isolated(1);
@@ -67,7 +67,7 @@ public sealed class KeptPromiseTests
     }
 
     [Fact]
-    public void APromiseOfOtherReplicas_DoesNotCount()
+    public void A_promise_from_an_earlier_replica_set_does_not_count()
     {
         _cluster.Reconfigure(2, 1, 2, 4);
 
@@ -76,7 +76,7 @@ public sealed class KeptPromiseTests
     }
 
     [Fact]
-    public void WhileReplicasCopy_NoRecordIsBuiltOn()
+    public void No_stored_promise_is_used_during_a_change_of_the_replica_set()
     {
         _cluster.Drop = envelope => envelope.Message is Page;
         _cluster.Step(_cluster[2], outbox => _cluster[2].Replica.Reconfigure(_cluster.Now, [Member(1), Member(2), Member(4)], _cluster.NextSession(), outbox));
@@ -86,7 +86,7 @@ public sealed class KeptPromiseTests
         Assert.True(Prepares());
     }
 
-    /// <summary>Whether the first node asks for promises to add one.</summary>
+    /// <summary>Whether an increment on node 1 sends Prepare.</summary>
     private bool Prepares()
     {
         _cluster.DeliverAll();

@@ -2,7 +2,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>An acceptor store in memory whose owner decides when commits become durable and what a crash takes.</summary>
+/// <summary>An in-memory acceptor store. The test decides when commits become durable, and so which changes a crash loses.</summary>
 internal sealed class MemoryStore : IAcceptorStore
 {
     private readonly SortedDictionary<RegisterKey, (RegisterRecord Record, long Commit)> _records = [];
@@ -13,7 +13,7 @@ internal sealed class MemoryStore : IAcceptorStore
 
     public ReplicaMeta Meta { get; private set; } = ReplicaMeta.New;
 
-    /// <summary>Told of every record saved.</summary>
+    /// <summary>Called for every saved record.</summary>
     public Action<RegisterRecord>? Saved { get; set; }
 
     public bool IsFull { get; set; }

@@ -10,7 +10,7 @@ using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>Ideas from the tests of fast-caspaxos and peterbourgon/caspaxos, and this proposer's own promises.</summary>
+/// <summary>Tests of the proposer. Some follow ideas from the tests of fast-caspaxos and peterbourgon/caspaxos.</summary>
 public sealed class ProposerTests
 {
     private readonly TestCluster _cluster = new();
@@ -27,11 +27,11 @@ public sealed class ProposerTests
         Assert.Equal(2, _cluster.Sent.Count(envelope => envelope.Message is Accept));
     }
 
-    /// <summary>An answer that takes longer than the time after which replicas are asked again must count all the same.</summary>
+    /// <summary>A reply must count even if the latency exceeds the resend timeout.</summary>
     [Theory]
     [InlineData(60)]
     [InlineData(200)]
-    public void OverSlowLinks_ChangesAndReadsEnd(long latency)
+    public void Writes_and_reads_complete_over_slow_links(long latency)
     {
         var cluster = new TestCluster { Latency = latency };
         cluster.Reply(1, RegisterCommand.Put("a"u8));
@@ -40,9 +40,9 @@ public sealed class ProposerTests
         Assert.Equal("b", cluster.Value(1));
     }
 
-    /// <summary>Whoever asks again too early takes twice as long, for what is answered to the first question counts no more.</summary>
+    /// <summary>An early retry doubles the latency, because the replies to the first attempt are then ignored.</summary>
     [Fact]
-    public void OverSlowLinks_NobodyIsAskedTwice_OnceAnswersAreKnownToTakeLong()
+    public void Over_slow_links_nothing_is_resent_once_the_latency_is_known()
     {
         var cluster = new TestCluster { Latency = 80 };
         for (var i = 0; i < 20; i++)
@@ -92,9 +92,9 @@ public sealed class ProposerTests
         Assert.Equal(Enumerable.Range(1, Clients + 1).Select(sum => (long)sum), sums);
     }
 
-    /// <summary>Else it would find no lock, and what was there before the transaction, whose client has its answer.</summary>
+    /// <summary>Otherwise the read would find no lock and return the old value, although the transaction has been acknowledged.</summary>
     [Fact]
-    public void AReadThatSharesARoundWithTheEndOfATransaction_FindsWhatThatWrote()
+    public void A_read_in_the_same_round_as_a_commit_sees_the_committed_write()
     {
         _cluster.Reply(1, RegisterCommand.Put("before"u8));
         var transfer = new TransactionLock(
@@ -120,7 +120,7 @@ public sealed class ProposerTests
     }
 
     [Fact]
-    public void WithoutAQuorum_NothingIsPreparedForTheNextChange()
+    public void After_an_unconfirmed_accept_the_next_write_prepares_again()
     {
         _cluster.Drop = envelope => envelope.Message is Accepted;
         Assert.Equal(OutcomeKind.Unknown, _cluster.Run(1, RegisterCommand.Put("a"u8)).Kind);
@@ -183,7 +183,7 @@ public sealed class ProposerTests
     }
 
     [Fact]
-    public void ASampleForAReadOfBeforeACrash_IsNotCountedAfterIt()
+    public void A_reply_to_a_read_from_before_a_crash_is_ignored_after_the_restart()
     {
         _cluster.Reply(3, RegisterCommand.Put("old"u8));
         _cluster.DeliverAll();
@@ -225,11 +225,11 @@ public sealed class ProposerTests
     }
 
     /// <summary>
-    /// Node 1 proposes a put and a swap that depends on it, in one round that only its own disk takes, and late. The put's time is over
-    /// when a reconfiguration makes node 1 begin again, and now the swap is rejected. That is only true if the first proposal is dead.
+    /// Node 1 proposes a put and a swap that depends on it. Only its own disk accepts that round, and late. The put has expired when a
+    /// reconfiguration restarts the round, so the swap is now rejected. That answer is true only if the first proposal can never be chosen.
     /// </summary>
     [Fact]
-    public void ARejectionAfterItsOwnUnfinishedProposal_MakesThatProposalDead()
+    public void A_rejection_is_final_only_once_the_earlier_proposal_cannot_take_effect()
     {
         var cluster = new TestCluster(members: 4);
         cluster.Reply(1, RegisterCommand.Put("a"u8));

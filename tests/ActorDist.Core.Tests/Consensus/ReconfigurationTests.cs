@@ -57,7 +57,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void TheOldSet_GoesOnlyWhenTheOtherStoresHaveHandedOver()
+    public void The_old_set_is_retired_only_after_the_other_stores_have_handed_over()
     {
         var cluster = Filled(members: 3, spares: 1, hasOtherStores: true);
         var driver = cluster[1];
@@ -66,7 +66,7 @@ public sealed class ReconfigurationTests
         cluster.DeliverAll();
         Assert.Equal((2, ReconfigurationPhase.HandingOver), (driver.Replica.Configuration.Epoch, driver.Replica.ReconfigurationStatus.Phase));
 
-        // What was said of another change does not count.
+        // A handover for another epoch does not count.
         cluster.Step(driver, outbox => driver.Replica.HandedOver(cluster.Now, epoch: 1, outbox));
         Assert.Equal(ReconfigurationPhase.HandingOver, driver.Replica.ReconfigurationStatus.Phase);
         cluster.Step(driver, outbox => driver.Replica.HandedOver(cluster.Now, epoch: 2, outbox));
@@ -75,7 +75,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void AChangeThatAnotherCallsOff_IsNotBegunAgain()
+    public void A_change_that_another_node_aborts_is_not_restarted()
     {
         var cluster = Filled(members: 3, spares: 1);
         cluster[4].IsUp = false;
@@ -113,7 +113,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void ADiskThatWasLost_IsNotAnsweredFor()
+    public void A_message_for_a_lost_disk_is_ignored()
     {
         var cluster = Filled(members: 3, spares: 0);
         var stranger = new Envelope(Id(1), Id(77), "test", 1, new Prepare(Key, new Ballot(1_000_000, Id(1), 1)));
@@ -161,7 +161,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void AChange_CanBeCalledOff_WhileItsNewReplicaDoesNotCome()
+    public void A_change_can_be_aborted_while_its_new_replica_is_absent()
     {
         var cluster = Filled(members: 3, spares: 1);
         cluster[4].IsUp = false;
@@ -174,7 +174,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void TwoChangesAtOnce_OneIsRefusedWithTheOther()
+    public void Of_two_concurrent_changes_one_fails_and_names_the_other()
     {
         var cluster = Filled(members: 3, spares: 2);
         cluster[4].IsUp = false;
@@ -187,7 +187,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void ATargetThatIsNoSet_FailsWithTheReason()
+    public void A_target_with_a_duplicate_replica_fails_with_the_reason()
     {
         var cluster = Filled(members: 3, spares: 0);
         cluster.Reconfigure(1, 1, 1, 2);
@@ -195,7 +195,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void AReplicaThatComesBack_StartsWithNothing()
+    public void A_replica_that_is_added_again_starts_empty()
     {
         var cluster = Filled(members: 3, spares: 1);
         cluster.Reconfigure(1, 1, 2, 4);

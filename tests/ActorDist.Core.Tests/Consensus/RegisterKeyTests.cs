@@ -20,7 +20,7 @@ public sealed class RegisterKeyTests
     }
 
     [Fact]
-    public void HalfACharacter_IsRefused()
+    public void A_key_with_an_unpaired_surrogate_is_rejected()
     {
         Assert.False(RegisterKey.TryParse("register/" + '\ud800', out _, out var error));
         Assert.Contains("surrogate", error, StringComparison.Ordinal);

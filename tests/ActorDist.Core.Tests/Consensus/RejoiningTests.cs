@@ -11,7 +11,7 @@ public sealed class RejoiningTests
     private static readonly Configuration Five = Configuration.Stable(1, Disks);
 
     [Fact]
-    public void ANodeThatIsAlone_BeginsNothing_AndSaysWhomItWaitsFor()
+    public void A_lone_node_forms_no_cluster_and_names_the_replicas_that_it_waits_for()
     {
         var rejoining = new Rejoining();
         for (var now = 0L; now < 1_000_000; now += 1000)
@@ -23,7 +23,7 @@ public sealed class RejoiningTests
     }
 
     [Fact]
-    public void WhoeverIsInAMembership_IsJoined_TheOneWithTheMajorityFirst()
+    public void A_node_joins_a_running_cluster_and_prefers_the_one_with_a_majority()
     {
         var rejoining = new Rejoining();
         rejoining.Hear(Waits(2, follows: 1), 0);
@@ -64,7 +64,7 @@ public sealed class RejoiningTests
     }
 
     [Fact]
-    public void AMajority_LeavesTheRestTime_AndForgetsWhoIsSilent()
+    public void A_majority_waits_for_the_other_replicas_and_old_reports_expire()
     {
         var rejoining = new Rejoining();
         rejoining.Hear(Waits(3, follows: 1), 0);
@@ -85,7 +85,7 @@ public sealed class RejoiningTests
     }
 
     [Fact]
-    public void ThoseOfAnOldSet_BeginNothing()
+    public void A_majority_of_an_outdated_replica_set_forms_no_cluster()
     {
         var rejoining = new Rejoining();
         var later = new Standing(Disks[2], Cluster, Configuration.Stable(2, Disks[2..]));
@@ -95,7 +95,7 @@ public sealed class RejoiningTests
     }
 
     [Fact]
-    public void AnotherCluster_IsNone()
+    public void A_node_does_not_join_a_foreign_cluster()
     {
         var rejoining = new Rejoining();
         rejoining.Hear(new Whereabouts(Knows(2) with { Cluster = "d" }, IsMember: true, HasMajority: true, Follows: null), 0);
@@ -105,7 +105,7 @@ public sealed class RejoiningTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void AMinorityApart_GivesWayToTheMajority_WhetherItsDiskIsOldOrNew(bool isNew)
+    public void A_separate_minority_restarts_to_join_the_majority_with_an_old_or_an_empty_disk(bool isNew)
     {
         var self = isNew ? new Standing(new Member(new ReplicaId(9, 9), "n1"), null, Configuration.None) : Knows(1);
         var rejoining = new Rejoining();
@@ -119,11 +119,11 @@ public sealed class RejoiningTests
     }
 
     /// <summary>
-    /// Five nodes wait, and every way of cutting the links between them is tried. At most one begins; one does wherever some node hears a
-    /// majority and no two that do are cut off from each other.
+    /// Five nodes wait, under every combination of broken links. At most one may form the cluster. One must do so if some node reaches a
+    /// majority, and all such nodes reach each other.
     /// </summary>
     [Fact]
-    public void WhateverLinksAreCut_AtMostOneBegins()
+    public void At_most_one_node_forms_a_cluster_whichever_links_are_broken()
     {
         (int A, int B)[] links = [.. from a in Enumerable.Range(0, 5) from b in Enumerable.Range(a + 1, 4 - a) select (a, b)];
         for (var cut = 0; cut < 1 << links.Length; cut++)

@@ -50,7 +50,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void ADigest_CoversAHashThatItHasPassed_ButNotOneAhead()
+    public void A_digest_covers_its_earlier_hashes_but_not_a_future_one()
     {
         Ballot first = new(1, Id(1), 1), second = first.Next();
         var digest = new RegisterDigest(buckets: 1);

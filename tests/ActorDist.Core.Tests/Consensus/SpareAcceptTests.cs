@@ -6,14 +6,14 @@ using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>Which replicas get an accept at once, and for which it may wait.</summary>
+/// <summary>Which replicas get an accept immediately, and which may get it after a delay.</summary>
 public sealed class SpareAcceptTests
 {
     [Theory]
     [InlineData(3, 1)]
     [InlineData(4, 1)]
     [InlineData(9, 4)]
-    public void AllAreSentTheAccept_AndAQuorumAtOnce(int members, int spare)
+    public void A_quorum_gets_the_accept_immediately_and_the_others_may_get_it_later(int members, int spare)
     {
         var accepts = Put(new TestCluster(members) { Drop = envelope => envelope.MayWait });
         Assert.Equal(members - 1, accepts.Length);
@@ -21,7 +21,7 @@ public sealed class SpareAcceptTests
     }
 
     [Fact]
-    public void AMemberThatHasDied_IsCountedOnOnce()
+    public void A_dead_member_is_chosen_for_the_fast_quorum_only_once()
     {
         var cluster = new TestCluster { Drop = Isolated(2) };
         Assert.Equal(Id(2), Put(cluster).Single(accept => !accept.MayWait).To);
@@ -31,7 +31,7 @@ public sealed class SpareAcceptTests
     [Theory]
     [InlineData(2)]
     [InlineData(3)]
-    public void WhoWaitsForTheAnswer_IsOfTheQuorum(int door) =>
+    public void The_node_that_forwarded_a_write_is_in_the_fast_quorum(int door) =>
         Assert.Equal(Id(door), Put(new TestCluster(), Id(door)).Single(accept => !accept.MayWait).To);
 
     private static Envelope[] Put(TestCluster cluster, ReplicaId? door = null)

@@ -7,7 +7,7 @@ using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>Stale reads of a register that nobody changes any more do not stay behind.</summary>
+/// <summary>Once a register is no longer written, its stale reads must catch up.</summary>
 public sealed class StaleReadTests
 {
     private const long SaveAfter = 1000, RepairAfter = 3000;
@@ -15,7 +15,7 @@ public sealed class StaleReadTests
     private readonly TestCluster _cluster = new(customize: (_, options) => options with { SaveChosenAfter = SaveAfter, RepairAfter = RepairAfter, ChosenMarks = 8 });
 
     [Fact]
-    public void WhatHasRested_IsShownAfterARestart_WithoutAnybodyElse()
+    public void After_a_restart_a_stale_read_returns_an_idle_register_without_help_from_peers()
     {
         Increment();
         Increment();
@@ -28,7 +28,7 @@ public sealed class StaleReadTests
     }
 
     [Fact]
-    public void WhatHasRested_IsShownThoughItsMarkIsLost()
+    public void A_stale_read_returns_an_idle_register_after_its_chosen_mark_was_evicted()
     {
         var keys = Keys(300);
         foreach (var key in keys)
@@ -53,7 +53,7 @@ public sealed class StaleReadTests
     }
 
     [Fact]
-    public void ARegisterInUse_IsNotWrittenOnceMore()
+    public void A_busy_register_gets_no_extra_write_for_its_chosen_mark()
     {
         var (saves, changes) = (0, 0);
         Increment();
@@ -68,7 +68,7 @@ public sealed class StaleReadTests
     }
 
     [Fact]
-    public void ABusyReplica_SavesWhatHasRestedOnlyAfterwards()
+    public void A_busy_replica_postpones_saving_its_chosen_marks()
     {
         Increment();
         for (var end = _cluster.Now + 2 * SaveAfter; _cluster.Now < end; Pass(100))
@@ -85,7 +85,7 @@ public sealed class StaleReadTests
     }
 
     [Fact]
-    public void WhatWasNotSavedBeforeARestart_IsShownByTheNextRead()
+    public void A_stale_read_repairs_a_chosen_mark_that_a_restart_lost()
     {
         Increment();
         Increment();
@@ -96,7 +96,7 @@ public sealed class StaleReadTests
     }
 
     [Fact]
-    public void AChangeThatWasMissed_IsShownOnceWhatIsKnownIsOld()
+    public void A_stale_read_catches_up_with_a_missed_write_once_its_state_is_old()
     {
         Increment();
         Assert.Equal("1", Stale());
@@ -111,7 +111,7 @@ public sealed class StaleReadTests
     }
 
     [Fact]
-    public void WhatIsKnownToBeCurrent_OrNotToExist_IsNotAskedFor()
+    public void A_recently_confirmed_value_or_absence_needs_no_read_repair()
     {
         var never = new RegisterKey("register/never");
         Increment();
@@ -124,7 +124,7 @@ public sealed class StaleReadTests
     }
 
     [Fact]
-    public void ManyRegisters_AreAskedForAHundredASecond()
+    public void Read_repair_is_limited_to_a_hundred_registers_per_second()
     {
         foreach (var key in Keys(150))
             Stale(key);
@@ -133,7 +133,7 @@ public sealed class StaleReadTests
     }
 
     [Fact]
-    public void AFullDisk_GetsNothingThatNobodyWaitsFor()
+    public void A_full_disk_gets_no_background_writes()
     {
         Increment();
         _cluster.Drop = Isolated(3);
@@ -151,7 +151,7 @@ public sealed class StaleReadTests
 
     private static RegisterKey[] Keys(int count) => [.. Enumerable.Range(0, count).Select(i => new RegisterKey($"register/k{i}"))];
 
-    /// <summary>Until the others are told that it is chosen.</summary>
+    /// <summary>Run until the other replicas are notified that the write is chosen.</summary>
     private void Increment(RegisterKey? key = null)
     {
         var sent = _cluster.Sent.Count;
@@ -160,7 +160,7 @@ public sealed class StaleReadTests
         _cluster.DeliverAll();
     }
 
-    /// <summary>Time passes only while something waits for it: here a read that nobody answers.</summary>
+    /// <summary>Time advances only while a timer is pending, so start a read that gets no replies.</summary>
     private void Pass(long time)
     {
         _cluster.Drop = Isolated(2);
@@ -171,7 +171,7 @@ public sealed class StaleReadTests
 
     private void Rest() => _cluster.RunUntil(() => _cluster.Nodes.TrueForAll(node => node.Replica.NextWake == long.MaxValue));
 
-    /// <summary>At the third replica; what it asks the others for afterwards is answered.</summary>
+    /// <summary>A stale read on the third replica. Any read repair that it starts is completed too.</summary>
     private string? Stale(RegisterKey? key = null)
     {
         var reply = RegisterReply.Decode(_cluster.Run(3, RegisterCommand.Get(), purpose: RequestPurpose.StaleRead, key: key).Reply);

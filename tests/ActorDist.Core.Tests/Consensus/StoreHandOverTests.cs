@@ -3,7 +3,9 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Consensus;
 
-/// <summary>When the old replicas may go, as far as the stores beside the registers are concerned. n1 leaves, n4 comes, n9 is no replica.</summary>
+/// <summary>
+/// When the stores other than the registers allow the old replicas to leave. n1 leaves, n4 joins, and n9 is not a replica.
+/// </summary>
 public sealed class StoreHandOverTests
 {
     private const long Epoch = 6;
@@ -17,7 +19,7 @@ public sealed class StoreHandOverTests
     private long _now;
 
     [Fact]
-    public void EveryNodeFollows_ThenEveryNodeHandsOver_ThenTheOldOnesMayGo()
+    public void The_old_replicas_may_leave_after_every_node_has_adopted_the_change_and_handed_over()
     {
         Hear(followed: 5, round: 0, null, 1, 2, 3, 4);
         var step = Look();
@@ -66,9 +68,9 @@ public sealed class StoreHandOverTests
     }
 
     [Fact]
-    public void ANodeThatAppearsLate_HasAllBeginOnceMore()
+    public void A_node_that_appears_late_makes_all_nodes_repeat_the_handover()
     {
-        // What it wrote before it followed may have come to old replicas after the others had looked there.
+        // Before it adopted the change, it may have written to old replicas that had already handed over.
         _reachable.Remove(9);
         Hear(followed: 6, round: 0, null, 1, 2, 3, 4);
         Assert.Equal(1, Look().Round);

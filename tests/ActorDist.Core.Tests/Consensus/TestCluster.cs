@@ -7,8 +7,8 @@ using Xunit;
 namespace ActorDist.Core.Tests.Consensus;
 
 /// <summary>
-/// Replicas n1, n2 ... in one thread over a network that delivers in order unless told to drop. Each step's changes are durable at once
-/// unless a test holds the disk of a node.
+/// Runs the replicas n1, n2 ... on one thread. Messages arrive in order unless the test drops them. Each step's changes are durable
+/// immediately, unless the test stalls a node's disk.
 /// </summary>
 internal sealed class TestCluster
 {
@@ -41,7 +41,7 @@ internal sealed class TestCluster
 
     public long Now { get; private set; } = 1000;
 
-    /// <summary>Messages for which it answers true are lost.</summary>
+    /// <summary>Selects the messages to drop.</summary>
     public Func<Envelope, bool> Drop { get; set; } = _ => false;
 
     /// <summary>Milliseconds that a message takes.</summary>
@@ -64,7 +64,7 @@ internal sealed class TestCluster
 
     public OpId NextOperation() => new(77, ++_operations);
 
-    /// <summary>Submits; the result tells the answer once there is one.</summary>
+    /// <summary>Submits a request without waiting. The result provides the outcome once it has arrived.</summary>
     public Func<Outcome?> Begin(
         int node,
         byte[] body,
@@ -80,7 +80,7 @@ internal sealed class TestCluster
         return () => target.Answers.TryGetValue(request, out var outcome) ? outcome : null;
     }
 
-    /// <summary>Submits and runs until the answer is there.</summary>
+    /// <summary>Submits a request, and runs until it is answered.</summary>
     public Outcome Run(
         int node,
         byte[] body,
@@ -106,7 +106,7 @@ internal sealed class TestCluster
         return reply.Status == RegisterStatus.Ok ? System.Text.Encoding.UTF8.GetString(reply.Value.Span) : null;
     }
 
-    /// <summary>Has a node drive the configuration to a set of nodes and runs until that is over.</summary>
+    /// <summary>Makes a node change the replica set, and runs until the change ends.</summary>
     public void Reconfigure(int driver, params int[] target)
     {
         var node = this[driver];

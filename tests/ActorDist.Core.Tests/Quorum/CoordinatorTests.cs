@@ -42,7 +42,7 @@ public sealed class CoordinatorTests
     }
 
     [Fact]
-    public void AnyGet_AnswersAsTheModel_AsksNobodyTwice_AndRepairsExactlyThoseBehind() => Scenes.Sample(scene =>
+    public void Any_get_matches_the_model_and_asks_each_replica_once_and_repairs_the_outdated_ones() => Scenes.Sample(scene =>
     {
         var stage = new Stage(scene);
         var answer = stage.Submit(new QuorumRequest(Key, QuorumOperation.Get, Tag: null)
@@ -86,7 +86,7 @@ public sealed class CoordinatorTests
     });
 
     [Fact]
-    public void AnyPut_AnswersAsTheModel_AndAsksNobodyTwice() => Scenes.Sample(scene =>
+    public void Any_put_matches_the_model_and_asks_each_replica_once() => Scenes.Sample(scene =>
     {
         var stage = new Stage(scene);
         var answer = stage.Submit(new QuorumRequest(Key, QuorumOperation.Put, Tag: null)

@@ -12,7 +12,7 @@ public sealed class RequestTests
 
     /// <summary>Resending a whole value to a slow replica would slow its link down even more.</summary>
     [Fact]
-    public void OverASlowLink_NothingIsSentTwice_OnceAnswersAreKnownToTakeLong()
+    public void Over_a_slow_link_nothing_is_resent_once_the_latency_is_known()
     {
         var (cluster, stores) = (new QuorumCluster(), 0);
         for (var i = 0; i < 20; i++)
@@ -142,7 +142,7 @@ public sealed class RequestTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void PrimariesThatAreSilentWhileMinting_GetOneFallbackEach(int silent)
+    public void Each_primary_that_is_silent_while_the_dot_is_assigned_gets_one_fallback(int silent)
     {
         var order = _cluster.Order(Key);
         _cluster.Drop = QuorumCluster.Isolated(order[..silent]);

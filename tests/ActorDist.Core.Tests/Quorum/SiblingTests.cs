@@ -87,7 +87,7 @@ public sealed class SiblingTests
     }
 
     [Fact]
-    public void ManySiblings_AreWarnedOf_ThenRefused_UntilSomebodyResolvesThem()
+    public void Many_siblings_cause_a_warning_and_then_a_rejection_until_they_are_resolved()
     {
         var cluster = new QuorumCluster(bucket: new BucketOptions { SiblingWarning = 3, SiblingLimit = 5 });
         for (var i = 1; i <= 5; i++)

@@ -28,7 +28,7 @@ public sealed class GatheringTests
     }
 
     [Fact]
-    public void Who_stops_waiting_is_out_unless_the_gate_has_opened()
+    public void A_participant_that_stops_waiting_leaves_the_barrier_unless_it_has_opened()
     {
         var withdraw = new RecipeCommand(RecipeOperation.Leave) { Session = "a.1", Name = "a.1", NoWait = true };
         Enter("a.1");
@@ -42,7 +42,7 @@ public sealed class GatheringTests
     }
 
     [Fact]
-    public void The_dead_have_not_entered_and_keep_nobody_inside()
+    public void An_expired_session_neither_counts_as_entered_nor_blocks_the_exit()
     {
         Enter("a.1");
         _double.Do(new RecipeCommand(RecipeOperation.Evict) { Session = "a.1" });
@@ -53,7 +53,7 @@ public sealed class GatheringTests
     }
 
     [Fact]
-    public void Nobody_goes_on_before_so_many_have_entered() => Gen.Select(Gen.Int[1, 4], Gen.Int[0, 11].Array[0, 30]).Sample((count, moves) =>
+    public void It_stays_shut_until_enough_have_entered() => Gen.Select(Gen.Int[1, 4], Gen.Int[0, 11].Array[0, 30]).Sample((count, moves) =>
     {
         var barrier = new RecipeRegister<RosterState>(new DoubleBarrierMachine());
         foreach (var move in moves)

@@ -11,7 +11,7 @@ public sealed class GrantMachineTests
     private readonly RecipeRegister<GrantState> _lock = new(new LockMachine());
 
     [Fact]
-    public void A_lock_goes_to_those_who_wait_in_their_order_with_rising_tokens()
+    public void A_lock_is_granted_in_order_of_arrival_with_rising_tokens()
     {
         Assert.Equal((RecipeStatus.Ok, 1), Acquire("a.1"));
         Assert.Equal((RecipeStatus.Waiting, 0), Acquire("b.1"));
@@ -26,7 +26,7 @@ public sealed class GrantMachineTests
     }
 
     [Fact]
-    public void A_deleted_lock_goes_on_with_higher_tokens()
+    public void A_deleted_lock_continues_with_higher_tokens()
     {
         Acquire("a.1");
         Release("a.1");
@@ -35,7 +35,7 @@ public sealed class GrantMachineTests
     }
 
     [Fact]
-    public void Only_a_reentrant_holder_goes_in_twice_and_must_come_out_twice()
+    public void Only_a_reentrant_holder_acquires_twice_and_it_must_release_twice()
     {
         Acquire("a.1");
         Assert.Equal((RecipeStatus.AlreadyHeld, 1), Acquire("a.1"));
@@ -48,9 +48,11 @@ public sealed class GrantMachineTests
         Assert.Equal("b.1", _lock.State.Holders[0].Session);
     }
 
-    /// <summary>Else a client that heard nothing of its request to read, and then asks to write, would take the one for the other.</summary>
+    /// <summary>
+    /// A client may miss the reply to its read request and then ask to write. It must not mistake the read grant for a write grant.
+    /// </summary>
     [Fact]
-    public void Who_has_asked_for_less_is_not_told_that_it_has_or_will_get_more()
+    public void A_contender_for_a_read_lock_cannot_upgrade_its_request_to_a_write_lock()
     {
         var lent = new RecipeRegister<GrantState>(new ReadWriteLockMachine());
         var (write, read) = (Contend(RecipeOperation.Acquire, "a.1") with { Number = 1 }, Contend(RecipeOperation.Acquire, "b.1"));
@@ -63,7 +65,7 @@ public sealed class GrantMachineTests
     }
 
     [Fact]
-    public void Two_contenders_of_one_session_are_two()
+    public void Two_contenders_of_one_session_are_independent()
     {
         _lock.Do(Contend(RecipeOperation.Acquire, "a.1") with { Name = "x" });
         Assert.Equal(RecipeStatus.Waiting, _lock.Do(Contend(RecipeOperation.Acquire, "a.1") with { Name = "y" }).Status);
@@ -72,7 +74,7 @@ public sealed class GrantMachineTests
     }
 
     [Fact]
-    public void Who_waits_and_ends_never_gets_it()
+    public void A_waiter_whose_session_ends_never_gets_the_lock()
     {
         Acquire("a.1");
         Acquire("b.1");

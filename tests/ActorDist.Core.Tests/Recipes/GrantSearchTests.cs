@@ -4,7 +4,9 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Recipes;
 
-/// <summary>Every history of a few contenders up to a depth: what is granted never overlaps, nobody overtakes, tokens rise.</summary>
+/// <summary>
+/// Explores every history of a few contenders up to a depth. Grants never conflict, waiters keep their order, and tokens rise.
+/// </summary>
 public sealed class GrantSearchTests
 {
     private static readonly string[] Sessions = ["a.1", "b.2", "c.3"];
@@ -66,7 +68,7 @@ public sealed class GrantSearchTests
         }
     }
 
-    /// <summary>Who waited before and waits or holds now does so in the order of before, in front of who came in now.</summary>
+    /// <summary>The earlier waiters keep their order, and stay ahead of new contenders.</summary>
     private static void AssertFair(GrantState before, GrantState after, RecipeCommand command)
     {
         var survivors = before.Waiters.Where(waiter => after.Waiters.Concat(after.Holders).Any(now => Same(now, waiter))).ToList();

@@ -32,7 +32,7 @@ public sealed class PartitionTests
     [InlineData(3, 25)]
     [InlineData(4, 20)]
     [InlineData(9, 10)]
-    public void A_member_more_moves_its_share_only(int members, int percent)
+    public void A_new_member_takes_only_its_share_of_the_items(int members, int percent)
     {
         var items = Enumerable.Range(0, 1000).Select(i => $"{i}").ToArray();
         for (var i = 0; i < members; i++)
@@ -110,7 +110,7 @@ public sealed class PartitionTests
                 continue;
             }
 
-            // Another owner: the old one released it, was revoked after the deadline, or is gone; and the epoch rose.
+            // The owner may change only with a higher epoch, and only if the old owner released the item, was revoked or has left.
             Assert.True(item.Epoch > was.Epoch, "an epoch did not rise");
             Assert.True(
                 command.Operation is RecipeOperation.Release or RecipeOperation.Revoke ? Is(was.Next, item.Owner)

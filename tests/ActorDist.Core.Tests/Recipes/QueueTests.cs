@@ -42,7 +42,7 @@ public sealed class QueueTests
     }
 
     [Fact]
-    public void The_acknowledgement_of_a_delivery_that_went_to_another_is_refused()
+    public void An_acknowledgement_is_rejected_after_the_item_was_redelivered()
     {
         _work.Do(Put("a"));
         var paused = Take("s.1").Token;
@@ -55,7 +55,7 @@ public sealed class QueueTests
     }
 
     [Fact]
-    public void Nothing_is_lost_whoever_fails()
+    public void No_item_is_lost_whichever_consumer_fails()
     {
         Gen.Int[0, 23].Array[1, 60].Sample(moves =>
         {

@@ -22,7 +22,7 @@ public sealed class RecipeEncodingTests
     ];
 
     [Fact]
-    public void A_command_comes_back_as_it_was() => Gen.Select(
+    public void A_command_survives_encoding() => Gen.Select(
             Gen.Int[0, (int)RecipeOperation.Forget], Gen.String[Gen.Char.AlphaNumeric, 0, 30], Gen.Long, Gen.Long, Gen.Bool, Gen.Byte.Array[0, 60])
         .Sample((operation, text, number, token, flag, data) =>
         {
@@ -64,7 +64,7 @@ public sealed class RecipeEncodingTests
         });
 
     [Fact]
-    public void A_state_that_is_none_is_refused_as_malformed() => Gen.Byte.Array[1, 60].Sample(bytes =>
+    public void An_invalid_state_is_rejected_as_malformed() => Gen.Byte.Array[1, 60].Sample(bytes =>
     {
         foreach (var decode in new Action<ReadOnlyMemory<byte>>[]
                  {
@@ -79,7 +79,7 @@ public sealed class RecipeEncodingTests
             }
             catch (FormatException)
             {
-                // Named by its field.
+                // The error names the field.
             }
         }
     });
@@ -93,7 +93,7 @@ public sealed class RecipeEncodingTests
         StringComparison.Ordinal);
 
     [Fact]
-    public void What_is_above_a_limit_is_refused_with_the_limit()
+    public void A_value_above_a_limit_is_rejected_and_the_error_names_the_limit()
     {
         Assert.Contains("960", Refused(new RecipeCommand(RecipeOperation.Put) { Data = new byte[961] }), StringComparison.Ordinal);
         Assert.Contains("surrogate", Refused(new RecipeCommand(RecipeOperation.Put) { Name = "\ud800" }), StringComparison.Ordinal);

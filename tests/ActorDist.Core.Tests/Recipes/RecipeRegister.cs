@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Recipes;
 
-/// <summary>A recipe in a register as consensus keeps it: its versions, its encoded state and its replies are the real ones.</summary>
+/// <summary>A recipe in a register, with the real versions, encoding and replies.</summary>
 /// <param name="machine">The recipe.</param>
 /// <param name="state">The register's state; null for one never written.</param>
 internal sealed class RecipeRegister<TState>(RecipeMachine<TState> machine, RegisterState? state = null)
@@ -27,6 +27,6 @@ internal sealed class RecipeRegister<TState>(RecipeMachine<TState> machine, Regi
         return RecipeReply.Decode(evaluated.Reply);
     }
 
-    /// <summary>The same register in a world of its own.</summary>
+    /// <summary>An independent copy of the register.</summary>
     public RecipeRegister<TState> Fork() => new(machine, Register) { _operations = _operations };
 }

@@ -38,7 +38,7 @@ public sealed class SessionTests
     }
 
     [Fact]
-    public void One_renewal_is_for_many_and_names_the_lost()
+    public void One_renewal_covers_many_sessions_and_lists_those_that_have_ended()
     {
         var sessions = Enumerable.Range(0, RecipeLimits.MaxRenewals).Select(_ => Open()).ToArray();
         Do(RecipeOperation.Close, sessions[3]);
@@ -49,11 +49,11 @@ public sealed class SessionTests
     }
 
     /// <summary>
-    /// Holder and sweepers have clocks with offsets of hours; only their rates are nearly the same. Messages take their time and get lost.
-    /// While the holder believes in its session, nobody has expired it.
+    /// The clocks of the holder and the sweepers differ by hours, and only their rates are nearly equal. Messages are delayed and lost. No
+    /// sweeper may expire a session that its holder still considers valid.
     /// </summary>
     [Fact]
-    public void No_session_expires_while_its_holder_believes_in_it_however_far_the_clocks_are_apart() =>
+    public void No_session_expires_before_the_deadline_of_its_holder_despite_any_clock_offset() =>
         Gen.Select(Gen.Int[-10_000_000, 10_000_000].Array[3], Gen.Int[0, 9].Array[200]).Sample((offsets, steps) =>
         {
             var group = new RecipeRegister<SessionGroupState>(new SessionMachine());
@@ -96,7 +96,7 @@ public sealed class SessionTests
     [InlineData("a.07")]
     [InlineData("a.-1")]
     [InlineData("a.1x")]
-    public void What_is_no_session_is_refused(string text) => Assert.Contains(
+    public void An_invalid_session_is_rejected(string text) => Assert.Contains(
         "group.number", Assert.Throws<FormatException>(() => SessionId.Parse(text)).Message, StringComparison.Ordinal);
 
     private static RecipeCommand Renewal(IEnumerable<long> sessions) => new(RecipeOperation.Renew)

@@ -4,14 +4,16 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.StateMachines;
 
-/// <summary>A register as nodes of version 1 of every format stored it: "ab", with an operation of a node's own and one that a client had named.</summary>
+/// <summary>
+/// A register in version 1 of every format. It holds "ab", one operation of a node's session, and one with an idempotency key.
+/// </summary>
 public sealed class FirstFormatTests
 {
     private static readonly byte[] Stored = Convert.FromHexString(
         "01030001026162020700000000000000010102040100000088776655443322110900030401000000");
 
     [Fact]
-    public void AStoredRegister_Opens_AndIsWrittenAsItWas()
+    public void A_register_in_the_first_format_decodes_and_encodes_to_the_same_bytes()
     {
         var state = RegisterState.Decode(Stored);
         Assert.Equal((3, true, 2), (state.Version, state.Exists, state.Operations.Length));
@@ -21,7 +23,7 @@ public sealed class FirstFormatTests
     }
 
     [Fact]
-    public void WhatAClientHadNamed_IsStillKnown()
+    public void An_idempotency_key_in_the_first_format_is_still_recognized()
     {
         var named = new Command(new OpId(0x1122334455667788, 9), RegisterCommand.Append("b"u8))
         {

@@ -7,7 +7,7 @@ namespace ActorDist.Core.Tests.StateMachines;
 public sealed class OperationIdsTests
 {
     [Fact]
-    public void Settled_IsTheFirstThatIsNotOver()
+    public void Settled_is_the_lowest_unfinished_sequence_number()
     {
         var ids = new OperationIds(1);
         var (first, second, third) = (ids.Next(), ids.Next(), ids.Next());
@@ -18,7 +18,7 @@ public sealed class OperationIdsTests
     }
 
     [Fact]
-    public void AnyOrderOfEnds_SettlesAll() => Gen.Shuffle(Enumerable.Range(0, 30).ToArray()).Sample(order =>
+    public void Completing_operations_in_any_order_settles_all_of_them() => Gen.Shuffle(Enumerable.Range(0, 30).ToArray()).Sample(order =>
     {
         var ids = new OperationIds(1);
         var taken = order.Select(_ => ids.Next()).ToArray();

@@ -25,7 +25,7 @@ public sealed class StateEvaluationTests
     }
 
     [Fact]
-    public void ACopyOfAnOperationThatIsOver_IsNotApplied()
+    public void A_late_copy_of_a_finished_operation_is_not_applied()
     {
         Apply(1, RegisterCommand.Increment(1));
         Apply(2, RegisterCommand.Increment(1), settled: 2);
@@ -34,7 +34,7 @@ public sealed class StateEvaluationTests
     }
 
     [Fact]
-    public void OperationsThatAreOver_AreForgotten()
+    public void The_records_of_finished_operations_are_dropped()
     {
         for (ulong i = 1; i <= 10; i++)
             Apply(i, RegisterCommand.Increment(1), settled: i);
@@ -42,7 +42,7 @@ public sealed class StateEvaluationTests
     }
 
     [Fact]
-    public void TheWindow_IsBounded_AndAskingForWhatFellOutIsRefused()
+    public void The_records_are_bounded_and_a_retry_of_an_evicted_operation_is_refused()
     {
         for (ulong i = 1; i <= RegisterState.MaxOperations + 1; i++)
             Apply(i, RegisterCommand.Increment(1));
@@ -66,7 +66,7 @@ public sealed class StateEvaluationTests
     }
 
     [Fact]
-    public void ARejectionOtherwise_ChangesNothing()
+    public void The_rejection_of_a_first_attempt_changes_nothing()
     {
         Apply(1, RegisterCommand.Put("a"u8));
         var before = _state;
@@ -84,7 +84,7 @@ public sealed class StateEvaluationTests
     }
 
     [Fact]
-    public void ARegisterMadeAnew_StartsAboveTheFloor()
+    public void A_recreated_register_starts_above_the_version_floor()
     {
         _state = RegisterState.Absent(41);
         Assert.Equal(42, Apply(1, RegisterCommand.Put("a"u8)).Version);
@@ -140,7 +140,7 @@ public sealed class StateEvaluationTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void AStateOfABackup_ComesBackWhereNothingIs_AndRemembersWhatWasDone(bool isOfThisCluster)
+    public void A_backup_restores_an_absent_register_with_its_operation_records(bool isOfThisCluster)
     {
         Apply(1, RegisterCommand.Increment(5));
         var backup = _state;
@@ -151,7 +151,7 @@ public sealed class StateEvaluationTests
     }
 
     [Fact]
-    public void AStateOfABackup_NeverLooksNew()
+    public void A_backup_of_the_same_cluster_never_replaces_a_later_write_or_deletion()
     {
         Apply(1, RegisterCommand.Put("old"u8));
         var backup = _state;
@@ -162,7 +162,7 @@ public sealed class StateEvaluationTests
         Restore(backup, isOfThisCluster: true);
         Assert.False(_state.Exists);
 
-        // Where deletions were collected, nothing is known but how far they had come.
+        // After a tombstone is collected, only the version floor shows that the backup is older.
         _state = RegisterState.Absent(7);
         Restore(backup, isOfThisCluster: true);
         Assert.False(_state.Exists);
@@ -171,7 +171,7 @@ public sealed class StateEvaluationTests
     }
 
     [Fact]
-    public void WhatAnotherClusterHasWrittenItself_Stays()
+    public void A_backup_of_another_cluster_does_not_replace_a_register_that_was_written_here()
     {
         for (ulong i = 1; i <= 5; i++)
             Apply(i, RegisterCommand.Put("backup"u8));

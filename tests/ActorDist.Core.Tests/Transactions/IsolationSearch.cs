@@ -6,17 +6,17 @@ using ActorDist.Core.Transactions;
 namespace ActorDist.Core.Tests.Transactions;
 
 /// <summary>
-/// Every way in which a few transactions of one isolation level can meet at two registers, until one is found that shows an anomaly. A register is one atomic
-/// object, as consensus makes it; any answer may be acted on late or again, and every write appends its own letter, so that a value tells who wrote it.
+/// Searches all interleavings of a few transactions on two registers for an anomaly. Each register is atomic, as under consensus, and any
+/// reply may be handled late or twice. Every transaction appends its own letter, so a value shows which ones wrote it.
 /// </summary>
-/// <param name="level">The level of all of them.</param>
+/// <param name="level">The isolation level of all transactions.</param>
 /// <param name="keys">The registers' names.</param>
-/// <param name="plans">What each reads and appends to; one that writes nothing only reads.</param>
+/// <param name="plans">The registers that each transaction reads and appends to.</param>
 internal sealed class IsolationSearch(Isolation level, IReadOnlyList<string> keys, IReadOnlyList<IsolationSearch.Plan> plans)
 {
     private static readonly RegisterStateMachine Machine = new();
 
-    /// <summary>Whether some run ends, without a lock anywhere, in what is looked for.</summary>
+    /// <summary>Whether some run ends with the anomaly, and with no lock left.</summary>
     public bool Finds(Predicate<End> wanted)
     {
         var start = new World(
@@ -41,13 +41,13 @@ internal sealed class IsolationSearch(Isolation level, IReadOnlyList<string> key
         : plans[i].Writes.Length == 0 ? Read(world, i, plans[i], world.Parties[i])
         : Write(world, i, plans[i], world.Parties[i]));
 
-    /// <summary>One that only reads: it looks at each register, and again where all must be of one moment.</summary>
+    /// <summary>A read-only transaction reads each register, and reads again if its level requires a snapshot.</summary>
     private IEnumerable<World> Read(World world, int i, Plan plan, Party party)
     {
         if (party.Answer != Answer.None)
             yield break;
 
-        // Where it may be answered with the past, somebody else has looked, and it begins when it is answered.
+        // If its level allows stale reads, it may get another reader's cached snapshot. It then begins only when it is answered.
         if (party.Began is null && !level.MayReadThePast())
             party = party with { Began = world.Answered };
         var unread = plan.Reads.Where(key => party.Seen[key] is null).ToArray();
@@ -70,7 +70,7 @@ internal sealed class IsolationSearch(Isolation level, IReadOnlyList<string> key
             yield return world.With(i, party with { Answer = Answer.Committed, Began = party.Began ?? world.Answered });
     }
 
-    /// <summary>One that writes: it reads, looks again at what will not vote, and has the others vote.</summary>
+    /// <summary>A writing transaction reads, reads again the registers that will not vote, and collects the votes of the rest.</summary>
     private IEnumerable<World> Write(World world, int i, Plan plan, Party party)
     {
         var all = plan.Reads.Union(plan.Writes).ToArray();
@@ -84,7 +84,7 @@ internal sealed class IsolationSearch(Isolation level, IReadOnlyList<string> key
         if (unread.Length > 0)
             yield break;
 
-        // Below, what a client saw binds nobody: its steps are carried out on what stands when they come.
+        // At weaker levels, the reads are not validated. The steps apply to the state at the time of the commit.
         var unstamped = plan.Writes.Where(key => party.Stamps[key] is null).ToArray();
         foreach (var key in unstamped)
         {
@@ -152,7 +152,7 @@ internal sealed class IsolationSearch(Isolation level, IReadOnlyList<string> key
             : now;
     }
 
-    /// <summary>What a read finds; null where it waits for a writer.</summary>
+    /// <summary>The result of a read, or null if it must wait for a write lock.</summary>
     private string? See(RegisterState register, int key, bool mayBePlan) => register.Locks?.Writer is null || mayBePlan && level.SeesPlans()
         ? Encoding.UTF8.GetString(new TransactionDraft(new Dictionary<string, RegisterState>(StringComparer.Ordinal) { [keys[key]] = register }, level)[keys[key]].Content.Span)
         : null;
@@ -222,7 +222,9 @@ internal sealed class IsolationSearch(Isolation level, IReadOnlyList<string> key
         public bool BeganAfter(int transaction, int other) => (_world.Parties[transaction].Began & 1 << other) != 0;
     }
 
-    /// <summary>What is known of a transaction: what it saw, the states that its votes rest on, who said what, and who had been answered when it began.</summary>
+    /// <summary>
+    /// A transaction's progress: its reads, its stamps, the votes so far, and the transactions that had finished when it began.
+    /// </summary>
     internal sealed record Party(string?[] Seen, RegisterState?[] Stamps)
     {
         public int Confirmed { get; init; }

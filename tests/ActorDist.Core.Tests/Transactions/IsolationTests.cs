@@ -4,7 +4,7 @@ using static ActorDist.Core.Tests.Transactions.IsolationSearch;
 
 namespace ActorDist.Core.Tests.Transactions;
 
-/// <summary>Which level lets which anomaly through: all that a level allows is found, and what it forbids is in no run.</summary>
+/// <summary>The search must find every anomaly that a level allows, and none that it forbids.</summary>
 public sealed class IsolationTests
 {
     private const int X = 0;
@@ -32,10 +32,10 @@ public sealed class IsolationTests
     [InlineData("Snapshot Isolation", Isolation.Snapshot)]
     [InlineData("READ COMMITTED", Isolation.ReadCommitted)]
     [InlineData("strict_serializable", Isolation.StrictSerializable)]
-    public void AName_IsRead_AsPeopleWriteIt(string text, Isolation level) => Assert.Equal(level, IsolationLevels.Parse(text));
+    public void Common_spellings_of_a_level_are_parsed(string text, Isolation level) => Assert.Equal(level, IsolationLevels.Parse(text));
 
     [Fact]
-    public void AnUnknownName_IsRefused_WithAllThatThereAre() => Assert.Equal(
+    public void An_unknown_level_is_rejected_with_the_list_of_valid_names() => Assert.Equal(
         "isolation must be one of strict-serializable, serializable, repeatable-read, snapshot, read-committed, read-uncommitted, none; it is 'high'",
         Assert.Throws<FormatException>(() => IsolationLevels.Parse("high")).Message);
 

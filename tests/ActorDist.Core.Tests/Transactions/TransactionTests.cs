@@ -8,7 +8,7 @@ namespace ActorDist.Core.Tests.Transactions;
 public sealed class TransactionTests
 {
     [Fact]
-    public void AState_SurvivesItsEncoding_AndOneWithoutLocksIsAsBefore()
+    public void A_state_survives_encoding_and_keeps_the_first_format_if_it_has_no_locks()
     {
         var held = new TransactionLock(new OpId(7, 1), [new Participant("register/a", new Stamp(3, 1), true)], new PlannedWrite(true, "x"u8.ToArray()));
         var locks = new RegisterLocks(2, held, [], [held with { Write = null }]);
@@ -21,7 +21,7 @@ public sealed class TransactionTests
     }
 
     [Fact]
-    public void EachOfThoseThatCommitTogether_HasAVersionOfItsOwn()
+    public void Each_transaction_of_a_group_gets_its_own_version()
     {
         var three = new TransactionLock(new OpId(7, 3), [new Participant("register/a", new Stamp(5, 0), true)], new PlannedWrite(true, "x"u8.ToArray()));
         var register = Step(new RegisterState(5, -1, exists: true, "a"u8.ToArray(), []), StepKind.Lock, three, VoteKind.Voted);
@@ -33,7 +33,7 @@ public sealed class TransactionTests
     }
 
     [Fact]
-    public void WhatIsOver_IsForgottenWithTheNextVote()
+    public void The_next_vote_removes_the_commit_marker_of_a_finished_transaction()
     {
         var (over, next) = (Of(7, version: 0), Of(8, version: 1));
         var register = Step(Step(RegisterState.Absent(0), StepKind.Lock, over, VoteKind.Voted), StepKind.Commit, over, VoteKind.Settled);
@@ -42,7 +42,7 @@ public sealed class TransactionTests
         Assert.Empty(register.Locks!.Open);
         Assert.Equal(next.Transaction, register.Locks.Writer!.Transaction);
 
-        // Whoever asks late is still told how it ended.
+        // A late Deny step still learns that the transaction committed.
         Step(register, StepKind.Deny, over, VoteKind.Voted);
 
         static TransactionLock Of(ulong session, long version) =>
@@ -70,9 +70,9 @@ public sealed class TransactionTests
             new(new OpId(session, 1), [new Participant("register/a", new Stamp(0, 0), isWritten)], isWritten ? new PlannedWrite(true, "x"u8.ToArray()) : null);
     }
 
-    /// <summary>A plan may rest on a copy that is far behind; only a copy of the question may come after a vote that is forgotten.</summary>
+    /// <summary>A plan may be based on a very old state. Only a retry of the step can follow a vote whose record was evicted.</summary>
     [Fact]
-    public void WhoIsAskedForTheFirstTime_KnowsThatItHasNotVoted()
+    public void A_first_Lock_step_gets_a_certain_refusal_although_records_were_evicted()
     {
         var machine = new RegisterStateMachine();
         var register = RegisterState.Absent(0);

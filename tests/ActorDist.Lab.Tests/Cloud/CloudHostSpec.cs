@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Cloud;
 
-/// <summary>The simulated cloud over HTTP, on a ledger of its own a test.</summary>
+/// <summary>Tests the simulated cloud over HTTP. Each test has its own ledger.</summary>
 public sealed class CloudHostSpec : IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actordist-cloud-").FullName;
@@ -43,7 +43,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_refuse_an_epoch_that_is_over_and_write_that_down()
+    public async Task A_stale_epoch_is_rejected_and_recorded_in_the_ledger()
     {
         var server = await CreateAsync("t1", epoch: 5);
         Assert.Equal(HttpStatusCode.OK, (await SendAsync(HttpMethod.Put, "v1/fence", new { group = "g", epoch = 7 })).Status);
@@ -59,7 +59,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_delete_once_and_answer_a_used_up_token_with_the_server_that_is_gone()
+    public async Task A_server_is_deleted_once_and_its_token_does_not_create_another()
     {
         var id = (await CreateAsync("t1")).Text("id");
 
@@ -73,7 +73,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_take_a_disowned_server_out_of_the_list_and_let_it_run()
+    public async Task A_disowned_server_keeps_running_but_is_no_longer_listed()
     {
         var id = (await CreateAsync("t1")).Text("id");
 
@@ -120,7 +120,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     [InlineData("fail-before", 500, 0)]
     [InlineData("fail-after", 500, 1)]
     [InlineData("refused", 403, 0)]
-    public async Task Should_fail_on_demand_before_or_after_doing_it(string kind, int status, int servers)
+    public async Task An_injected_failure_can_happen_before_or_after_the_effect(string kind, int status, int servers)
     {
         await FaultAsync(new { kind, operation = "create", times = 1 });
 
@@ -165,7 +165,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_lose_a_reply_on_demand_after_doing_it()
+    public async Task An_injected_fault_can_lose_the_reply_after_the_effect()
     {
         await FaultAsync(new { kind = "lost-reply", operation = "delete", times = 1 });
         var id = (await CreateAsync("t1")).Text("id");
@@ -177,7 +177,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_be_slow_on_demand_and_do_it_even_when_the_caller_has_gone()
+    public async Task A_delayed_call_takes_effect_even_if_the_caller_has_disconnected()
     {
         await FaultAsync(new { kind = "slow", operation = "create", delay = "5s" });
         using var impatient = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
@@ -217,7 +217,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_build_for_as_long_as_it_was_told_and_break_a_server_for_the_operator()
+    public async Task A_server_builds_for_the_configured_time_and_an_operator_can_break_or_delete_it()
     {
         _http.Dispose();
         await _host.DisposeAsync();
@@ -232,7 +232,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_keep_a_node_until_it_is_taken_away_and_list_it_with_a_server_that_is_gone()
+    public async Task A_load_balancer_node_stays_until_it_is_removed_even_if_its_server_is_deleted()
     {
         var id = (await CreateAsync("t1")).Text("id");
         var node = $"v1/load-balancers/lb/nodes/{id}?group=g&epoch=1";
@@ -261,7 +261,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     [InlineData("group=g&port=80&condition=ENABLED", 400, "ValidationError")]
     [InlineData("group=other&epoch=1&port=80&condition=ENABLED", 404, "ServerNotFoundError")]
     [InlineData("group=g&epoch=1&port=80&condition=ENABLED", 409, "StaleEpochError")]
-    public async Task Should_make_no_node_for_a_call_that_is_wrong_or_too_late(string query, int status, string type)
+    public async Task An_invalid_or_fenced_call_adds_no_load_balancer_node(string query, int status, string type)
     {
         var id = (await CreateAsync("t1", epoch: 2)).Text("id");
 
@@ -280,7 +280,7 @@ public sealed class CloudHostSpec : IAsyncLifetime
     [InlineData("v1/faults", """{"kind":"sabotage"}""", "ValidationError")]
     [InlineData("v1/faults", """{"kind":"slow","delay":"1h"}""", "ValidationError")]
     [InlineData("v1/faults", """{"kind":"quota"}""", "ValidationError")]
-    public async Task Should_refuse_what_is_wrong_and_change_nothing(string route, string body, string type)
+    public async Task An_invalid_request_is_rejected_and_changes_nothing(string route, string body, string type)
     {
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
         using var reply = await _http.PostAsync(route, content, Cancellation);

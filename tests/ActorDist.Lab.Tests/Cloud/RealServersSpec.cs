@@ -153,7 +153,7 @@ public sealed class RealServersSpec : IAsyncDisposable
 
     [Fact]
     [FullTier]
-    public async Task Should_end_a_server_at_down_that_lost_its_watchdog_and_its_cloud()
+    public async Task Down_stops_a_server_whose_watchdog_and_cloud_have_died()
     {
         await StartAsync(limit: 1);
         await ServeAsync("t1");

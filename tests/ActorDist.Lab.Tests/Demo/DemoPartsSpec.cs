@@ -77,7 +77,7 @@ public sealed class DemoPartsSpec
     [InlineData("--kill web --nodes 4", "the cluster has n1 to n4")]
     [InlineData("--mutant nobody", "'nobody'")]
     [InlineData("--seed x", "'x'")]
-    public void Should_refuse_options_that_it_cannot_follow(string options, string error) => Assert.Contains(
+    public void Invalid_options_are_rejected(string options, string error) => Assert.Contains(
         DemoCommand.Create().Parse(options).Errors, e => e.Message.Contains(error, StringComparison.Ordinal));
 
     [Theory]

@@ -7,7 +7,7 @@ namespace ActorDist.Lab.Tests.Experiments;
 public sealed class EventLoopSpec
 {
     [Fact]
-    public async Task Should_count_exactly_through_a_mailbox_and_lose_without()
+    public async Task An_actor_counts_exactly_and_unsynchronized_threads_lose_updates()
     {
         var (finding, _) = await Simulated.RunAsync(new EventLoop(), 1);
         Assert.Equal(Verdict.Held, finding.Verdict);

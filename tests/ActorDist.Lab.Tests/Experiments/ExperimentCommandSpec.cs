@@ -12,7 +12,7 @@ public sealed class ExperimentCommandSpec : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task Should_leave_a_run_that_can_be_read_and_written_again()
+    public async Task A_saved_run_can_be_read_and_its_report_rendered_again()
     {
         Assert.Equal(0, await RunAsync("phi", "--seed", "5", "--report", _folder, "--json"));
         var (run, histories) = new RunFolder(_folder).Read();
@@ -37,7 +37,7 @@ public sealed class ExperimentCommandSpec : IDisposable
     [InlineData("fallacies", "namespaces")]
     [InlineData("cap", "simulated")]
     [InlineData("cap", "moon")]
-    public async Task Should_refuse_a_world_that_an_experiment_does_not_have(string name, string world)
+    public async Task An_unsupported_world_option_is_rejected(string name, string world)
     {
         Assert.NotEqual(0, await RunAsync(name, "--world", world, "--report", _folder));
         Assert.Empty(Directory.EnumerateFileSystemEntries(_folder));
@@ -62,7 +62,7 @@ public sealed class ExperimentCommandSpec : IDisposable
     }
 
     [Fact]
-    public void Should_have_a_command_an_experiment_and_two_for_all()
+    public void Each_experiment_has_a_command_besides_run_and_list()
     {
         var names = ExperimentCommand.Create().Select(command => command.Name).ToList();
         Assert.Equal(names.Count, names.Distinct(StringComparer.Ordinal).Count());

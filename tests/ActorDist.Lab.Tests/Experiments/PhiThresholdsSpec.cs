@@ -18,7 +18,7 @@ public sealed class PhiThresholdsSpec
     }
 
     [Fact]
-    public async Task Should_find_a_detector_that_does_the_opposite()
+    public async Task A_detector_with_inverted_thresholds_violates_the_claim()
     {
         var (finding, _) = await Simulated.RunAsync(new PhiThresholds((threshold, clock) => Phi(20 - threshold, clock)), 3);
         Assert.Equal(Verdict.Violated, finding.Verdict);

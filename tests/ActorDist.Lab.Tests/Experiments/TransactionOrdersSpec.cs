@@ -6,9 +6,9 @@ namespace ActorDist.Lab.Tests.Experiments;
 
 public sealed class TransactionOrdersSpec
 {
-    /// <summary>What each broken rule does is among <see cref="MutantsSpec"/>.</summary>
+    /// <summary><see cref="MutantsSpec"/> checks that the search catches each broken rule.</summary>
     [Fact]
-    public async Task Should_find_an_order_of_whole_transactions_for_every_run()
+    public async Task Every_run_is_equivalent_to_a_serial_order_of_its_transactions()
     {
         var (finding, _) = await Simulated.RunAsync(new TransactionOrders(new TransactionRules()), 1);
         Assert.True(finding.Verdict == Verdict.Held, finding.Reason);

@@ -30,7 +30,7 @@ public sealed class BenchCheckerCommandSpec : IDisposable
     public void Dispose() => _corpora.Delete(recursive: true);
 
     [Fact]
-    public async Task Should_measure_what_it_finds() => Assert.Equal(0, (await RunAsync()).ExitCode);
+    public async Task It_measures_the_histories_in_the_folder() => Assert.Equal(0, (await RunAsync()).ExitCode);
 
     [Fact]
     public async Task Should_name_a_folder_without_logs()
@@ -50,7 +50,7 @@ public sealed class BenchCheckerCommandSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_say_what_to_install_where_there_is_no_go()
+    public async Task It_says_what_to_install_if_Go_is_missing()
     {
         await File.WriteAllTextAsync(Path.Combine(_corpora.FullName, "go.mod"), "module porcupine", TestContext.Current.CancellationToken);
         var (exitCode, error) = await RunAsync("--porcupine", _corpora.FullName, "--go", Path.Combine(_corpora.FullName, "go"));

@@ -13,7 +13,9 @@ public sealed class CheckHistoryCommandSpec
         {"process":1,"type":"ok","f":"read","value":1}
         """;
 
-    /// <summary>Histories that a judge of one object would mix up, or one of several registers would not read.</summary>
+    /// <summary>
+    /// Histories of independent keys, which a single-object checker would mix up and a multi-register checker could not parse.
+    /// </summary>
     [Theory]
     [InlineData("cas-register", "write 3 1 | read 4 null", 0)]
     [InlineData("cas-register", "write 3 1 | read 3 null", 1)]

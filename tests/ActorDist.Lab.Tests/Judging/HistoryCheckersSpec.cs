@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Judging;
 
-/// <summary>Every judge ends with a verdict whatever clients were told: a violation has a witness, and nothing else is said by a crash.</summary>
+/// <summary>Every checker returns a verdict for any history. It never crashes, and each violation has a witness.</summary>
 public sealed class HistoryCheckersSpec
 {
     private static readonly HistoryReading Reading = new(Initial: null, FailedCas.Observation, NilRead.Observation);

@@ -10,18 +10,18 @@ public sealed class CoverageSpec
     private static readonly string[] Experiments = [.. ExperimentCommand.Experiments.Select(experiment => experiment.Name)];
 
     [Fact]
-    public void Should_show_every_experiment_a_mutant_that_it_must_catch() =>
+    public void Every_experiment_has_a_mutant_that_it_must_catch() =>
         Assert.Empty(Experiments.Except(KillMatrixCommand.Mutants.SelectMany(mutant => mutant.Catchers), StringComparer.Ordinal));
 
     [Fact]
-    public void Should_show_every_mutant_to_somebody_that_there_is() => Assert.All(KillMatrixCommand.Mutants, mutant =>
+    public void Every_mutant_is_assigned_to_an_existing_check() => Assert.All(KillMatrixCommand.Mutants, mutant =>
     {
         Assert.NotEmpty(mutant.Catchers);
         Assert.Empty(mutant.Catchers.Except([.. Experiments, ReplicaMutant.Simulation, NodeMutant.Demo], StringComparer.Ordinal));
     });
 
     [Fact]
-    public void Should_have_every_rule_that_nodes_must_not_break() => Assert.Superset(
+    public void Each_core_safety_rule_has_a_mutant() => Assert.Superset(
         new HashSet<string>(StringComparer.Ordinal)
         {
             "read-from-one-replica", "ack-before-majority", "no-fence", "lost-operation-ids", "last-write-wins-merge", "sloppy-owner", "skipped-hint",
@@ -29,7 +29,7 @@ public sealed class CoverageSpec
         NodeMutant.All.Select(mutant => mutant.Name).ToHashSet(StringComparer.Ordinal));
 
     [Fact]
-    public void Should_call_a_matrix_full_only_where_every_mutant_is_caught_and_everybody_catches_one()
+    public void A_matrix_is_complete_only_if_every_mutant_is_caught_and_every_check_catches_one()
     {
         Assert.False(new Matrix([]).IsFull);
         Assert.True(Of(("a", "x", Verdict.Violated), ("a", "y", Verdict.Held), ("b", "y", Verdict.Violated)).IsFull);

@@ -21,7 +21,7 @@ public sealed class ReplicaMutantsSpec(ITestOutputHelper output)
     }
 
     [Fact]
-    public void WhatIsNotBroken_IsNotCaught()
+    public void A_correct_replica_is_not_reported()
     {
         var nothing = new BrokenReplica("nothing", () => ReplicaFactory.Correct);
         var row = ReplicaMutantResult.Hunt(nothing, batches: 1, TestContext.Current.CancellationToken);

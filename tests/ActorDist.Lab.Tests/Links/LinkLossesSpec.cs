@@ -6,7 +6,7 @@ namespace ActorDist.Lab.Tests.Links;
 public sealed class LinkLossesSpec
 {
     [Fact]
-    public void Should_count_what_was_lost_since_and_all_of_a_node_that_was_started_again()
+    public void It_counts_new_losses_and_all_losses_of_a_restarted_node()
     {
         var losses = new LinkLosses([Seen("n1", 10), Seen("n2", 50)]);
         losses.Look([Seen("n1", 12), Seen("n2", 4), Seen("n3", 1)]);
@@ -14,7 +14,7 @@ public sealed class LinkLossesSpec
     }
 
     [Fact]
-    public void Should_remember_what_a_node_saw_that_has_ended_since()
+    public void It_keeps_the_losses_of_a_node_that_has_stopped()
     {
         var losses = new LinkLosses([Seen("n1", 10)]);
         losses.Look([Seen("n1", 15)]);
@@ -33,7 +33,7 @@ public sealed class LinkLossesSpec
     }
 
     [Fact]
-    public void Should_say_nothing_where_nothing_was_lost()
+    public void It_reports_nothing_if_no_frame_was_lost()
     {
         var losses = new LinkLosses([Seen("n1", 10)]);
         losses.Look([Seen("n1", 10)]);

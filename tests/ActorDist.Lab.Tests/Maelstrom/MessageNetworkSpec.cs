@@ -11,7 +11,7 @@ public sealed class MessageNetworkSpec
     private const long Ms = 1_000_000;
 
     [Fact]
-    public void Should_take_its_time_between_nodes_and_none_for_clients()
+    public void Only_messages_between_nodes_are_delayed()
     {
         var network = new MessageNetwork(new Latency(10, LatencyShape.Constant), new SeededRandom(1, 0));
         network.Send(Of("n1", "n2"), 0);
@@ -26,7 +26,7 @@ public sealed class MessageNetworkSpec
     }
 
     [Fact]
-    public void Should_lose_what_is_under_way_when_a_link_is_cut_and_nothing_once_it_is_whole()
+    public void A_broken_link_loses_the_messages_in_flight_and_a_healed_one_loses_none()
     {
         var network = new MessageNetwork(new Latency(1, LatencyShape.Constant), new SeededRandom(1, 0));
         network.Send(Of("n1", "n2"), 0);
@@ -40,7 +40,7 @@ public sealed class MessageNetworkSpec
     }
 
     [Fact]
-    public void Should_lose_by_chance_what_no_client_sends_or_gets()
+    public void Random_loss_never_affects_the_messages_of_clients()
     {
         var network = new MessageNetwork(new Latency(0, LatencyShape.Constant), new SeededRandom(1, 0)) { LossPerMille = 500 };
         for (var i = 0; i < 1000; i++)

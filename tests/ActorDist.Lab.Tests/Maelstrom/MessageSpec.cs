@@ -23,11 +23,11 @@ public sealed class MessageSpec
     [InlineData("{\"dest\": \"c1\", \"body\": {}}", "has no \"src\" that is a name")]
     [InlineData("{\"src\": \"n1\", \"dest\": 1, \"body\": {}}", "has no \"dest\" that is a name")]
     [InlineData("{\"src\": \"n1\", \"dest\": \"c1\", \"body\": \"ok\"}", "has no \"body\" that is an object")]
-    public void Should_say_why_a_line_is_no_message(string line, string why) =>
+    public void It_explains_why_a_line_is_not_a_valid_message(string line, string why) =>
         Assert.Contains(why, Assert.Throws<FormatException>(() => Message.Parse(line)).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void Should_show_a_long_line_in_short() =>
+    public void A_long_line_is_shortened_in_the_error() =>
         Assert.InRange(Assert.Throws<FormatException>(() => Message.Parse(new string('x', 1_000_000))).Message.Length, 100, 500);
 
     [Theory]
@@ -37,6 +37,6 @@ public sealed class MessageSpec
     [InlineData("""{"code": 1001}""", false)]
     [InlineData("""{"code": "20"}""", false)]
     [InlineData("{}", false)]
-    public void Should_take_an_error_for_a_failure_only_where_its_code_says_so(string body, bool isDefinite) =>
+    public void An_error_is_a_definite_failure_only_if_its_code_says_so(string body, bool isDefinite) =>
         Assert.Equal(isDefinite, ProtocolError.Of((System.Text.Json.Nodes.JsonObject)System.Text.Json.Nodes.JsonNode.Parse(body)!).IsDefinite);
 }

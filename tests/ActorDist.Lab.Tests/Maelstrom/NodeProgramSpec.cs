@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Maelstrom;
 
-/// <summary>What keeps a program of somebody from being started is named, with the command that mends it.</summary>
+/// <summary>If a user's program cannot be started, the error gives the cause and the command that fixes it.</summary>
 public sealed class NodeProgramSpec
 {
     [Theory]

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Maelstrom;
 
-/// <summary>What nodes may build upon: as strong as their names say, and no stronger.</summary>
+/// <summary>The services that nodes can use. Each gives exactly the consistency that its name states.</summary>
 public sealed class ServicesSpec
 {
     private readonly IReadOnlyDictionary<string, IService> _services = AllServices.Create(new SeededRandom(1, 0));
@@ -26,7 +26,7 @@ public sealed class ServicesSpec
     }
 
     [Fact]
-    public void Should_show_the_past_in_order_where_the_store_is_sequential()
+    public void The_sequential_store_serves_stale_reads_but_never_goes_back()
     {
         var (stale, seen) = (0, -1L);
         for (var value = 0; value < 500; value++)
@@ -44,7 +44,7 @@ public sealed class ServicesSpec
     }
 
     [Fact]
-    public void Should_lose_writes_where_the_last_one_wins()
+    public void The_last_write_wins_store_can_lose_writes()
     {
         var lost = 0;
         for (var key = 0; key < 200; key++)

@@ -10,7 +10,7 @@ public sealed class KnownNemesesSpec
     private static readonly Machine Whole = new(Root, _ => true);
 
     [Fact]
-    public void Should_lack_nothing_on_a_machine_that_has_everything() =>
+    public void Every_nemesis_is_available_on_a_fully_equipped_machine() =>
         Assert.All(KnownNemeses.All, nemesis => Assert.Null(nemesis.Lacks(Whole, Worlds.Processes)));
 
     [Theory]
@@ -25,14 +25,14 @@ public sealed class KnownNemesesSpec
     }
 
     [Fact]
-    public void Should_slow_no_link_where_iptables_cuts_them_and_have_no_new_machine()
+    public void Network_namespaces_support_neither_slow_links_nor_new_machines()
     {
         string[] not = ["replace", "grow", "delay", "throttle"];
         Assert.Equal(not, KnownNemeses.All.Where(nemesis => nemesis.Lacks(Whole, Worlds.Namespaces) is not null).Select(nemesis => nemesis.Name), StringComparer.Ordinal);
     }
 
     [Fact]
-    public void Should_never_take_a_majority_or_two_disks_away_together()
+    public void Overlapping_faults_never_remove_a_majority_or_two_disks()
     {
         var pairs = (
             from nodes in Enumerable.Range(3, 7)

@@ -9,7 +9,7 @@ public sealed class LinkShapesSpec
 
     [Theory]
     [MemberData(nameof(Sizes))]
-    public void Should_leave_a_majority_that_hears_itself_in_a_cut(int size)
+    public void A_partition_leaves_a_connected_majority(int size)
     {
         var (nodes, lost) = Draw(LinkShapes.Cut, size);
         var heard = nodes.Select(node => Heard(nodes, lost, node)).ToList();
@@ -31,20 +31,20 @@ public sealed class LinkShapesSpec
 
     [Theory]
     [MemberData(nameof(Sizes))]
-    public void Should_let_each_hear_a_majority_in_a_ring_and_no_two_the_same(int size)
+    public void In_a_ring_each_node_reaches_a_different_majority(int size)
     {
         var (nodes, lost) = Draw(LinkShapes.Ring, size);
         var heard = nodes.Select(node => Heard(nodes, lost, node)).ToList();
 
         Assert.All(heard, set => Assert.True(set.Count > size / 2));
-        // Of three each has two neighbours, so that all hear all; and of six the majority is five.
+        // A ring of three is fully connected. In a ring of six, a node reaches five nodes, including itself.
         if (size is 5 or 7 or 8 or 9)
             Assert.Equal(size, heard.Select(set => string.Join(' ', set)).Distinct(StringComparer.Ordinal).Count());
     }
 
     [Theory]
     [MemberData(nameof(Sizes))]
-    public void Should_let_one_hear_both_sides_of_a_bridge(int size)
+    public void In_a_bridge_one_node_reaches_both_sides(int size)
     {
         var (nodes, lost) = Draw(LinkShapes.Bridge, size);
 

@@ -17,7 +17,7 @@ public sealed class StorageLogSpec : IDisposable
     [InlineData(BlockSize - HeaderSize - 20)]
     [InlineData(BlockSize - HeaderSize - 3)]
     [InlineData(BlockSize - HeaderSize)]
-    public void Should_add_half_a_record_to_whole_ones_and_change_none(int payload)
+    public void Tearing_appends_a_partial_record_and_changes_no_complete_one(int payload)
     {
         var whole = Write(payload);
         var torn = new StorageLog(_file).Tear();
@@ -32,7 +32,7 @@ public sealed class StorageLogSpec : IDisposable
     }
 
     [Fact]
-    public void Should_leave_a_log_alone_that_the_kill_has_torn()
+    public void A_log_that_is_already_torn_is_not_changed()
     {
         var whole = Write(100);
         File.WriteAllBytes(_file, whole[..^10]);

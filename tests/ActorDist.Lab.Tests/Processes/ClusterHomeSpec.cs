@@ -37,7 +37,7 @@ public sealed class ClusterHomeSpec : IDisposable
     }
 
     [Fact]
-    public void Should_remember_whose_clock_is_wrong_and_refuse_what_is_no_skew()
+    public void It_remembers_the_clock_skew_of_each_node_and_rejects_an_invalid_one()
     {
         var spec = ClusterSpec.Of(3, "lab", freePorts: true, []);
         new ClusterHome(_folder).Save(spec.WithClockSkew("n2", "-5s"));
@@ -87,7 +87,7 @@ public sealed class ClusterHomeSpec : IDisposable
     [InlineData("m1")]
     [InlineData("../n1")]
     [InlineData("")]
-    public void Should_refuse_what_is_no_name_of_a_node(string name) =>
+    public void An_invalid_node_name_is_rejected(string name) =>
         Assert.Contains("n1 to n25", Assert.Throws<ClusterException>(() => NodeSpec.NumberOf(name)).Message, StringComparison.Ordinal);
 
     [Theory]
@@ -104,7 +104,7 @@ public sealed class ClusterHomeSpec : IDisposable
     }
 
     [Fact]
-    public void Should_never_give_a_port_that_somebody_listens_on()
+    public void It_never_assigns_a_port_that_is_in_use()
     {
         var port = FreePorts.Next();
         using var listener = new TcpListener(IPAddress.Loopback, port);

@@ -23,13 +23,13 @@ public sealed class ProcessIdentitySpec
     [InlineData('Z', 7, false)]
     [InlineData('Z', 1, true)]
     [InlineData('X', 1, true)]
-    public void Should_take_a_process_for_ended_only_when_no_thread_of_it_is_left(char state, int threads, bool ended) =>
+    public void A_process_counts_as_ended_only_when_all_its_threads_are_gone(char state, int threads, bool ended) =>
         Assert.Equal(ended, new ProcStat(state, threads, 99).HasEnded);
 
     [Theory]
     [InlineData("")]
     [InlineData("41 (actordist) S 1")]
-    public void Should_refuse_what_is_no_stat_line(string line) => Assert.Throws<FormatException>(() => ProcStat.Parse(line));
+    public void An_invalid_stat_line_is_rejected(string line) => Assert.Throws<FormatException>(() => ProcStat.Parse(line));
 
     [Fact]
     public void Should_survive_being_written_to_a_pid_file()
@@ -53,7 +53,7 @@ public sealed class ProcessIdentitySpec
     }
 
     [Fact]
-    public async Task Should_see_a_process_stop_go_on_and_end()
+    public async Task It_detects_that_a_process_pauses_resumes_and_exits()
     {
         using var process = Sleeper();
         var identity = ProcessIdentity.Of(process.Id)!.Value;

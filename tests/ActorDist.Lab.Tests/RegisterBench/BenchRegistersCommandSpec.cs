@@ -25,6 +25,6 @@ public sealed class BenchRegistersCommandSpec
     [InlineData("--round-trip 20 --only put")]
     [InlineData("--seconds 3 --rounds 2 --system etcd --leader --json")]
     [InlineData("--kill --rate 1000 --keys 1000000 --set actordist.registers.channel=stream")]
-    public void Should_take_what_the_help_says(string arguments) =>
+    public void It_accepts_the_documented_arguments(string arguments) =>
         Assert.Empty(BenchRegistersCommand.Create().Parse(arguments).Errors);
 }

@@ -9,7 +9,7 @@ public sealed class ComparisonRowSpec
     private static readonly BenchWorkload Puts = new("put", OperationKind.Put, 64);
 
     [Fact]
-    public void Should_take_the_median_of_each_figure_by_itself()
+    public void It_takes_the_median_of_each_measurement_separately()
     {
         var median = Measurement.MedianOf([Measured(300, 9, 30, 80), Measured(100, 7, 50, 90), Measured(200, 8, 40, 70)]);
 
@@ -17,7 +17,7 @@ public sealed class ComparisonRowSpec
     }
 
     [Fact]
-    public void Should_take_the_mean_of_the_two_in_the_middle_of_an_even_number() =>
+    public void The_median_of_an_even_count_is_the_mean_of_the_middle_two() =>
         Assert.Equal(250, Measurement.MedianOf([Measured(100), Measured(900), Measured(300), Measured(200)]).OpsPerSecond);
 
     [Fact]
@@ -33,7 +33,7 @@ public sealed class ComparisonRowSpec
     }
 
     [Fact]
-    public void Should_relate_medians_to_each_other()
+    public void The_ratio_compares_the_medians()
     {
         var row = ComparisonRow.Of(Puts, [Measured(100), Measured(300), Measured(200)], [Measured(50)]);
 

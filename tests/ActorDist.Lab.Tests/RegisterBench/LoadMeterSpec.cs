@@ -10,7 +10,7 @@ public sealed class LoadMeterSpec
     private static readonly long Second = Stopwatch.Frequency;
 
     [Fact]
-    public void Should_count_what_ended_in_the_window_and_all_that_was_done()
+    public void It_counts_the_completions_inside_the_window_and_in_total()
     {
         var meter = new LoadMeter(10 * Second, 20 * Second);
         meter.Record(8 * Second, 9 * Second, EndpointReply.Done);
@@ -33,7 +33,7 @@ public sealed class LoadMeterSpec
     }
 
     [Fact]
-    public void Should_count_errors_before_the_window_too_and_no_error_as_done()
+    public void Errors_count_even_during_the_warm_up_and_never_as_done()
     {
         var meter = new LoadMeter(10 * Second, 20 * Second);
         meter.Record(1 * Second, 2 * Second, EndpointReply.Failed("busy"));

@@ -12,5 +12,5 @@ public sealed class MemberMemorySpec
         Assert.Equal((138L * 1024 * 1024, 64L * 1024 * 1024), (MemberMemory.Field(Status, "VmRSS:"), MemberMemory.Field(Status, "RssAnon:")));
 
     [Fact]
-    public void Should_read_nothing_of_a_process_that_is_ending() => Assert.Equal(0, MemberMemory.Field(["State:\tZ (zombie)"], "VmRSS:"));
+    public void An_exiting_process_has_no_memory_reading() => Assert.Equal(0, MemberMemory.Field(["State:\tZ (zombie)"], "VmRSS:"));
 }

@@ -43,7 +43,7 @@ public sealed class WriteGapSpec
     }
 
     [Fact]
-    public void Should_find_nothing_but_silence_where_nothing_was_answered()
+    public void The_gap_is_the_whole_run_if_no_write_was_answered()
     {
         var gap = WriteGap.Of([], Killed, End);
 

@@ -9,7 +9,7 @@ public sealed class ConsistencyMapSpec
     private static readonly HistorySize Size = new(4, 0);
 
     [Fact]
-    public void Should_take_what_is_weaker_than_a_held_model_for_held()
+    public void A_held_model_implies_all_weaker_models()
     {
         var cells = Cells(Judgement.Held("linearizable", "no violation", Size));
         Assert.All(cells.Values, cell => Assert.Equal(Verdict.Held, cell.Verdict));
@@ -18,7 +18,7 @@ public sealed class ConsistencyMapSpec
     }
 
     [Fact]
-    public void Should_take_what_is_stronger_than_a_violated_model_for_violated_and_leave_the_rest_open()
+    public void A_violated_model_rules_out_the_stronger_ones_and_leaves_the_rest_unknown()
     {
         var cells = Cells(Judgement.Violated("monotonic-reads", "monotonic-reads", "it went back", [], Size));
         Assert.Equal(

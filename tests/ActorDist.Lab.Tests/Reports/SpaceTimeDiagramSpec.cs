@@ -19,7 +19,7 @@ public sealed class SpaceTimeDiagramSpec
         """;
 
     [Fact]
-    public void Should_give_a_read_the_past_of_the_write_that_it_saw()
+    public void A_read_inherits_the_vector_clock_of_the_write_that_it_saw()
     {
         var drawing = Draw(Begin);
         Assert.Equal(["[c0:1]", "[c0:1 c1:1 c2:1]", "[c0:1 c1:1]"], Clocks(drawing));
@@ -27,7 +27,7 @@ public sealed class SpaceTimeDiagramSpec
     }
 
     [Fact]
-    public void Should_let_a_retired_process_go_on_under_its_client()
+    public void The_successor_of_a_retired_process_is_drawn_on_the_same_client_line()
     {
         var drawing = Draw(Begin + """
             {"process":4,"type":"invoke","f":"write","key":"x","value":7,"time":6000000}
@@ -37,7 +37,7 @@ public sealed class SpaceTimeDiagramSpec
     }
 
     [Fact]
-    public void Should_take_nothing_from_a_value_that_was_written_twice()
+    public void A_value_that_was_written_twice_creates_no_causal_edge()
     {
         var drawing = Draw("""
             {"process":0,"type":"invoke","f":"write","key":"x","value":1,"time":0}
@@ -60,7 +60,7 @@ public sealed class SpaceTimeDiagramSpec
             new Dictionary<string, long>(StringComparer.Ordinal), [], [], [], []));
     }
 
-    /// <summary>The clocks that can be read without pointing, in the order of the operations' calls.</summary>
+    /// <summary>The vector clocks that are visible without hovering, in the order of the calls.</summary>
     private static string[] Clocks(string drawing) =>
         [.. drawing.Split("font-size=\"8\">")[1..].Select(part => part[..part.IndexOf("</text>", StringComparison.Ordinal)])];
 

@@ -67,7 +67,7 @@ public sealed partial class RunFolderSpec : IDisposable
     }
 
     [Fact]
-    public void Should_write_text_as_text()
+    public void Markup_in_the_text_of_a_run_is_escaped()
     {
         const string Markup = "</script><script>alert(1)</script>";
         new RunFolder(_folder).Write(Run(Markup) with { Summary = Markup, Marks = [new Mark(0, MarkKind.Caption, Markup)] }, []);
@@ -129,7 +129,7 @@ public sealed partial class RunFolderSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_a_store_whose_name_leads_elsewhere()
+    public async Task A_store_name_that_points_outside_the_folder_is_rejected()
     {
         new RunFolder(_folder).Write(Run("a claim"), [Judged(GoesBack)]);
         var file = Path.Combine(_folder, "verdicts.json");

@@ -34,7 +34,7 @@ public sealed class SimulatedDiskTests
     }
 
     [Fact]
-    public void ACrash_TearsTheCommitBeingWritten_AndKeepsABeginningOfIt()
+    public void A_crash_keeps_only_a_prefix_of_the_commit_in_progress()
     {
         HashSet<int> kept = [];
         for (var seed = 0; seed < 200; seed++)

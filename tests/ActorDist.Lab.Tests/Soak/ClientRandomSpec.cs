@@ -25,7 +25,7 @@ public sealed class ClientRandomSpec
         Assert.Equal(Nodes, Ask(chance, cutOff: 0).Distinct().Count());
     }
 
-    /// <summary>The nodes that it asks in half a minute, of which the first ones keep it waiting.</summary>
+    /// <summary>The nodes that the client picks within half a minute, if the first nodes are slow to answer.</summary>
     private List<int> Ask(ClientRandom chance, int cutOff)
     {
         List<int> asked = [];

@@ -9,13 +9,13 @@ namespace ActorDist.Lab.Tests.Soak;
 public sealed class LockClientsSpec
 {
     [Fact]
-    public void Should_find_a_lower_token_taken_that_was_sent_after_a_higher_one_was_answered() =>
+    public void Accepting_a_lower_token_after_a_higher_one_was_acknowledged_is_a_violation() =>
         Assert.Equal(Verdict.Violated, Fencing([Write(2, 10, 20), Write(1, 30, 40)]));
 
     [Fact]
     public void Should_hold_where_some_order_explains_the_answers()
     {
-        // The lower one was called later, and both were under way at once.
+        // The write with the lower token was called later, but the two overlapped.
         Assert.Equal(Verdict.Held, Fencing([Write(2, 10, 50), Write(1, 30, 40)]));
         Assert.Equal(Verdict.Held, Fencing([Write(3, 5, 60), Write(2, 10, 50), Write(1, 30, 40), Write(4, 61, 62)]));
         Assert.Equal(Verdict.Held, Fencing([Write(2, 10, 20), Write(1, 30, 40, "stale")]));

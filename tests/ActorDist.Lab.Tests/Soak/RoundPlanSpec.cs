@@ -55,11 +55,11 @@ public sealed class RoundPlanSpec
         Assert.Equal(TimeSpan.FromSeconds(4), Assert.Single(RoundPlan.Of(3, ["requests"], KnownNemeses.All, Nodes, TimeSpan.FromSeconds(4)).Faults).For);
 
     [Fact]
-    public void Should_let_nobody_leave_where_every_fault_needs_everybody() =>
+    public void No_member_is_removed_if_every_fault_requires_all_nodes() =>
         Assert.True(RoundPlan.Of(2, ["requests"], [KnownNemeses.Of("ring")], Nodes, Time).NobodyLeaves);
 
     [Fact]
-    public void Should_remove_those_that_are_gone_where_every_fault_brings_new_ones() =>
+    public void Dead_members_are_removed_if_every_fault_adds_new_nodes() =>
         Assert.DoesNotContain(Enumerable.Range(0, Seeds), seed => RoundPlan.Of(seed, ["requests"], [KnownNemeses.Of("replace")], Nodes, Time).NobodyLeaves);
 
     [Fact]

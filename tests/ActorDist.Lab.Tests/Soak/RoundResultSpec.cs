@@ -18,7 +18,7 @@ public sealed class RoundResultSpec
     public void Should_hold_where_everything_was_tested_and_nothing_is_wrong() => Assert.Equal((Verdict.Held, null), Round().Decide());
 
     [Fact]
-    public void Should_be_violated_by_one_judgement_whatever_else_is_open()
+    public void One_violation_decides_the_round_even_if_other_checks_are_unknown()
     {
         var stale = Judgement.Violated("fencing", "stale-token", "It took token 1 after 2.", [], Size);
         var (verdict, reason) = (Round(judgements: [Fine, stale]) with { Trouble = "a node did not answer" }).Decide();
@@ -27,18 +27,18 @@ public sealed class RoundResultSpec
     }
 
     [Fact]
-    public void Should_be_violated_where_nothing_goes_on_after_the_heal() =>
+    public void A_round_is_violated_if_nothing_succeeds_after_the_heal() =>
         Assert.Equal((Verdict.Violated, "lock was not answered"), (Round() with { Stuck = "lock was not answered" }).Decide());
 
     [Fact]
-    public void Should_be_unknown_where_a_judge_is()
+    public void A_round_is_unknown_if_a_checker_is_undecided()
     {
         var open = Judgement.Undecided("fencing", UnknownReason.TimeBudget, "Undecided: the time is over.", Size);
         Unknown("lock, fencing: Undecided: the time is over", Round(judgements: [open]));
     }
 
     [Fact]
-    public void Should_be_unknown_where_a_kind_of_operation_was_never_answered_while_faults_were_made()
+    public void A_round_is_unknown_if_one_kind_of_operation_never_succeeded_during_the_faults()
     {
         Unknown("lock: no put was answered during the faults", Round(operations: [Operation("acquire", 3), Operation("put", 1)]));
         Unknown(
@@ -47,7 +47,7 @@ public sealed class RoundResultSpec
     }
 
     [Fact]
-    public void Should_be_unknown_where_a_kind_was_not_answered_during_a_fault_that_leaves_a_majority()
+    public void A_round_is_unknown_if_one_kind_never_succeeded_during_a_fault_that_leaves_a_majority()
     {
         var late = Round(operations: [Operation("acquire", 3), Operation("put", 6)]);
         Unknown("lock: no put was answered during a fault: n1 killed", late);
@@ -64,7 +64,7 @@ public sealed class RoundResultSpec
     }
 
     [Fact]
-    public void Should_be_unknown_where_the_laboratory_failed() =>
+    public void A_round_is_unknown_if_the_test_harness_failed() =>
         Unknown("a workload could not begin", Round() with { Trouble = "a workload could not begin" });
 
     [Fact]

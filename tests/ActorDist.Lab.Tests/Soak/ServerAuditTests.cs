@@ -28,7 +28,7 @@ public sealed class ServerAuditTests
     public void Serving_capacity_must_not_dip() => Assert.Equal("capacity", Broken([Leaves(Old), Leaves(Young), Third]));
 
     [Fact]
-    public void A_server_too_many_is_noticed_even_if_it_is_deleted_again()
+    public void A_surplus_server_is_noticed_even_if_it_is_deleted_again()
     {
         Assert.Equal("surplus", Broken([Old, Young]));
         Assert.Equal("surplus", Broken([Leaves(Old), Young, new("extra", 3.5) { Deleted = 4 }]));

@@ -21,7 +21,7 @@ public sealed class BenchFailoverCommandSpec
     [InlineData("")]
     [InlineData("--kills 3 --case plain --case restart-0.15 --system evidence --json")]
     [InlineData("--nodes 3 --case oldest --rate 0 --busy 6 --profile lab")]
-    public void Should_take_what_the_help_says(string arguments) =>
+    public void It_accepts_the_documented_arguments(string arguments) =>
         Assert.Empty(BenchFailoverCommand.Create().Parse(arguments).Errors);
 
     [Fact]
@@ -34,7 +34,7 @@ public sealed class BenchFailoverCommandSpec
     }
 
     [Fact]
-    public void Should_be_clean_only_where_every_kill_was_taken_over_and_nobody_living_was_downed()
+    public void A_report_is_clean_only_if_every_kill_failed_over_and_no_live_node_was_downed()
     {
         var good = new FailoverKill("evidence", "plain", 0.2, 0.2, 0.5, 0.7, 0.8, 0);
 

@@ -40,7 +40,7 @@ public sealed class FormatTests
     [InlineData("{:a \"\\q\"}", "Line 1: invalid escape sequence '\\q' in a string.")]
     [InlineData("{:a 1 :a 2}", "Line 1: the map has 'a' twice.")]
     [InlineData("[42]", "Event 0: an event must be a map.")]
-    public void Damaged_edn_is_named(string text, string expected) =>
+    public void Invalid_edn_is_reported(string text, string expected) =>
         Assert.Equal(expected, Assert.Throws<FormatException>(() => EdnHistory.Read(new StringReader(text))).Message);
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class FormatTests
     [Theory]
     [InlineData("INFO  jepsen.util - 0\t:invoke\t:read", "Line 1: expected process, :type, :function and value")]
     [InlineData("INFO  jepsen.util - x\t:invoke\t:read\tnil", "Line 1: 'x' is not a process ID")]
-    public void A_damaged_log_line_is_named(string text, string expected) =>
+    public void An_invalid_log_line_is_reported(string text, string expected) =>
         Assert.Equal(expected, Assert.Throws<FormatException>(() => JepsenLog.Read(new StringReader(text))).Message);
 
     [Theory]
@@ -82,7 +82,7 @@ public sealed class FormatTests
     [InlineData("{:process 0 :type :invoke :f :pop}", "Event 0: unknown function 'pop'. Expected read, write or cas.")]
     [InlineData("{:process 0 :type :invoke :f :write :value \"x\"}", "Event 0: '\"x\"' is not a 64-bit integer.")]
     [InlineData("{:process 0 :type :invoke :f :cas :value [1]}", "Event 0: cas needs [expected value].")]
-    public void Events_that_are_no_history_are_named(string text, string expected)
+    public void Events_that_do_not_form_a_valid_history_are_reported(string text, string expected)
     {
         var events = EdnHistory.Read(new StringReader(text));
         Assert.Equal(expected, Assert.Throws<FormatException>(() => EventHistory.ToOperations(events, Codec)).Message);

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Verification.Tests.Histories;
 
-/// <summary>One history in all the ways in which people have it, and what is said of files that are none.</summary>
+/// <summary>Reads one history in every supported format and encoding, and checks the errors for invalid files.</summary>
 public sealed class HistoryFileTests
 {
     private const string Lines = """
@@ -65,7 +65,7 @@ public sealed class HistoryFileTests
 
     [Theory]
     [MemberData(nameof(Texts))]
-    public void Formats_are_told_apart_by_what_is_in_them(string text) => Assert.Equal(
+    public void The_format_is_detected_from_the_content(string text) => Assert.Equal(
         Expected, Written(HistoryFile.Read(Encoding.UTF8.GetBytes(text)).Where(each => each.Process != HistoryEvent.Nemesis)));
 
     [Theory]
@@ -100,7 +100,7 @@ public sealed class HistoryFileTests
 
     [Theory]
     [MemberData(nameof(Encodings))]
-    public void Encodings_are_told_apart_with_and_without_a_mark(string name)
+    public void The_encoding_is_detected_with_and_without_a_byte_order_mark(string name)
     {
         foreach (var text in new[] { Lines, Edn, Log })
         {
@@ -111,7 +111,7 @@ public sealed class HistoryFileTests
     }
 
     [Fact]
-    public void A_packed_file_that_is_cut_off_is_no_shorter_history()
+    public void A_truncated_compressed_file_is_an_error_and_not_a_shorter_history()
     {
         var packed = Packed(Encoding.UTF8.GetBytes(string.Concat(Enumerable.Repeat(Lines, 1_000))));
         foreach (var length in new[] { packed.Length - 1, packed.Length - 8, packed.Length - 20, packed.Length / 2, 12 })
@@ -128,16 +128,16 @@ public sealed class HistoryFileTests
     [InlineData("[{\"process\":0,\"type\":\"ok\",\"f\":\"read\"},\n\n{\"process\":0}]", "Line 3: 'type' must be a name")]
     [InlineData("[{\"process\":0,\"type\":\"ok\",\"f\":\"read\"},\n{\"process\":0", "Line 2: ")]
     [InlineData("{\"process\":0,\"process\":0,\"type\":\"ok\",\"f\":\"read\"}", "Line 1: the event has a field twice")]
-    public void What_is_no_history_is_named(string text, string expected) => Assert.StartsWith(
+    public void A_file_that_contains_no_history_is_reported(string text, string expected) => Assert.StartsWith(
         expected, Assert.Throws<FormatException>(() => HistoryFile.Read(Encoding.UTF8.GetBytes(text))).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void An_older_encoding_is_named_with_its_line() => Assert.StartsWith(
+    public void Text_in_a_legacy_encoding_is_reported_with_its_line() => Assert.StartsWith(
         "line 5 is not valid UTF-8",
         Assert.Throws<FormatException>(() => HistoryFile.Read([.. Encoding.UTF8.GetBytes(Lines), .. "{\"f\":\"caf"u8, 0xE9, .. "\"}"u8])).Message,
         StringComparison.Ordinal);
 
-    /// <summary>Each damages the last line, the reply that a judge may need to see a violation.</summary>
+    /// <summary>Each case damages the last line, whose reply a checker may need to find a violation.</summary>
     [Theory]
     [InlineData("jepsen.util 1 :ok :read 7", "jepsen.ut")]
     [InlineData("jepsen.util 1 :ok :read 7", "")]

@@ -9,7 +9,7 @@ public sealed class HistoryRecorderTests
     private readonly HistoryRecorder<CasRegisterInput, CasRegisterOutput> _recorder = new(processes: 5);
 
     [Fact]
-    public void Ends_are_recorded_with_their_times()
+    public void Completions_are_recorded_with_their_times()
     {
         var ok = _recorder.Invoke(0, "k", CasRegisterInput.Read(), 1);
         var failed = _recorder.Invoke(1, "k", CasRegisterInput.Write(2), 2);

@@ -30,7 +30,7 @@ public sealed class IndependentHistoriesTests
     [Theory]
     [InlineData("[4 5]")]
     [InlineData("5")]
-    public void A_reply_for_another_key_is_named(string reply) => Assert.Equal(
+    public void A_reply_for_another_key_is_reported(string reply) => Assert.Equal(
         "Event 1: process 0 used key 3, but its reply is not of the form [3 value].",
         Assert.Throws<FormatException>(() => IndependentHistories.TryUnwrap(Read(
             $$"""{:process 0 :type :invoke :f :read :value [3 nil]} {:process 0 :type :ok :f :read :value {{reply}}}"""))).Message);

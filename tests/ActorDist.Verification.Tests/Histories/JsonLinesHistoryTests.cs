@@ -68,7 +68,7 @@ public sealed class JsonLinesHistoryTests
     [InlineData("{\"process\":-1,\"type\":\"ok\",\"f\":\"read\"}", "Line 2: 'process' must be an integer of 0 or more, or nemesis")]
     [InlineData("{\"process\":0,\"type\":\"done\",\"f\":\"read\"}", "Line 2: unknown event type 'done'")]
     [InlineData("{\"process\":0,\"type\":\"ok\"}", "Line 2: 'f' must be a name")]
-    public void A_damaged_line_is_named(string line, string expected)
+    public void An_invalid_line_is_reported(string line, string expected)
     {
         var error = Assert.Throws<FormatException>(() => JsonLinesHistory.Read(new StringReader("\n" + line)));
         Assert.StartsWith(expected, error.Message, StringComparison.Ordinal);
@@ -90,7 +90,7 @@ public sealed class JsonLinesHistoryTests
             iter: 2_000,
             print: history => string.Join('\n', history));
 
-    /// <summary>What of a reply the model looks at.</summary>
+    /// <summary>The fields of a reply that the model checks.</summary>
     private static TOutput Relevant<TInput, TOutput>(Operation<TInput, TOutput> operation, IOperationCodec<TInput, TOutput> codec)
     {
         if (operation.Outcome != OperationOutcome.Ok)

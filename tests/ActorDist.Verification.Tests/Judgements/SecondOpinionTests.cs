@@ -46,7 +46,7 @@ public sealed class SecondOpinionTests
     }
 
     [Fact]
-    public void Whoever_knows_decides_where_the_other_does_not()
+    public void If_one_checker_is_undecided_the_verdict_of_the_other_counts()
     {
         Assert.Same(Violated, SecondOpinion.Combine(Unknown, "a", Violated, "b"));
         Assert.Same(Held, SecondOpinion.Combine(Held, "a", Unknown, "b"));
@@ -54,6 +54,6 @@ public sealed class SecondOpinionTests
     }
 
     [Fact]
-    public void Judgements_of_different_properties_have_nothing_to_say_to_each_other() => Assert.Throws<ArgumentException>(
+    public void Verdicts_on_different_properties_cannot_be_combined() => Assert.Throws<ArgumentException>(
         () => SecondOpinion.Combine(Held, "a", Judgement.Held("causal", "", Size), "b"));
 }

@@ -6,13 +6,13 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Tests.Linearizability;
 
 /// <summary>
-/// Every history of a few operations on one register, not a sample. Linearizability sees of time only which operation ended before which
-/// began: an interval order. Those stand one to one for the upper triangular matrices of counts without an empty row or column (Fishburn):
-/// the operations in row r and column c are called at the r-th moment and return at the c-th.
+/// Generates every history of a few operations on one register. Linearizability depends only on which operations ended before others began,
+/// which is an interval order. Those correspond one to one to the upper triangular matrices of counts without an empty row or column
+/// (Fishburn): the operations in row r and column c are called at time r and return at time c.
 /// </summary>
 internal static class AllHistories
 {
-    /// <summary>Each order in time of so many operations once, as the moments of their calls and returns.</summary>
+    /// <summary>Each interval order of that many operations once, as the times of their calls and returns.</summary>
     public static IEnumerable<(int Call, int Return)[]> Orders(int operations)
     {
         for (var moments = 1; moments <= operations; moments++)
@@ -26,7 +26,7 @@ internal static class AllHistories
         }
     }
 
-    /// <summary>Every history of one order, made of these kinds of operations. The array is the same each time.</summary>
+    /// <summary>Every history with this order and these kinds of operations. The returned array is reused.</summary>
     public static IEnumerable<Operation[]> Of((int Call, int Return)[] order, IReadOnlyList<Operation> kinds)
     {
         var (chosen, history) = (new int[order.Length], new Operation[order.Length]);
@@ -51,7 +51,7 @@ internal static class AllHistories
                 yield break;
             chosen[next]++;
 
-            // Operations of the same moments change places without a difference, so their kinds only rise.
+            // Operations with the same times are interchangeable, so only ascending kinds are generated.
             for (var index = next + 1; index < order.Length; index++)
                 chosen[index] = order[index] == order[index - 1] ? chosen[index - 1] : 0;
         }
@@ -62,7 +62,7 @@ internal static class AllHistories
         if (call > last)
             return left == 0 ? [before] : [];
 
-        // Nothing comes of an empty row.
+        // A matrix with an empty row is invalid.
         if (left < last - call || (@return == call && call > 0 && (before.Length == 0 || before[^1].Call != call - 1)))
             return [];
         var (nextCall, nextReturn) = @return < last ? (call, @return + 1) : (call + 1, call + 1);

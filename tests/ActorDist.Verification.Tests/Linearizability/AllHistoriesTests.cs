@@ -25,9 +25,9 @@ public sealed class AllHistoriesTests(ITestOutputHelper output)
         Unknown<CasRegisterInput, CasRegisterOutput>(0, 0, CasRegisterInput.Cas(2, 1)),
     ];
 
-    /// <summary>The Fishburn numbers: none is missing.</summary>
+    /// <summary>The counts must equal the Fishburn numbers.</summary>
     [Fact]
-    public void Every_order_in_time_is_there_once() =>
+    public void Each_interval_order_is_generated_exactly_once() =>
         Assert.Equal([1, 2, 5, 15, 53, 217], Enumerable.Range(1, 6).Select(operations => AllHistories.Orders(operations).Count()));
 
     [Theory]

@@ -43,7 +43,7 @@ public sealed class AtomicRegisterTests
     }
 
     [Fact]
-    public void The_light_judge_allocates_only_what_the_model_does()
+    public void A_reused_search_allocates_nothing_beyond_the_model()
     {
         var search = new PartitionedSearch<RegisterState, RegisterCommand, RegisterReply>(new VersionedRegisterModel(), Budget);
         var history = RegisterRuns.Run(seed: 3, operations: 30, processes: 5, lossRate: 0.0)

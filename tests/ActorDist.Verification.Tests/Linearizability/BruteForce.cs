@@ -16,8 +16,8 @@ internal static class BruteForce
             .All(key => CanFinish(model, model.Initial, [.. key.Where(DidNotFail)], operation => operation.Outcome == OperationOutcome.Ok));
 
     /// <summary>
-    /// Whether there is an order that gets past the return of one operation of a single key: it holds all that returned by then, and any
-    /// of the others. Of returns at the same time the one that stands first in the list comes first.
+    /// Whether some order explains a single key's history up to the return of one operation. The order has every operation that returned by
+    /// then, and any of the others. Simultaneous returns are taken in list order.
     /// </summary>
     public static bool CanPass<TState, TInput, TOutput>(
         ISequentialModel<TState, TInput, TOutput> model,

@@ -49,7 +49,8 @@ public sealed class BruteForceAgreementTests
     }
 
     /// <summary>
-    /// The impossible reply stays so if every operation outside the part may have done anything, and each of the part is needed for that.
+    /// The witness must be sufficient and minimal: the reply stays impossible whatever the other operations did, and it needs each of its
+    /// own.
     /// </summary>
     private static bool IsEvidence<TState, TInput, TOutput>(
         ISequentialModel<TState, TInput, TOutput> model, Operation<TInput, TOutput>[] history, Witness<TInput, TOutput> witness)

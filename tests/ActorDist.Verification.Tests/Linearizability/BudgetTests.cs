@@ -7,7 +7,7 @@ using static ActorDist.Verification.Tests.Linearizability.Notation;
 
 namespace ActorDist.Verification.Tests.Linearizability;
 
-/// <summary>A search that ends before it knows says unknown, and why.</summary>
+/// <summary>A search that exhausts its budget reports unknown, with the reason.</summary>
 public sealed class BudgetTests
 {
     private static readonly SearchBudget Ample = new(TimeSpan.FromMinutes(5), Steps: long.MaxValue, MemoryBytes: 4L << 30);
@@ -77,7 +77,7 @@ public sealed class BudgetTests
     }
 
     [Fact]
-    public void A_violated_key_counts_more_than_one_that_is_undecided()
+    public void A_violated_key_takes_precedence_over_an_undecided_one()
     {
         var violated = Ok(0, 1, 2, CasRegisterInput.Read(), CasRegisterOutput.Found(5), "other");
         var budget = Ample with { Steps = 10_000 };

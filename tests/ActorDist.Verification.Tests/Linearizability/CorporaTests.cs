@@ -9,7 +9,7 @@ using Xunit;
 
 namespace ActorDist.Verification.Tests.Linearizability;
 
-/// <summary>Histories judged by others: our judge must agree with every label.</summary>
+/// <summary>Public histories with known verdicts. Our checker must agree with every one.</summary>
 public sealed class CorporaTests(ITestOutputHelper output)
 {
     private static readonly int[] LinearizableEtcdLogs = [2, 18, 38, 48, 56, 76, 80, 92, 98, 100, 102];
@@ -60,7 +60,7 @@ public sealed class CorporaTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void Eighteen_of_the_good_histories_fall_where_a_failed_cas_is_an_observation()
+    public void Eighteen_good_histories_are_violated_if_a_failed_cas_counts_as_an_observation()
     {
         int[] memstress = [2, 4, 5, 6, 8, 14, 16, 17, 22, 23, 25, 32, 42, 46];
         var expected = memstress.Select(number => $"memstress3-{number}")
@@ -86,7 +86,7 @@ public sealed class CorporaTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void The_sentence_names_the_impossible_reply_and_what_was_possible()
+    public void The_explanation_names_the_impossible_reply_and_the_possible_ones()
     {
         var (_, result) = JudgeKnossos("bad", FailedCas.NeverHappened).Single(each => each.Name is "cas-failure");
         Assert.Equal(

@@ -16,7 +16,7 @@ using RegisterOperation = ActorDist.Verification.Histories.Operation<
 
 namespace ActorDist.Verification.Tests.Linearizability;
 
-/// <summary>Histories short enough to judge by eye, each with the sentence that a person gets to read.</summary>
+/// <summary>Histories that are short enough to check by eye, each with the explanation that the checker prints.</summary>
 public sealed class KnownHistoriesTests
 {
     private static readonly CasRegisterOutput Done = CasRegisterOutput.Done;
@@ -56,7 +56,7 @@ public sealed class KnownHistoriesTests
     }
 
     [Fact]
-    public void A_failed_cas_counts_or_not_as_the_reader_of_the_history_says()
+    public void An_option_decides_whether_a_failed_cas_is_an_observation()
     {
         var cas = CasRegisterInput.Cas(0, 1);
         CasOperation write = Ok(0, 1, 2, CasRegisterInput.Write(0), Done);
@@ -118,7 +118,7 @@ public sealed class KnownHistoriesTests
     [InlineData(VersionRule.Consecutive, 4, Verdict.Violated)]
     [InlineData(VersionRule.ConsecutiveWhilePresent, 4, Verdict.Held)]
     [InlineData(VersionRule.ConsecutiveWhilePresent, 2, Verdict.Violated)]
-    public void A_version_jumps_only_over_a_collection_where_that_is_allowed(VersionRule rule, long version, Verdict expected) =>
+    public void A_recreated_key_may_skip_versions_only_if_the_version_rule_allows_it(VersionRule rule, long version, Verdict expected) =>
         Assert.Equal(expected, Judge(
             new VersionedRegisterModel(rule),
             Ok(0, 1, 2, RegisterCommand.Put("a"), new RegisterReply(RegisterStatus.Ok, Version: 1)),

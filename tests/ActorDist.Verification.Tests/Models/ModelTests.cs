@@ -17,7 +17,7 @@ using Xunit;
 
 namespace ActorDist.Verification.Tests.Models;
 
-/// <summary>Each model on histories as lines of JSON: what must hold, and what must not, with the words for the impossible reply.</summary>
+/// <summary>Checks each model on valid and invalid JSON Lines histories, including the explanation of the impossible reply.</summary>
 public sealed class ModelTests
 {
     [Theory]
@@ -79,7 +79,7 @@ public sealed class ModelTests
     [InlineData("""[["w","x",1]]""", """[["r","x",1]]""", "began as 'write x 1' and ended as 'read x = 1'")]
     [InlineData("""[["w","x"]]""", "[]", "step 0 of the transaction must be [function key value]")]
     [InlineData("""[["z","x",1]]""", "[]", "unknown function 'z'. Expected r, w or append")]
-    public void A_damaged_transaction_is_named(string request, string reply, string expected)
+    public void An_invalid_transaction_is_reported(string request, string reply, string expected)
     {
         var error = Assert.Throws<FormatException>(() => Read($"0 txn {request} = {reply}", new TransactionCodec()));
         Assert.Contains(expected, error.Message, StringComparison.Ordinal);
@@ -126,8 +126,8 @@ public sealed class ModelTests
     }
 
     /// <summary>
-    /// Operations one after the other, <c>process function argument = reply</c>; a question mark instead of the blank before the argument
-    /// leaves it without a reply. Written as lines of JSON and read back, as a file would be.
+    /// Sequential operations, written <c>process function argument = reply</c>. A question mark in place of the space before the argument
+    /// means that there was no reply. They are written as JSON Lines and read back, like a file.
     /// </summary>
     private static IReadOnlyList<Operation<TInput, TOutput>> Read<TInput, TOutput>(string history, IOperationCodec<TInput, TOutput> codec)
     {

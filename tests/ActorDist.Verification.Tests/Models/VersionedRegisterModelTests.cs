@@ -24,7 +24,7 @@ public sealed class VersionedRegisterModelTests
         });
 
     [Fact]
-    public void What_a_register_replies_is_possible_and_no_other_status_or_version_is()
+    public void The_model_accepts_the_replies_of_a_real_register_and_no_other_status_or_version()
     {
         var model = new VersionedRegisterModel(VersionRule.Consecutive, ValueLimit);
         Commands.Array[1, 12].Sample(commands =>
@@ -49,7 +49,7 @@ public sealed class VersionedRegisterModelTests
     }
 
     [Fact]
-    public void What_a_reply_does_not_tell_constrains_nothing()
+    public void A_field_that_is_missing_from_a_reply_is_not_checked()
     {
         var model = new VersionedRegisterModel(VersionRule.ConsecutiveWhilePresent, ValueLimit);
         Commands.Array[1, 12].Sample(commands =>
@@ -76,7 +76,7 @@ public sealed class VersionedRegisterModelTests
     }
 
     [Fact]
-    public void Long_values_are_shortened_in_sentences() => Assert.Equal(
+    public void Long_values_are_shortened_in_explanations() => Assert.Equal(
         $"hold \"{new string('a', 30)}...{new string('a', 30)}\" (1000 characters) at version 4 or later",
         new VersionedRegisterModel().DescribeState(new RegisterState(new string('a', 1000), 4, IsExact: false)));
 

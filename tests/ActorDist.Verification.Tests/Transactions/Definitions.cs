@@ -74,7 +74,7 @@ internal static class Definitions
                     var endsInOwn = list.AsSpan().EndsWith(own);
                     long[] others = endsInOwn ? list[..^own.Length] : list;
 
-                    // What others had written ends with the whole of one transaction.
+                    // The read must not see only part of another transaction's appends.
                     var place = Enumerable.Range(-1, order.Length + 1).FirstOrDefault(
                         last => (last < 0 || (last != reader && Written(last, key).Any()))
                             && others.SequenceEqual(Enumerable.Range(0, last + 1).Where(writer => writer != reader).SelectMany(writer => Written(writer, key))),
@@ -89,7 +89,7 @@ internal static class Definitions
         public bool Obeys(string model) =>
             model is "read-uncommitted" ? _lists.All(list => ObeysUncommitted(list.Key, [.. list])) : _isCommitted && ObeysCommitted(model);
 
-        /// <summary>As far as no two reads of a list contradict each other, they show the order in which transactions wrote.</summary>
+        /// <summary>The order of the writers must match the reads of a list, unless those contradict each other.</summary>
         private bool ObeysUncommitted(string key, long[][] lists)
         {
             if (lists.Any(list => list.Distinct().Count() < list.Length))
@@ -168,7 +168,7 @@ internal static class Definitions
             _ => throw new ArgumentException(model, nameof(model)),
         };
 
-        /// <summary>Whether what a transaction sees includes all that this model adds to it.</summary>
+        /// <summary>Whether a transaction's visible set includes everything that this model requires.</summary>
         private bool IsClosed(string model, bool[,] visible)
         {
             if (model is "read-atomic" or "update-atomic")
@@ -194,7 +194,7 @@ internal static class Definitions
 
         private bool IsBefore(int one, int other) => _order[one].Outcome == OperationOutcome.Ok && _order[one].Return < _order[other].Call;
 
-        /// <summary>Whoever wrote what a read did not see.</summary>
+        /// <summary>The transactions whose writes a read did not see.</summary>
         private IEnumerable<int> Missed(Observation read) => Enumerable.Range(read.Place + 1, _order.Length - read.Place - 1)
             .Where(writer => writer != read.Reader && Written(writer, read.Key).Any());
 
@@ -230,7 +230,7 @@ internal static class Definitions
             return relation;
         }
 
-        /// <summary>What a read saw of others: nothing of those after <paramref name="Place"/>, -1 for nothing at all.</summary>
+        /// <summary>A read saw no transaction after position <paramref name="Place"/>. It is -1 if the read saw none.</summary>
         private sealed record Observation(int Reader, int Step, string Key, int Place);
     }
 }

@@ -31,7 +31,7 @@ public sealed class ListAppendJudgeTests
     [InlineData("!ax3 | ax1ay1 | ax2ay2 | rx132ry21", "G0 G1a dirty-update", "read-uncommitted")]
     [InlineData("ax1 | rx1ax2rx1", "internal", "read-atomic")]
     [InlineData("!ax1 | ax2 | rx12", "G1a dirty-update", "read-committed")]
-    public void The_textbook_cases_are_named_and_draw_their_boundary(string history, string anomalies, string not)
+    public void Each_textbook_history_shows_its_anomalies_and_the_models_that_they_rule_out(string history, string anomalies, string not)
     {
         var found = new ListAppendJudge("strict-serializable").Judge(Shorthand.Concurrent(history));
         Assert.Equal(Sorted(anomalies.Split(' ')), Sorted(found.Anomalies.Select(each => each.Name)));
@@ -43,7 +43,7 @@ public sealed class ListAppendJudgeTests
     [Theory]
     [InlineData("0:ax1 | 1:ax2 | 2:rx1 | 3:rx12", "G-single-item-realtime", "strong-snapshot-isolation")]
     [InlineData("0:ax1 | 1:ax2 | 1:rx1 | 3:rx12", "G-single-item-process", "strong-session-snapshot-isolation")]
-    public void What_only_real_time_or_a_session_forbids_is_serializable(string history, string anomaly, string not)
+    public void A_history_that_violates_only_real_time_or_session_order_is_serializable(string history, string anomaly, string not)
     {
         var operations = Shorthand.Sequential(history);
         var found = new ListAppendJudge("serializable").Judge(operations);
@@ -58,7 +58,7 @@ public sealed class ListAppendJudgeTests
     /// isolation stands.
     /// </summary>
     [Fact]
-    public void Snapshot_isolation_stands_where_every_cycle_has_two_adjacent_anti_dependencies()
+    public void Snapshot_isolation_holds_if_every_cycle_has_two_adjacent_anti_dependencies()
     {
         // x: T1, T3. y: read by T2 before T1. z: read by T3 before T2. u: read by T3 before T4. v: read by T4 before T3. w: T1 to T4.
         var found = new ListAppendJudge("snapshot-isolation")
@@ -70,7 +70,7 @@ public sealed class ListAppendJudgeTests
     }
 
     [Fact]
-    public void The_sentence_names_the_reply_and_the_circle()
+    public void The_explanation_names_the_reply_and_the_cycle()
     {
         var found = new ListAppendJudge("serializable").Judge(Shorthand.Concurrent("ax1ay1 | ax2ry | rx12"));
         Assert.Equal(
@@ -80,9 +80,9 @@ public sealed class ListAppendJudgeTests
             found.Judgement.Sentence);
     }
 
-    /// <summary>Where none of the transactions in a circle was answered, the reply to accuse is the one that shows their order.</summary>
+    /// <summary>If no transaction in a cycle was answered, the impossible reply is the read that shows their order.</summary>
     [Fact]
-    public void A_circle_without_any_reply_is_held_against_who_saw_it()
+    public void A_cycle_of_unanswered_transactions_is_blamed_on_the_read_that_observed_it()
     {
         var found = new ListAppendJudge("read-uncommitted").Judge(Shorthand.Concurrent("?ax1ay1 | ?ax2ay2 | rx12ry21")).Judgement;
         Assert.Equal((Verdict.Violated, "G0"), (found.Verdict, found.Anomaly));
@@ -92,7 +92,7 @@ public sealed class ListAppendJudgeTests
 
     /// <summary>Both append to x and miss each other: in whichever order that was, snapshot isolation refuses one of them.</summary>
     [Fact]
-    public void An_order_that_nobody_saw_does_not_hide_a_violation()
+    public void A_violation_is_found_although_no_read_shows_the_order_of_the_writes()
     {
         var conflict = Shorthand.Concurrent("ryax1az1 | rzax2ay1");
         Assert.Equal(Verdict.Violated, new ListAppendJudge("snapshot-isolation").Judge(conflict).Judgement.Verdict);
@@ -100,7 +100,7 @@ public sealed class ListAppendJudgeTests
     }
 
     [Fact]
-    public void A_spent_budget_is_unknown_but_a_cycle_that_exists_still_rules_out()
+    public void An_exhausted_budget_gives_unknown_but_a_found_cycle_still_rules_out_its_models()
     {
         var skew = Shorthand.Concurrent("rxay1 | ryaz1 | rzax1 | rx1 | ry1 | rz1");
         var spent = new ListAppendJudge("snapshot-isolation", steps: 0).Judge(skew);

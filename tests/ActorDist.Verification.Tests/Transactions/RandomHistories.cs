@@ -8,8 +8,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Tests.Transactions;
 
 /// <summary>
-/// Small histories of appends and reads, most of them nearly right: there is one order of versions, some transactions fail or get no
-/// reply, and reads see beginnings of the lists that may be too old, too new or half of a transaction.
+/// Small, nearly valid histories of appends and reads. The versions have one order, and some transactions fail or get no reply. A read sees
+/// a prefix of a list, which may be too old, too new, or end inside a transaction.
 /// </summary>
 internal static class RandomHistories
 {
@@ -36,7 +36,7 @@ internal static class RandomHistories
             return random.Next(2) == 0 ? MicroOperation.Read(key) : MicroOperation.Append(key, next++);
         }).ToArray()).ToArray();
 
-        // The lists as they come to be, with how much of them was there before each transaction.
+        // Build the final lists, and record their lengths before each transaction.
         var lists = Keys.ToDictionary(key => key, _ => new List<long>(), StringComparer.Ordinal);
         var before = new Dictionary<(int, string), int>();
         foreach (var transaction in Enumerable.Range(0, count).OrderBy(_ => random.Next()))
@@ -71,7 +71,7 @@ internal static class RandomHistories
                 return MicroOperation.Read(step.Key, ValueSequence.Of([.. others, .. random.Next(30) == 0 ? [] : own[step.Key]]));
             }).ToArray();
 
-            // One process after the other may have several; its transactions follow each other.
+            // A process may run several transactions, one after the other.
             var (process, turn) = (transaction % processes, transaction / processes);
             var call = (10 * turn) + random.Next(5);
             return new Operation(

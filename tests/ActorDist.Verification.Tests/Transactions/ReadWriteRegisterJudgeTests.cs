@@ -11,8 +11,8 @@ namespace ActorDist.Verification.Tests.Transactions;
 public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
 {
     /// <summary>
-    /// <c>wx1@2</c> writes 1 to x as version 2, <c>rx1@2</c> reads it, <c>rx</c> reads nothing; what stands behind <c>?</c> got no reply,
-    /// behind <c>!</c> it failed.
+    /// <c>wx1@2</c> writes 1 to x as version 2, <c>rx1@2</c> reads it, and <c>rx</c> reads nothing. A transaction with the prefix <c>?</c>
+    /// got no reply, and one with <c>!</c> failed.
     /// </summary>
     [Theory]
     [InlineData("wx1@1wy1@1 | rx1@1ry1@1", "", "")]
@@ -29,7 +29,7 @@ public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
     [InlineData("rx@0wy1@1 | ry@0wx1@1", "G2-item", "repeatable-read")]
     [InlineData("?wx1wy1 | rxry1@1", "G-single-item", "consistent-view repeatable-read")]
     [InlineData("wx1@1 | rx@2", "garbage-read", "read-uncommitted")]
-    public void The_textbook_cases_are_named_and_draw_their_boundary(string history, string anomalies, string not)
+    public void Each_textbook_history_shows_its_anomalies_and_the_models_that_they_rule_out(string history, string anomalies, string not)
     {
         var found = new ReadWriteRegisterJudge().Judge(Read(history));
         Assert.Equal(anomalies, string.Join(' ', found.Anomalies.Select(each => each.Name)));
@@ -38,7 +38,7 @@ public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void Versions_order_what_values_alone_do_not()
+    public void Versions_order_the_writes_that_values_alone_cannot()
     {
         Assert.Equal(Verdict.Violated, Judge("wx1@1 | wx2@2 | rx2@2rx1@1"));
         var unversioned = new ReadWriteRegisterJudge().Judge(Read("wx1 | wx2 | rx1ry")).Judgement;
@@ -49,7 +49,7 @@ public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
         static Verdict Judge(string history) => new ReadWriteRegisterJudge("serializable").Judge(Read(history)).Judgement.Verdict;
     }
 
-    /// <summary>Without versions a transaction that read before it wrote shows which write came first, and no other does.</summary>
+    /// <summary>Without versions, only a transaction that reads before it writes reveals the order of two writes.</summary>
     [Theory]
     [InlineData("wx1 | rx1wx2 | rx2", "")]
     [InlineData("wx1 | wx2 | rx1 | rx2", "")]
@@ -60,7 +60,7 @@ public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
     [InlineData("wx1 | rx1wx2 | rx1wx3", "lost-update G2-item")]
     [InlineData("rxwy1 | rywx1", "G2-item")]
     [InlineData("wx1wy1 | rx1wx2ry1wy2 | rx2ry1", "G-single-item")]
-    public void Values_alone_show_what_transactions_read_before_they_wrote(string history, string anomalies)
+    public void Without_versions_a_read_before_a_write_reveals_the_order_of_the_writes(string history, string anomalies)
     {
         var operations = Read(history);
         Assert.True(UnversionedRegisterJudge.Fits(operations));
@@ -69,9 +69,9 @@ public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
         Assert.Equal(anomalies.Length == 0 ? Verdict.Held : Verdict.Violated, found.Judgement.Verdict);
     }
 
-    /// <summary>Values tell less than versions do: what they show, versions show too.</summary>
+    /// <summary>Versions carry more information than values, so they must reveal every anomaly that values do.</summary>
     [Fact]
-    public void Nothing_is_found_without_versions_that_is_not_there_with_them()
+    public void Every_anomaly_that_is_found_without_versions_is_also_found_with_them()
     {
         var violated = 0;
         for (var seed = 0; seed < 700; seed++)
@@ -95,8 +95,8 @@ public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
     }
 
     /// <summary>
-    /// A register whose versions are known tells as much as a list, so the judges agree at every level; where a transaction got no reply a
-    /// list may show that it happened when the register is overwritten.
+    /// A register with versions carries as much information as a list, so the checkers agree at every level. The exception is an unanswered
+    /// transaction: a list may show that it committed, while a register has been overwritten.
     /// </summary>
     [Fact]
     public void Registers_with_versions_are_judged_as_lists_are()
@@ -124,7 +124,10 @@ public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
         Assert.InRange(compared, 150, 700);
     }
 
-    /// <summary>The same history with registers; null where a list shows more: what a transaction had appended before it read, or what failed.</summary>
+    /// <summary>
+    /// The same history with registers. Null if only a list can show it: a read of the transaction's own earlier appends, or of failed
+    /// ones.
+    /// </summary>
     private static Operation[]? AsRegisters(Operation[] lists)
     {
         var end = lists[^1].Output.ToDictionary(step => step.Key, step => step.List!.ToArray(), StringComparer.Ordinal);

@@ -8,8 +8,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Tests.Transactions;
 
 /// <summary>
-/// The shorthand of Elle's tests: <c>ax1</c> appends 1 to x, <c>rx12</c> reads [1 2] from x, <c>rx</c> reads nothing; transactions stand
-/// apart by <c>|</c>, one that failed begins with an exclamation mark, one without a reply with a question mark.
+/// The shorthand of Elle's tests: <c>ax1</c> appends 1 to x, <c>rx12</c> reads [1 2] from x, and <c>rx</c> reads nothing. <c>|</c>
+/// separates transactions. The prefix <c>!</c> marks a failed one, and <c>?</c> one without a reply.
 /// </summary>
 internal static class Shorthand
 {
@@ -17,7 +17,7 @@ internal static class Shorthand
     public static Operation[] Concurrent(string text) =>
         [.. text.Split('|').Select((each, index) => Read(each.Trim(), index, index, 1_000 + index))];
 
-    /// <summary>Transactions one after the other, each behind the number of its process and a colon.</summary>
+    /// <summary>Sequential transactions, each prefixed with its process number and a colon.</summary>
     public static Operation[] Sequential(string text) =>
         [.. text.Split('|').Select((each, index) => Read(each.Trim()[2..], each.Trim()[0] - '0', 2 * index, (2 * index) + 1))];
 

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Verification.Tests.Transactions;
 
-/// <summary>Small histories with the verdicts that others gave them.</summary>
+/// <summary>Small histories with known verdicts.</summary>
 public sealed class TransactionCorpusTests
 {
     [Fact]

@@ -47,7 +47,7 @@ internal static class UniqueHistories
             }
         }
 
-        // 0: a write; 1: a read of nothing; 2 to count + 1: a read of that value less one; count + 2: a write without a reply.
+        // Kind 0 is a write, and 1 a read of nothing. Kinds 2 to count + 1 read the value kind - 1. The last is a write without a reply.
         IEnumerable<int[]> Kinds(int[] kinds, int index)
         {
             if (index == kinds.Length)

@@ -13,7 +13,9 @@ using Operation = ActorDist.Verification.Histories.Operation<
 
 namespace ActorDist.Verification.Tests.UniqueWrites;
 
-/// <summary>Sequential, causal and session judges: against their definitions, and each on a history that a person can judge.</summary>
+/// <summary>
+/// Compares the sequential, causal and session checkers with their definitions, and runs each on a history that can be checked by eye.
+/// </summary>
 public sealed class WeakModelTests
 {
     private const int Histories = 4_000;
@@ -48,7 +50,7 @@ public sealed class WeakModelTests
         });
 
     [Fact]
-    public void What_is_sequential_is_causal_and_what_is_causal_keeps_the_sessions() => UniqueHistories.Sessions.Sample(
+    public void Sequential_consistency_implies_causal_consistency_and_the_session_guarantees() => UniqueHistories.Sessions.Sample(
         history =>
         {
             var causal = new CausalJudge(CausalModel.CausalConsistency).Judge(history).Verdict;
@@ -78,7 +80,7 @@ public sealed class WeakModelTests
     }
 
     [Fact]
-    public void An_answer_must_not_be_seen_without_its_question()
+    public void An_effect_must_not_be_visible_without_its_cause()
     {
         Operation[] history = [Write(0, 1), Read(1, 1), Write(1, 2, "y"), Read(2, 2, "y"), Read(2, null)];
         Number(history);
@@ -100,7 +102,7 @@ public sealed class WeakModelTests
     {
         Operation[] history = broken switch
         {
-            // The value from before is older than every write.
+            // The initial value is older than every write.
             SessionGuarantee.ReadYourWrites => [Write(0, 1), Read(0, null), Write(0, 2), Read(0, 2)],
             SessionGuarantee.MonotonicReads => [Write(0, 1), Write(1, 2), Read(2, 1), Read(2, 2), Read(2, 1), Write(2, 3)],
             SessionGuarantee.MonotonicWrites => [Write(0, 1), Write(0, 2), Read(1, 2), Read(1, 1)],
@@ -125,7 +127,7 @@ public sealed class WeakModelTests
     }
 
     [Fact]
-    public void Nothing_tested_is_not_held()
+    public void A_history_that_tests_nothing_is_not_held()
     {
         Operation[] history = [Write(0, 1), Read(1, 1)];
         Number(history);

@@ -13,13 +13,13 @@ using static ActorDist.Verification.Tests.Linearizability.Notation;
 
 namespace ActorDist.Verification.Tests.Workloads;
 
-/// <summary>The judges of what small replicated services promise: echo, unique IDs, counters and logs.</summary>
+/// <summary>The checkers for small replicated services: echo, unique IDs, counters and logs.</summary>
 public sealed class ReplicatedServiceTests
 {
     [Theory]
     [InlineData("hello", null)]
     [InlineData("hullo", "other-reply")]
-    public void What_comes_back_is_what_was_sent(string answer, string? anomaly) =>
+    public void An_echo_must_equal_its_request(string answer, string? anomaly) =>
         Expect(anomaly, new EchoJudge().Judge([Ok(0, 1, 2, "hello", answer), Unknown<string, string>(1, 1, "never")]));
 
     [Theory]
@@ -29,7 +29,7 @@ public sealed class ReplicatedServiceTests
         Expect(anomaly, new UniqueIdJudge().Judge([Ok(0, 1, 2, "null", one), Ok(1, 1, 3, "null", other), Failed<string, string>(2, 1, 2, "null")]));
 
     [Fact]
-    public void Who_was_never_answered_shows_nothing()
+    public void A_history_with_too_few_replies_is_unknown()
     {
         Assert.Equal(UnknownReason.NothingTested, new EchoJudge().Judge([]).Reason);
         Assert.Equal(UnknownReason.NothingTested, new UniqueIdJudge().Judge([Ok(0, 1, 2, "null", "1")]).Reason);
@@ -37,7 +37,9 @@ public sealed class ReplicatedServiceTests
         Assert.Equal(UnknownReason.NothingTested, new EventualCounterJudge().Judge([Ok<CounterInput, long?>(0, 5, 9, CounterInput.Add(1), null), Read(1, 1, 0)]).Reason);
     }
 
-    /// <summary>5 was added, -3 and 10 perhaps: 2, 5, 12 and 15 are possible, whatever was read on the way.</summary>
+    /// <summary>
+    /// 5 was added, and the additions of -3 and 10 are unknown. So the final value may be 2, 5, 12 or 15, whatever earlier reads returned.
+    /// </summary>
     [Theory]
     [InlineData(2, null)]
     [InlineData(5, null)]
@@ -45,7 +47,7 @@ public sealed class ReplicatedServiceTests
     [InlineData(15, null)]
     [InlineData(3, "impossible-sum")]
     [InlineData(7, "impossible-sum")]
-    public void A_counter_shows_in_the_end_what_was_added(long sum, string? anomaly) => Expect(anomaly, new EventualCounterJudge().Judge(
+    public void A_final_read_matches_the_additions(long sum, string? anomaly) => Expect(anomaly, new EventualCounterJudge().Judge(
     [
         Ok<CounterInput, long?>(0, 1, 10, CounterInput.Add(5), null),
         Unknown<CounterInput, long?>(1, 2, CounterInput.Add(-3)),
@@ -57,8 +59,8 @@ public sealed class ReplicatedServiceTests
     ]));
 
     /// <summary>
-    /// <c>0s5@1</c>: process 0 sent 5 and was told offset 1; <c>0p5@1,6@2</c>: it read these; <c>0a</c>: it was assigned anew; <c>0!5</c>: its
-    /// sending failed, <c>0?5</c>: nobody knows.
+    /// <c>0s5@1</c>: process 0 sent 5 and got offset 1. <c>0p5@1,6@2</c>: it polled these messages. <c>0a</c>: it was reassigned.
+    /// <c>0!5</c>: its send failed. <c>0?5</c>: the outcome of its send is unknown.
     /// </summary>
     [Theory]
     [InlineData("0s5@0 0s6@1 1p5@0,6@1", null)]

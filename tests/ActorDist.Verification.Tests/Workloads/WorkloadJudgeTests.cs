@@ -24,7 +24,7 @@ using BankOperation = ActorDist.Verification.Histories.Operation<
 
 namespace ActorDist.Verification.Tests.Workloads;
 
-/// <summary>For each judge a history that holds, one for each way to be wrong, and one that shows nothing.</summary>
+/// <summary>Each checker gets a valid history, one for each kind of violation, and one that tests nothing.</summary>
 public sealed class WorkloadJudgeTests
 {
     [Theory]
@@ -58,7 +58,7 @@ public sealed class WorkloadJudgeTests
     }
 
     [Fact]
-    public void A_set_of_which_nothing_was_read_shows_nothing() => Assert.Equal(
+    public void A_set_that_was_never_read_is_unknown() => Assert.Equal(
         UnknownReason.NothingTested,
         new SetFullJudge(true).Judge([Ok(0, 1, 2, SetInput.Add(1), ValueSequence.Empty)]).Judgement.Reason);
 
@@ -97,7 +97,7 @@ public sealed class WorkloadJudgeTests
     ]));
 
     [Fact]
-    public void Whatever_the_bounds_of_a_counter_forbid_is_not_linearizable() => SmallHistories.Counter.Sample(
+    public void A_counter_history_outside_the_bounds_is_never_linearizable() => SmallHistories.Counter.Sample(
         history =>
         {
             Array.ForEach([.. Enumerable.Range(0, history.Length)], index => history[index] = history[index] with { Key = "k" });
@@ -152,7 +152,7 @@ public sealed class WorkloadJudgeTests
     [InlineData(9, 10, "overlap")]
     [InlineData(10, 4, "gap")]
     [InlineData(15, 4, "gap")]
-    public void A_part_has_one_owner_and_is_not_long_without(long secondFrom, long longestGap, string? anomaly)
+    public void A_partition_has_at_most_one_owner_and_is_not_unowned_for_long(long secondFrom, long longestGap, string? anomaly)
     {
         var found = new PartitionJudge(["1", "2"], longestGap).Judge(
             [new("1", 0, 0, 10), new("1", 1, secondFrom, 20), new("2", 2, 5, long.MaxValue)], 0, 20);
@@ -180,7 +180,7 @@ public sealed class WorkloadJudgeTests
     [Fact]
     public void A_failure_detector_is_measured()
     {
-        // n1 wrongs n2 from 10 to 30; n3 crashes at 100, n1 finds out at 140, n2 at 150.
+        // n1 wrongly suspects n2 from 10 to 30. n3 crashes at 100, and n1 detects that at 140, n2 at 150.
         Suspicion[] suspicions =
         [
             new("n1", "n2", 10, true), new("n1", "n2", 30, false), new("n1", "n3", 140, true), new("n2", "n3", 150, true),
@@ -190,7 +190,7 @@ public sealed class WorkloadJudgeTests
         Assert.Equal([40, 50], found.DetectionTimes);
         Assert.Equal([20], found.MistakeDurations);
 
-        // Two pairs of 300 with a live target, two of 100 to the crash, two of 100 that n3 watched.
+        // The observed time with a live target: two pairs for 300, two that watch n3 for 100, and two in which n3 watches for 100.
         Assert.Equal(1 - (20.0 / 1000), found.QueryAccuracy, 6);
         Expect("incomplete", new FailureDetectorJudge(45).Judge(["n1", "n2", "n3"], suspicions, [new Crash("n3", 100)], 0, 300).Judgement);
         Expect("incomplete", new FailureDetectorJudge(50).Judge(["n1", "n2", "n3"], suspicions[..3], [new Crash("n3", 100)], 0, 300).Judgement);
@@ -219,7 +219,7 @@ public sealed class WorkloadJudgeTests
             + "2 times, first 30 before the call; 2 of 4 reads were stale.",
             found.Judgement.Sentence);
 
-        // Nobody answered the write of 2, but somebody read it: 1 has been replaced since.
+        // The write of 2 got no reply, but a read returned it. From then on, 1 is stale.
         Assert.Equal(
             new ReadStaleness(1, 40, 1, 9),
             new StalenessMeter().Measure(

@@ -7,8 +7,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Tests.Consensus.Search;
 
 /// <summary>
-/// Text of everything an object graph holds, private fields included: two nodes with the same text behave the same from here on. What
-/// is only configuration or code is left out, and references that close a cycle are named by their order of appearance.
+/// Prints an object graph, including private fields. Two nodes with the same text behave the same from then on. Configuration and delegates
+/// are left out, and a reference that closes a cycle is printed as the number of its target.
 /// </summary>
 internal sealed class Fingerprint
 {

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Tests.Consensus.Search;
 
-/// <summary>What can happen to a node of the search.</summary>
+/// <summary>An event that the search can apply to a node.</summary>
 internal enum SearchInput
 {
     Receive,

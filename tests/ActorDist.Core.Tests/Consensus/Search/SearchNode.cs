@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Core.Tests.Consensus.Search;
 
-/// <summary>A node of the search, made by playing its inputs to a replica from the start.</summary>
+/// <summary>One node's state in the search. It is built by replaying the node's inputs on a new replica.</summary>
 internal sealed class SearchNode
 {
     private readonly Outbox _outbox = new();
@@ -33,13 +33,13 @@ internal sealed class SearchNode
 
     public MemoryStore Store { get; private set; } = new();
 
-    /// <summary>What the last input sent.</summary>
+    /// <summary>The messages that the last input caused.</summary>
     public List<Envelope> Sent { get; } = [];
 
-    /// <summary>What the last input made durable, also what was replaced before the sync.</summary>
+    /// <summary>The records that the last input made durable, including those overwritten before the sync.</summary>
     public List<RegisterRecord> Synced { get; } = [];
 
-    /// <summary>Everything its clients were told.</summary>
+    /// <summary>All replies to its clients.</summary>
     public List<Outcome> Answers { get; } = [];
 
     /// <summary>Whether a crash would make a difference.</summary>

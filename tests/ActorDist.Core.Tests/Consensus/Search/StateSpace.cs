@@ -8,9 +8,9 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 namespace ActorDist.Core.Tests.Consensus.Search;
 
 /// <summary>
-/// Visits every state that three replicas can reach when messages come in any order or never, each disk syncs whenever it likes and one
-/// replica may crash once, and checks agreement in each. Nodes are the real ones; since a node's next state depends on nothing but its
-/// state and input, each such step is played once and remembered.
+/// Checks agreement in every state that three real replicas can reach. Messages arrive in any order or never, each disk syncs at any time,
+/// and one replica may crash once. A node's next state depends only on its state and its input, so each transition is computed once and
+/// cached.
 /// </summary>
 internal sealed class StateSpace
 {
@@ -174,7 +174,9 @@ internal sealed class StateSpace
         return _votes.Count - 1;
     }
 
-    /// <summary>Ballots that a majority ever held durably; checks that their states make one line.</summary>
+    /// <summary>
+    /// Finds the ballots that a majority has ever stored durably, and checks that each of their states extends the previous one.
+    /// </summary>
     private static ImmutableSortedSet<string> Chosen(ImmutableSortedSet<string> votes)
     {
         var chosen = votes.Select(vote => vote.Split('=', ':'))
@@ -210,7 +212,7 @@ internal sealed class StateSpace
     private static string Name(Ballot ballot) =>
         $"{ballot.Counter:d4}.{TestCluster.Number(ballot.Replica)}.{ballot.Incarnation}";
 
-    /// <summary>What clients were told rests on chosen states, and no two changes got one version.</summary>
+    /// <summary>Every reply must come from a chosen state, and no two writes may get the same version.</summary>
     private void Check(Global global)
     {
         Crashed += global.HasCrashed ? 1 : 0;
@@ -248,7 +250,7 @@ internal sealed class StateSpace
         public string[] Votes { get; } = votes;
     }
 
-    /// <summary>Three nodes, the messages under way (a character each, ordered), and who ever held what.</summary>
+    /// <summary>A global state: three nodes, the messages in flight as one sorted character each, and all votes so far.</summary>
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct Global(int First, int Second, int Third, bool HasCrashed, string Pending, int Votes)
     {

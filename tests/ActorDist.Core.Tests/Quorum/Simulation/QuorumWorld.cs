@@ -206,7 +206,9 @@ internal sealed class QuorumWorld
         }
     }
 
-    /// <summary>A client: gets, puts with or without the context of its last get, deletes; one at a time, at any node.</summary>
+    /// <summary>
+    /// A client that runs one operation at a time, on any node: a get, a delete, or a put with or without its last context.
+    /// </summary>
     private void Client(Dictionary<QuorumKey, QuorumOutcome> seen)
     {
         if (_now >= FaultsUntil)

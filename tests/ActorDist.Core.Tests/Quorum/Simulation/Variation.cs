@@ -9,7 +9,7 @@ internal sealed record Variation(string Name)
 
     public BucketMode Mode { get; init; } = BucketMode.Siblings;
 
-    /// <summary>Quorums asked for instead of the right ones.</summary>
+    /// <summary>Quorum sizes that replace the correct ones.</summary>
     public int? Quorum { get; init; }
 
     public bool Sloppy { get; init; }

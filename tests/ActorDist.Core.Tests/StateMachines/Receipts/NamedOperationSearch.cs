@@ -5,8 +5,8 @@ using ActorDist.Core.StateMachines.Registers;
 namespace ActorDist.Core.Tests.StateMachines.Receipts;
 
 /// <summary>
-/// Every order in which two copies of one named increment, others that need room, and two that write receipts can meet at a register. Each step is
-/// one atomic look or change, as consensus makes it; a copy may stand still anywhere.
+/// Explores every interleaving at one register of two copies of a keyed increment, other keyed operations, and two writers of idempotency
+/// records. Each step is one atomic read or write, as under consensus, and a copy may pause between any two.
 /// </summary>
 internal sealed class NamedOperationSearch(bool trustsItsLook)
 {
@@ -22,7 +22,7 @@ internal sealed class NamedOperationSearch(bool trustsItsLook)
 
     public int States { get; private set; }
 
-    /// <summary>How a run ended in which the increment counted twice, or was answered in two ways; null where there is none.</summary>
+    /// <summary>Describes a run in which the increment applied twice or got two different replies. Null if there is none.</summary>
     public string? Run()
     {
         var first = new World(
@@ -42,7 +42,7 @@ internal sealed class NamedOperationSearch(bool trustsItsLook)
         return null;
     }
 
-    /// <summary>A register with room for one more named operation.</summary>
+    /// <summary>A register that can hold one more keyed operation.</summary>
     private static RegisterState Filled()
     {
         var state = RegisterState.Absent(0);
@@ -107,10 +107,10 @@ internal sealed class NamedOperationSearch(bool trustsItsLook)
         }
     }
 
-    /// <summary>A copy that takes the count of releases when it presents the operation, not before it looked for the receipt.</summary>
+    /// <summary>A deliberate bug: the copy reads the release count when it submits the operation, instead of before its lookup.</summary>
     private static long? LateToken(World world, Copy copy) => copy.Releases is null ? null : world.State.Releases;
 
-    /// <summary>Reads what the register holds, writes receipts, has it let go.</summary>
+    /// <summary>Reads the register's keyed operations, writes their idempotency records, and releases them.</summary>
     private static IEnumerable<(World World, Mover Mover)> Move(World world, Mover mover)
     {
         switch (mover.At)

@@ -10,7 +10,7 @@ public sealed class ReceiptTests
     private RegisterState _state = RegisterState.Absent(0);
 
     [Fact]
-    public void ANamedOperation_HappensOnce_InEveryOrder()
+    public void A_keyed_operation_applies_once_in_every_interleaving()
     {
         var search = new NamedOperationSearch(trustsItsLook: true);
         Assert.Null(search.Run());
@@ -18,11 +18,11 @@ public sealed class ReceiptTests
     }
 
     [Fact]
-    public void WithoutTheCountOfBeforeTheLook_ItHappensTwice() =>
+    public void It_applies_twice_if_the_release_count_is_read_after_the_lookup() =>
         Assert.Equal("applied 2 times", new NamedOperationSearch(trustsItsLook: false).Run());
 
     [Fact]
-    public void NamedOperations_AreNotPushedOut()
+    public void Keyed_operations_are_not_evicted()
     {
         Present(1, RegisterCommand.Increment(5));
         for (ulong i = 1; i <= 3 * RegisterState.MaxOperations; i++)
@@ -31,7 +31,7 @@ public sealed class ReceiptTests
     }
 
     [Fact]
-    public void ARegisterFullOfThem_TakesOthers_AndNoMoreNamedOnes()
+    public void A_register_full_of_keyed_operations_accepts_only_operations_without_a_key()
     {
         for (ulong i = 1; i <= RegisterState.MaxKeyedOperations; i++)
             Assert.Equal(Evaluation.Applied, Present(i, RegisterCommand.Increment(1)).Kind);
@@ -40,7 +40,7 @@ public sealed class ReceiptTests
     }
 
     [Fact]
-    public void ARefusal_IsAnsweredTheSame()
+    public void A_retry_of_a_rejected_operation_gets_the_same_rejection()
     {
         Apply(new Command(new OpId(9, 1), RegisterCommand.Put("a"u8)) { Settled = 1 });
         var refused = Present(1, RegisterCommand.CompareAndSwap("b"u8, "c"u8));
@@ -51,14 +51,14 @@ public sealed class ReceiptTests
     }
 
     [Fact]
-    public void AnotherRequestUnderTheSameName_IsRefused()
+    public void Another_request_with_the_same_key_is_rejected()
     {
         Present(1, RegisterCommand.Increment(1));
         Assert.Equal(Evaluation.NameReused, Present(1, RegisterCommand.Increment(2)).Kind);
     }
 
     [Fact]
-    public void ARegisterMadeAnew_KnowsThatItMayHaveHadALife()
+    public void A_recreated_register_requires_a_lookup_of_the_idempotency_record()
     {
         _state = RegisterState.Absent(1);
         Assert.Equal(Evaluation.LookAgain, Present(1, RegisterCommand.Increment(1)).Kind);
@@ -66,7 +66,7 @@ public sealed class ReceiptTests
     }
 
     [Fact]
-    public void TheFirstReceipt_Stands_UntilItsTimeIsOver()
+    public void The_first_idempotency_record_stays_until_it_expires()
     {
         var machine = new ReceiptStateMachine();
         var receipt = new Receipt(KeyedRequest.Of("a"u8), 3, "reply"u8.ToArray(), Period: 5);
@@ -81,7 +81,7 @@ public sealed class ReceiptTests
     }
 
     [Fact]
-    public void APeriod_PassesOnce_WhoeverSaysSo()
+    public void A_period_ends_once_even_if_several_nodes_advance_it()
     {
         var machine = new ReceiptLedgerStateMachine();
         var ledger = machine.Apply(default, ReceiptLedgerStateMachine.Add(7));
