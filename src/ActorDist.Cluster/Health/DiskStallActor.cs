@@ -24,6 +24,7 @@ internal sealed class DiskStallActor : ReceiveActor, IWithTimers
     private readonly EngineOptions _options;
     private readonly NodeDirectory _nodes;
     private readonly DiskStallRule _rule;
+    private Task _engineTurn = Task.CompletedTask;
 
     public DiskStallActor(NodeStorage storage, ReplicaEngine engine, EngineOptions options, NodeDirectory nodes)
     {
@@ -47,6 +48,7 @@ internal sealed class DiskStallActor : ReceiveActor, IWithTimers
 
     private void OnTick()
     {
+        TestDiskIfEngineIsBlocked();
         var now = Environment.TickCount64;
         var mustLeave = _rule.MustLeave(_storage.PendingWrite, _engine.Replica?.Configuration ?? Configuration.None, now);
         if (_cluster.SelfMember.Status is not MemberStatus.Up)
@@ -57,6 +59,15 @@ internal sealed class DiskStallActor : ReceiveActor, IWithTimers
             ProbePeers(now);
     }
 
+    /// <summary>The rule sees only writes. An engine that hangs in a read starts none, so this actor starts one.</summary>
+    private void TestDiskIfEngineIsBlocked()
+    {
+        if (_engineTurn.IsCompleted)
+            _engineTurn = _engine.CallAsync(static (_, _) => { });
+        else if (_storage.PendingWrite is null)
+            WriteTest(onSynced: null);
+    }
+
     /// <summary>An older release has no such actor and could not decode a probe, so each probe begins with Identify.</summary>
     private void ProbePeers(long now)
     {
@@ -65,17 +76,23 @@ internal sealed class DiskStallActor : ReceiveActor, IWithTimers
             Context.ActorSelection(new RootActorPath(peer) / "user" / Name).Tell(new Identify(now));
     }
 
-    /// <summary>An idle disk may be hung too, so only a new write is proof. Deleting an absent key stores nothing.</summary>
+    /// <summary>An idle disk may be hung too, so only a new write is proof.</summary>
     private void OnProbe(Probe probe)
     {
         if (_rule.IsStalled || _engine.Trusted is null)
             return;
         var asker = Sender;
+        WriteTest(onSynced: () => asker.Tell(new Synced(_options.Self, probe.SentAt), ActorRefs.NoSender));
+    }
+
+    /// <summary>Deleting an absent key stores nothing. If the write fails, the storage itself stops the node.</summary>
+    private void WriteTest(Action? onSynced)
+    {
         var write = new StorageBatch().Delete(_storage.OpenColumnFamily("node"), ProbeKey);
         _storage.TryCommit(write, failure =>
         {
             if (failure is null)
-                asker.Tell(new Synced(_options.Self, probe.SentAt), ActorRefs.NoSender);
+                onSynced?.Invoke();
         });
     }
 
