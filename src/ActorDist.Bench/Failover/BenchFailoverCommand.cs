@@ -1,6 +1,6 @@
 using System.CommandLine;
-using System.Text.Json;
 using ActorDist.Bench.Commands;
+using ActorDist.Bench.Failover.ClientWait;
 using ActorDist.Bench.Registers.Output;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
@@ -35,11 +35,17 @@ internal static class BenchFailoverCommand
         DefaultValueFactory = _ => "demo",
     }.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
 
-    private static readonly Option<bool> ClientWait = new("--client-wait")
+    private static readonly Option<bool> ClientWaits = new("--client-wait")
     {
-        Description = "Instead measure a client's longest wait after a kill, a pause and isolations, on three nodes beside etcd. "
-            + "--kills sets the rounds, of about five minutes each. Requires root, ip and iptables.",
+        Description = "Instead measure how long default clients wait while one of three nodes is sick, beside etcd. --kills sets the "
+            + "rounds, of about seven minutes each. Three rounds hit each node's role once. Requires root, ip, iptables and strace.",
     };
+
+    private static readonly Option<string[]> Fault = new Option<string[]>("--fault")
+    {
+        Description = $"A fault of --client-wait: {string.Join(", ", MemberFaults.Names)}; may be repeated (default: all).",
+        DefaultValueFactory = _ => [],
+    }.AcceptOnlyFromAmong([.. MemberFaults.Names]);
 
     private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of a table." };
 
@@ -52,13 +58,15 @@ internal static class BenchFailoverCommand
             + "Akka's defaults. Exit code 0: success, 3: a failover did not finish or a live node was downed. "
             + "Example: bench.sh takeover --kills 5 --case plain --case oldest --system evidence")
         {
-            Kills, Nodes, Case, System, Rate, Busy, Profile, ClientWait, Json,
+            Kills, Nodes, Case, System, Rate, Busy, Profile, ClientWaits, Fault, Json,
         };
         command.Validators.Add(result =>
         {
             Option[] ofStages = [Nodes, Case, System, Rate, Busy];
-            if (result.GetValue(ClientWait) && Array.Find(ofStages, option => result.GetResult(option) is { Implicit: false }) is { } other)
+            if (result.GetValue(ClientWaits) && Array.Find(ofStages, option => result.GetResult(option) is { Implicit: false }) is { } other)
                 result.AddError($"--client-wait cannot be combined with {other.Name}.");
+            if (!result.GetValue(ClientWaits) && result.GetResult(Fault) is { Implicit: false })
+                result.AddError("--fault requires --client-wait.");
             var most = Chosen(result.GetValue(Case)).Select(what => what.Victims + (what.HasPausedMember ? 1 : 0)).DefaultIfEmpty().Max();
             var nodes = result.GetResult(Nodes)?.GetValueOrDefault<int>() ?? 5;
             if (nodes - most <= nodes / 2)
@@ -69,7 +77,7 @@ internal static class BenchFailoverCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        if (parsed.GetValue(ClientWait))
+        if (parsed.GetValue(ClientWaits))
             return OwnNamespace.IsEntered ? await MeasureWaitsAsync(parsed, cancellation) : await OwnNamespace.RunAgainAsync(cancellation);
 
         var systems = parsed.GetValue(System)!;
@@ -94,20 +102,13 @@ internal static class BenchFailoverCommand
 
     private static async Task<int> MeasureWaitsAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        var machine = BenchMachine.Here();
-        var profile = parsed.GetRequiredValue(Profile);
-        var waits = await ClientWaitRun.RunAsync(profile, parsed.GetValue(Kills), new BenchTimeline(), cancellation);
+        var report = new ClientWaitReport(BenchMachine.Here());
+        var run = new ClientWaitRun(parsed.GetValue(Kills), parsed.GetValue(Fault)!, report, new BenchTimeline());
+        await run.RunAsync(parsed.GetRequiredValue(Profile), cancellation);
         if (parsed.GetValue(Json))
-        {
-            Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Waits = waits }, JsonSerializerOptions.Web));
-            return CommandAction.Done;
-        }
-
-        Console.WriteLine($"{machine}; the longest wait of a round in seconds, p50 / p95 / max");
-        var table = new MarkdownTable(["fault", .. waits.Select(row => row.System).Distinct(StringComparer.Ordinal)]);
-        foreach (var fault in waits.GroupBy(row => row.Fault, StringComparer.Ordinal))
-            table.Add([fault.Key, .. fault.Select(row => $"{row.LongestWait}")]);
-        table.Print();
+            Console.WriteLine(report.ToJson());
+        else
+            report.Print();
         return CommandAction.Done;
     }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorDist.Bench.Autoscale.Scaling;
+using ActorDist.Bench.Failover.ClientWait;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Output;
 using ActorDist.Lab.Experiments.Overload;
@@ -14,6 +15,7 @@ internal static class BenchmarkTables
 
     private static readonly string[] ShortRounds = ["--rounds", "5", "--seconds", "1", "--warm-up", "30"];
     private static readonly string[] AgainstEtcd = ["Workload", Rate, "etcd", "Ratio"];
+    private static readonly string[] Callers = [Caller.Client, Caller.Balancer, Caller.EtcdClient, Caller.EtcdResending];
 
     public static IReadOnlyList<BenchmarkTable> All { get; } =
     [
@@ -55,8 +57,8 @@ internal static class BenchmarkTables
         new(
             "client-wait",
             ["bench.sh", "takeover", "--client-wait", "--profile", "production", "--kills", "3"],
-            ["Longest wait in s: median of the rounds (worst)", "ActorDist", "etcd"],
-            result => Each(result["waits"]).GroupBy(row => $"{row["fault"]}", StringComparer.Ordinal).Select(ClientWait))
+            ["Median of the rounds (worst)", "`ActorDist.Client`", Caller.Balancer, "etcd's client", Caller.EtcdResending],
+            result => [.. ClientWaits(result), .. SlowShares(result)])
         {
             NeedsEtcd = true,
         },
@@ -79,14 +81,22 @@ internal static class BenchmarkTables
         ]),
     ];
 
-    private static string[] ClientWait(IGrouping<string, JsonNode> fault)
-    {
-        return [Capitalized(fault.Key), WaitOf(SystemNames.Ours), WaitOf(SystemNames.Etcd)];
+    private static IEnumerable<string[]> ClientWaits(JsonNode result) => ByCaller(
+        result["waits"],
+        row => $"{Capitalized($"{row["fault"]}")}: longest wait in s",
+        row => $"{Number(row["longestWait"]!["p50"], "0.0")} ({Number(row["longestWait"]!["max"], "0.0")})");
 
-        string WaitOf(string system)
+    private static IEnumerable<string[]> SlowShares(JsonNode result) => ByCaller(
+        result["shares"],
+        row => $"{Capitalized($"{row["fault"]}")}: {row["operation"]}s, % of the healthy rate",
+        row => $"{Number(row["median"])} ({Number(row["worst"])})");
+
+    private static IEnumerable<string[]> ByCaller(JsonNode? rows, Func<JsonNode, string> title, Func<JsonNode, string> cell)
+    {
+        foreach (var line in Each(rows).GroupBy(title, StringComparer.Ordinal))
         {
-            var wait = fault.Single(row => string.Equals((string?)row["system"], system, StringComparison.Ordinal))["longestWait"]!;
-            return $"{Number(wait["p50"], "0.0")} ({Number(wait["max"], "0.0")})";
+            var cells = line.ToDictionary(row => $"{row["system"]}", cell, StringComparer.Ordinal);
+            yield return [line.Key, .. Callers.Select(caller => cells.GetValueOrDefault(caller, Cells.Nothing))];
         }
     }
 

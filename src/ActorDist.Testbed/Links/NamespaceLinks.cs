@@ -16,7 +16,8 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
     /// <summary>The address at which nodes reach services in the lab's namespace.</summary>
     internal const string LabHost = "127.1.0.254";
 
-    private const string Bridge = "actordist0";
+    internal const string Bridge = "actordist0";
+
     private const string BridgeAddress = LabHost + "/24";
     private readonly List<string> _nodes = [];
     private readonly List<string> _made = [];
@@ -35,7 +36,8 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
         {
             await links.RunAsync("ip link set lo up", cancellation);
             await links.LocalNetAsync("", cancellation);
-            await links.RunAsync($"ip link add {Bridge} type bridge", cancellation);
+            // Without an address of its own, a bridge takes another one whenever its ports change.
+            await links.RunAsync($"ip link add {Bridge} address 02:00:00:00:00:01 type bridge", cancellation);
             await links.RunAsync($"ip addr add {BridgeAddress} dev {Bridge}", cancellation);
             await links.RunAsync($"ip link set {Bridge} up", cancellation);
             foreach (var node in nodes)
@@ -48,6 +50,9 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
             throw;
         }
     }
+
+    /// <summary>The bridge's end of a node's cable.</summary>
+    public static string PortOf(string node) => $"actordist-{node}";
 
     /// <summary>A copy of the spec with the node's namespace and its address there.</summary>
     public NodeSpec Inside(NodeSpec node) => node with { Host = AddressOf(node), Namespace = NameOf(node.Name) };
@@ -104,7 +109,7 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
 
     private async Task AddAsync(NodeSpec node, CancellationToken cancellation)
     {
-        var (name, port) = (NameOf(node.Name), $"actordist-{node.Name}");
+        var (name, port) = (NameOf(node.Name), PortOf(node.Name));
         await RunAsync($"ip netns add {name}", cancellation);
         _made.Add(name);
         _nodes.Add(node.Name);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorDist.Bench.Failover.ClientWait;
 using ActorDist.Corpora;
 using ActorDist.Lab.Benchmarks;
 using Xunit;
@@ -44,13 +45,22 @@ public sealed class BenchmarkTableTests
         Assert.Null(Contended.InsertInto($"{Contended.Marker} old {BenchmarkTables.All[1].Marker} other {End}", "new"));
 
     [Fact]
-    public void The_page_has_only_these_tables_and_at_most_25_rows()
+    public void The_balancer_is_measured_with_the_settings_of_the_guide()
+    {
+        var guide = File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "docs/operate/deploy.md"));
+
+        var block = $"```haproxy\n{GuideBalancer.ReadSettings()}```";
+        Assert.Contains(block.ReplaceLineEndings(), guide.ReplaceLineEndings(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_page_has_only_these_tables_and_at_most_31_rows()
     {
         var page = File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "docs/reference/benchmarks.md"));
 
         Assert.All(BenchmarkTables.All, table => Assert.Contains($"`{table.Command}`", page, StringComparison.Ordinal));
         Assert.DoesNotContain("\n|", BenchmarkTables.All.Aggregate(page, (text, table) => table.InsertInto(text, "")!), StringComparison.Ordinal);
         Assert.InRange(
-            page.Split('\n').Count(line => line.StartsWith('|')) - (2 * BenchmarkTables.All.Count), BenchmarkTables.All.Count, 25);
+            page.Split('\n').Count(line => line.StartsWith('|')) - (2 * BenchmarkTables.All.Count), BenchmarkTables.All.Count, 31);
     }
 }

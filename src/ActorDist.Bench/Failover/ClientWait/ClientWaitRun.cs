@@ -3,110 +3,132 @@ using ActorDist.Bench.Registers.Output;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 
-namespace ActorDist.Bench.Failover;
+namespace ActorDist.Bench.Failover.ClientWait;
 
-/// <summary>Measures a client's longest wait during each fault, on ActorDist and then on etcd, in the same network namespaces.</summary>
-internal sealed class ClientWaitRun(NamespaceLinks links, int rounds, BenchTimeline timeline)
+/// <summary>Measures what each fault costs the callers, on ActorDist and then on etcd, in the same network namespaces.</summary>
+/// <param name="rounds">How often each fault is injected.</param>
+/// <param name="chosen">The faults to measure, or none for all.</param>
+/// <param name="report">Receives the results.</param>
+/// <param name="timeline">Shows the progress.</param>
+internal sealed class ClientWaitRun(int rounds, IReadOnlyList<string> chosen, ClientWaitReport report, BenchTimeline timeline)
 {
-    private static readonly string[] Machines = ["n1", "n2", "n3"];
-
-    /// <summary>Longer than ActorDist's failover in the production profile.</summary>
-    private static readonly TimeSpan LongFault = TimeSpan.FromSeconds(20);
-
-    /// <summary>An isolated node has shut down by then, but has not rejoined.</summary>
-    private static readonly TimeSpan Turn = TimeSpan.FromSeconds(12);
+    /// <summary>The victims of successive rounds, by their distance from the oldest node or the leader.</summary>
+    private static readonly string[] Victims = ["the oldest node or leader", "the preferred node", "another node"];
 
     private static readonly TimeSpan ShortTime = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan SupervisorInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RateWindow = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(10);
 
-    private delegate Task Fault(IWaitedCluster cluster, WaitingClient client, int victim, CancellationToken cancellation);
-
-    public static async Task<List<ClientWaitRow>> RunAsync(
-        string profile, int rounds, BenchTimeline timeline, CancellationToken cancellation)
+    public async Task RunAsync(string profile, CancellationToken cancellation)
     {
-        var spec = ClusterSpec.Of(Machines.Length, profile, freePorts: false, ["actordist.requests.single-record=on"]).WithTls();
+        var spec = ClusterSpec.Of(MemberFaults.Members, profile, freePorts: false, ["actordist.requests.single-record=on"]).WithTls();
         await using var links = await NamespaceLinks.CreateAsync(spec.Nodes, cancellation);
         spec = spec with { Nodes = [.. spec.Nodes.Select(links.Inside)] };
-        var run = new ClientWaitRun(links, rounds, timeline);
-        var rows = await run.MeasureAsync(new WaitedNodes(spec), cancellation);
+        if (!File.Exists(GuideBalancer.Program))
+            timeline.Say(GuideBalancer.HowToInstall);
+
+        await MeasureAsync(new WaitedNodes(spec), links, cancellation);
         if (EtcdInstallation.Find() is { } etcd)
-            rows.AddRange(await run.MeasureAsync(new WaitedEtcd(etcd, spec.Nodes), cancellation));
+            await MeasureAsync(new WaitedEtcd(etcd, spec.Nodes), links, cancellation);
         else
             timeline.Say(EtcdInstallation.HowToInstall);
-        return rows;
     }
 
-    private static Fault Sending(Signal signal, TimeSpan duration) => async (cluster, client, victim, cancellation) =>
+    private static async Task<List<MeasuredRate>> RatesAsync(IReadOnlyList<Caller> callers, TimeSpan window, CancellationToken cancellation)
     {
-        var process = cluster.ProcessOf(victim);
-        client.Avoid(victim);
-        if (!process.Send(signal))
-            throw new ClusterException($"The member of {cluster.Name} on {Machines[victim]} ended before its fault.");
-        await Task.Delay(duration, cancellation);
-        process.Send(Signal.Kill);
-    };
-
-    private static async Task SuperviseAsync(IWaitedCluster cluster, TimeSpan duration, CancellationToken cancellation)
-    {
-        var end = Task.Delay(duration, cancellation);
-        using var timer = new PeriodicTimer(SupervisorInterval);
-        while (await timer.WaitForNextTickAsync(cancellation) && !end.IsCompleted)
-            cluster.Supervise();
-    }
-
-    private Fault Isolating(int members, TimeSpan each) => async (cluster, client, victim, cancellation) =>
-    {
-        foreach (var member in Enumerable.Range(victim, members).Select(turn => turn % Machines.Length))
+        List<MeasuredRate> rates = [];
+        foreach (var caller in callers)
         {
-            string[] isolated = [Machines[member]];
-            client.Avoid(member);
-            string[] others = [.. Machines.Except(isolated, StringComparer.Ordinal)];
-            await links.BreakAsync(new LinkFault.Partition(isolated, others), cancellation);
-            await SuperviseAsync(cluster, each, cancellation);
-            if (await links.HealAsync(cancellation) is null)
-                throw new ClusterException($"The isolation of {isolated[0]} dropped no packet.");
+            foreach (var operation in caller.Operations.Where(each => each.Name is Caller.ScalingRequest or Caller.Put))
+                rates.Add(new MeasuredRate(caller.Name, operation.Name, await CallerLoad.RateAsync(operation, window, cancellation)));
         }
-    };
 
-    private async Task<List<ClientWaitRow>> MeasureAsync(IWaitedCluster started, CancellationToken cancellation)
+        return rates;
+    }
+
+    /// <summary>Returns each caller's longest wait for each operation. All of them run at once.</summary>
+    private static async Task<Dictionary<string, double>[]> WaitsAsync(
+        IReadOnlyList<Caller> callers, Task until, CancellationToken cancellation)
     {
-        (string Name, Fault Inject)[] faults =
-        [
-            ("kill", Sending(Signal.Kill, ShortTime)),
-            ("pause", Sending(Signal.Stop, LongFault)),
-            ("isolation", Isolating(members: 1, LongFault)),
-            ("one isolation after another", Isolating(Machines.Length, Turn)),
-        ];
+        var waits = await Task.WhenAll(callers.Select(WaitsOfAsync));
+        await until;
+        return waits;
+
+        async Task<Dictionary<string, double>> WaitsOfAsync(Caller caller)
+        {
+            var longest = await Task.WhenAll(caller.Operations.Select(each => CallerLoad.LongestWaitAsync(each, until, cancellation)));
+            return caller.Operations.Select(each => each.Name).Zip(longest).ToDictionary(StringComparer.Ordinal);
+        }
+    }
+
+    private async Task MeasureAsync(IWaitedCluster started, NamespaceLinks links, CancellationToken cancellation)
+    {
         await using var cluster = started;
         timeline.Say($"starting {cluster.Name}");
         await cluster.StartAsync(cancellation);
-        List<ClientWaitRow> rows = [];
-        foreach (var (name, inject) in faults)
+        var faults = new MemberFaults(cluster, links, cancellation);
+        var names = MemberFaults.Names.Where(name => chosen.Count == 0 || chosen.Contains(name, StringComparer.Ordinal)).ToList();
+        if (names.Exists(MemberFaults.IsSlow))
+            await RatesAsync(cluster.Connect(first: 0), WarmUp, cancellation);
+
+        foreach (var fault in names)
         {
-            List<double?> waits = [];
-            for (var round = 1; round <= rounds; round++)
+            for (var number = 0; number < rounds; number++)
             {
-                waits.Add(await RoundAsync(cluster, inject, cancellation));
-                timeline.Say($"{cluster.Name}, {name} {round} of {rounds}: the longest wait was {waits[^1]:0.00} s");
+                var round = await PrepareAsync(cluster, faults, fault, number, cancellation);
+                if (MemberFaults.IsSlow(fault))
+                    await MeasureSlowMemberAsync(round, faults, cancellation);
+                else
+                    await MeasureWaitsAsync(round, faults.BreakAsync(fault, round.Victim), cancellation);
             }
-
-            rows.Add(new ClientWaitRow(cluster.Name, name, Spread.Of(waits)!));
         }
-
-        return rows;
     }
 
-    private static async Task<double> RoundAsync(IWaitedCluster cluster, Fault inject, CancellationToken cancellation)
+    private static async Task<Round> PrepareAsync(
+        IWaitedCluster cluster, MemberFaults faults, string fault, int number, CancellationToken cancellation)
     {
-        // The first writes through a restarted member open connections and compile code, so they are not measured.
-        var client = new WaitingClient(cluster, Machines.Length);
-        await SuperviseAsync(cluster, ShortTime, cancellation);
-        await cluster.SettleAsync(cancellation);
-        await client.RunAsync(Task.Delay(ShortTime, cancellation), cancellation);
-        var victim = await cluster.SettleAsync(cancellation);
-        return await client.RunAsync(inject(cluster, client, victim, cancellation), cancellation);
-    }
-}
+        await faults.SuperviseAsync(ShortTime);
+        var oldest = await cluster.SettleAsync(cancellation);
+        var callers = cluster.Connect(first: (oldest + 1) % MemberFaults.Members);
 
-/// <summary>The longest waits of all rounds of one fault.</summary>
-internal sealed record ClientWaitRow(string System, string Fault, Spread LongestWait);
+        // The first calls through a restarted member open connections and compile code, so they are not measured.
+        await WaitsAsync(callers, Task.Delay(ShortTime, cancellation), cancellation);
+        var distance = number % Victims.Length;
+        return new Round(fault, callers, (oldest + distance) % MemberFaults.Members, Victims[distance]);
+    }
+
+    private async Task MeasureWaitsAsync(Round round, Task until, CancellationToken cancellation)
+    {
+        var waits = await WaitsAsync(round.Callers, until, cancellation);
+        foreach (var (caller, seconds) in round.Callers.Zip(waits))
+        {
+            report.Add(new ClientWaitReport.Wait(caller.Name, round.Fault, round.Role, seconds));
+            var longest = string.Join(", ", seconds.Select(each => $"{each.Key} {each.Value:0.00} s"));
+            timeline.Say($"{caller.Name}, {round.Fault} on {round.Role}: {longest}");
+        }
+    }
+
+    /// <summary>The waits cover the start of the fault, and the rates show what it costs afterwards.</summary>
+    private async Task MeasureSlowMemberAsync(Round round, MemberFaults faults, CancellationToken cancellation)
+    {
+        var before = await RatesAsync(round.Callers, RateWindow, cancellation);
+        List<MeasuredRate> during = [];
+        await faults.SlowDownAsync(round.Fault, round.Victim, async () =>
+        {
+            await MeasureWaitsAsync(round, Task.Delay(ShortTime, cancellation), cancellation);
+            during = await RatesAsync(round.Callers, RateWindow, cancellation);
+        });
+        var after = await RatesAsync(round.Callers, RateWindow, cancellation);
+        foreach (var (index, slow) in during.Index())
+        {
+            // Nodes get faster as their code is compiled, so the earlier rate alone would flatter the result.
+            var healthy = Math.Max(before[index].PerSecond, after[index].PerSecond);
+            report.Add(new ClientWaitReport.Rate(slow.Caller, round.Fault, round.Role, slow.Operation, healthy, slow.PerSecond));
+            timeline.Say($"{slow.Caller}, {slow.Operation}: {slow.PerSecond:0} per second, from {healthy:0}");
+        }
+    }
+
+    private sealed record Round(string Fault, IReadOnlyList<Caller> Callers, int Victim, string Role);
+
+    private sealed record MeasuredRate(string Caller, string Operation, double PerSecond);
+}

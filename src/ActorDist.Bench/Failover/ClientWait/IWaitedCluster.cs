@@ -1,8 +1,8 @@
 using ActorDist.Testbed.Processes;
 
-namespace ActorDist.Bench.Failover;
+namespace ActorDist.Bench.Failover.ClientWait;
 
-/// <summary>Three members whose client's wait is measured. They are numbered from 0.</summary>
+/// <summary>Three members whose clients' waits are measured. They are numbered from 0.</summary>
 internal interface IWaitedCluster : IAsyncDisposable
 {
     string Name { get; }
@@ -17,6 +17,6 @@ internal interface IWaitedCluster : IAsyncDisposable
 
     ProcessIdentity ProcessOf(int member);
 
-    /// <summary>Makes one attempt at a write, which is safe to repeat. Returns whether it was acknowledged.</summary>
-    Task<bool> TryWriteAsync(int member, string id, CancellationToken cancellation);
+    /// <summary>Replaces the earlier callers with new ones, whose list of addresses starts at this member.</summary>
+    IReadOnlyList<Caller> Connect(int first);
 }

@@ -1,13 +1,14 @@
 using ActorDist.Bench.Registers.Etcd;
 using ActorDist.Testbed.Processes;
 
-namespace ActorDist.Bench.Failover;
+namespace ActorDist.Bench.Failover.ClientWait;
 
-/// <summary>etcd with its default timeouts. A write is one put.</summary>
+/// <summary>etcd with its default timeouts.</summary>
 internal sealed class WaitedEtcd : IWaitedCluster
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actordist-bench-etcd-").FullName;
     private readonly List<EtcdMember> _members;
+    private readonly EtcdCallers _callers;
 
     public WaitedEtcd(string executable, IEnumerable<NodeSpec> machines)
     {
@@ -16,14 +17,16 @@ internal sealed class WaitedEtcd : IWaitedCluster
             .ToList();
         var cluster = string.Join(',', places.Select(place => $"{place.Name}={place.PeerUrl}"));
         _members = places.ConvertAll(place => new EtcdMember(executable, Path.Combine(_folder, place.Name), place, cluster));
+        _callers = new EtcdCallers(executable, Path.Combine(_folder, "client"), _members);
     }
 
     public string Name => Registers.SystemNames.Etcd;
 
-    public Task StartAsync(CancellationToken cancellation)
+    public async Task StartAsync(CancellationToken cancellation)
     {
         _members.ForEach(member => member.Start());
-        return SettleAsync(cancellation);
+        await SettleAsync(cancellation);
+        await _callers.StartAsync(cancellation);
     }
 
     public void Supervise()
@@ -44,11 +47,14 @@ internal sealed class WaitedEtcd : IWaitedCluster
     public ProcessIdentity ProcessOf(int member) =>
         ProcessIdentity.Of(_members[member].Pid) ?? throw new ClusterException($"{_members[member].Name} is not running.");
 
-    public async Task<bool> TryWriteAsync(int member, string id, CancellationToken cancellation) =>
-        (await _members[member].Endpoint.PutAsync(id, new byte[] { 1 }, cancellation)).Error is null;
+    public IReadOnlyList<Caller> Connect(int first) => _callers.StartingAt(first);
 
     public async ValueTask DisposeAsync()
     {
+        _callers.Dispose();
+        if (_callers.State != NodeState.Ended)
+            await _callers.KillAsync(CancellationToken.None);
+
         foreach (var member in _members)
             await member.DisposeAsync();
         Directory.Delete(_folder, recursive: true);

@@ -1,22 +1,28 @@
 using ActorDist.Client;
 using ActorDist.Testbed.Processes;
 
-namespace ActorDist.Bench.Failover;
+namespace ActorDist.Bench.Failover.ClientWait;
 
-/// <summary>ActorDist's nodes. A write is a scaling request through the shipped client.</summary>
+/// <summary>ActorDist's nodes, reached through the shipped client with its default options, and through HAProxy if it is installed.</summary>
 internal sealed class WaitedNodes(ClusterSpec spec) : IWaitedCluster
 {
+    private const int Groups = 6;
+    private const int Keys = 1000;
+
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-takeover-").FullName);
-    private ClusterClient[] _clients = [];
+    private GuideBalancer? _balancer;
+    private ClusterClient? _client;
 
     public string Name => Registers.SystemNames.Ours;
 
     public async Task StartAsync(CancellationToken cancellation)
     {
         await new ClusterControl(_home).StartAllAsync(spec, new Progress<string>(), cancellation);
-        // The benchmark retries for both systems alike, so the clients do not.
-        var options = _home.Nodes.Select(node => new ClientOptions([node.Spec.Http]) { Patience = TimeSpan.Zero });
-        _clients = [.. options.Select(each => new ClusterClient(LabCredentials.Secure(each)))];
+        if (!File.Exists(GuideBalancer.Program))
+            return;
+
+        _balancer = new GuideBalancer(Path.Combine(_home.Folder, "haproxy"));
+        _balancer.Start(spec.Nodes);
     }
 
     public void Supervise()
@@ -35,25 +41,57 @@ internal sealed class WaitedNodes(ClusterSpec spec) : IWaitedCluster
     public ProcessIdentity ProcessOf(int member) =>
         _home.Nodes[member].Identity ?? throw new ClusterException($"{_home.Nodes[member].Name} is not running.");
 
-    public async Task<bool> TryWriteAsync(int member, string id, CancellationToken cancellation)
+    public IReadOnlyList<Caller> Connect(int first)
     {
-        try
-        {
-            // Half of the random IDs add a server, so the group stays small.
-            var change = id[0] < '8' ? 1 : -1;
-            await _clients[member].Groups.SubmitAsync(id, "bench/web", change, cancellation);
-            return true;
-        }
-        catch (Exception e) when (e is NotDoneException or OperationCanceledException)
-        {
-            return false;
-        }
+        Uri[] addresses = [.. spec.Nodes.Select(node => node.Http)];
+        _client?.Dispose();
+        _client = new ClusterClient(LabCredentials.Secure(new ClientOptions([.. addresses[first..], .. addresses[..first]])));
+        if (_balancer is null)
+            return [Through(_client)];
+
+        return [Through(_client), Through(_balancer)];
     }
 
     public async ValueTask DisposeAsync()
     {
-        Array.ForEach(_clients, client => client.Dispose());
+        _client?.Dispose();
+        _balancer?.Dispose();
+        if (_balancer is { State: not NodeState.Ended })
+            await _balancer.KillAsync(CancellationToken.None);
+
         await new ClusterControl(_home).KillAllAsync();
         Directory.Delete(_home.Folder, recursive: true);
     }
+
+    private static Caller Through(ClusterClient client) => new(
+        Caller.Client,
+        new(Caller.ScalingRequest, stop => client.Groups.SubmitAsync(NewId(), AnyGroup(), AnyChange(), stop)),
+        new(Caller.Put, stop => client.Registers.PutAsync(AnyKey("value"), "1", stop)),
+        new("get", stop => client.Registers.GetAsync(AnyKey("value"), stop)),
+        new("transaction", stop => client.Transactions.RunAsync(Transfer(), stop)),
+        new("lock", stop => LockAsync(client, stop)));
+
+    private static Caller Through(GuideBalancer balancer) => new(
+        Caller.Balancer,
+        new(Caller.ScalingRequest, stop => balancer.PutAsync($"v1/requests/{NewId()}", AnyRequest(), key: null, stop)),
+        new(Caller.Put, stop => balancer.PutAsync($"v1/registers/{AnyKey("plain")}", "1", NewId(), stop)));
+
+    private static async Task LockAsync(ClusterClient client, CancellationToken stop)
+    {
+        var held = await client.Locks.AcquireAsync(NewId(), lease: null, stop);
+        await held.DisposeAsync();
+    }
+
+    private static Transaction Transfer() => new() { Then = [Step.Increment(AnyKey("from"), -1), Step.Increment(AnyKey("to"))] };
+
+    private static string NewId() => Guid.NewGuid().ToString("N");
+
+    private static string AnyKey(string prefix) => $"{prefix}-{Random.Shared.Next(Keys)}";
+
+    private static string AnyGroup() => $"bench/web{Random.Shared.Next(Groups)}";
+
+    /// <summary>Half of the requests remove a server, so the groups stay small.</summary>
+    private static int AnyChange() => Random.Shared.GetItems([-1, 1], 1)[0];
+
+    private static string AnyRequest() => $$"""{"groupId": "{{AnyGroup()}}", "change": {{AnyChange()}}}""";
 }
