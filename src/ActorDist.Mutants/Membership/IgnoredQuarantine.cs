@@ -12,6 +12,6 @@ internal sealed class IgnoredQuarantine(ActorSystem system) : BackgroundService
     {
         using var turns = new PeriodicTimer(Interval);
         while (await turns.WaitForNextTickAsync(stoppingToken))
-            system.ActorSelection("/user/quarantine").Tell(PoisonPill.Instance, ActorRefs.NoSender);
+            system.ActorSelection("/user/failed-join").Tell(PoisonPill.Instance, ActorRefs.NoSender);
     }
 }

@@ -29,7 +29,7 @@ public sealed class DoubleJoinSpec : IAsyncLifetime
     public async Task It_restarts_unless_that_member_is_down()
     {
         List<Exception> failures = [];
-        var actor = _cluster.System.ActorOf(DoubleJoinActor.Props(failures.Add));
+        var actor = _cluster.System.ActorOf(FailedJoinActor.Props(failures.Add));
 
         await DeliverAsync(actor, new ClusterEvent.MemberUp(_cluster.SelfMember));
         await DeliverAsync(actor, new ClusterEvent.MemberDowned(_previous.Copy(MemberStatus.Down)));

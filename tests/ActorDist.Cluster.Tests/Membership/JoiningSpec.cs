@@ -48,16 +48,6 @@ public sealed class JoiningSpec
     }
 
     [Fact]
-    public async Task The_quarantine_watcher_stops_once_its_node_is_a_member()
-    {
-        var port = FreePort();
-        var member = await StartAsync(port, port);
-        var watcher = member.Services.GetRequiredService<ActorSystem>().ActorSelection($"/user/{QuarantineActor.Name}");
-        await Eventually.HoldsAsync(async () => (await watcher.Ask<ActorIdentity>(new Identify(messageId: null), Patience, Cancel)).Subject is null);
-        await member.StopAsync(Cancel);
-    }
-
-    [Fact]
     public void The_delay_between_join_attempts_grows_up_to_a_limit()
     {
         var (pause, waited, attempts) = (TimeSpan.FromMilliseconds(500), TimeSpan.Zero, 0);

@@ -34,12 +34,7 @@ public static class JoinRegistration
     /// <param name="builder">The actor system's builder.</param>
     /// <param name="onFatal">Called with a <see cref="StartAgainException"/> to request the restart.</param>
     public static AkkaConfigurationBuilder AddStartAfterQuarantine(this AkkaConfigurationBuilder builder, Action<Exception> onFatal) =>
-        builder.WithActors((system, _) =>
-        {
-            system.ActorOf(QuarantineActor.Props(onFatal), QuarantineActor.Name);
-            system.ActorOf(LostJoinActor.Props(onFatal), LostJoinActor.Name);
-            system.ActorOf(DoubleJoinActor.Props(onFatal), DoubleJoinActor.Name);
-        });
+        builder.WithActors((system, _) => system.ActorOf(FailedJoinActor.Props(onFatal), FailedJoinActor.Name));
 
     /// <summary>
     /// Configures a node with existing data. Its stored replica set decides which cluster to join, so it never bootstraps a new one.
