@@ -14,25 +14,27 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
     /// <summary>If set, unanswered requests are resent as soon as a cluster member is removed.</summary>
     public Removals? Removals { get; init; }
 
-    /// <summary>If set, a submission does not wait for a silent owner. A lookup does, because callers use it to find the owner.</summary>
+    /// <summary>If set, a submission avoids a silent or slow owner. A lookup does not, because callers use it to find the owner.</summary>
     internal OwnerBypass? Bypass { get; init; }
 
     /// <inheritdoc />
     public Task<Reply> SubmitAsync(ScalingRequest request, CancellationToken cancellation) =>
-        request.Validate() is { } error
-            ? Task.FromResult(new Reply(request.RequestId ?? "", Outcome.Failed, Cause: FailureCause.Invalid, Error: error))
-            : SubmitValidAsync(request, cancellation);
+        SubmitAsync(request, isHedge: false, cancellation);
 
     /// <inheritdoc />
     public Task<Reply> ShowAsync(string requestId, CancellationToken cancellation) =>
         ScalingRequest.ValidateId("requestId", requestId) is { } error
             ? Task.FromResult(new Reply(requestId ?? "", Outcome.Failed, Cause: FailureCause.Invalid, Error: error))
-            : AskAsync(new Show(requestId), cancellation);
+            : AskAsync(new Show(requestId), isHedge: false, cancellation);
 
-    private async Task<Reply> SubmitValidAsync(ScalingRequest request, CancellationToken cancellation)
+    /// <summary>A hedge has already waited for a silent node, which may be its owner. So this node runs it at once.</summary>
+    internal async Task<Reply> SubmitAsync(ScalingRequest request, bool isHedge, CancellationToken cancellation)
     {
+        if (request.Validate() is { } error)
+            return new Reply(request.RequestId ?? "", Outcome.Failed, Cause: FailureCause.Invalid, Error: error);
+
         using var submission = telemetry.Begin(request);
-        var reply = await AskAsync(submission.Message, cancellation);
+        var reply = await AskAsync(submission.Message, isHedge, cancellation);
         submission.End(reply);
         return reply;
     }
@@ -52,12 +54,12 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
         await task.WaitAsync(timeout, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <summary>Sends copies of a message until one is answered or the time is up. The request ID makes that safe.</summary>
-    private async Task<Reply> AskAsync(IToScalingRequest message, CancellationToken cancellation)
+    private async Task<Reply> AskAsync(IToScalingRequest message, bool isHedge, CancellationToken cancellation)
     {
         var began = Stopwatch.GetTimestamp();
         var call = new Call(message);
         var bypass = message is Submit ? Bypass : null;
-        var skipsOwner = bypass?.IsOwnerSilent(message.RequestId) == true;
+        var skipsOwner = bypass is not null && (isHedge || bypass.AvoidsOwner(message.RequestId));
         if (!skipsOwner)
             NoteSent(call);
         call.Start(skipsOwner ? bypass!.Nobody : region, settings.AnswerTimeout, cancellation);
@@ -70,6 +72,7 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
         try
         {
             var reply = await call.Answer;
+            Bypass?.Learn(reply);
             var timeLeft = settings.AnswerTimeout - Stopwatch.GetElapsedTime(began);
             if (reply.OwnerDiskIsFull && bypass is { CanWrite: true } && timeLeft > TimeSpan.Zero)
             {
@@ -117,7 +120,9 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
         if (call.Answer.IsCompleted)
             return;
 
-        var isSilent = probe(call.Message.RequestId);
+        // The owner may have been found slow since the request was sent. It would answer a probe.
+        var requestId = call.Message.RequestId;
+        var isSilent = bypass.AvoidsOwner(requestId) ? Task.FromResult(true) : probe(requestId);
         await Task.WhenAny(call.Answer, isSilent);
         if (call.Answer.IsCompleted)
             return;

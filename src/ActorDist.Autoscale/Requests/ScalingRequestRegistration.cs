@@ -2,6 +2,7 @@ using ActorDist.Autoscale.Doors;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Latency;
 using ActorDist.Cluster.Sharding;
 using ActorDist.Cluster.Storage;
 using Akka.Actor;
@@ -43,7 +44,11 @@ public static class ScalingRequestRegistration
                 PoisonPill.Instance);
             // With local writes, only the owner's memory knows of a recent request.
             if (settings is { BypassesSilentOwner: true, WriteToMajority: true })
-                new OwnerBypass(system, new SilentShards(region, settings.Shards), entities).Register();
+            {
+                var slowOwners = new SlowOwners(SlowNodes.Get(system), settings.Shards);
+                new OwnerBypass(system, new SilentShards(region, settings.Shards), slowOwners, entities).Register();
+            }
+
             registry.Register<ScalingRequestActor>(region);
             system.KeepShardsAllocated(TypeName, settings.Shards);
             if (services.GetService<GroupEffectStore>() is { } groups && services.GetService<NodeDirectory>() is { } directory)

@@ -1,5 +1,6 @@
 using System.Runtime.Serialization;
 using ActorDist.Cluster.Membership.Evidence;
+using ActorDist.Cluster.Membership.Latency;
 using ActorDist.Cluster.Serialization;
 using ActorDist.Core.Membership;
 using Akka.Actor;
@@ -31,6 +32,16 @@ public sealed class MembershipSerializer : ProtobufSerializer
             Schema.EvidenceDecision.Parser,
             decision => new Schema.EvidenceDecision { By = Encode(decision.By), About = Encode(decision.About) },
             decision => new EvidenceMessages.Decision(Decode(decision.By), Decode(decision.About)));
+        Bind<LatencyActor.Ping, Schema.LatencyPing>(
+            "li",
+            Schema.LatencyPing.Parser,
+            ping => new Schema.LatencyPing { SentAt = ping.SentAt, HasOperations = ping.HasOperations },
+            ping => new LatencyActor.Ping(ping.SentAt, ping.HasOperations));
+        Bind<LatencyActor.Pong, Schema.LatencyPong>(
+            "lo",
+            Schema.LatencyPong.Parser,
+            pong => new Schema.LatencyPong { SentAt = pong.SentAt, SyncMs = pong.SyncMs, FindsYouSlow = pong.FindsYouSlow },
+            pong => new LatencyActor.Pong(pong.SentAt, pong.SyncMs, pong.FindsYouSlow));
     }
 
     /// <inheritdoc />

@@ -3,6 +3,7 @@ using ActorDist.Cluster.Engines;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Latency;
 using ActorDist.Cluster.Registers.Bootstrap;
 using ActorDist.Cluster.Registers.Channel;
 using ActorDist.Cluster.Registers.Collection;
@@ -139,7 +140,9 @@ public static class RegisterHosting
             priority.DeliverTo(system.ActorOf(ClaimKeeper.Props(priority, directory), ClaimKeeper.Name));
             ReplicaMembership.Get(system).Follow(new ReplicaMembership.Source(
                 () => engine.Replica?.Configuration ?? Configuration.None, directory, ReplicaNodes.ByDisk, () => engine.Cluster));
+            engine.SlowNodes = SlowNodes.Get(system);
             engine.Start();
+            system.ActorOf(LatencyActor.Props(options.Self, SyncTime), LatencyActor.Name);
             system.ActorOf(ReplicaChannelActor.Props(engine), ReplicaChannelActor.Name);
             system.ActorOf(ReplicaReporter.Props(engine, store, options.Node), ReplicaReporter.Name);
             system.ActorOf(
@@ -157,6 +160,8 @@ public static class RegisterHosting
             system.ActorOf(GreetingActor.Props(engine, directory, services.GetService<PeersFile>()!), GreetingActor.Name);
             if (options.Settings.CollectAfter > TimeSpan.Zero)
                 system.ActorOf(TombstoneCollector.Props(engine, store, directory, options, receipts, EndAsync), "tombstone-collector");
+
+            TimeSpan SyncTime() => (disk.Storage as NodeStorage)?.ExpectedSyncTime ?? TimeSpan.Zero;
 
             Task EndAsync(TransactionLock abandoned) => services.GetService<AbandonedLockHandler>()?.Invoke(abandoned) ?? Task.CompletedTask;
         });

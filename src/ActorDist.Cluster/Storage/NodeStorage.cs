@@ -53,6 +53,9 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     /// <inheritdoc cref="SyncedSequenceFile.ClusterVersion"/>
     internal int ClusterVersion => _mark.ClusterVersion;
 
+    /// <inheritdoc cref="SyncTimes.Expected"/>
+    internal TimeSpan ExpectedSyncTime => _times.Expected;
+
     /// <inheritdoc cref="SyncTimes.PendingWrite"/>
     internal long? PendingWrite => _times.PendingWrite;
 

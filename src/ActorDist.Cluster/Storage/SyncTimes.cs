@@ -16,6 +16,8 @@ internal sealed class SyncTimes
     private readonly List<long> _underWay = [];
     private (long Began, TimeSpan Slowest) _window = (Stopwatch.GetTimestamp(), default);
     private TimeSpan _before;
+    private TimeSpan _last;
+    private TimeSpan _beforeLast;
 
     /// <summary>The highest latency in the last 10 to 20 s.</summary>
     public TimeSpan Slowest
@@ -27,6 +29,20 @@ internal sealed class SyncTimes
                 Turn();
                 var longest = _underWay.Count == 0 ? default : Stopwatch.GetElapsedTime(_underWay[0]);
                 return new[] { longest, _window.Slowest, _before }.Max();
+            }
+        }
+    }
+
+    /// <summary>The time that the next write will probably take. One slow write does not raise it once it has finished.</summary>
+    public TimeSpan Expected
+    {
+        get
+        {
+            lock (_gate)
+            {
+                var recent = Math.Min(_last.Ticks, _beforeLast.Ticks);
+                var pending = _underWay.Count == 0 ? default : Stopwatch.GetElapsedTime(_underWay[0]);
+                return TimeSpan.FromTicks(Math.Max(recent, pending.Ticks));
             }
         }
     }
@@ -59,6 +75,8 @@ internal sealed class SyncTimes
             {
                 Turn();
                 _underWay.Remove(began);
+                _beforeLast = _last;
+                _last = took;
                 if (took > _window.Slowest)
                     _window.Slowest = took;
             }

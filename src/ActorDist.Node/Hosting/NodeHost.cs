@@ -87,6 +87,7 @@ internal static class NodeHost
         app.UseOriginGuard(settings.Http.Address, settings.PublicUrl);
         app.UseMemberOrigins();
         app.UseClusterGuard(() => node.Directory.Identity.ClusterId);
+        app.UseNodeCondition();
         app.UseTokenGuard(settings.HttpTokens, settings.AuthenticatesReads);
         app.UseHeadRequests();
         app.UseWebSockets();

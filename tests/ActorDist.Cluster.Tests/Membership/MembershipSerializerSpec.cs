@@ -1,6 +1,7 @@
 using System.Runtime.Serialization;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
+using ActorDist.Cluster.Membership.Latency;
 using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.TestKit.Xunit;
@@ -29,6 +30,8 @@ public sealed class MembershipSerializerSpec(ITestOutputHelper output) : TestKit
         new EvidenceMessages.AreYouThere(One, 4),
         new EvidenceMessages.HereIAm(One, 4),
         new EvidenceMessages.Decision(One, Other),
+        new LatencyActor.Ping(SentAt: 17, HasOperations: true),
+        new LatencyActor.Pong(SentAt: 17, SyncMs: 400, FindsYouSlow: true),
     ];
 
     [Fact]

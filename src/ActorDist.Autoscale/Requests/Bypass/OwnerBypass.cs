@@ -4,13 +4,14 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Runs a request on this node if its owner is silent or has a full disk. A stand-in is the same entity as on the owner, and the group's
-/// ledger makes a second one harmless.
+/// Runs a request on this node if its owner is silent, slow or has a full disk. A stand-in is the same entity as on the owner, and the
+/// group's ledger makes a second one harmless.
 /// </summary>
 /// <param name="system">The node's actor system.</param>
 /// <param name="shards">Finds the silent owners.</param>
+/// <param name="slowOwners">Finds the slow owners.</param>
 /// <param name="entities">Creates the stand-ins.</param>
-internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, RequestEntities entities) : IExtension
+internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, SlowOwners slowOwners, RequestEntities entities) : IExtension
 {
     /// <summary>Most requests are answered sooner, and so cause no probe.</summary>
     public static readonly TimeSpan PingAfter = TimeSpan.FromMilliseconds(200);
@@ -32,8 +33,16 @@ internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, Reque
 
     public void Register() => system.RegisterExtension(new Provider(this));
 
-    /// <summary>Whether sending the request to its owner is known to be useless. A node that has not joined reaches no owner.</summary>
-    public bool IsOwnerSilent(string requestId) => _cluster.State.Members.IsEmpty || shards.IsSilent(requestId);
+    /// <summary>Whether the request's owner is silent or may be slow. A node that has not joined reaches no owner.</summary>
+    public bool AvoidsOwner(string requestId) =>
+        _cluster.State.Members.IsEmpty || shards.IsSilent(requestId) || slowOwners.MayBeSlow(requestId);
+
+    /// <summary>Notes which node has answered a request.</summary>
+    public void Learn(Reply reply)
+    {
+        if (reply is { BypassedOwner: false, Owner.Length: > 0 })
+            slowOwners.Learn(reply.RequestId, reply.Owner);
+    }
 
     /// <summary>Returns the request's final outcome, or null if this node could not reach one in time.</summary>
     public async Task<Reply?> ExecuteAsync(Submit submit, TimeSpan timeout)

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Latency;
 using ActorDist.Cluster.Tracing;
 using Akka.Actor;
 using Akka.Cluster;
@@ -21,6 +22,7 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
     private readonly ReplicaMembership _replicas = ReplicaMembership.Get(system);
+    private readonly SlowNodes _slowNodes = SlowNodes.Get(system);
     private readonly SystemTraces _traces = SystemTraces.Get(system);
     private readonly string _role = system.Settings.Config.GetString("akka.cluster.distributed-data.role") ?? "";
 
@@ -98,6 +100,7 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
     /// <summary>Asks just enough peers for the level. After a tenth of the timeout it asks all that have not confirmed, with backoff.</summary>
     private async Task<bool> GatherAsync(CrdtLevel level, Func<Address, CancellationToken, Task<bool>> ask, CancellationToken cancellation)
     {
+        _slowNodes.NoteOperation();
         HashSet<UniqueAddress> confirmed = [_cluster.SelfUniqueAddress];
         List<Task> pending = [];
         using var timers = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -128,12 +131,14 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
         async Task<UniqueAddress?> ConfirmAsync(UniqueAddress peer) => await ask(peer.Address, cancellation) ? peer : null;
     }
 
-    /// <summary>The members to ask, reachable ones first.</summary>
+    /// <summary>The members to ask: reachable ones first, and slow ones last among those.</summary>
     private IEnumerable<UniqueAddress> Peers(CrdtLevel level)
     {
         var reachable = Reachable().ToHashSet();
         var replicas = _replicas.Current?.Members ?? Members();
-        return (level == CrdtLevel.All ? replicas.Union(reachable) : replicas).Shuffle().OrderByDescending(reachable.Contains);
+        var peers = level == CrdtLevel.All ? replicas.Union(reachable) : replicas;
+        var slow = _slowNodes.Current.Addresses;
+        return peers.Shuffle().OrderByDescending(reachable.Contains).ThenBy(peer => slow.Contains(peer.Address));
     }
 
     /// <summary>

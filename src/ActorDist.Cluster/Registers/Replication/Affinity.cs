@@ -19,7 +19,15 @@ internal sealed class Affinity(bool isByKey)
     private readonly Dictionary<ReplicaId, long> _suspected = [];
 
     private Configuration _configuration = Configuration.None;
+    private IReadOnlyCollection<ReplicaId> _slow = [];
     private ReplicaId[] _candidates = [];
+
+    /// <summary>Bypasses these slow replicas as proposers, until the next call. They may include this node.</summary>
+    public void Avoid(IReadOnlyCollection<ReplicaId> slow)
+    {
+        _slow = slow;
+        Select();
+    }
 
     /// <summary>Bypasses a silent replica until it sends a message.</summary>
     public void Suspect(ReplicaId replica)
@@ -65,7 +73,7 @@ internal sealed class Affinity(bool isByKey)
     }
 
     private void Select() =>
-        _candidates = [.. _configuration.New.Select(member => member.Id).Where(id => !_suspected.ContainsKey(id))];
+        _candidates = [.. _configuration.New.Select(member => member.Id).Where(id => !_suspected.ContainsKey(id)).Except(_slow)];
 
     /// <summary>Finalizer of SplitMix64 (Steele, Lea and Flood, 2014): every input bit moves every output bit.</summary>
     private static ulong Mix(ulong value)

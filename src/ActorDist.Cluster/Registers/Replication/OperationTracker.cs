@@ -92,6 +92,9 @@ internal sealed class OperationTracker(
         _affinity.Heard(replica, now);
     }
 
+    /// <inheritdoc cref="Affinity.Avoid"/>
+    public void Avoid(IReadOnlyCollection<ReplicaId> slow) => _affinity.Avoid(slow);
+
     /// <summary>Proposes an operation that another node forwarded.</summary>
     public void TakeForward(ReplicaId from, Schema.Forward forward, Replica replica, long now, Outbox outbox)
     {

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Engines;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Membership.Latency;
 using ActorDist.Cluster.Registers.Channel;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Watching;
@@ -25,6 +26,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     private readonly NodeEventLog _events;
     private readonly RegisterTrace _trace;
     private readonly Outbox _outbox = new();
+    private SlowNodes.Snapshot? _avoided;
     private long _holdUntil;
     private string? _waitingFor = "the registers are being bootstrapped";
 
@@ -58,6 +60,9 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     public string? WaitingFor => !(Replica?.Configuration.Epoch > 0) ? Volatile.Read(ref _waitingFor)
         : Replica.IsTrusted ? null
         : "waiting for a majority of the replicas to confirm that this node's disk is not an old copy";
+
+    /// <summary>The replicas to avoid. Set it before the engine starts.</summary>
+    public SlowNodes SlowNodes { get; set; } = new();
 
     /// <summary>Collects the replica's outputs during the current turn.</summary>
     public Outbox Outbox => _outbox;
@@ -100,6 +105,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     /// <summary>Handles a local operation.</summary>
     internal void Take(Operation operation, long now)
     {
+        SlowNodes.NoteOperation();
         if ((WaitingFor ?? (operation.Read is null ? _store.Shortage : null)) is { } reason)
             operation.Answer(new ConsensusAnswer(new Outcome(OutcomeKind.Failed, null, default, reason), null, null));
         else
@@ -165,6 +171,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     {
         if (Replica is null)
             return true;
+        AvoidSlowReplicas(Replica);
         if (Replica.NextWake <= now)
             Replica.Tick(now, _outbox);
         _tracker.Tick(Replica, now, _outbox);
@@ -189,6 +196,17 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         if (!HasArrived())
             _frames.Flush(now);
         return true;
+    }
+
+    private void AvoidSlowReplicas(Replica replica)
+    {
+        var slow = SlowNodes.Current;
+        if (ReferenceEquals(slow, _avoided))
+            return;
+
+        _avoided = slow;
+        _tracker.Avoid(slow.Disks);
+        replica.Avoid(slow.Disks);
     }
 
     /// <summary>Dispatches the replica's outputs. Handling a completion may append more.</summary>

@@ -20,6 +20,8 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     private long _ballotCounter;
     private long _lastReadId = options.Incarnation << ReadsPerIncarnationBits;
     private uint _silent;
+    private IReadOnlyCollection<ReplicaId> _slowReplicas = [];
+    private uint _slow;
     private uint _lastWriteQuorum;
     private uint _readRotation;
     private double _averageLatency;
@@ -33,8 +35,8 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     /// </summary>
     public long ReplyTimeout => Math.Max(options.ResendAfter, (long)(2 * _averageLatency));
 
-    /// <summary>The responsive members. A member is excluded from a timeout until its next message.</summary>
-    public uint Responsive => ~_silent;
+    /// <summary>The members that are worth waiting for. It excludes slow ones, and one that timed out until its next message.</summary>
+    public uint Responsive => ~(_silent | _slow);
 
     /// <summary>The promises of registers that are not in memory.</summary>
     public KeptPromises KeptPromises { get; } = new(port, options);
@@ -118,12 +120,20 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
         // These are bits by position, and the positions have changed.
         _silent = 0;
         _lastWriteQuorum = 0;
+        Avoid(_slowReplicas);
         KeptPromises.InvalidateThrough(_ballotCounter);
         foreach (var round in _rounds.Values.ToArray())
         {
             round.Restart(now);
             Reschedule(round);
         }
+    }
+
+    /// <summary>Until the next call, rounds wait for these replicas only if they need them for a quorum.</summary>
+    public void Avoid(IReadOnlyCollection<ReplicaId> slow)
+    {
+        _slowReplicas = slow;
+        _slow = slow.Where(replica => replica != options.Self).Aggregate(0u, (members, replica) => members | BitOf(replica));
     }
 
     /// <summary>Records a quorum's response time in milliseconds.</summary>

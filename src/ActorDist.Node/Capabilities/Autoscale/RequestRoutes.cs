@@ -16,13 +16,15 @@ public static class RequestRoutes
 
     private const int MaxBodySize = 4096;
     private const string Prefix = "/v1/requests/";
+    private const string HedgeHeader = "Hedged-Attempt";
 
     /// <summary>Maps /v1/requests and /v1/groups.</summary>
     public static void MapRequestRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapPut(Prefix + "{requestId}", RefusedRequestException.Answered<IScalingRequests>(routes.ServiceProvider, SubmitAsync))
             .WithMetadata(new RouteDescription(
-                "requests", "Executes a scaling request once. Repeating the ID returns the same result.")
+                "requests", "Executes a scaling request once. Repeating the ID returns the same result.",
+                RouteInput.Header(HedgeHeader, "true if another node has left the request unanswered. It then skips its shard's owner."))
             {
                 Body = typeof(NodeJson.SubmitBody),
                 Answer = typeof(NodeJson.RequestBody),
@@ -67,13 +69,22 @@ public static class RequestRoutes
 
         var reply = body is null
             ? new Reply(RequestId(http), Outcome.Failed, Cause: FailureCause.Invalid, Error: "The body is missing.")
-            : await requests.SubmitAsync(new ScalingRequest(RequestId(http), body.GroupId, body.Change), http.RequestAborted);
+            : await RunAsync(http, requests, new ScalingRequest(RequestId(http), body.GroupId, body.Change));
 
         // Lets a client send the shard's next request straight to its owner.
         var namesOwner = reply.Owner.Length > 0 && !reply.BypassedOwner;
         if (namesOwner && ShardCount(http) is var shards and > 0 && http.RequestServices.GetService<NodeEventLog>() is { } log)
             http.Response.Headers["Shard-Hint"] = $"{shards} {Uri.EscapeDataString(reply.Owner)} {Uri.EscapeDataString(log.Node)}";
         await WriteAsync(http, reply);
+    }
+
+    private static Task<Reply> RunAsync(HttpContext http, IScalingRequests requests, ScalingRequest request)
+    {
+        var isHedge = QuerySwitch.Of(http.Request.Headers[HedgeHeader]) == true;
+        if (isHedge && requests is ScalingRequestClient client)
+            return client.SubmitAsync(request, isHedge, http.RequestAborted);
+
+        return requests.SubmitAsync(request, http.RequestAborted);
     }
 
     private static int ShardCount(HttpContext http) =>

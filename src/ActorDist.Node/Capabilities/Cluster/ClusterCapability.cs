@@ -28,7 +28,8 @@ internal sealed class ClusterCapability(Config config) : Capability
     public override void AddServices(IServiceCollection services, NodeFoundation node) => services
         .AddSingleton<NodeDirectory>()
         .AddSingleton(provider => new PhiReadings(provider.GetRequiredService<ActorSystem>()))
-        .AddSingleton<QuorumProbe>()
+        .AddSingleton(CreateQuorumProbe)
+        .AddSingleton<CoordinatorCheck>()
         .AddSingleton<NodeHealth>()
         .AddSingleton<RepairHealth>()
         .AddSingleton<ShardHealth>()
@@ -71,6 +72,13 @@ internal sealed class ClusterCapability(Config config) : Capability
         routes.MapLogRoutes();
         routes.MapUpgradeRoutes();
     }
+
+    /// <summary>Clients and load balancers leave a node on this probe's word, so an old result would add to their wait.</summary>
+    private static QuorumProbe CreateQuorumProbe(IServiceProvider services) =>
+        new(services.GetRequiredService<IConsensus>(), services.GetRequiredService<IReplicas>(), services.GetRequiredService<TimeProvider>())
+        {
+            ReuseFor = TimeSpan.FromMilliseconds(100),
+        };
 
     private static AkkaConfigurationBuilder AddMembership(AkkaConfigurationBuilder akka, NodeSettings settings, IServiceProvider services)
     {

@@ -1,4 +1,3 @@
-using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers;
@@ -6,21 +5,19 @@ using ActorDist.Cluster.Storage;
 using ActorDist.Node.Http.Description;
 using Akka.Actor;
 using Akka.Cluster;
-using Akka.Cluster.Sharding;
 
 namespace ActorDist.Node.Http;
 
 /// <summary>The liveness, readiness and diagnosis routes.</summary>
 public static class HealthRoutes
 {
-    private static readonly TimeSpan RegionTimeout = TimeSpan.FromSeconds(1);
-
     /// <summary>Maps /alive, /ready, /v1/health and /v1/doctor.</summary>
     public static void MapHealthRoutes(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/alive", static http => NodeJson.WriteAsync(http, StatusCodes.Status200OK, new NodeJson.Liveness(true)))
+        routes.MapGet("/alive", AliveAsync)
             .WithMetadata(new RouteDescription(
-                "cluster", "Returns 200 while the process runs.")
+                "cluster", "Returns 200 while the process runs.",
+                RouteInput.Switch("quorum", $"Also read from a quorum. If that takes over 0.5 s, the header {NodeCondition.Header} says so."))
             { Answer = typeof(NodeJson.Liveness) });
         routes.MapGet("/ready", ReadyAsync)
             .WithMetadata(new RouteDescription(
@@ -68,6 +65,14 @@ public static class HealthRoutes
         ? "Fix the other findings first, then read this node's log."
         : "Fix this before any other finding.";
 
+    private static async Task AliveAsync(HttpContext http)
+    {
+        if (QuerySwitch.Of(http.Request.Query["quorum"]) == true)
+            await NodeCondition.CheckQuorumAsync(http);
+
+        await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new NodeJson.Liveness(true));
+    }
+
     private static async Task ReadyAsync(HttpContext http)
     {
         var reasons = await ReasonsAsync(http.RequestServices);
@@ -87,8 +92,8 @@ public static class HealthRoutes
     }
 
     /// <summary>
-    /// Returns the reasons why the node is not ready. A ready node is Up, its shard region has found the coordinator, it can read from a
-    /// quorum, and all its stores know the replica set.
+    /// Returns the reasons why the node is not ready. A ready node is Up, its shard region has found the coordinator once, it can read
+    /// from a quorum, and all its stores know the replica set. None of that depends on a particular other node.
     /// </summary>
     internal static async Task<IReadOnlyList<string>> ReasonsAsync(IServiceProvider services)
     {
@@ -116,26 +121,17 @@ public static class HealthRoutes
                 : $"The member is {cluster.SelfMember.Status}, not Up."];
         }
 
-        try
+        if (await services.GetRequiredService<CoordinatorCheck>().FaultAsync() is { } noCoordinator)
         {
-            var region = ClusterSharding.Get(system).ShardRegion(ScalingRequestRegistration.TypeName);
-            await region.Ask<CurrentRegions>(GetCurrentRegions.Instance, RegionTimeout);
+            return [noCoordinator];
+        }
 
-            // Report "awaiting a restore" only if nothing else is wrong, because it tells the operator that the restore can start.
-            var awaitsRestore = services.GetService<ConsensusClient>() is { AwaitsRestore: true }
-                && services.GetRequiredService<IReplicas>().View.WaitingFor is null;
-            var fault = (awaitsRestore ? null : await services.GetRequiredService<QuorumProbe>().FaultAsync())
-                ?? (services.GetService<IReplicaCensus>() is { } census ? await StoreLag.FaultAsync(census) : null)
-                ?? (awaitsRestore ? $"No data is served: {ConsensusClient.AwaitingRestore}." : null);
-            return fault is null ? [] : [fault];
-        }
-        catch (AskTimeoutException)
-        {
-            return ["The shard region has not found its coordinator."];
-        }
-        catch (ArgumentException)
-        {
-            return ["The shard region has stopped: the node was downed."];
-        }
+        // Report "awaiting a restore" only if nothing else is wrong, because it tells the operator that the restore can start.
+        var awaitsRestore = services.GetService<ConsensusClient>() is { AwaitsRestore: true }
+            && services.GetRequiredService<IReplicas>().View.WaitingFor is null;
+        var fault = (awaitsRestore ? null : await services.GetRequiredService<QuorumProbe>().FaultAsync())
+            ?? (services.GetService<IReplicaCensus>() is { } census ? await StoreLag.FaultAsync(census) : null)
+            ?? (awaitsRestore ? $"No data is served: {ConsensusClient.AwaitingRestore}." : null);
+        return fault is null ? [] : [fault];
     }
 }

@@ -5,7 +5,7 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// Checks that this node can read from a quorum, which every scaling request needs. Each result is reused for one second.
+/// Checks that this node can read from a quorum, which every scaling request needs. Callers share a read and its result.
 /// </summary>
 public sealed class QuorumProbe(IConsensus consensus, IReplicas replicas, TimeProvider time)
 {
@@ -19,6 +19,9 @@ public sealed class QuorumProbe(IConsensus consensus, IReplicas replicas, TimePr
     private Task<string?>? _last;
     private long _startedAt;
 
+    /// <summary>How long a result is reused, counted from the start of its read.</summary>
+    internal TimeSpan ReuseFor { get; init; } = Interval;
+
     /// <summary>Returns why no quorum is available, or null if one is.</summary>
     public Task<string?> FaultAsync()
     {
@@ -29,7 +32,8 @@ public sealed class QuorumProbe(IConsensus consensus, IReplicas replicas, TimePr
 
         lock (_gate)
         {
-            if (_last is null || time.GetElapsedTime(_startedAt) >= Interval)
+            var isOutdated = _last is { IsCompleted: true } && time.GetElapsedTime(_startedAt) >= ReuseFor;
+            if (_last is null || isOutdated)
             {
                 _startedAt = time.GetTimestamp();
                 _last = ReadAsync();

@@ -1,0 +1,36 @@
+using ActorDist.Cluster.Membership.Latency;
+using Akka.Actor;
+
+namespace ActorDist.Node.Http;
+
+/// <summary>The response header that tells clients and load balancers to prefer another node. A healthy node does not send it.</summary>
+internal static class NodeCondition
+{
+    public const string Header = "Node-Condition";
+
+    /// <summary>A client that waits for this node asks after 0.2 s, and must have time for another node within 1.5 s.</summary>
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Marks every response of a node that a majority of the replicas finds slow.</summary>
+    public static void UseNodeCondition(this IApplicationBuilder app)
+    {
+        // The actor system starts later.
+        var slowNodes = new Lazy<SlowNodes>(() => SlowNodes.Get(app.ApplicationServices.GetRequiredService<ActorSystem>()));
+        app.Use((http, next) =>
+        {
+            if (slowNodes.Value.Current.IncludesSelf)
+                http.Response.Headers[Header] = "slow";
+
+            return next(http);
+        });
+    }
+
+    /// <summary>Marks the response unless the node completes a quorum read in time. A broken link or a hung disk prevents that.</summary>
+    public static async Task CheckQuorumAsync(HttpContext http)
+    {
+        var read = http.RequestServices.GetRequiredService<QuorumProbe>().FaultAsync();
+        await ((Task)read).WaitAsync(ReadTimeout, http.RequestAborted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!read.IsCompleted || await read is not null)
+            http.Response.Headers[Header] = "no-quorum";
+    }
+}
