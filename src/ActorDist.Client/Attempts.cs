@@ -26,6 +26,21 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
     public Task<(HttpResponseMessage? Stream, Reply? Reply)> OpenAsync(Uri node, Call call, CancellationToken cancellation) =>
         OpenAsync(node, call, nodes.ClusterRequiredAt(node), cancellation);
 
+    /// <summary>Asks an address whether it can serve, without the token. A discovered address must also show the cluster.</summary>
+    public async Task<Reply> ProbeAsync(Uri node, TimeSpan timeout)
+    {
+        using var request = CreateAnonymousRequest(node, HttpMethod.Get, "alive?quorum=true");
+        var reply = await _connections.PoolFor(node, Lane.Ordinary).SendAsync(request, timeout, CancellationToken.None);
+        if (reply.Silence is not null || nodes.IsGiven(node))
+            return reply;
+
+        if (!ShowsOurCluster(node, reply))
+            return NotOurCluster(reply);
+
+        nodes.Admit(node);
+        return reply;
+    }
+
     /// <inheritdoc/>
     public void Dispose() => _connections.Dispose();
 

@@ -15,6 +15,14 @@ internal sealed record Call(HttpMethod Method, string Route)
 
     public Lane Lane { get; init; }
 
+    /// <summary>Whether the call uses only the receiving node's copy of a CRDT. The client does not leave a node for its sake.</summary>
+    public bool IsLocal { get; init; }
+
+    /// <summary>
+    /// Whether a second attempt may start while the first is outstanding. The first can then take effect after the call has returned.
+    /// </summary>
+    public bool MayOverlap { get; init; } = true;
+
     public IReadOnlyList<(string Name, string Value)> Headers { get; private init; } = [];
 
     /// <summary>The ID of a scaling request, which determines its shard. Null for other calls.</summary>

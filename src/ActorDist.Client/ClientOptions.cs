@@ -18,6 +18,12 @@ public sealed record ClientOptions(params IReadOnlyList<Uri> Nodes)
     /// <summary>How long a request is retried across nodes. Zero means a single attempt.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>
+    /// Whether the client also uses the addresses that the members advertise, once they have answered a probe. Turn it off if all
+    /// requests must pass through <see cref="Nodes"/>, such as a load balancer.
+    /// </summary>
+    public bool DiscoversMembers { get; init; } = true;
+
     /// <summary>Reads the options from the environment. See <see cref="ClusterClient.FromEnvironment"/>.</summary>
     /// <exception cref="FormatException">An address is invalid.</exception>
     public static ClientOptions FromEnvironment()

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Client;
 
 /// <summary>
-/// An HTTP client for a cluster. If a node does not answer, it tries the next. Writes through consensus carry a generated
-/// idempotency key, so the client's own retries apply at most once.
+/// An HTTP client for a cluster. If a node fails or falls silent, it tries the next. Writes through consensus carry a
+/// generated idempotency key, so the client's own retries apply at most once.
 /// </summary>
 public sealed class ClusterClient : IDisposable
 {
@@ -90,6 +90,10 @@ public sealed class ClusterClient : IDisposable
             || route.Contains("after=", StringComparison.Ordinal)
             || body?["waitMs"] is not null;
         var lane = mayWait ? Lane.LongPoll : Lane.Ordinary;
-        return new Call(method, route) { Lane = lane }.WithJson(body);
+        var isLocal = route.Contains("=local", StringComparison.OrdinalIgnoreCase);
+
+        // The other routes administer the node that receives them.
+        var isDataRoute = route.TrimStart('/').StartsWith("v1", StringComparison.Ordinal);
+        return new Call(method, route) { Lane = lane, IsLocal = isLocal, MayOverlap = isDataRoute }.WithJson(body);
     }
 }

@@ -8,29 +8,37 @@ namespace ActorDist.Client;
 internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
 {
     /// <summary>A node counts as silent once cancelled calls have waited this long for it in total, with no answer between them.</summary>
-    public static readonly TimeSpan LongestUnansweredWait = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LongestUnansweredWait = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
+    private readonly Dictionary<Uri, long> _nextProbeMs = [];
 
-    /// <summary>The preferred node is first. The array is replaced, never changed.</summary>
+    /// <summary>The given and the admitted addresses, starting where the preference stands. Arrays are replaced, never changed.</summary>
     private volatile Uri[] _order = [.. given.Distinct()];
+
+    /// <summary>The discovered addresses that have not answered a probe yet. A firewall may lie between them and this client.</summary>
+    private volatile Uri[] _unproven = [];
+    private volatile Uri[] _avoided = [];
     private volatile Uri[] _validHere = [];
     private volatile string? _clusterId;
     private TimeSpan _unansweredWait;
-    private long _answers;
     private long _nextRefreshMs = long.MinValue;
 
     /// <summary>Null until a given address has sent it. Nodes of 0.1.1329 and earlier send none.</summary>
     public string? ClusterId => _clusterId;
 
-    public IReadOnlyList<Uri> InPreferredOrder => _order;
+    /// <summary>The usable addresses. The avoided ones come last.</summary>
+    public IReadOnlyList<Uri> InPreferredOrder => _avoided.Length == 0 ? _order : [.. _order.OrderBy(IsAvoided)];
 
-    public Uri Preferred => _order[0];
+    public Uri Preferred => InPreferredOrder[0];
 
-    /// <summary>How many calls the preferred nodes have answered.</summary>
-    public long Answers => Interlocked.Read(ref _answers);
+    /// <summary>Whether there is or may soon be a second address.</summary>
+    public bool HasChoice => _order.Length + _unproven.Length > 1;
+
+    public bool IsAvoided(Uri node) => Array.IndexOf(_avoided, node) >= 0;
 
     public bool IsGiven(Uri node) => given.Contains(node);
 
@@ -50,7 +58,6 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     /// <summary>Makes later calls start at a node that has just answered.</summary>
     public void Prefer(Uri node)
     {
-        Interlocked.Increment(ref _answers);
         lock (_lock)
             StartAt(Array.IndexOf(_order, node));
     }
@@ -61,7 +68,64 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
         lock (_lock)
         {
             if (node == Preferred)
-                StartAt(1);
+                StartAfter(node);
+        }
+    }
+
+    /// <summary>Makes a sick node the last resort, until <see cref="Restore"/>.</summary>
+    public void Avoid(Uri node)
+    {
+        lock (_lock)
+        {
+            if (IsAvoided(node) || !_order.Contains(node))
+                return;
+
+            Leave(node);
+            _avoided = [.. _avoided, node];
+        }
+    }
+
+    /// <summary>Ends the avoidance of a node. The preference stays where it is.</summary>
+    public void Restore(Uri node)
+    {
+        if (!IsAvoided(node))
+            return;
+
+        lock (_lock)
+        {
+            var preferred = Preferred;
+            _avoided = Array.FindAll(_avoided, other => other != node);
+            if (!IsAvoided(preferred))
+                StartAt(Array.IndexOf(_order, preferred));
+        }
+    }
+
+    /// <summary>Makes a discovered address usable, because it has answered a probe.</summary>
+    public void Admit(Uri node)
+    {
+        lock (_lock)
+        {
+            if (!_unproven.Contains(node))
+                return;
+
+            _unproven = Array.FindAll(_unproven, other => other != node);
+            _order = [.. _order, node];
+        }
+    }
+
+    /// <summary>Returns the avoided and unproven addresses that the caller must now probe.</summary>
+    public IReadOnlyList<Uri> TakeDueProbes(long nowMs)
+    {
+        if (_avoided.Length + _unproven.Length == 0)
+            return [];
+
+        lock (_lock)
+        {
+            Uri[] due = [.. _avoided.Concat(_unproven).Where(node => nowMs >= _nextProbeMs.GetValueOrDefault(node, long.MinValue))];
+            foreach (var node in due)
+                _nextProbeMs[node] = nowMs + (long)ProbeInterval.TotalMilliseconds;
+
+            return due;
         }
     }
 
@@ -75,7 +139,7 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
 
             _unansweredWait += waited;
             if (_unansweredWait >= LongestUnansweredWait)
-                StartAt(1);
+                StartAfter(node);
         }
     }
 
@@ -131,10 +195,15 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     private void ReplaceDiscovered(Uri[] discovered)
     {
         var givenAuthorities = given.Select(node => node.Authority).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var added = discovered.Where(node => !givenAuthorities.Contains(node.Authority));
-        Uri[] nodes = [.. given.Union(added)];
-        _order = Rotate(nodes, Array.IndexOf(nodes, Preferred));
+        Uri[] added = [.. discovered.Where(node => !givenAuthorities.Contains(node.Authority))];
+        Uri[] usable = [.. given.Union(added.Intersect(_order))];
+        _order = Rotate(usable, Array.IndexOf(usable, Preferred));
+        _unproven = [.. added.Except(usable)];
+        _avoided = [.. _avoided.Intersect(usable)];
+        _nextProbeMs.Clear();
     }
+
+    private void StartAfter(Uri node) => StartAt(Array.IndexOf(_order, node) + 1);
 
     private void StartAt(int index)
     {

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
 
-/// <summary>Sends calls to the cluster, and retries them as the <see cref="RetryPolicy"/> decides.</summary>
+/// <summary>Sends calls and opens streams, and learns about the cluster from their replies.</summary>
 internal sealed class NodeRequests : IDisposable
 {
     private const long LongestPollMilliseconds = 5000;
@@ -17,7 +17,8 @@ internal sealed class NodeRequests : IDisposable
     private readonly Attempts _attempts;
     private readonly ShardOwners _owners;
     private readonly GeneratedKeys _keys = new();
-    private bool _isCheckingSilence;
+    private readonly NodeProbes _probes;
+    private readonly CallAttempts.Parts _shared;
 
     public NodeRequests(ClientOptions options)
     {
@@ -28,10 +29,9 @@ internal sealed class NodeRequests : IDisposable
         _nodes = new KnownNodes(options.Nodes, hasToken: options.Token is not null);
         _attempts = new Attempts(options, _nodes);
         _owners = new ShardOwners(options.Nodes);
+        _probes = new NodeProbes(_attempts, _nodes);
+        _shared = new CallAttempts.Parts(options.Patience, _nodes, _probes, _keys, new HedgeBudget(), AttemptAsync);
     }
-
-    /// <summary>Benchmarks turn this off, to measure only the nodes that they name.</summary>
-    public bool DiscoversMembers { get; init; } = true;
 
     /// <summary>How long a node may hold a long poll, so that it answers well within the request timeout.</summary>
     public long LongPollMilliseconds => _options.Timeout > TimeSpan.Zero
@@ -45,7 +45,13 @@ internal sealed class NodeRequests : IDisposable
     public async Task<Reply> SendOnceAsync(Uri node, Call call, CancellationToken cancellation)
     {
         Routes.CheckLength(call.Route);
-        var reply = await _attempts.SendAsync(node, call, _options.Timeout, cancellation);
+        _probes.CheckUnused();
+        var attempt = _attempts.SendAsync(node, call, _options.Timeout, cancellation);
+        if (_nodes.HasChoice)
+            await _probes.CheckIfLateAsync(node, attempt, waited: TimeSpan.Zero);
+
+        var reply = await attempt;
+        _probes.Learn(node, call, reply);
         if (reply.IsDone)
         {
             _nodes.Prefer(node);
@@ -65,33 +71,9 @@ internal sealed class NodeRequests : IDisposable
     public async Task<Reply> SendAsync(Call call, CancellationToken cancellation)
     {
         Routes.CheckLength(call.Route);
-        var began = Stopwatch.GetTimestamp();
-        var policy = new RetryPolicy(call.Repetition, _options.Patience, Random.Shared);
-        var key = call.Repetition == Repetition.Named ? new CallKey(_keys, _options.Patience) : null;
-        var owner = OwnerToTry(call);
-        var node = owner ?? _nodes.Preferred;
-        while (true)
-        {
-            var followsHint = owner is not null && policy.Failures == 0;
-            var reply = await AttemptAsync(node, call.WithHeader(CallKey.Header, key?.Text), cancellation);
-            var isMisread = policy.MayBeDone && key?.IsMisreadIn(reply) == true;
-
-            // An address that gives no hint may be wrong, so the preferred node must confirm its rejection.
-            var isUnconfirmed = followsHint && !reply.IsDone && !reply.Headers.ContainsKey(ShardOwners.Header);
-            if (reply.Outcome == Outcome.Decided && !isMisread && !isUnconfirmed)
-            {
-                // Other operations stay on their node, because local CRDT reads depend on it.
-                if (!followsHint)
-                    _nodes.Prefer(node);
-
-                return reply;
-            }
-
-            var hadNoEffect = !policy.MayBeDone && reply.Outcome != Outcome.Unknown;
-            var hasNewKey = hadNoEffect && key?.TryReplace() == true;
-            var retryAfter = hasNewKey ? null : reply.RetryAfter;
-            node = await WaitForRetryAsync(policy, node, reply, retryAfter, began, cancellation);
-        }
+        _probes.CheckUnused();
+        using var attempts = new CallAttempts(call, _shared, cancellation);
+        return await attempts.RunAsync(OwnerToTry(call));
     }
 
     /// <summary>Streams server-sent events. If the connection ends, the stream resumes on the next node after the last event.</summary>
@@ -142,7 +124,7 @@ internal sealed class NodeRequests : IDisposable
             if (reply.Outcome == Outcome.Decided)
                 throw new RefusedException(reply.Status, reply.Error);
 
-            node = await WaitForRetryAsync(policy, node, reply, reply.RetryAfter, began, cancellation);
+            node = await WaitToReopenAsync(policy, node, reply, began, cancellation);
         }
     }
 
@@ -174,13 +156,16 @@ internal sealed class NodeRequests : IDisposable
             var mayHold = TimeSpan.FromMilliseconds(call.Lane == Lane.LongPoll ? LongPollMilliseconds : 0);
             var overdue = Stopwatch.GetElapsedTime(sentAt) - mayHold;
             _nodes.CancelledAfter(node, overdue);
-            if (overdue < TimeSpan.Zero)
-                _ = LeaveIfSilentAsync(node);
+
+            // A healthy node also holds a long poll until the caller cancels it, so only a probe reveals a silent one.
+            if (overdue < TimeSpan.Zero && _nodes.HasChoice)
+                _ = _probes.CheckAsync(node);
 
             LearnOwner(node, call, hint: null);
             throw;
         }
 
+        _probes.Learn(node, call, reply);
         LearnOwner(node, call, reply.Headers.GetValueOrDefault(ShardOwners.Header));
         if (call.Repetition == Repetition.Named)
             _keys.Learn(reply, sentAt);
@@ -198,41 +183,16 @@ internal sealed class NodeRequests : IDisposable
         return reply;
     }
 
-    /// <summary>A healthy node also holds a long poll until the caller cancels it, so only another request reveals a silent one.</summary>
-    private async Task LeaveIfSilentAsync(Uri node)
-    {
-        if (Interlocked.Exchange(ref _isCheckingSilence, value: true))
-            return;
-
-        try
-        {
-            var answersBefore = _nodes.Answers;
-            var probe = Call.Get("alive") with { Lane = Lane.LongPoll };
-            var reply = await _attempts.SendAsync(node, probe, KnownNodes.LongestUnansweredWait, CancellationToken.None);
-            var hasAnsweredOthers = _nodes.Answers != answersBefore;
-            if (reply.Silence is not null && !hasAnsweredOthers)
-                _nodes.Leave(node);
-        }
-        catch (ObjectDisposedException)
-        {
-            // The program cancelled its calls and disposed of the client, so there is no later call to redirect.
-        }
-        finally
-        {
-            Volatile.Write(ref _isCheckingSilence, value: false);
-        }
-    }
-
     /// <returns>The node for the next attempt, once that is due.</returns>
     /// <exception cref="NotDoneException">The policy gives up.</exception>
-    private async Task<Uri> WaitForRetryAsync(
-        RetryPolicy policy, Uri node, Reply reply, TimeSpan? retryAfter, long began, CancellationToken cancellation)
+    private async Task<Uri> WaitToReopenAsync(RetryPolicy policy, Uri node, Reply reply, long began, CancellationToken cancellation)
     {
-        // The node may be silent or in a minority. This call may end before it finds a better one, so the next call continues the search.
         if (reply.Failure != Failure.Permanent)
             _nodes.Leave(node);
 
-        var retry = policy.After(node, reply.Failure, retryAfter, Stopwatch.GetElapsedTime(began), _nodes.InPreferredOrder);
+        _probes.CheckUnused();
+        var elapsed = Stopwatch.GetElapsedTime(began);
+        var retry = policy.After(node, reply.Failure, reply.RetryAfter, elapsed, _nodes.InPreferredOrder, _nodes.IsAvoided);
         if (retry is not null)
         {
             await Task.Delay(retry.Pause, cancellation);
@@ -245,13 +205,16 @@ internal sealed class NodeRequests : IDisposable
     /// <summary>Periodically fetches the member list from a node that has just responded. If that fails, the old list stays.</summary>
     private async Task RefreshMembersAsync(Uri node, Lane lane, CancellationToken cancellation)
     {
-        if (!DiscoversMembers || !_nodes.TakeDueRefresh(Environment.TickCount64))
+        if (!_options.DiscoversMembers || !_nodes.TakeDueRefresh(Environment.TickCount64))
             return;
 
         var call = Call.Get(MemberList.Route) with { Lane = lane };
         var reply = await _attempts.SendAsync(node, call, MemberListTimeout, cancellation);
-        if (reply.Json["members"] is JsonArray)
-            _nodes.LearnMembers(new MemberList(node, reply.Json));
+        if (reply.Json["members"] is not JsonArray)
+            return;
+
+        _nodes.LearnMembers(new MemberList(node, reply.Json));
+        _probes.CheckUnused();
     }
 
     /// <summary>Null if the preferred node is as good, or if a silent owner would leave no time for a second attempt.</summary>
@@ -262,10 +225,10 @@ internal sealed class NodeRequests : IDisposable
             return null;
 
         if (_owners.Choose(call.RequestId) is { } owner)
-            return owner == _nodes.Preferred ? null : owner;
+            return owner == _nodes.Preferred || _nodes.IsAvoided(owner) ? null : owner;
 
         foreach (var node in _owners.TakeDueProbes(Environment.TickCount64))
-            _ = ProbeAsync(node);
+            _ = AskForNameAsync(node);
 
         return null;
     }
@@ -277,7 +240,7 @@ internal sealed class NodeRequests : IDisposable
     }
 
     /// <summary>Asks an address for its node's name. No request waits for this, because the address may be silent.</summary>
-    private async Task ProbeAsync(Uri node)
+    private async Task AskForNameAsync(Uri node)
     {
         var reply = await _attempts.SendAsync(node, Call.Get(MemberList.Route), ShardOwners.ProbeInterval, CancellationToken.None);
         if (new MemberList(node, reply.Json).SourceName is { } name)

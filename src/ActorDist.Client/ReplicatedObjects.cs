@@ -66,7 +66,8 @@ public sealed class ReplicatedObjects
         if (name is "")
             return null;
 
-        var reply = await _nodes.SendAsync(Call.Get($"{Route(type, name)}?r={Word(reach)}"), cancellation);
+        var call = Call.Get($"{Route(type, name)}?r={Word(reach)}") with { IsLocal = reach == Reach.Local };
+        var reply = await _nodes.SendAsync(call, cancellation);
         reply.Expect(404);
         return reply.Status == 404 ? null : reply.Json["value"];
     }
@@ -75,7 +76,14 @@ public sealed class ReplicatedObjects
         string type, string name, JsonObject change, Repetition repetition, Reach reach, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(change);
-        var call = Call.Post($"{Route(type, name)}?w={Word(reach)}", change) with { Repetition = repetition };
+        var call = Call.Post($"{Route(type, name)}?w={Word(reach)}", change) with
+        {
+            Repetition = repetition,
+            IsLocal = reach == Reach.Local,
+
+            // A late copy of an add could undo the program's next call, a remove.
+            MayOverlap = false,
+        };
         var reply = await _nodes.SendAsync(call, cancellation);
         reply.Expect();
     }

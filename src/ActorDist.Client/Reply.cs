@@ -71,6 +71,9 @@ internal sealed record Reply
     /// <summary>The cluster of the node that responded, or null if it did not say.</summary>
     public string? ClusterId => Headers.GetValueOrDefault(ClusterHeader);
 
+    /// <summary>Whether the node says that it is slow, or cannot read from a quorum.</summary>
+    public bool AdvisesAnotherNode => Headers.ContainsKey("Node-Condition");
+
     public bool IsFromAnotherCluster { get; init; }
 
     public bool IsDone => Status is >= 200 and < 300;

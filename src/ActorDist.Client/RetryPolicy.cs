@@ -8,6 +8,9 @@ namespace ActorDist.Client;
 /// </summary>
 internal sealed class RetryPolicy(Repetition repetition, TimeSpan patience, Random random)
 {
+    /// <summary>One 503 from a healthy node must not send the call to a silent one.</summary>
+    private const int ChancesOfHealthyNode = 2;
+
     /// <summary>A retry needs at least this much of the patience.</summary>
     private static readonly TimeSpan ShortestAttempt = TimeSpan.FromMilliseconds(50);
 
@@ -20,19 +23,32 @@ internal sealed class RetryPolicy(Repetition repetition, TimeSpan patience, Rand
     /// <summary>Whether any attempt so far may have changed something.</summary>
     public bool MayBeDone { get; private set; }
 
-    public int Failures { get; private set; }
+    public bool IsWrite => repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode);
+
+    /// <summary>Chooses the node for a second attempt beside an outstanding one, or returns null if there must be none.</summary>
+    public Uri? HedgeAmong(IEnumerable<Uri> nodes, TimeSpan now)
+    {
+        if (repetition == Repetition.Never || now + ShortestAttempt > patience)
+            return null;
+
+        return nodes.Except(_unusable).FirstOrDefault(node => _schedule.DueAt(node) <= now);
+    }
 
     /// <summary>Records a failed attempt.</summary>
     /// <returns>The next attempt, or null if the call must give up.</returns>
-    public Retry? After(Uri node, Failure failure, TimeSpan? retryAfter, TimeSpan now, IEnumerable<Uri> nodes)
+    public Retry? After(Uri node, Failure failure, TimeSpan? retryAfter, TimeSpan now, IEnumerable<Uri> nodes) =>
+        After(node, failure, retryAfter, now, nodes, isAvoided: static _ => false);
+
+    /// <summary>Records a failed attempt. The nodes that the client avoids are a last resort.</summary>
+    /// <returns>The next attempt, or null if the call must give up.</returns>
+    public Retry? After(Uri node, Failure failure, TimeSpan? retryAfter, TimeSpan now, IEnumerable<Uri> nodes, Predicate<Uri> isAvoided)
     {
-        Failures++;
         switch (failure)
         {
             case Failure.Transient:
                 break;
             case Failure.Unknown:
-                MayBeDone = repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode);
+                MayBeDone = IsWrite;
                 break;
             case Failure.UnusableAddress:
                 _unusable.Add(node);
@@ -51,7 +67,13 @@ internal sealed class RetryPolicy(Repetition repetition, TimeSpan patience, Rand
             return null;
 
         _schedule.Failed(node, now, PauseToHonour(retryAfter, now));
-        return NextAmong([.. nodes.Except(_unusable)], now);
+        Uri[] usable = [.. nodes.Except(_unusable)];
+        var healthy = Array.FindAll(usable, each => !isAvoided(each));
+        var hasChancesLeft = Array.Exists(healthy, each => _schedule.FailuresOf(each) < ChancesOfHealthyNode);
+        if (hasChancesLeft && NextAmong(healthy, now) is { } retry)
+            return retry;
+
+        return NextAmong(usable, now);
     }
 
     /// <summary>The routine pause must not use up a short patience. A longer one was chosen on purpose, and always holds.</summary>

@@ -6,7 +6,7 @@ internal sealed class RetrySchedule(Random random)
     public static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
     public static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(1);
 
-    private readonly Dictionary<Uri, (TimeSpan Due, TimeSpan Pause)> _failed = [];
+    private readonly Dictionary<Uri, (TimeSpan Due, TimeSpan Pause, int Count)> _failed = [];
 
     /// <summary>Records a failure. The node's backoff doubles each time and is added to its Retry-After.</summary>
     public void Failed(Uri node, TimeSpan now, TimeSpan? retryAfter)
@@ -23,10 +23,15 @@ internal sealed class RetrySchedule(Random random)
         if (retryAfter > TimeSpan.Zero)
             due += retryAfter.Value;
 
-        _failed[node] = (due, pause);
+        _failed[node] = (due, pause, last.Count + 1);
     }
+
+    public int FailuresOf(Uri node) => _failed.GetValueOrDefault(node).Count;
+
+    /// <summary>When the node's pause ends. Zero if it has not failed.</summary>
+    public TimeSpan DueAt(Uri node) => _failed.GetValueOrDefault(node).Due;
 
     /// <summary>The first node that has not been tried, or else the one whose pause ends first.</summary>
     public (Uri Node, TimeSpan Due) Next(IEnumerable<Uri> nodes) =>
-        nodes.Select(node => (Node: node, _failed.GetValueOrDefault(node).Due)).MinBy(each => each.Due);
+        nodes.Select(node => (Node: node, Due: DueAt(node))).MinBy(each => each.Due);
 }

@@ -14,10 +14,7 @@ internal sealed class NodeConnection(Uri node) : IDisposable
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
 
     private readonly NodeRequests _requests = new(
-        LabCredentials.Secure(new ClientOptions(node) { Timeout = Timeout, Patience = TimeSpan.Zero }))
-    {
-        DiscoversMembers = false,
-    };
+        LabCredentials.Secure(new ClientOptions(node) { Timeout = Timeout, Patience = TimeSpan.Zero, DiscoversMembers = false }));
 
     /// <summary>Sends a change.</summary>
     /// <param name="call">The request.</param>

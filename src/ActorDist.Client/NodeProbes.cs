@@ -1,0 +1,105 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+
+namespace ActorDist.Client;
+
+/// <summary>
+/// Asks addresses whether they can serve, and records the result in <see cref="KnownNodes"/>. One probe tells a sick node from a busy one,
+/// notices its recovery, and admits a discovered address.
+/// </summary>
+internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
+{
+    /// <summary>Most calls are answered sooner, and so cause no probe.</summary>
+    private static readonly TimeSpan FirstProbeAfter = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>A node gets 0.6 s, counted in steps. If this program is itself paused or short of CPU time, the steps take longer.</summary>
+    private const int Steps = 12;
+
+    private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>An answer that comes after the steps still ends the avoidance of its node.</summary>
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly Dictionary<Uri, Task> _checks = [];
+    private readonly ConcurrentDictionary<Uri, long> _answeredAt = new();
+    private readonly Lock _lock = new();
+
+    /// <summary>Records the reply to a call.</summary>
+    public void Learn(Uri node, Call call, Reply reply)
+    {
+        if (reply.Outcome != Outcome.Decided)
+            return;
+
+        _answeredAt[node] = Stopwatch.GetTimestamp();
+        if (!reply.AdvisesAnotherNode)
+            nodes.Restore(node);
+        else if (!call.IsLocal)
+            nodes.Avoid(node);
+    }
+
+    /// <summary>Probes the avoided and the newly discovered addresses in the background. Calls drive it, so an idle client is silent.</summary>
+    public void CheckUnused()
+    {
+        foreach (var node in nodes.TakeDueProbes(Environment.TickCount64))
+            _ = CheckAsync(node);
+    }
+
+    /// <summary>
+    /// Checks a node if an attempt on it stays unanswered. The delay grows with the time already waited, so a long queue causes few probes.
+    /// </summary>
+    /// <returns>Completes after the check, or as soon as the attempt has ended.</returns>
+    public async Task CheckIfLateAsync(Uri node, Task attempt, TimeSpan waited)
+    {
+        await attempt.WaitAsync(FirstProbeAfter + waited).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!attempt.IsCompleted)
+            await Task.WhenAny(attempt, CheckAsync(node));
+    }
+
+    /// <summary>Completes once the node has passed or failed. Concurrent callers share a probe.</summary>
+    public Task CheckAsync(Uri node)
+    {
+        lock (_lock)
+        {
+            if (!_checks.TryGetValue(node, out var check) || check.IsCompleted)
+                _checks[node] = check = ProbeInTimeAsync(node);
+
+            return check;
+        }
+    }
+
+    private async Task ProbeInTimeAsync(Uri node)
+    {
+        var lastAnswer = _answeredAt.GetValueOrDefault(node);
+        var probe = ProbeAsync(node, lastAnswer);
+        for (var step = 0; step < Steps && !probe.IsCompleted; step++)
+            await probe.WaitAsync(Step).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        if (!probe.IsCompleted)
+            AvoidIfSilentSince(node, lastAnswer);
+    }
+
+    private async Task ProbeAsync(Uri node, long lastAnswer)
+    {
+        try
+        {
+            var reply = await attempts.ProbeAsync(node, RequestTimeout);
+            if (reply.Status is 0 or >= 500)
+                AvoidIfSilentSince(node, lastAnswer);
+            else if (reply.AdvisesAnotherNode)
+                nodes.Avoid(node);
+            else
+                nodes.Restore(node);
+        }
+        catch (ObjectDisposedException)
+        {
+            // The program has disposed of the client, so there is no later call to redirect.
+        }
+    }
+
+    /// <summary>A node that answers other calls is only busy, and a second attempt would add to the load.</summary>
+    private void AvoidIfSilentSince(Uri node, long lastAnswer)
+    {
+        if (_answeredAt.GetValueOrDefault(node) == lastAnswer)
+            nodes.Avoid(node);
+    }
+}

@@ -1,0 +1,185 @@
+using System.Collections.Concurrent;
+using ActorDist.Client;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+
+namespace ActorDist.SystemTests.Clients;
+
+/// <summary>Which calls get a second attempt while the first of two nodes is silent, and which node the later calls use.</summary>
+public sealed class HedgingSpec : IAsyncLifetime
+{
+    /// <summary>Longer than the client takes to find a node silent.</summary>
+    private static readonly TimeSpan AttemptTimeout = TimeSpan.FromSeconds(2);
+
+    private static readonly Dictionary<string, Func<ClusterClient, Task>> NotHedged = new(StringComparer.Ordinal)
+    {
+        ["CRDT increment"] = client => client.Objects.CountAsync("visits", cancellation: Cancellation),
+        ["CRDT add"] = client => client.Objects.AddAsync("set", "milk", cancellation: Cancellation),
+        ["local CRDT read"] = client => client.Objects.SumAsync("visits", Reach.Local, Cancellation),
+        ["quorum put"] = client => client.Quorum.PutAsync("bucket", "key", default, cancellation: Cancellation),
+        ["long poll"] = client => client.AskAsync("v1/registers/color/watch?waitMs=60000", Cancellation),
+        ["administration"] = client => client.DoAsync(HttpMethod.Post, "cluster/leave", cancellation: Cancellation),
+    };
+
+    private StubNode _first = null!;
+    private StubNode _second = null!;
+
+    public static TheoryData<string> NotHedgedCalls => [.. NotHedged.Keys];
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    /// <summary>No attempt times out within a test, so only a hedge reaches the second node.</summary>
+    private ClientOptions Options => new(_first.Address, _second.Address) { Timeout = 2 * RealCluster.Deadline };
+
+    public async ValueTask InitializeAsync()
+    {
+        _first = await StubNode.StartAsync();
+        _second = await StubNode.StartAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _first.DisposeAsync();
+        await _second.DisposeAsync();
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_write_is_hedged_with_its_key_and_later_calls_avoid_the_node(bool answersProbes)
+    {
+        ConcurrentQueue<string> keys = [];
+        _first.Answer = http => Record(http, StubNode.StaySilentAsync);
+        _first.AnswerAlive = answersProbes ? Saying("no-quorum") : StubNode.StaySilentAsync;
+        _second.Answer = http => Record(http, _ => Task.CompletedTask);
+        using var client = new ClusterClient(Options);
+
+        await DeleteAsync(client);
+        await Eventually.HoldsAsync(() => keys.Count == 2);
+        Assert.Single(keys.Distinct(StringComparer.Ordinal));
+
+        await DeleteAsync(client);
+        Assert.Single(_first.Paths);
+
+        Task Record(HttpContext http, RequestDelegate answer)
+        {
+            keys.Enqueue(http.Request.Headers["Idempotency-Key"]!);
+            return answer(http);
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(NotHedgedCalls))]
+    public async Task A_call_that_must_not_overlap_waits_for_its_node(string call)
+    {
+        _first.AnswerAlive = Saying("no-quorum");
+        _first.Answer = http => Task.Delay(TimeSpan.FromMilliseconds(500), http.RequestAborted);
+        using var client = new ClusterClient(Options);
+
+        await NotHedged[call](client);
+
+        Assert.Empty(_second.Paths);
+    }
+
+    [Fact]
+    public async Task Without_patience_a_call_has_one_attempt()
+    {
+        _first.AnswerAlive = Saying("no-quorum");
+        _first.Answer = http => Task.Delay(TimeSpan.FromMilliseconds(500), http.RequestAborted);
+        using var client = new ClusterClient(Options with { Patience = TimeSpan.Zero });
+
+        await DeleteAsync(client);
+
+        Assert.Empty(_second.Paths);
+    }
+
+    [Theory]
+    [InlineData(503)]
+    [InlineData(401)]
+    public async Task A_rejected_hedge_leaves_the_outcome_unknown(int status)
+    {
+        _first.Answer = StubNode.StaySilentAsync;
+        _first.AnswerAlive = Saying("no-quorum");
+        _second.Answer = http =>
+        {
+            http.Response.StatusCode = status;
+            return http.Response.WriteAsJsonAsync(new { outcome = "failed" }, http.RequestAborted);
+        };
+        using var client = new ClusterClient(Options with { Timeout = AttemptTimeout, Patience = AttemptTimeout });
+
+        var error = await Assert.ThrowsAsync<NotDoneException>(() => DeleteAsync(client));
+
+        Assert.True(error.MayBeDone);
+    }
+
+    [Fact]
+    public async Task The_first_attempt_can_still_win_after_its_hedge_has_failed()
+    {
+        _first.AnswerAlive = Saying("no-quorum");
+        _first.Answer = _ => Eventually.HoldsAsync(() => !_second.Paths.IsEmpty);
+        _second.Answer = StubNode.FailAsync;
+        using var client = new ClusterClient(Options);
+
+        await DeleteAsync(client);
+
+        Assert.Single(_first.Paths);
+    }
+
+    [Fact]
+    public async Task A_slow_node_is_the_last_resort_until_it_passes_a_probe()
+    {
+        _first.Answer = Saying("slow");
+        _first.AnswerAlive = Saying("slow");
+        using var requests = new NodeRequests(Options);
+        await requests.SendAsync(Call.Get("v1/registers/color"), Cancellation);
+        await requests.SendOnceAsync(_first.Address, Call.Get("v1/registers/color"), Cancellation);
+        Assert.Equal([_second.Address, _first.Address], requests.InPreferredOrder());
+
+        _second.Answer = StubNode.FailAsync;
+        Assert.True((await requests.SendAsync(Call.Get("v1/registers/color"), Cancellation)).IsDone);
+        Assert.Equal(2, _second.Paths.Count);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_retry_uses_no_discovered_address_that_is_silent_or_not_wanted(bool discovers)
+    {
+        _first.ClusterId = "ours";
+        _second.ClusterId = "ours";
+        _first.Members = [_first.Address, _second.Address];
+        if (discovers)
+            _second.AnswerAlive = StubNode.StaySilentAsync;
+
+        using var client = new ClusterClient(Options with { Nodes = [_first.Address], DiscoversMembers = discovers });
+        await DeleteAsync(client);
+        _first.Answer = http => _first.Paths.Count <= 3 ? StubNode.FailAsync(http) : Task.CompletedTask;
+
+        await DeleteAsync(client);
+
+        Assert.Empty(_second.Paths);
+    }
+
+    [Fact]
+    public void After_a_burst_only_one_call_in_twenty_is_hedged()
+    {
+        var budget = new HedgeBudget();
+        var hedges = 0;
+        for (var call = 0; call < 100_000; call++)
+        {
+            budget.CountCall();
+            hedges += budget.TryTake() ? 1 : 0;
+        }
+
+        Assert.InRange(hedges, 5_990, 6_000);
+    }
+
+    private static RequestDelegate Saying(string condition) => http =>
+    {
+        http.Response.Headers["Node-Condition"] = condition;
+        return Task.CompletedTask;
+    };
+
+    private static Task<bool> DeleteAsync(ClusterClient client) =>
+        client.Registers.DeleteAsync("color", Cancellation).WaitAsync(RealCluster.Deadline / 2, Cancellation);
+}

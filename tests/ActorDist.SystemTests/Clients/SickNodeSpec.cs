@@ -1,0 +1,161 @@
+using ActorDist.Client;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Links;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Clients;
+
+/// <summary>
+/// The shipped client with default options, while one of three nodes is sick. The client knows nothing of the fault. Times are virtual.
+/// </summary>
+[FullTier]
+public sealed class SickNodeSpec() : ClusterTest(ClusterSpec.Of(3, "production", freePorts: true, ["actordist.faults.enabled=on"]))
+{
+    private static readonly TimeSpan Promise = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    private static readonly Dictionary<string, Func<ClusterClient, Task>> Calls = new(StringComparer.Ordinal)
+    {
+        ["scaling request"] = client => client.Groups.SubmitAsync(NewName(), "shop/web", 1, Cancellation),
+        ["increment"] = client => client.Registers.IncrementAsync("counter", 1, Cancellation),
+        ["get"] = client => client.Registers.GetAsync("counter", Cancellation),
+        ["transaction"] = client => client.Transactions.RunAsync(new() { Then = [Step.Increment("a"), Step.Increment("b")] }, Cancellation),
+        ["lock"] = async client => await (await client.Locks.AcquireAsync(NewName(), lease: null, Cancellation)).DisposeAsync(),
+    };
+
+    private int _rounds;
+
+    private NodeProcess Oldest => Home.Node("n1");
+
+    private NodeProcess Younger => Home.Node("n2");
+
+    [SimulatedFact]
+    public Task Calls_leave_a_paused_preferred_node() => AssertShortWaitsAsync(Younger, () => Younger.PauseAsync(Cancellation));
+
+    [SimulatedFact]
+    public Task Calls_avoid_a_paused_oldest_node() => AssertShortWaitsAsync(Younger, () => Oldest.PauseAsync(Cancellation));
+
+    [SimulatedFact]
+    public Task Calls_leave_a_node_that_is_cut_off_from_its_peers() => AssertShortWaitsAsync(Oldest, () => BreakAsync(Isolation(Oldest)));
+
+    [SimulatedFact]
+    public Task Calls_leave_a_node_whose_disk_hangs() => AssertShortWaitsAsync(Oldest, () => DelaySyncsAsync(Oldest, milliseconds: 60_000));
+
+    [SimulatedFact]
+    public Task A_slow_disk_costs_nothing_until_it_recovers() =>
+        AssertSlowNodeIsAvoidedAsync(node => DelaySyncsAsync(node, milliseconds: 400), node => DelaySyncsAsync(node, milliseconds: 0));
+
+    [SimulatedFact]
+    public Task A_slow_link_costs_nothing_until_it_recovers() => AssertSlowNodeIsAvoidedAsync(
+        node => BreakAsync(new LinkFault.Slow(Delay: "200ms") { Only = Isolation(node) }),
+        _ => new FaultSwitchLinks(() => Cluster.Nodes).HealAsync(Cancellation));
+
+    [SimulatedFact]
+    public async Task The_other_nodes_stay_ready_throughout_the_failover_of_the_oldest()
+    {
+        await Oldest.PauseAsync(Cancellation);
+
+        using var timer = new PeriodicTimer(Interval);
+        for (var check = 0; check < 100 && await timer.WaitForNextTickAsync(Cancellation); check++)
+        {
+            foreach (var node in Cluster.Others(Oldest))
+            {
+                var reply = await GetAsync(node, "ready");
+                Assert.True(reply.IsDone, $"{node.Name} after {check * Interval}: {reply.Error}");
+            }
+        }
+    }
+
+    private static string NewName() => Random.Shared.GetHexString(16);
+
+    private static Task<Reply> GetAsync(NodeProcess node, string route) =>
+        NodeHttp.SendAsync(HttpMethod.Get, new Uri(node.Spec.Http, route), body: null, RealCluster.Deadline, Cancellation);
+
+    private static Task DelaySyncsAsync(NodeProcess node, int milliseconds)
+    {
+        ProcessTable.Current.DelaySyncs(node.Identity!.Value, TimeSpan.FromMilliseconds(milliseconds));
+        return Task.CompletedTask;
+    }
+
+    private LinkFault.Partition Isolation(NodeProcess node) => new([node.Name], [.. Cluster.Others(node).Select(other => other.Name)]);
+
+    private Task BreakAsync(LinkFault fault) => new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(fault, Cancellation);
+
+    private ClusterClient Connect(NodeProcess preferred) =>
+        new(new ClientOptions([.. Cluster.Others(preferred).Prepend(preferred).Select(node => node.Spec.Http)]));
+
+    private async Task AssertShortWaitsAsync(NodeProcess preferred, Func<Task> fault)
+    {
+        using var client = Connect(preferred);
+        await RunAsync(client, Calls, rounds: 40);
+
+        await fault();
+        var longest = await RunAsync(client, Calls, rounds: 20);
+
+        Assert.All(longest, each => Assert.True(each.Value <= Promise, $"The longest {each.Key} took {each.Value}."));
+        await AssertEachCallAppliedOnceAsync(client);
+    }
+
+    /// <summary>Each node takes its turn, because one of them is the preferred proposer of the counter.</summary>
+    private async Task AssertSlowNodeIsAvoidedAsync(Func<NodeProcess, Task> slowDown, Func<NodeProcess, Task> heal)
+    {
+        Dictionary<string, Func<ClusterClient, Task>> withCrdt = new(Calls, StringComparer.Ordinal)
+        {
+            ["CRDT update"] = client => client.Objects.CountAsync("visits", 1, Reach.Majority, Cancellation),
+        };
+        foreach (var node in Cluster.Nodes)
+        {
+            using var client = Connect(node);
+            await RunAsync(client, withCrdt, rounds: 8);
+
+            // Transactions that began on the slow node keep competing for their keys for a few seconds.
+            await slowDown(node);
+            await RunAsync(client, withCrdt, rounds: 32);
+            var longest = await RunAsync(client, withCrdt, rounds: 8);
+
+            Assert.All(longest, each => Assert.True(each.Value.TotalMilliseconds < 200, $"With {node.Name} slow: {each}"));
+            Assert.True((await GetAsync(node, "alive")).AdvisesAnotherNode);
+
+            await heal(node);
+            await RunAsync(client, withCrdt, rounds: 8);
+            Assert.False((await GetAsync(node, "alive")).AdvisesAnotherNode);
+            await AssertEachCallAppliedOnceAsync(client);
+        }
+    }
+
+    private async Task AssertEachCallAppliedOnceAsync(ClusterClient client)
+    {
+        foreach (var register in (string[])["counter", "a", "b"])
+            Assert.Equal($"{_rounds}", (await client.Registers.GetAsync(register, Cancellation))?.Text);
+
+        var group = await client.AskAsync("v1.0/shop/groups/web/state", Cancellation);
+        Assert.Equal(_rounds, (int?)group?["group"]?["desiredCapacity"]);
+    }
+
+    /// <summary>Starts one call of each kind per round, without waiting for the earlier ones. Returns each kind's longest wait.</summary>
+    private async Task<Dictionary<string, TimeSpan>> RunAsync(
+        ClusterClient client, Dictionary<string, Func<ClusterClient, Task>> calls, int rounds)
+    {
+        List<Task<KeyValuePair<string, TimeSpan>>> started = [];
+        using var timer = new PeriodicTimer(Interval);
+        for (var round = 0; round < rounds; round++)
+        {
+            started.AddRange(calls.Keys.Select(TimeAsync));
+            await timer.WaitForNextTickAsync(Cancellation);
+        }
+
+        _rounds += rounds;
+        var waits = await Task.WhenAll(started);
+        return calls.Keys.ToDictionary(kind => kind, LongestOf, StringComparer.Ordinal);
+
+        TimeSpan LongestOf(string kind) => waits.Where(wait => kind.Equals(wait.Key, StringComparison.Ordinal)).Max(wait => wait.Value);
+
+        async Task<KeyValuePair<string, TimeSpan>> TimeAsync(string kind)
+        {
+            var began = Cluster.Clock.Elapsed;
+            await calls[kind](client);
+            return new(kind, Cluster.Clock.Elapsed - began);
+        }
+    }
+}
