@@ -21,33 +21,28 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
 
     /// <summary>Connects to the first node that answers. Only the greeting is repeated: no command has been sent yet.</summary>
     /// <exception cref="CannotConnectException">No node answered, or one rejected the client.</exception>
-    public async Task<PbmConnection> ConnectAsync(Func<NodeAddress, Task<PbmConnection>> open, TextWriter errors)
+    public async Task<PbmConnection> ConnectAsync(
+        Func<NodeAddress, CancellationToken, Task<PbmConnection>> open, TextWriter errors, CancellationToken cancel)
     {
         Announce(errors);
         if (!File.Exists(SpecFile))
-            return await OpenDefaultAsync(open);
+            return await OpenDefaultAsync(address => open(address, cancel));
 
         var failures = new List<string>();
         var nodes = Array.FindAll(ReadNodes(failures), node => node.IsLoopback);
-        foreach (var node in nodes)
+        var first = new FirstConnection(open);
+        if (await first.OpenAsync(nodes.Select(node => node.Pbm), cancel) is { } connection)
         {
-            try
+            if (connection.Address != nodes[0].Pbm)
             {
-                var connection = await open(node.Pbm);
-                if (node != nodes[0])
-                {
-                    errors.WriteLine($"note: {nodes[0].Pbm} does not answer; using {connection.Hello.Node} at {node.Pbm}");
-                    connection.InsteadOf = nodes[0].Name ?? nodes[0].Pbm.ToString();
-                }
+                errors.WriteLine($"note: {nodes[0].Pbm} does not answer; using {connection.Hello.Node} at {connection.Address}");
+                connection.InsteadOf = nodes[0].Name ?? nodes[0].Pbm.ToString();
+            }
 
-                return connection;
-            }
-            catch (CannotConnectException e) when (!e.IsRefusal)
-            {
-                failures.Add(node == nodes[0] ? e.Message : $"(also tried {node.Pbm})");
-            }
+            return connection;
         }
 
+        failures.AddRange(nodes.Select(node => node == nodes[0] ? first.Failures[node.Pbm] : $"(also tried {node.Pbm})"));
         failures.Add($"No node in {SpecFile} answers. {HowToStart} For another cluster, pass its address, such as {DefaultAddress}.");
         throw new CannotConnectException(string.Join(' ', failures));
     }

@@ -52,7 +52,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         var (address, name) = line.Address is not null ? (line.Address, line.Name)
             : options.Address is not null ? (options.Address, options.Name)
             : (FromEnvironment(), Environment.GetEnvironmentVariable("PBM_ADDRESS"));
-        connection = address is not { } given ? await Local.ConnectAsync(candidate => OpenAsync(candidate, line, cancel), errors)
+        connection = address is not { } given ? await Local.ConnectAsync((node, stop) => OpenAsync(node, line, stop), errors, cancel)
             : name is null ? await OpenAsync(given, line, cancel)
             : await OpenByNameAsync(name, given, line, cancel);
         _opened.Add(connection);

@@ -50,6 +50,18 @@ public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDispos
             () => session.RunAsync(Invocation.ParseLine($"127.0.0.1:{FirstPort} cluster show"), Cancel));
     }
 
+    [Fact]
+    public async Task The_next_node_is_greeted_while_a_silent_one_is_still_awaited()
+    {
+        _first.Listen();
+        var connecting = new FirstConnection((address, stop) => PbmConnection.OpenAsync(address, token: null, TimeSpan.FromHours(1), stop));
+        NodeAddress[] nodes = [new("127.0.0.1", FirstPort), new("127.0.0.1", _survivor.Port)];
+
+        await using var connection = await connecting.OpenAsync(nodes, Cancel).WaitAsync(Eventually.Patience, Cancel);
+
+        Assert.Equal(nodes[1], connection?.Address);
+    }
+
     [Theory]
     [InlineData("cluster leave")]
     [InlineData("cluster down --force")]
