@@ -67,7 +67,7 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
         var (id, targets) = ($"{++_injected}", _machines.Targets(fault));
         Console.WriteLine($"FAULT {fault.Label}");
         _run.FaultBegan(id, fault.Label, _machines.ShapeOf(fault));
-        using var window = place.Faults.Begin(fault.Nemesis.Name, [.. fault.Nodes]);
+        using var window = fault.IsOrdinaryLatency ? null : place.Faults.Begin(fault.Nemesis.Name, [.. fault.Nodes]);
         var traps = targets.Where(_ => fault.Nemesis.IsOfLinks).Select(node => node.Trap).OfType<RequestTrap>().ToList();
         traps.ForEach(trap => trap.LinkFaults++);
         var effect = await (fault.IsByOperator

@@ -27,12 +27,19 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     private int _turn;
     private int _retries;
     private int _failed;
+    private int _givenUp;
 
     /// <summary>The timeout of each retry. If it is shorter than the cluster's latency, retries pile up and add load.</summary>
     public TimeSpan RetryTimeout { get; init; } = AttemptTimeout;
 
     /// <summary>How long a request is retried.</summary>
     public TimeSpan GiveUpAfter { get; init; } = TimeSpan.FromSeconds(60);
+
+    /// <summary>Chooses the requests that are given up if their first attempt has certainly failed.</summary>
+    public Predicate<ScalingRequest>? GivesUpAtFailure { get; init; }
+
+    /// <summary>How many were given up for that reason.</summary>
+    public int GivenUp => _givenUp;
 
     /// <summary>Called after each attempt, with the node that it went to and its duration.</summary>
     public Action<ScalingRequest, NodeClient, SubmitReply, TimeSpan>? Attempted { get; init; }
@@ -137,6 +144,9 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
                     return OperationOutcome.Ok;
                 case SubmitOutcome.Refused:
                     _wrongAnswers.Enqueue($"{request.RequestId} was refused: {reply.Error}");
+                    return OperationOutcome.Failed;
+                case SubmitOutcome.Failed when notDone == OperationOutcome.Failed && GivesUpAtFailure?.Invoke(request) == true:
+                    Interlocked.Increment(ref _givenUp);
                     return OperationOutcome.Failed;
                 case SubmitOutcome.Failed or SubmitOutcome.Unknown when clock.Elapsed - firstSentAt >= GiveUpAfter:
                     return notDone;

@@ -14,10 +14,45 @@ public sealed class FailoverRuleTests
     private readonly ConnectionHistory _history = new();
     private readonly MajorityStaysRule _stays = new(toleratedSeconds: 5);
     private readonly SingleOwnerRule _owners;
+    private readonly LastMajorityRule _lastMajority;
     private string? _violation;
     private int _now;
 
-    public FailoverRuleTests() => _owners = new SingleOwnerRule(_history);
+    public FailoverRuleTests()
+    {
+        _owners = new SingleOwnerRule(_history);
+        _lastMajority = new LastMajorityRule(_history);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void Either_end_of_a_broken_link_may_exit_but_not_both(int secondsApart)
+    {
+        Run(seconds: 20, "abc", "bc");
+        Assert.False(_lastMajority.NoteExit("b"));
+
+        Run(secondsApart, "ac", "bc");
+        Assert.True(_lastMajority.NoteExit("c"));
+    }
+
+    [Fact]
+    public void An_exit_is_not_blamed_for_a_majority_that_a_fault_has_ended()
+    {
+        Run(seconds: 20, "abc", "bc");
+        Run(seconds: 1, "ac", "bc");
+
+        Assert.False(_lastMajority.NoteExit("c"));
+    }
+
+    [Fact]
+    public void Nodes_that_were_all_isolated_may_still_exit_just_after_the_repair()
+    {
+        Run(seconds: 20, "abc", "ab ac bc");
+        Run(seconds: 1, "abc");
+
+        Assert.All("abc", node => Assert.False(_lastMajority.NoteExit($"{node}")));
+    }
 
     [Theory]
     [InlineData("abcd", "", "abc")]
@@ -178,6 +213,7 @@ public sealed class FailoverRuleTests
             var sample = Sample(running, broken, owners, start);
             _history.Observe(sample);
             _stays.Observe(sample);
+            _lastMajority.Observe(sample);
             _violation ??= _owners.Observe(sample, [Shard]);
         }
     }

@@ -3,7 +3,7 @@ namespace ActorDist.Lab.Simulation.Failover;
 /// <summary>The true state of a simulated cluster at one moment. It holds no node's opinion of another node.</summary>
 /// <param name="At">The time in seconds.</param>
 /// <param name="Nodes">The processes that run and are not paused.</param>
-/// <param name="BrokenLinks">The links that lose or delay messages, each as the name of its sender and its receiver.</param>
+/// <param name="BrokenLinks">The links that lose messages or are too slow, each as the name of its sender and its receiver.</param>
 /// <param name="ReplicaSets">The disks of the replica set. There are two sets during a change, and none before the bootstrap.</param>
 internal sealed record ClusterSample(
     double At,

@@ -9,6 +9,9 @@ internal sealed class MajorityAnswersRule(ConnectionHistory history)
     public const double SettleSeconds = 5;
     public const double AnswerSeconds = 2;
 
+    /// <summary>A link counts as working up to this delay in each direction.</summary>
+    public const double LatencySeconds = 0.02;
+
     /// <summary>Whether an operation must succeed. Ask again at its deadline, because a fault may have ended the majority.</summary>
     public bool MustAnswer(string node, double sentAt) => history.MajoritiesSince(sentAt - SettleSeconds)
         .SelectMany(majority => majority)

@@ -121,7 +121,10 @@ internal sealed class PlanGenerator(int seed)
         ScheduledFault[] clocks = OneIn(6) ? [new("jump", outage.At, resolver / 2, plan.Names, Amount: 6)] : [];
         // An earlier crash lets the outage meet a node that has only just returned.
         ScheduledFault[] crash = outage.At > 6 ? [new("kill", At: 0, For: 7, Some(plan.Names, 1))] : [];
-        ScheduledFault[] faults = [outage, .. repeats, .. clocks, .. crash];
+        var delayed = OneIn(4) ? plan.Names : [];
+        var latency = delayed.Select(sender =>
+            new ScheduledFault("delay", At: 0, Math.Round(outage.At + outage.For, 3), [sender], MajorityAnswersRule.LatencySeconds));
+        ScheduledFault[] faults = [outage, .. repeats, .. clocks, .. crash, .. latency];
         return plan with { Faults = [.. faults.OrderBy(fault => fault.At)], Bursts = [new(outage.At - 0.25, 0.5)] };
 
         ScheduledFault SecondFault()

@@ -1,4 +1,5 @@
 using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Simulation.Failover;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 
@@ -17,6 +18,9 @@ internal sealed record ScheduledFault(string Kind, double At, double For, IReadO
         $"{Kind} {string.Join(',', Nodes)}{(Amount == 0 || KnownNemeses.Find(Kind)?.Amounts is null ? "" : $" by {Amount:0.###} s")}{(Aim is null ? "" : $" aimed at a {Aim}".ToLowerInvariant())}";
 
     internal bool IsCrash => Nemesis.Name is "kill" or "restart" or "power-loss" or "blackout" or "torn-log";
+
+    /// <summary>Whether it only adds latency that the promises allow for. It then explains no error, and waives no check.</summary>
+    internal bool IsOrdinaryLatency => Nemesis.Name is "delay" && Amount <= MajorityAnswersRule.LatencySeconds;
 
     internal bool IsByOperator => Nemesis.LosesDisk || Nemesis.Name is "cancel-change" or "backup" or "restore";
 

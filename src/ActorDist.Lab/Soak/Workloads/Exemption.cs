@@ -86,7 +86,7 @@ internal sealed record Exemption(string Name, string[] Faults, double Seconds, E
     /// <summary>A write waits for the disks of a majority.</summary>
     public static Exemption SlowDisk { get; } = new("slow disk", ["slow-disk"], 0, Scope.Cluster);
 
-    /// <summary>An owner with a slow link or disk looks like a busy one, which keeps its requests.</summary>
+    /// <summary>A slow owner keeps its requests until its peers have found it slow, and for good if a majority is as slow.</summary>
     public static Exemption SlowOwner { get; } = new("slow owner", ["delay", "throttle", "slow-disk"], 0, Scope.Cluster);
 
     /// <summary>

@@ -67,14 +67,21 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     public async Task<bool> PrimariesAgreeAsync(string key, CancellationToken cancellation) =>
         Disks?.PrimariesAgree(key) ?? (await new QuorumHttpClient(Nodes[0].Spec.Http).PlacementAsync(key, cancellation)).HasConverged;
 
-    /// <summary>Resends a keyed request until it succeeds. One in four is sent once more, as if its reply had been lost.</summary>
+    /// <summary>
+    /// Resends a keyed request until it succeeds. One in four is sent once more, as if its reply had been lost. One in three is given up
+    /// once it has certainly failed, because a successful retry would explain an effect that the failure denied.
+    /// </summary>
     public async Task<OperationOutcome> RetryAsync(Random random, Func<Task<OperationOutcome>> send)
     {
         var (known, until) = (OperationOutcome.Failed, Run.Now + RetryFor.TotalNanoseconds);
+        var givesUp = random.Next(3) == 0;
         for (var left = random.Next(4) == 0 ? 2 : 1; left > 0 && Run.Now < until;)
         {
             var outcome = await send();
             known = known == OperationOutcome.Ok || outcome == OperationOutcome.Failed ? known : outcome;
+            if (givesUp && known == OperationOutcome.Failed)
+                break;
+
             if (outcome == OperationOutcome.Ok)
                 left--;
             else

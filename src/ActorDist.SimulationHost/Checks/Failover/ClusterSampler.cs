@@ -27,7 +27,8 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
             from sender in nodes
             from receiver in nodes
             where sender != receiver
-            where Network.Between(sender.Machine, receiver.Machine) is not { IsUp: true, Delay.Ticks: 0, Shaper: null }
+            let link = Network.Between(sender.Machine, receiver.Machine)
+            where link is not { IsUp: true, Shaper: null } || link.Delay > TimeSpan.FromSeconds(MajorityAnswersRule.LatencySeconds)
             select (sender.Name, receiver.Name);
         string[][] replicaSets = _replicas.Epoch == 0 ? [] : [Disks(_replicas.Old), Disks(_replicas.New)];
         return new ClusterSample(now, samples, broken.ToHashSet(), replicaSets);

@@ -30,6 +30,7 @@ internal sealed class FailoverMonitor
     private readonly NodeMonitor _monitor;
     private readonly ClusterSampler _sampler;
     private readonly MajorityStaysRule _stays;
+    private readonly LastMajorityRule _lastMajority;
     private SingleOwnerRule _owners;
     private string _majorities = "";
     private double? _shardDeadline;
@@ -42,6 +43,7 @@ internal sealed class FailoverMonitor
         _monitor = monitor;
         _sampler = new ClusterSampler(nodes);
         _stays = MajorityStaysRule.Of(plan.Profile);
+        _lastMajority = new LastMajorityRule(_history);
         _owners = new SingleOwnerRule(_history);
         var hasOtherTimeouts = plan.Profile is "stage"
             || plan.Settings.Any(setting => TimeoutSettings.Any(prefix => setting.StartsWith(prefix, StringComparison.Ordinal)));
@@ -84,7 +86,11 @@ internal sealed class FailoverMonitor
     {
         var earlierExits = _exited.Count(node.Name.Equals);
         var isExpected = _plan.Expect.Any(each => each.Exited?.Count(node.Name.Equals) > earlierExits);
-        if (!isExpected && !node.IsTerminating && !_stays.MayExit(node.Name))
+        if (isExpected || node.IsTerminating)
+            return;
+
+        var endsLastMajority = _lastMajority.NoteExit(node.Name);
+        if (endsLastMajority || !_stays.MayExit(node.Name))
             _wrongStops.Add((node.Name, node.Starts));
     }
 
@@ -124,6 +130,7 @@ internal sealed class FailoverMonitor
             var sample = _sampler.Take(Now);
             _history.Observe(sample);
             _stays.Observe(sample);
+            _lastMajority.Observe(sample);
             NoteMajorities(sample);
             CheckRestarts(sample);
             CheckOwners(sample);
