@@ -63,7 +63,7 @@ internal sealed class SlowReplicaRule(ReplicaId self)
     }
 
     private static uint VotesOf(IEnumerable<ReplicaId> voters, Configuration replicas) =>
-        voters.Select(replicas.IndexOf).Where(index => index >= 0).Aggregate(0u, (votes, index) => votes | 1u << index);
+        voters.Aggregate(0u, (votes, voter) => votes | replicas.BitOf(voter));
 
     /// <summary>Null if too few replicas answer.</summary>
     private long? MajorityLatency(Configuration replicas)
