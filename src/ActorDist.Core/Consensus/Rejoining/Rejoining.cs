@@ -91,8 +91,7 @@ public sealed class Rejoining
     internal Standing? FindConflict(Standing self, long now, params IReadOnlyCollection<ReplicaId> together) => _heard.Values
         .Where(heard => now - heard.At <= ConflictExpiry && heard.Report is { IsMember: true, HasMajority: true })
         .Select(heard => heard.Report.Standing)
-        .Where(other => !IsSameCluster(self, other))
-        .FirstOrDefault(other => ShouldHaveJoined(self, other) || WasLeftOut(other, self, together));
+        .FirstOrDefault(other => !IsSameCluster(self, other) && (ShouldHaveJoined(self, other) || WasLeftOut(other, self, together)));
 
     private static bool Differs(Whereabouts before, Whereabouts now) =>
         before.IsMember != now.IsMember || before.HasMajority != now.HasMajority || before.Follows != now.Follows;
