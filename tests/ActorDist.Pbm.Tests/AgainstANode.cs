@@ -246,6 +246,21 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
         Assert.DoesNotContain("not-for-eyes", all, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("/")]
+    [InlineData("akka://{0}")]
+    [InlineData("akka://{0}/")]
+    public async Task The_hierarchy_can_start_at_the_root(string start)
+    {
+        var path = start.Replace("{0}", fixture.Door.System.Name, StringComparison.Ordinal);
+
+        var (code, output, errors) = await Pbm("actor", "hierarchy", "-s", path, "-d", "1");
+
+        Assert.Equal((0, ""), (code, errors));
+        Assert.Contains("/system/cluster\n", output, StringComparison.Ordinal);
+        Assert.Contains("/user/petabridge.cmd\n", output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task The_hierarchy_shows_the_session_that_asks()
     {

@@ -22,9 +22,8 @@ internal sealed class ActorCommands : CommandHandlerActor
 
     private void Hierarchy(int depth, string? start)
     {
-        IReadOnlyList<IActorRef> roots = start is null ? [_system.SystemGuardian, _system.Guardian] : [Find(start)];
         var paths = new List<string>();
-        foreach (var root in roots)
+        foreach (var root in Find(start ?? "/"))
             Walk(root, depth, paths);
         var truncated = paths.Count == MaxRows;
         var note = truncated ? $"(truncated at {MaxRows} rows; narrow it with -s or -d)" : null;
@@ -61,7 +60,8 @@ internal sealed class ActorCommands : CommandHandlerActor
             Walk(child, depth - 1, paths);
     }
 
-    private IActorRef Find(string start)
+    /// <summary>The actor at a path. The root stands for both guardians.</summary>
+    private IReadOnlyList<IActorRef> Find(string start)
     {
         var path = start;
         if (ActorPath.TryParse(start, out var absolute))
@@ -72,13 +72,16 @@ internal sealed class ActorCommands : CommandHandlerActor
         }
 
         var elements = path.Split('/', StringSplitOptions.RemoveEmptyEntries);
+        if (elements.Length == 0)
+            return [_system.SystemGuardian, _system.Guardian];
+
         var actor = elements switch
         {
             ["user", .. var below] => Descend(_system.Guardian, below),
             ["system", .. var below] => Descend(_system.SystemGuardian, below),
             _ => throw new CommandRefusedException($"the start path '{start}' must begin with /user or /system"),
         };
-        return actor ?? throw new CommandRefusedException($"there is no actor '{start}' on this node");
+        return [actor ?? throw new CommandRefusedException($"there is no actor '{start}' on this node")];
     }
 
     private static IActorRef? Descend(IActorRef root, string[] names)

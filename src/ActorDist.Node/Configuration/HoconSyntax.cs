@@ -9,6 +9,7 @@ internal sealed class HoconSyntax
     private const string Reserved = "$\"{}[]:=,#`^?!@*&\\";
     private const string TripleQuote = "\"\"\"";
     private const string QuoteAdvice = "Put values with special characters in double quotes, and each setting on its own line";
+    private const string MissingValue = "expected a value. Write \"\" for an empty one";
     private const int MaxDepth = 64;
 
     private readonly string _text;
@@ -92,9 +93,25 @@ internal sealed class HoconSyntax
             throw Error(isInclude ? "include is not supported. Copy the settings here" : "expected '=' or '{' after this name", start);
         }
 
-        _at++;
+        var separator = _at++;
         SkipBlank();
+
+        // A value may start on a later line, so the next setting would be taken for the missing value.
+        var isOnLaterLine = _text.AsSpan(separator, _at - separator).Contains('\n');
+        if (isOnLaterLine && (AtEnd || Next == '}' || AtSetting()))
+            throw Error(MissingValue, separator);
         Value(depth);
+    }
+
+    /// <summary>Looks ahead for a name and its separator. A colon without a space more likely belongs to an unquoted address.</summary>
+    private bool AtSetting()
+    {
+        var start = _at;
+        for (; AtWord || Next == '"'; SkipSpaces())
+            TextPart();
+        var isSetting = _at > start && (Next is '=' or '{' || At(": "));
+        _at = start;
+        return isSetting;
     }
 
     private void Key()
@@ -136,7 +153,7 @@ internal sealed class HoconSyntax
         if (Next is not ('\n' or ',' or '}' or ']') && !AtComment)
             throw Error($"unexpected character. {QuoteAdvice}");
         if (_at == start)
-            throw Error("expected a value. Write \"\" for an empty one");
+            throw Error(MissingValue);
     }
 
     private void TextPart()

@@ -359,6 +359,21 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
         Assert.Equal(served.Order(StringComparer.Ordinal), described.Order(StringComparer.Ordinal));
     }
 
+    [Fact]
+    public async Task An_unsupported_load_balancer_is_rejected_for_its_type()
+    {
+        const string RackConnect = """
+            {"type": "launch_server",
+             "args": {"server": {"flavorRef": "1"}, "loadBalancers": [{"loadBalancerId": "a", "type": "RackConnectV3"}]}}
+            """;
+        using var request = Request("POST", Groups, Body(launch: RackConnect), key: null);
+
+        using var reply = await _http.SendAsync(request, Cancel);
+
+        Assert.Equal(HttpStatusCode.BadRequest, reply.StatusCode);
+        Assert.Contains("the only supported type", await reply.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+    }
+
     private static string Body(
         string configuration = """{"name":"web","cooldown":0,"minEntities":0}""", string? launch = null, string policies = "[]") =>
         $$"""{"groupConfiguration":{{configuration}},"launchConfiguration":{{launch ?? Launch}},"scalingPolicies":{{policies}}}""";

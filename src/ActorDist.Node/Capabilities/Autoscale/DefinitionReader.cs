@@ -95,13 +95,14 @@ internal static class DefinitionReader
         foreach (var (i, item) in StrictObject.Items(list, Path, LoadBalancing.MaxBalancers).Index())
         {
             var balancer = StrictObject.Of(item, $"{Path}[{i}]");
+            // Check the type first, because the other types have other fields.
+            if (balancer.Has("type") && balancer.Text("type", GroupLimits.MaxText) is not "CloudLoadBalancer")
+                throw balancer.Wrong("type", "CloudLoadBalancer, the only supported type");
             // Otter uses numeric IDs. Other clouds use strings.
             var id = balancer.Required("loadBalancerId") is { ValueKind: JsonValueKind.String or JsonValueKind.Number } named ? named.ToString() : "";
             if (!LoadBalancing.IsId(id))
                 throw balancer.Wrong("loadBalancerId", $"1 to {LoadBalancing.MaxId} letters, digits, dots, hyphens and underscores");
             _ = balancer.Integer("port", 1, ushort.MaxValue);
-            if (balancer.Has("type") && balancer.Text("type", GroupLimits.MaxText) is not "CloudLoadBalancer")
-                throw balancer.Wrong("type", "CloudLoadBalancer, the only supported type");
             balancer.End();
             if (!seen.Add(id))
                 throw InvalidLaunch($"{Path}: load balancer {id} is listed twice.");
