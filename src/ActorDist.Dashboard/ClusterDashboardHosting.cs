@@ -40,10 +40,10 @@ public static class ClusterDashboardHosting
         pages["/"] = http => ServePageAsync(http, assets);
         pages["/overview"] = ServeOverviewAsync;
         pages["/gossip"] = ServeGossipAsync;
-        var privateUrl = new Lazy<Task<string>>(new PrivatePort(routes.ServiceProvider, ServePrivatelyAsync).StartAsync);
+        var privateUrl = new Lazy<Task<string>>(new PrivatePort(routes.ServiceProvider, Uncached(ServePrivatelyAsync)).StartAsync);
         var group = routes.MapGroup(prefix).ExcludeFromDescription();
         foreach (var (path, serve) in pages)
-            group.MapGet(path, allowRemote ? serve : http => ServeLocallyAsync(http, path));
+            group.MapGet(path, Uncached(allowRemote ? serve : http => ServeLocallyAsync(http, path)));
         return group;
 
         async Task ServeLocallyAsync(HttpContext http, string path)
@@ -60,6 +60,13 @@ public static class ClusterDashboardHosting
             : pages.TryGetValue($"{http.Request.Path}", out var serve) ? serve(http)
             : WriteErrorAsync(http, StatusCodes.Status404NotFound, "This port serves only the dashboard.");
     }
+
+    /// <summary>Forbids caches to store the answer. The page's files replace the header with their own.</summary>
+    private static RequestDelegate Uncached(RequestDelegate serve) => http =>
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        return serve(http);
+    };
 
     private static bool RequiresAuthorization(HttpContext http) =>
         http.GetEndpoint()?.Metadata is { } metadata && metadata.GetMetadata<IAllowAnonymous>() is null
@@ -83,7 +90,6 @@ public static class ClusterDashboardHosting
 
     private static Task ServeOverviewAsync(HttpContext http)
     {
-        http.Response.Headers.CacheControl = "no-store";
         return http.RequestServices.GetService<ActorSystem>() is { } system && ClusterDashboard.Find(system) is { } dashboard
             ? http.Response.WriteAsJsonAsync(dashboard.Snapshot(), JsonSerializerOptions.Web, http.RequestAborted)
             : WriteErrorAsync(http, StatusCodes.Status503ServiceUnavailable, "The dashboard has not started. Call AddClusterDashboard in "
@@ -92,7 +98,6 @@ public static class ClusterDashboardHosting
 
     private static async Task ServeGossipAsync(HttpContext http)
     {
-        http.Response.Headers.CacheControl = "no-store";
         var after = long.TryParse(http.Request.Query["after"], NumberStyles.None, CultureInfo.InvariantCulture, out var time) ? time : 0;
         var report = http.RequestServices.GetService<ActorSystem>() is { } system && ClusterDashboard.Find(system) is not null
             ? await new GossipSurvey(system).AskAsync($"{http.Request.Query["node"]}", after, http.RequestAborted)

@@ -4,6 +4,7 @@ using System.Security.Claims;
 using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Overview;
 using ActorDist.Dashboard;
+using ActorDist.Testing.Http;
 using Akka.Actor;
 using Akka.Configuration;
 using Microsoft.AspNetCore.Authentication;
@@ -92,6 +93,29 @@ public sealed class ClusterDashboardSpec(ClusterDashboardSpec.Shop shop) : IClas
     {
         var (code, text) = await PbmAsync(shop.Web, command);
         Assert.True(code != 0 && text.Contains(expected, StringComparison.Ordinal), text);
+    }
+
+    [Theory]
+    [InlineData("Development")]
+    [InlineData("Production")]
+    public async Task No_route_gives_a_cacheable_answer(string environment)
+    {
+        WebApplication? routes = null;
+        await using var web = await ShopMember.StartAsync("web", seed: null, new() { PbmEnabled = false }, MapTwice, environment);
+        using var http = Client(web);
+        using var redirected = new HttpClient { BaseAddress = web.Url };
+        using var foreign = Client(web);
+        foreign.DefaultRequestHeaders.Host = "shop.example";
+
+        foreach (var client in (HttpClient[])[http, redirected, foreign])
+            await RouteWalk.AssertNotCacheableAsync(client, RouteWalk.RequestsOf(routes!));
+
+        void MapTwice(WebApplication app)
+        {
+            routes = app;
+            app.MapClusterDashboard("/local");
+            app.MapClusterDashboard("/remote", allowRemote: true);
+        }
     }
 
     [Fact]

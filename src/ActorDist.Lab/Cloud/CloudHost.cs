@@ -53,6 +53,7 @@ internal sealed class CloudHost : IAsyncDisposable
             app.Lifetime.StopApplication();
         });
         host = new CloudHost(app, writer, ledger.Fleet);
+        app.UseCacheDefault();
         // A web page in the operator's browser must not be able to start processes.
         if (ledger.Fleet is not null)
             app.UseStageGuard();

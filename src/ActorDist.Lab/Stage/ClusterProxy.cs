@@ -18,6 +18,7 @@ internal static class ClusterProxy
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(1));
         builder.Services.AddSingleton(services => new NodeProxy(services.GetRequiredService<IHttpForwarder>(), scene));
         var app = builder.Build();
+        app.UseCacheDefault();
         app.UseStageGuard();
         app.UseWebSockets();
         app.UseRouting();

@@ -83,6 +83,7 @@ internal static class NodeHost
 
         replace(builder.Services);
         var app = builder.Build();
+        app.UseUncachedAnswers();
         app.UseAbortWithActorSystem();
         app.UseOriginGuard(settings.Http.Address, settings.PublicUrl);
         app.UseMemberOrigins();

@@ -19,6 +19,7 @@ const token = () => sessionStorage.getItem(storageKey) ?? '';
 
 /**
  * `fetch` with the token. If the node rejects it, the token form opens.
+ * It bypasses the cache, which may still hold siblings that an older node sent without `Cache-Control`.
  * @param {string} url
  * @param {RequestInit} options
  * @returns {Promise<Response>}
@@ -27,7 +28,7 @@ export async function request(url, options = {}) {
   const [sent, headers] = [readsNeedToken || (options.method ?? 'GET') !== 'GET' ? token() : null, new Headers(options.headers)];
   // A header cannot carry other characters, and fetch would fail as if the node were down.
   if (sent && /^[ -~]+$/.test(sent)) headers.set('Authorization', `Bearer ${sent}`);
-  const reply = await fetch(url, { ...options, headers });
+  const reply = await fetch(url, { ...options, headers, cache: 'no-store' });
   if (reply.status !== 401) return reply;
   find('#access').hidden = false;
   if (sent === null) {

@@ -146,6 +146,6 @@ const valueOf = event => /** @type {HTMLInputElement} */ (event.target).value;
 
 /** Null if the node does not answer. Its last copy then turns stale. @param {string} url */
 function load(url) {
-  return request(url, { signal: AbortSignal.timeout(4000), cache: 'no-store' })
+  return request(url, { signal: AbortSignal.timeout(4000) })
     .then(reply => (reply.status < 500 ? reply.json() : null)).catch(() => null);
 }

@@ -52,7 +52,7 @@ export function baseOf(model, name) {
 /** @param {string} base @returns {Promise<Summary | null>} null is shown as unknown */
 async function load(base) {
   try {
-    const reply = await request(`${base}/v1/health`, { signal: AbortSignal.timeout(4000), cache: 'no-store' });
+    const reply = await request(`${base}/v1/health`, { signal: AbortSignal.timeout(4000) });
     return reply.ok ? await reply.json() : null;
   } catch {
     return null;

@@ -1,0 +1,64 @@
+using System.Net;
+using System.Net.Sockets;
+using ActorDist.Lab.LocalDashboard;
+using ActorDist.Lab.Stage;
+using ActorDist.Lab.Timelines;
+using ActorDist.Testbed.Processes;
+using ActorDist.Testing.Http;
+using Microsoft.AspNetCore.Builder;
+using Xunit;
+
+namespace ActorDist.Lab.Tests;
+
+/// <summary>The lab's own web servers, for a cluster whose node is not running.</summary>
+public sealed class LabCacheSpec : IDisposable
+{
+    private readonly TemporaryDirectory _folder = new();
+    private readonly ClusterHome _home;
+    private readonly int _port;
+
+    public LabCacheSpec()
+    {
+        _home = new ClusterHome(_folder.Path);
+        _home.Save(ClusterSpec.Of(1, "lab", freePorts: true, []));
+        using var probe = new TcpListener(IPAddress.Loopback, 0);
+        probe.Start();
+        _port = ((IPEndPoint)probe.LocalEndpoint).Port;
+    }
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task No_route_of_the_dashboard_gives_a_cacheable_answer()
+    {
+        await using var watch = await TimelineWatch.StartAsync(_home, ClusterRecorder.PollInterval, Cancel);
+        using var recorder = new ClusterRecorder(_home.Folder, watch);
+        await using var app = DashboardHost.Create(_port, recorder, new ClusterButtons(_home.Folder, Cancel));
+        await app.StartAsync(Cancel);
+
+        await WalkAsync(app);
+    }
+
+    [Fact]
+    public async Task No_route_of_the_tour_gives_a_cacheable_answer()
+    {
+        await using var director = new Director(_home, _folder["reports"], withClients: false);
+        await using var app = await StageHost.StartAsync(_port, director, Cancel);
+
+        await WalkAsync(app);
+    }
+
+    private async Task WalkAsync(WebApplication app)
+    {
+        using var http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{_port}") };
+        var requests = RouteWalk.RequestsOf(app);
+
+        // The buttons would start processes, so make the guard reject them.
+        foreach (var request in requests.Where(request => request.Method != HttpMethod.Get))
+            request.Headers.Add("Origin", "http://shop.example");
+
+        await RouteWalk.AssertNotCacheableAsync(http, requests);
+    }
+}

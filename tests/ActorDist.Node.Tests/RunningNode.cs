@@ -1,0 +1,90 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text.Json;
+using ActorDist.Node.Capabilities;
+using ActorDist.Node.Configuration;
+using ActorDist.Node.Hosting;
+using ActorDist.Node.Tests.Commands;
+using Microsoft.AspNetCore.Routing;
+using Xunit;
+
+namespace ActorDist.Node.Tests;
+
+/// <summary>A whole node in this process, which forms a cluster of one. It has no cloud.</summary>
+public sealed class RunningNode : IAsyncLifetime
+{
+    private readonly TemporaryDirectory _folder = new();
+    private readonly CancellationTokenSource _leave = new();
+    private readonly RouteRecorder _recorder = new();
+    private Task<int> _process = Task.FromResult(0);
+    private int _pbmPort;
+
+    public HttpClient Http { get; } = new(new SocketsHttpHandler { AllowAutoRedirect = false, ResponseDrainTimeout = TimeSpan.Zero });
+
+    public IServiceProvider Services => _recorder.Routes.ServiceProvider;
+
+    internal IEndpointRouteBuilder Routes => _recorder.Routes;
+
+    public async ValueTask InitializeAsync()
+    {
+        var options = new NodeOptions
+        {
+            Name = "n1",
+            Data = _folder.Path,
+            Port = FreePort(),
+            Http = 0,
+            Http2 = 0,
+            Pbm = 0,
+            Replicas = 1,
+            Profile = "lab",
+        };
+        _process = NodeProcess.RunAsync(options, [_recorder], _leave.Token);
+        var file = _folder["endpoints.json"];
+        await Eventually.HoldsAsync(() => File.Exists(file) || _process.IsCompleted, "the node listens");
+        var endpoints = JsonSerializer.Deserialize<Endpoints>(await File.ReadAllTextAsync(file, _leave.Token), JsonSerializerOptions.Web)!;
+        _pbmPort = IPEndPoint.Parse(endpoints.Pbm).Port;
+        Http.BaseAddress = new Uri($"http://{endpoints.Http}");
+        await Eventually.HoldsAsync(async () => (await Http.GetAsync("/ready", _leave.Token)).IsSuccessStatusCode, "the node is ready");
+    }
+
+    /// <summary>Runs a pbm command, and returns its first response.</summary>
+    public async Task<JsonElement> PbmAsync(string line, bool isForTerminal = false)
+    {
+        using var client = await StartPbmAsync(line, isForTerminal);
+        return (await client.ReadAsync())!.Value;
+    }
+
+    internal async Task<RawClient> StartPbmAsync(string line, bool isForTerminal = false)
+    {
+        var client = await RawClient.GreetAsync(_pbmPort);
+        await client.SendAsync(JsonSerializer.Serialize(new { type = "run", id = 1, words = line.Split(' '), terminal = isForTerminal }));
+        return client;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        Http.Dispose();
+        await _leave.CancelAsync();
+        await _process;
+        _leave.Dispose();
+        _folder.Dispose();
+    }
+
+    private static int FreePort()
+    {
+        using var probe = new TcpListener(IPAddress.Loopback, 0);
+        probe.Start();
+        return ((IPEndPoint)probe.LocalEndpoint).Port;
+    }
+
+    private sealed class RouteRecorder : Capability
+    {
+        public IEndpointRouteBuilder Routes { get; private set; } = null!;
+
+        public override void MapRoutes(IEndpointRouteBuilder routes) => Routes = routes;
+    }
+}
+
+/// <summary>The tests that share a <see cref="RunningNode"/>. They run alone, because a node's metrics cover the whole process.</summary>
+[CollectionDefinition(DisableParallelization = true)]
+public sealed class OnRunningNode : ICollectionFixture<RunningNode>;
