@@ -80,7 +80,7 @@ public enum ActivityKind : byte
     /// <summary>Servers were chosen to be deleted.</summary>
     VictimsChosen,
 
-    /// <summary>The group reached its desired state.</summary>
+    /// <summary>Convergence had nothing left to do. If the group still differed from its desired size, the detail says why.</summary>
     Converged,
 
     /// <summary>The group entered the error state.</summary>

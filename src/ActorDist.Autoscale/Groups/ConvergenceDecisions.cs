@@ -67,8 +67,9 @@ internal static class ConvergenceDecisions
             return new GroupDecision(GroupOutcome.Done, null) { IsGone = true };
         if (!group.IsDirty)
             return GroupDecision.Done(group);
-        return GroupDecision.Done((group with { Fence = clear.Fence, CleanVersion = clear.DirtyVersion })
-            .Logged(clear.Stamp, ActivityKind.Converged, group.Desired));
+        var clean = group with { Fence = clear.Fence, CleanVersion = clear.DirtyVersion };
+        var mismatch = GroupSize.Mismatch(clean) ?? "";
+        return GroupDecision.Done(clean.Logged(clear.Stamp, ActivityKind.Converged, group.Desired, detail: mismatch));
     }
 
     /// <summary>
@@ -83,6 +84,7 @@ internal static class ConvergenceDecisions
             && (counted == 0 || left >= group.Desired);
     }
 
-    private static bool Counts(GroupServer server) =>
+    /// <summary>Whether a server counts toward the desired size.</summary>
+    public static bool Counts(GroupServer server) =>
         server is { Doom: ServerDoom.None, Phase: ServerPhase.Active or ServerPhase.Pending };
 }

@@ -20,9 +20,7 @@ internal sealed record GroupTotals(int Groups, int Failing, long Desired, long A
         {
             { IsPaused: true } => null,
             { Errors: [var error, ..] } => error.TrimEnd('.'),
-            // Convergence neither waits for a suspended server nor replaces it.
-            { IsDirty: false } when active < group.Desired => $"only {active} of {group.Desired} servers run",
-            _ => null,
+            _ => GroupSize.Mismatch(group),
         };
         var problems = problem is null || Problems.Count == MaxProblems
             ? Problems

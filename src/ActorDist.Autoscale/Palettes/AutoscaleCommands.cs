@@ -79,7 +79,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         Process("state", (_, arguments) => Show(arguments, (name, group) => new CommandResponse(
             string.Join('\n', group.Errors.Select(TerminalText.Escape).Prepend(RowText.Of(
                 $"{name} | {group.Configuration.Name} | {group.Status.ToString().ToLowerInvariant()}{(group.IsPaused ? ", paused" : "")}"
-                + $" | {group.Desired} desired | {group.Active.Count()} active | {(group.IsDirty ? "converging" : "converged")}"))),
+                + $" | {group.Desired} desired | {group.Active.Count()} active | {GroupSize.Progress(group)}"))),
             data: new
             {
                 Group = name,
@@ -92,6 +92,8 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
                 group.DirtyVersion,
                 Epoch = group.Fence,
                 group.Errors,
+                ProtectedSurplus = GroupSize.ProtectedSurplus(group),
+                Note = GroupSize.Mismatch(group),
             }).OnTerminal(() =>
                 TextTable.Lines([AutoscaleTables.Groups([(name, group)], withIds: false), .. group.Errors.Select(TerminalText.Escape)]))));
         Process("servers", (_, arguments) => Show(arguments, (_, group) => new CommandResponse(
@@ -165,6 +167,18 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
     private static CommandResponse Named(string name, GroupAnswer answer, string what) =>
         Row(answer, what).OnTerminal(() => AutoscaleTables.Decision(name, answer, what is Decided ? "done" : what));
 
+    private async Task<CommandResponse> DecidedAsync(string name, GroupAnswer answer, string what)
+    {
+        var protection = answer.Reply?.Outcome == GroupOutcome.NotEmpty ? await _groups.ProtectionNoteAsync(answer.Group) : null;
+        if (protection is null)
+            return Named(name, answer, what);
+
+        var advice = $"{protection}; remove the protection, or pass --force";
+        var row = Row(answer, what);
+        return new ErroredCommandResponse($"{row.Msg} | {advice}", data: row.Data) { Fault = CommandFault.Refused }
+            .OnTerminal(() => $"{AutoscaleTables.Decision(name, answer, what)}. {advice}");
+    }
+
     private async Task<CommandResponse> ListAsync(string? tenant, bool isLong, bool isForTerminal)
     {
         var names = tenant is null ? await _groups.ListAllAsync() : await _groups.ListAsync(tenant);
@@ -185,9 +199,12 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
             Active = group.State.Active.Count(),
             Min = group.State.Configuration.MinEntities,
             Max = group.State.Configuration.MaxEntities,
+            ProtectedSurplus = GroupSize.ProtectedSurplus(group.State),
+            Note = GroupSize.Mismatch(group.State),
         });
         var rows = groups.Select(group => RowText.Of(
-            $"{group.Group} | {group.Name} | {group.Desired} desired | {group.Active} active | min {group.Min} | max {group.Max}"));
+            $"{group.Group} | {group.Name} | {group.Desired} desired | {group.Active} active | min {group.Min} | max {group.Max}")
+            + (group.ProtectedSurplus > 0 ? $" | {group.Note}" : ""));
         return new CommandResponse(string.Join('\n', rows.DefaultIfEmpty("no groups")), data: groups)
             .OnTerminal(() => AutoscaleTables.Groups(found, withIds: isLong));
     }
@@ -201,7 +218,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         Answer(async () => await _groups.AddresseeAsync(group, policy, webhook: null, key) switch
         {
             { Outcome: GroupOutcome.Done } meant =>
-                Named(group, await _groups.DecideAsync(meant.Group, key, stamp => command(stamp, meant.Policy)), what),
+                await DecidedAsync(group, await _groups.DecideAsync(meant.Group, key, stamp => command(stamp, meant.Policy)), what),
             { Outcome: GroupOutcome.NoSuchPolicy, Group: var name } =>
                 new ErroredCommandResponse($"Group {name} has no policy '{policy}'; add one with: autoscale policy -g {name} -n {policy} -c 1") { Fault = CommandFault.Absent },
             _ => NoGroup(group),

@@ -51,9 +51,7 @@ internal static class AutoscaleTables
             group.State.Active.Count(),
             group.State.Configuration.MinEntities,
             group.State.Configuration.MaxEntities,
-            TextTable.Notes(
-                group.State.Status != GroupStatus.Active ? Words(group.State.Status) : group.State.IsDirty ? "converging" : "converged",
-                group.State.IsPaused ? "paused" : null),
+            TextTable.Notes(StateOf(group.State), group.State.IsPaused ? "paused" : null),
             group.Id,
         ]);
     }
@@ -70,12 +68,19 @@ internal static class AutoscaleTables
         TextTable.Of(group.History.Activities, ["TIME", "EVENT", "OUTCOME", "SIZE", "POLICY", "DETAIL"], activity =>
         [
             $"{DateTimeOffset.FromUnixTimeMilliseconds(activity.AtMs):HH:mm:ss.fff}",
-            Words(activity.Kind),
+            EventOf(activity),
             Words(activity.Outcome),
             activity.From == activity.To ? $"{activity.To}" : $"{activity.From} -> {activity.To}",
             group.Policy(activity.Subject)?.Draft.Name,
             activity.Detail,
         ]);
+
+    private static string StateOf(GroupState group) => group.Status == GroupStatus.Active
+        ? GroupSize.Progress(group)
+        : TextTable.Notes(Words(group.Status), GroupSize.Mismatch(group))!;
+
+    private static string EventOf(Activity activity) =>
+        activity is { Kind: ActivityKind.Converged, Detail.Length: > 0 } ? "nothing left to do" : Words(activity.Kind);
 
     private static string Words(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString()).Replace('-', ' ');
 }

@@ -17,28 +17,44 @@ public sealed class ConvergenceExplainer(ConvergenceSettings settings, TimeProvi
     public async Task<ConvergenceExplanation> ExplainAsync(string name, GroupState group, CancellationToken cancellation)
     {
         if (cloud is null)
-            return new ConvergenceExplanation(null, [], 0, 0, "No cloud is configured (actordist.autoscale.cloud.url), so no servers are created.");
+            return WithoutListing(group, "No cloud is configured (actordist.autoscale.cloud.url), so no servers are created.");
         var goal = RegisterGroupRecords.GoalOf(group);
         var listing = await ServerInventory.ReadAsync(cloud, name, goal.Servers, cancellation);
         if (listing.Error is { } error)
-            return new ConvergenceExplanation(null, [], 0, 0, $"The cloud did not list the servers: {error}");
+            return WithoutListing(group, $"The cloud did not list the servers: {error}");
         var plan = Planner.Plan(
             goal,
             listing.Servers,
             new HashSet<string>(StringComparer.Ordinal),
             listing.AtMs ?? time.GetUtcNow().ToUnixTimeMilliseconds(),
             settings.Converger.Plan);
-        var note = group.IsPaused ? "The group is paused: nothing is done until it is resumed."
-            : plan.Short > 0 ? $"{plan.Short} surplus servers are protected from deletion."
-            : plan.IsConverged ? "The group has converged."
-            : plan.Waiting > 0 ? $"Waiting for {plan.Waiting} servers."
-            : string.Join(' ', group.Errors);
         return new ConvergenceExplanation(
             listing.Servers.Count,
             [.. plan.NewVictims.Select(server => $"delete {server}: above the desired size"), .. plan.Steps.Select(step => step.Words)],
             plan.Waiting,
             plan.Postponed,
-            note);
+            NoteOf(group, plan, listing.Servers));
+    }
+
+    private static ConvergenceExplanation WithoutListing(GroupState group, string reason)
+    {
+        var surplus = GroupSize.SurplusNote(GroupSize.ProtectedSurplus(group));
+        return new ConvergenceExplanation(null, [], 0, 0, surplus is null ? reason : $"{surplus}. {reason}");
+    }
+
+    private static string NoteOf(GroupState group, ConvergencePlan plan, IReadOnlyList<CloudServer> servers)
+    {
+        if (group.IsPaused)
+            return "The group is paused: nothing is done until it is resumed.";
+        if (GroupSize.SurplusNote(plan.Short) is { } surplus)
+            return $"{surplus}.";
+        if (!plan.IsConverged)
+            return plan.Waiting > 0 ? $"Waiting for {plan.Waiting} servers." : string.Join(' ', group.Errors);
+
+        var running = servers.Count(ServerDestinies.IsInService);
+        return running < group.Desired
+            ? $"Nothing is left to do, but {GroupSize.ShortfallNote(running, group.Desired)}."
+            : "The group has converged.";
     }
 }
 

@@ -42,6 +42,10 @@ internal static class DefinitionJson
         };
         if (group.Status == GroupStatus.Error)
             state["errors"] = new JsonArray([.. group.Errors.Select(error => (JsonNode)new JsonObject { ["message"] = error })]);
+        if (GroupSize.ProtectedSurplus(group) is > 0 and var surplus)
+            state["protectedSurplus"] = surplus;
+        if (GroupSize.Mismatch(group) is { } mismatch)
+            state["note"] = mismatch;
         return state;
     }
 

@@ -122,7 +122,19 @@ internal static class GroupRoutes
     private static async Task DeleteAsync(HttpContext http, ScalingGroups groups)
     {
         var force = Flag(http, "force");
-        await DecideAsync(http, groups, stamp => new GroupCommand.Delete(stamp, force));
+        try
+        {
+            await DecideAsync(http, groups, stamp => new GroupCommand.Delete(stamp, force));
+        }
+        catch (OtterRefusalException refused) when (refused.Type is "GroupNotEmptyError")
+        {
+            if (await groups.ProtectionNoteAsync(Name(http)) is not { } protection)
+                throw;
+            var details = $"{protection}. Remove the protection and set minEntities and maxEntities to 0 first, or add ?force=true.";
+            await OtterError.WriteAsync(http, refused.Status, refused.Type, refused.Message, details);
+            return;
+        }
+
         NoContent(http);
     }
 

@@ -45,5 +45,7 @@ public static class GroupSurveyRoutes
         ["leaving"] = group.Servers.Items.Count(server => server.Doom is not ServerDoom.None),
         ["status"] = group.IsPaused ? "paused" : group.IsDirty ? "converging" : group.Status.ToString().ToLowerInvariant(),
         ["error"] = group.Errors.FirstOrDefault(),
+        ["protectedSurplus"] = GroupSize.ProtectedSurplus(group),
+        ["note"] = GroupSize.Mismatch(group),
     };
 }

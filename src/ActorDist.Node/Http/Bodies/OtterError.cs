@@ -13,12 +13,12 @@ internal static class OtterError
     public static bool IsRead(HttpRequest request) => request.Path.StartsWithSegments("/v1.0", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Writes an error. For known types, such as <c>NoSuchPolicyError</c>, the message is built from the request path.</summary>
-    public static Task WriteAsync(HttpContext http, int status, string type, string message)
+    public static Task WriteAsync(HttpContext http, int status, string type, string message, string? details = null)
     {
-        var (text, details) = Words(http, type, message);
+        var (text, usualDetails) = Words(http, type, message);
         return NodeJson.WriteAsync(http, status, new JsonObject
         {
-            ["error"] = new JsonObject { ["type"] = type, ["code"] = status, ["message"] = text, ["details"] = details },
+            ["error"] = new JsonObject { ["type"] = type, ["code"] = status, ["message"] = text, ["details"] = details ?? usualDetails },
         });
     }
 

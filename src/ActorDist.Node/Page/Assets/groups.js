@@ -30,8 +30,9 @@ export function startGroups(connection) {
       const { cells } = row;
       row.dataset.status = group.status;
       setText(cells[0], group.name);
-      setText(cells[2].firstChild, group.status);
-      cells[2].firstChild.className = `state-${looks[group.status] ?? 'warn'}`;
+      setText(cells[2].firstChild, group.note ? `${group.status}: ${group.note}` : group.status);
+      const look = group.note && group.status === 'active' ? 'warn' : looks[group.status];
+      cells[2].firstChild.className = `state-${look ?? 'warn'}`;
       cells[2].title = group.error ?? '';
       setText(cells[3].firstChild, `${group.desired} (min ${group.least}, max ${group.most})`);
       setText(cells[4].lastChild, String(group.active));
