@@ -1,5 +1,6 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using Akka.Util;
 using static ActorDist.Cluster.Health.HealthStatus;
 
 namespace ActorDist.Cluster.Health;
@@ -37,6 +38,23 @@ internal static class ClusterChecks
         from member in members
         where member is { IsSuspected: true, State: not SeenNode.Unreachable }
         select new HealthFinding("links", Warning, "Another member cannot reach it.", "Compare the views with '--all cluster doctor'.") { Node = member.Name };
+
+    /// <summary>Akka takes mixed application versions for a rolling update, and rebalances no shard until it ends.</summary>
+    public static IEnumerable<HealthFinding> AppVersions(IEnumerable<(string Node, AppVersion Version)> members)
+    {
+        var versions = members.OrderBy(member => member.Node, StringComparer.Ordinal)
+            .GroupBy(member => member.Version, member => member.Node)
+            .Select(nodes => $"{nodes.Key} on {string.Join(", ", nodes)}")
+            .ToList();
+        if (versions.Count <= 1)
+            yield break;
+
+        yield return new HealthFinding(
+            "versions",
+            Warning,
+            $"Shards are not rebalanced, because akka.cluster.app-version differs: {string.Join("; ", versions)}.",
+            "Finish the rolling upgrade, or give every node the same value.");
+    }
 
     /// <summary>
     /// Checks the quorum store's availability for the worst case, in which every failed replica is a primary of the same key.

@@ -40,6 +40,7 @@ internal sealed class ClusterDoctor(
             .. assessment.Findings,
             .. Upgrade.Findings,
             .. ClusterChecks.Links(assessment.Members),
+            .. ClusterChecks.AppVersions(_cluster.State.Members.Select(member => (NameOf(member), member.AppVersion))),
             .. (await hints).Select(report => NodeChecks.Hints(report.Hints.Values.Sum(), settings.MaxHints) with { Node = report.Node })
                 .Where(each => each.Status != HealthStatus.Ok),
         ];
@@ -91,7 +92,7 @@ internal sealed class ClusterDoctor(
         var silent = nodes.Where(node => !node.Answers).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
         var members =
             from member in state.Members
-            let name = MemberNames.FromRole(member) ?? MemberNames.FromAddress(member.Address)
+            let name = NameOf(member)
             let answers = Reachable.IsReachable(member.Address) && !silent.Contains(name)
             select new SeenNode(
                 name, answers ? member.Status.ToString().ToLowerInvariant() : SeenNode.Unreachable, IsSuspected: state.Unreachable.Contains(member));
@@ -106,6 +107,8 @@ internal sealed class ClusterDoctor(
             StartCommand = local.StartCommand,
         };
     }
+
+    private static string NameOf(Akka.Cluster.Member member) => MemberNames.FromRole(member) ?? MemberNames.FromAddress(member.Address);
 
     private sealed record Cached<T>(T Value, long Until)
     {

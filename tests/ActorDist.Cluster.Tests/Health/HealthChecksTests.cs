@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Health;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using Akka.Util;
 using Xunit;
 using static ActorDist.Cluster.Health.HealthStatus;
 
@@ -41,6 +42,18 @@ public sealed class HealthChecksTests
     [InlineData(3, "n1 n2 n3 n4 n5", false)]
     public void Bootstrap_warns_if_one_disk_or_a_minority_is_enough_for_a_second_cluster(int initial, string replicas, bool warns) =>
         Assert.Equal(warns, NodeChecks.Bootstrap("n1", initial, replicas.Split(' ')).Any());
+
+    [Fact]
+    public void Mixed_app_versions_are_named_with_their_nodes()
+    {
+        var old = AppVersion.Create("1.0.0");
+        Assert.Empty(ClusterChecks.AppVersions([("n1", old), ("n2", AppVersion.Create("1.0.0"))]));
+
+        var finding = Assert.Single(ClusterChecks.AppVersions([("n3", old), ("n2", AppVersion.Create("2.0.0")), ("n1", old)]));
+
+        Assert.Equal(Warning, finding.Status);
+        Assert.EndsWith("app-version differs: 1.0.0 on n1, n3; 2.0.0 on n2.", finding.Message, StringComparison.Ordinal);
+    }
 
     [Fact]
     public void A_change_needs_both_majorities_and_names_its_blocker()
