@@ -24,6 +24,7 @@ public sealed class ReplicatedObjects
     }
 
     /// <summary>Reads a counter. An absent counter is 0.</summary>
+    /// <exception cref="InvalidOperationException">The value exceeds 64 bits. <see cref="GetAsync"/> returns it as a string.</exception>
     public async Task<long> SumAsync(string counter, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
         await GetAsync(Counter, counter, reach, cancellation) is { } value ? (long)value : 0;
 

@@ -15,6 +15,7 @@ internal sealed class StreamPosition(IReadOnlyList<string> words)
 
     private readonly Stopwatch _running = Stopwatch.StartNew();
     private readonly Dictionary<string, long> _lastEvents = new(StringComparer.Ordinal);
+    private readonly CrdtWatchPosition? _crdt = words[0] is "crdt" ? new(words) : null;
     private long _rows;
     private long _version;
 
@@ -27,6 +28,8 @@ internal sealed class StreamPosition(IReadOnlyList<string> words)
     {
         if (response.Data is not { ValueKind: JsonValueKind.Object } data)
             return true;
+        if (_crdt is not null)
+            return _crdt.Advance(data);
         _rows++;
         _version = data.TryGetProperty("version", out var version) && version.ValueKind == JsonValueKind.Number ? version.GetInt64() : 0;
 
@@ -44,9 +47,11 @@ internal sealed class StreamPosition(IReadOnlyList<string> words)
         return true;
     }
 
-    /// <summary>The command that continues the stream.</summary>
-    public IReadOnlyList<string> Resume()
+    /// <summary>The command that continues the stream on a node with these palettes.</summary>
+    public IReadOnlyList<string> Resume(IEnumerable<PbmFrames.Palette> palettes)
     {
+        if (_crdt is not null)
+            return _crdt.Resume(palettes);
         if (words[0] is not ("register" or "recipe" or "events") || (_rows == 0 && words[0] is not "events"))
             return words;
 

@@ -25,15 +25,14 @@ internal sealed class CrdtClient(
 {
     private static readonly OperationTimes Times = new("crdt", "operation");
 
-    private readonly Lock _gate = new();
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
     private readonly IActorRef _replicator = DistributedData.Get(system).Replicator;
     private readonly KnownMembers _members = new(system);
     private readonly CrdtReplicator _replicas = new(system, settings.Timeout);
     private readonly OperationClient _operations = new(system, settings);
     private readonly OperationForwarder _forwarder = new(system, settings);
+    private readonly OperationCatchUp _catchUp = new(system, settings);
     private readonly ClusterVersion _version = ClusterVersion.Get(system);
-    private HybridTimestamp _last;
 
     private IOperationCrdts OperationCrdts => _forwarder.IsNeeded ? _forwarder : _operations;
 
@@ -95,7 +94,7 @@ internal sealed class CrdtClient(
         if (name.Type is not ReplicatedDataType type)
             return await OperationCrdts.ChangeAsync(name, change, level, cancellation);
 
-        var context = new ChangeContext(_cluster.SelfUniqueAddress, Next, _cluster.Find, settings.MaxState)
+        var context = new ChangeContext(_cluster.SelfUniqueAddress, Now, _cluster.Find, settings.MaxState)
         {
             SendsCounterDeltas = _version.Allows(NodeDescription.WireOfAddedFields),
             MayFreezeText = _version.Allows(NodeDescription.WireOfTextOverlays),
@@ -171,6 +170,10 @@ internal sealed class CrdtClient(
     public IAsyncEnumerable<CrdtView> WatchAsync(CrdtName name, CancellationToken cancellation) => name.Type is ReplicatedDataType type
         ? WatchAsync(name, type, cancellation)
         : OperationCrdts.WatchAsync(name, cancellation);
+
+    Task ICrdts.CatchUpAsync(CrdtName name, CancellationToken cancellation) => name.Type is ReplicatedDataType type
+        ? PartsAsync(name, type, CrdtLevel.Majority, cancellation)
+        : _catchUp.WaitAsync(name, OperationCrdts, cancellation);
 
     private async IAsyncEnumerable<CrdtView> WatchAsync(
         CrdtName name, ReplicatedDataType type, [EnumeratorCancellation] CancellationToken cancellation)
@@ -271,11 +274,11 @@ internal sealed class CrdtClient(
         }
     }
 
-    private HybridTimestamp Next()
-    {
-        lock (_gate)
-            return _last = HybridTimestamp.Max(_last.Next(), new HybridTimestamp(clock.GetUtcNow().ToUnixTimeMilliseconds(), 0));
-    }
+    /// <summary>
+    /// Keeps no high-water mark, which would stay ahead after the clock is corrected. Each type stamps an update after the one that it
+    /// replaces instead.
+    /// </summary>
+    private HybridTimestamp Now() => new(clock.GetUtcNow().ToUnixTimeMilliseconds(), 0);
 
     /// <summary>Stands in for the replicator's reply after a timeout.</summary>
     private readonly record struct Unanswered;

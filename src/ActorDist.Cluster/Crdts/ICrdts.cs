@@ -45,5 +45,11 @@ public interface ICrdts
     /// <summary>
     /// Streams the current value and then each new value on this node. Rapid changes may be coalesced. Ends when the CRDT is deleted.
     /// </summary>
+    /// <exception cref="CrdtUnansweredException">The node is stopping, or can no longer serve the CRDT.</exception>
     IAsyncEnumerable<CrdtView> WatchAsync(CrdtName name, CancellationToken cancellation);
+
+    /// <summary>Waits until this node shows every update that a majority has.</summary>
+    /// <exception cref="CrdtRefusedException">The CRDT does not exist or was deleted.</exception>
+    /// <exception cref="CrdtUnansweredException">Too few replicas answered.</exception>
+    internal Task CatchUpAsync(CrdtName name, CancellationToken cancellation) => GetAsync(name, CrdtLevel.Majority, cancellation);
 }

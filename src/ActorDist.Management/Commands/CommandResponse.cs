@@ -71,6 +71,9 @@ public class CommandResponse
     internal static CommandResponse Rows(IEnumerable<string> rows, string? note, object data) =>
         new(string.Join('\n', note is null ? rows : rows.Append(note)), data: data) { Note = note };
 
+    /// <summary>A note within a stream.</summary>
+    internal static CommandResponse Remark(string note, object data) => new(note, final: false, data) { Note = note };
+
     /// <summary>A response that only reports progress.</summary>
     public static CommandResponse ProgressOf(long done, long total, string label) =>
         new("", final: false, progress: new CommandProgress(done, total, label));

@@ -250,6 +250,7 @@ public static class NodeJson
 [JsonSerializable(typeof(CrdtJson.NamesBody))]
 [JsonSerializable(typeof(CrdtJson.CrdtBody))]
 [JsonSerializable(typeof(CrdtJson.CrdtNotDoneBody))]
+[JsonSerializable(typeof(CrdtJson.DeletedCrdtBody))]
 [JsonSerializable(typeof(DocumentJson.EditBody))]
 [JsonSerializable(typeof(DocumentJson.CursorBody))]
 [JsonSerializable(typeof(DocumentJson.EditedBody))]

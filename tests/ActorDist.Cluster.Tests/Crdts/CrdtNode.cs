@@ -38,6 +38,8 @@ internal sealed class CrdtNode : IAsyncDisposable
 
     public CrdtCatalogue Catalogue => _host.Services.GetRequiredService<CrdtCatalogue>();
 
+    public NodeClock Clock => _host.Services.GetRequiredService<NodeClock>();
+
     public NodeEventLog Log => _host.Services.GetRequiredService<NodeEventLog>();
 
     public Address Address => AkkaCluster.Get(System).SelfAddress;

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Events;
@@ -38,6 +39,8 @@ public sealed class CrdtNodes : IAsyncLifetime
     }
 
     public IReadOnlyList<string> EventsOf(string node, string subject) => Node(node).EventsOf(subject);
+
+    public NodeClock ClockOf(string node) => Node(node).Clock;
 
     public NodeEventLog LogOf(string node) => Node(node).Log;
 

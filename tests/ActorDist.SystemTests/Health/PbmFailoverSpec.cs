@@ -15,11 +15,14 @@ public sealed class PbmFailoverSpec() : ClusterTest(RealCluster.Of(5, Downing.On
         Assert.SkipUnless(OperatingSystem.IsLinux() && File.Exists("/usr/bin/script"), "The prompt needs a terminal from util-linux's script.");
         using var client = new ClusterClient(new ClientOptions(Home.Node("n1").Spec.Http));
         await client.Registers.PutAsync("followed", "first", Cancellation);
+        await client.Objects.AddAsync("hosts", "alpha", cancellation: Cancellation);
+        using var crdt = new Terminal(Home, "crdt", "n5 crdt watch -k hosts -t aw-set");
         using var watch = new Terminal(Home, "watch", "n5 register watch -k followed -n 2");
         using var repeated = new Terminal(Home, "repeated", "n5 --watch=0.5 register get -k followed");
         using var events = new Terminal(Home, "events", "n5 events tail -k member -s 1h");
         using var prompt = new Terminal(Home, "prompt", "n5");
         await Task.WhenAll(watch.ShowsAsync("first"), repeated.ShowsAsync("first"), events.ShowsAsync("member-"), prompt.ShowsAsync("pbm>"));
+        await crdt.ShowsAsync("{alpha}");
 
         await Home.Node("n5").KillAsync(Cancellation);
         await watch.ShowsAsync("continuing on");
@@ -29,6 +32,10 @@ public sealed class PbmFailoverSpec() : ClusterTest(RealCluster.Of(5, Downing.On
         await watch.ShowsAsync("COMMAND_EXIT_CODE=\"0\"");
         Assert.Single(watch.Lines, line => line.Contains("first", StringComparison.Ordinal));
         Assert.Distinct(events.Lines.Where(line => line.Contains("member-", StringComparison.Ordinal)));
+        await crdt.ShowsAsync("continuing on");
+        await client.Objects.AddAsync("hosts", "beta", cancellation: Cancellation);
+        await crdt.ShowsAsync("{alpha, beta}");
+        Assert.Single(crdt.Lines, line => line.Contains("{alpha}", StringComparison.Ordinal));
         await prompt.TypeAsync("register get -k followed", "second");
         await prompt.TypeAsync("cluster leave", "Nothing was done");
         await prompt.TypeAsync("n3 cluster status", "n3    up");

@@ -143,7 +143,7 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : ICrdtPar
     private static IEnumerable<CrdtChange> ChangesTo(string type, JsonNode? value, JsonNode? shown) => (type, value) switch
     {
         (_, null) => [],
-        ("op-counter", _) => shown is not null ? [] : [new CrdtChange("inc") { By = value.GetValue<long>() }],
+        ("op-counter", _) => CounterSteps.To(value, shown).Select(step => new CrdtChange("inc") { By = step }),
         ("op-set", JsonArray elements) => elements.Select(element => new CrdtChange("add") { Element = element!.GetValue<string>() }),
         ("op-register", JsonArray values) => values.Select(one => new CrdtChange("set") { Value = one!.GetValue<string>() }),
         // Insert the pieces in reverse order, so that each goes at index 0.

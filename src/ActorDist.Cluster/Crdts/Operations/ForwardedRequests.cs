@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Storage;
+using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
 using Google.Protobuf;
@@ -42,7 +43,9 @@ internal sealed class ForwardedRequests : ReceiveActor
         if (request.Kind == Kind.Show)
         {
             var shown = await _local.ShowAsync(name, CancellationToken.None);
-            return Reply.Of([shown.Value.DeepClone(), shown.Raw]);
+            var reply = Reply.Of([shown.Value.DeepClone(), shown.Raw]);
+            reply.Body.Delivered = OperationCodec.Encode(shown.Delivered!.Value);
+            return reply;
         }
 
         if (_system.NodeStorage().Shortage is { } shortage)
@@ -61,6 +64,8 @@ internal sealed class ForwardedRequests : ReceiveActor
 
     internal sealed record Reply(Schema.ForwardedReply Body)
     {
+        public VectorClock? Delivered => Body.Delivered is { } clock ? OperationCodec.Decode(clock) : null;
+
         /// <exception cref="CrdtRefusedException">The replica rejected the request.</exception>
         public CrdtOutcome ToOutcome() => Body.HasRefusal
             ? throw new CrdtRefusedException((CrdtRefusal)Body.Refusal, Body.Error)

@@ -71,7 +71,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Receive<Delete>(delete => Answer(() => Make(delete.Name, "delete", delete.Level, crdt => crdt.Delete(delete.Level, Sender, Until))));
         Receive<Show>(show => Answer(() => Sender.Tell(
             _objects.TryGetValue(show.Name, out var crdt)
-                ? new Shown(crdt.Value, crdt.Raw())
+                ? new Shown(crdt.Value, crdt.Raw(), crdt.Broadcast.Delivered)
                 : throw new CrdtRefusedException(CrdtRefusal.NotFound, $"there is no {show.Name}"))));
         Receive<Follow>(OnFollow);
         Receive<Unfollow>(unfollow => _objects.GetValueOrDefault(unfollow.Name)?.Unfollow(unfollow.Views));

@@ -94,6 +94,15 @@ internal static class OperationCodec
         var other => throw new FormatException($"message {other} is not known here"),
     });
 
+    public static Schema.Clock Encode(VectorClock clock)
+    {
+        var schema = new Schema.Clock();
+        Put(schema.Dots, clock);
+        return schema;
+    }
+
+    public static VectorClock Decode(Schema.Clock clock) => ClockOf(clock.Dots);
+
     private static Schema.Dot Encode(Dot dot) => new()
     {
         DiskHigh = dot.Origin.Replica.High,

@@ -46,19 +46,42 @@ internal sealed class OperationForwarder(ActorSystem system, CrdtSettings settin
 
     public async Task<Shown> ShowAsync(CrdtName name, CancellationToken cancellation)
     {
-        var shown = (await SendAsync(Kind.Show, name, CrdtLevel.Local, change: null, cancellation)).ToJson();
-        return new Shown(shown[0]!.DeepClone(), shown[1]!.DeepClone().AsObject());
+        var reply = await SendAsync(Kind.Show, name, CrdtLevel.Local, change: null, cancellation);
+        var shown = reply.ToJson();
+        return new Shown(shown[0]!.DeepClone(), shown[1]!.DeepClone().AsObject(), reply.Delivered);
     }
 
     /// <summary>Polls, so that a watch survives the loss of its replica and leaves nothing behind there.</summary>
     public async IAsyncEnumerable<CrdtView> WatchAsync(CrdtName name, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await CreateAsync(name, cancellation);
-        for (JsonNode? last = null; ; await Task.Delay(WatchInterval, cancellation))
+        Shown? last = null;
+        while (await PollAsync(name, last, cancellation) is { } shown)
         {
-            var value = (await ShowAsync(name, cancellation)).Value;
-            if (!JsonNode.DeepEquals(last, value))
-                yield return new CrdtView(name, last = value, []);
+            if (!JsonNode.DeepEquals(last?.Value, shown.Value))
+                yield return new CrdtView(name, shown.Value, []);
+            last = shown;
+            await Task.Delay(WatchInterval, cancellation);
+        }
+    }
+
+    /// <summary>
+    /// Returns the next state of a watch, or null if the CRDT was deleted. A replica that takes over may lack operations that its
+    /// predecessor has shown, so the watch waits for them.
+    /// </summary>
+    /// <exception cref="CrdtUnansweredException">No replica answers, or it does not catch up.</exception>
+    private async Task<Shown?> PollAsync(CrdtName name, Shown? last, CancellationToken cancellation)
+    {
+        try
+        {
+            if (last is null)
+                await CreateAsync(name, cancellation);
+            return last?.Delivered is { } seen
+                ? await OperationCatchUp.ShowAfterAsync(name, this, seen, settings.Timeout, cancellation)
+                : await ShowAsync(name, cancellation);
+        }
+        catch (CrdtRefusedException refused) when (refused.Reason == CrdtRefusal.Conflict)
+        {
+            return null;
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Core.Clocks;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Operations;
@@ -22,8 +23,8 @@ internal static class OperationProtocol
     /// <summary>Reads a CRDT. The reply is <see cref="Shown"/>.</summary>
     internal sealed record Show(CrdtName Name) : INoSerializationVerificationNeeded;
 
-    /// <summary>A CRDT's value and internal state.</summary>
-    internal sealed record Shown(JsonNode Value, JsonObject Raw) : INoSerializationVerificationNeeded;
+    /// <summary>A CRDT's value and internal state. An older replica does not say which operations it has delivered.</summary>
+    internal sealed record Shown(JsonNode Value, JsonObject Raw, VectorClock? Delivered) : INoSerializationVerificationNeeded;
 
     /// <summary>Subscribes to a CRDT's current and future values until <see cref="Unfollow"/>.</summary>
     internal sealed record Follow(CrdtName Name, ChannelWriter<CrdtView> Views) : INoSerializationVerificationNeeded;

@@ -97,8 +97,8 @@ internal sealed class CrdtCommands : CommandHandlerActor
     private void Watch(CommandArguments arguments)
     {
         var client = Sender;
-        _ = FindAsync(arguments).PipeTo(
-            Context.ActorOf(CrdtTail.Props(client, _crdts)), success: name => name, failure: e => new Status.Failure(e));
+        var tail = Context.ActorOf(CrdtTail.Props(client, _crdts, catchesUp: arguments.Has("catch-up")));
+        _ = FindAsync(arguments).PipeTo(tail, success: name => name, failure: e => new Status.Failure(e));
     }
 
     private Task<CrdtName> FindAsync(CommandArguments arguments) =>

@@ -44,6 +44,10 @@ internal static class CrdtRows
         .OnTerminal(() => TextTable.Streamed(
             ["KEY", "CHANGED BY", "VALUE"], [view.Name.Name, string.Join(", ", view.By), Text(view.Value)], isFirst));
 
+    /// <summary>Warns that a watch could not catch up with a majority.</summary>
+    public static CommandResponse Behind(CrdtName name, string warning) =>
+        CommandResponse.Remark($"note: {warning}", data: new { Key = name.Name, Type = name.Type.Name, Behind = true, Error = warning });
+
     /// <summary>Formats a CRDT's internal state.</summary>
     public static CommandResponse Raw(CrdtName name, JsonArray parts) => new(
         $"{RowText.Of($"{name.Name} | {name.Type.Name}")}\n{string.Join('\n', parts.Select(part => part!.ToJsonString(Indented)))}",

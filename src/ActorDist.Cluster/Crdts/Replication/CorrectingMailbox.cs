@@ -12,8 +12,8 @@ using Akka.Event;
 namespace ActorDist.Cluster.Crdts.Replication;
 
 /// <summary>
-/// Turns Akka's sets and maps into a <see cref="CorrectedState"/> as they reach the replicator, from a client, a peer or the disk. An
-/// application's own keys pass unchanged. <see cref="PacedGossipMailbox"/> does this too.
+/// Turns Akka's sets, maps and counters into a <see cref="CorrectedState"/> as they reach the replicator, from a client, a peer or the
+/// disk. An application's own keys pass unchanged. <see cref="PacedGossipMailbox"/> does this too.
 /// </summary>
 internal sealed class CorrectingMailbox(Settings settings, Config config)
     : MailboxType(settings, config), IProducesMessageQueue<CorrectingMailbox.CorrectingQueue>
@@ -52,13 +52,13 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
             IReplicatedData Modify(IReplicatedData state)
             {
                 var next = update.Modify(CorrectedState.Unwrap(state));
-                return ObservedRemove.Covers(next) ? CorrectedState.Wrap(next, type.SizeOf(next) <= MaxDeltaBytes) : next;
+                return CorrectedState.Covers(next) ? CorrectedState.Wrap(next, type.SizeOf(next) <= MaxDeltaBytes) : next;
             }
         }
 
         foreach (var (key, envelope) in ReplicatorWire.StatesIn(message))
         {
-            if (ObservedRemove.Covers(envelope.Data) && AkkaTypeOf(key) is not null)
+            if (CorrectedState.Covers(envelope.Data) && AkkaTypeOf(key) is not null)
                 ReplicatorWire.Replace(envelope, CorrectedState.Wrap(envelope.Data));
         }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorDist.Cluster.Crdts.Merging;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts;
@@ -139,8 +140,17 @@ public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Repli
     public bool NeedPruningFrom(UniqueAddress removedNode) => _changedBy.Contains(removedNode);
 
     /// <inheritdoc/>
-    public Replicated<T> Prune(UniqueAddress removedNode, UniqueAddress collapseInto) => new(
-        State.Prune(NodeOrigin.Of(removedNode), NodeOrigin.Of(collapseInto)), _changedBy.Remove(removedNode).Add(collapseInto));
+    public Replicated<T> Prune(UniqueAddress removedNode, UniqueAddress collapseInto)
+    {
+        try
+        {
+            return Collapse(removedNode, collapseInto);
+        }
+        catch (OverflowException)
+        {
+            return Collapse(removedNode, PruningHeir.Unused(removedNode, _changedBy));
+        }
+    }
 
     /// <inheritdoc/>
     public Replicated<T> PruningCleanup(UniqueAddress removedNode) => _changedBy.Contains(removedNode)
@@ -166,6 +176,9 @@ public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Repli
         hash.AddBytes(Encoded);
         return hash.ToHashCode();
     }
+
+    private Replicated<T> Collapse(UniqueAddress removed, UniqueAddress heir) =>
+        new(State.Prune(NodeOrigin.Of(removed), NodeOrigin.Of(heir)), _changedBy.Remove(removed).Add(heir));
 
     private Replicated<T> Grown(
         T state, ImmutableHashSet<UniqueAddress> changedBy, Replicated<T> by, Replicated<T>? delta, Replicated<T>? madeFrom) => new(state, changedBy, delta, madeFrom)

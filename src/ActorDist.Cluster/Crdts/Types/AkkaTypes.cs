@@ -1,6 +1,5 @@
-using System.Globalization;
-using System.Numerics;
 using System.Text.Json.Nodes;
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Crdts.Merging;
 using Akka.Cluster;
 using Akka.DistributedData;
@@ -17,8 +16,8 @@ internal static class AkkaTypes
             "a counter that only grows",
             ["inc"],
             _ => GCounter.Empty,
-            (state, change, on) => state.Increment(on.Node, change.Amount),
-            states => StateJson.Number(states[0].Value),
+            (state, change, on) => AkkaCounters.Add(state, on.Node, change.Amount),
+            states => StateJson.Number(AkkaCounters.Value(states[0])),
             (state, nameOf) => new JsonObject { ["added"] = Totals(state, nameOf) },
             state => state.State),
         new AkkaType<PNCounter>(
@@ -26,11 +25,11 @@ internal static class AkkaTypes
             "a counter that can increase and decrease",
             ["inc", "dec"],
             _ => PNCounter.Empty,
-            (state, change, on) => change.Act is "inc" ? state.Increment(on.Node, change.Signed) : state.Decrement(on.Node, change.Signed),
-            states => Number(states[0].Value),
+            Count,
+            states => Number(states[0]),
             (state, nameOf) => new JsonObject { ["added"] = Totals(state.Increments, nameOf), ["subtracted"] = Totals(state.Decrements, nameOf) },
             state => state.Increments.State.Concat(state.Decrements.State).GroupBy(pair => pair.Key)
-                .Select(node => KeyValuePair.Create(node.Key, node.Aggregate(0UL, (sum, pair) => sum + pair.Value)))),
+                .Select(node => KeyValuePair.Create(node.Key, ulong.CreateSaturating(node.Sum(pair => (decimal)pair.Value))))),
         new AkkaType<GSet<string>>(
             "gset",
             "a set that only grows",
@@ -80,13 +79,10 @@ internal static class AkkaTypes
             "counters by key",
             ["inc", "dec", "remove"],
             _ => PNCounterDictionary<string>.Empty,
-            (state, change, on) => change.Act switch
-            {
-                "inc" => ObservedRemove.Count(state, on.Node, Key(change), counter => counter.Increment(on.Node, change.Signed)),
-                "dec" => ObservedRemove.Count(state, on.Node, Key(change), counter => counter.Decrement(on.Node, change.Signed)),
-                _ => state.Remove(on.Node, Key(change)),
-            },
-            states => StateJson.Object(states[0].Entries, pair => pair.Key, pair => Number(pair.Value)),
+            (state, change, on) => change.Act is "remove"
+                ? state.Remove(on.Node, Key(change))
+                : ObservedRemove.Count(state, on.Node, Key(change), counter => Count(counter, change, on)),
+            states => StateJson.Object(states[0].Map().Entries, pair => pair.Key, pair => Number(pair.Value)),
             size: state => state.Entries.Sum(pair => Size(pair.Key))),
         new AkkaType<ORMultiValueDictionary<string, string>>(
             "multimap",
@@ -110,10 +106,13 @@ internal static class AkkaTypes
 
     private static string Key(CrdtChange change) => change.Need(change.Path, "path");
 
-    private static JsonNode Number(BigInteger number) =>
-        number >= long.MinValue && number <= long.MaxValue
-            ? JsonValue.Create((long)number)
-            : JsonValue.Create(number.ToString(CultureInfo.InvariantCulture));
+    private static PNCounter Count(PNCounter counter, CrdtChange change, ChangeContext on)
+    {
+        Int128 amount = change.Signed;
+        return AkkaCounters.Add(counter, on.Node, change.Act is "inc" ? amount : -amount);
+    }
+
+    private static JsonNode Number(PNCounter counter) => StateJson.Number(AkkaCounters.Value(counter));
 
     private static JsonObject Totals(GCounter counter, Func<UniqueAddress, string> nameOf) =>
         StateJson.Object(counter.State, pair => nameOf(pair.Key), pair => JsonValue.Create(pair.Value));

@@ -101,9 +101,9 @@ internal static class OwnTypes
             "lww-set",
             "a set; the add or remove with the latest timestamp wins",
             ["add", "remove"],
-            (_, _, change, on) => change.Act is "add"
-                ? LastWriteWinsElementSet.Add(Element(change), on.Clock())
-                : LastWriteWinsElementSet.Remove(Element(change), on.Clock()),
+            (state, _, change, on) => change.Act is "add"
+                ? LastWriteWinsElementSet.Add(Element(change), state.NextTime(Element(change), on.Clock()))
+                : LastWriteWinsElementSet.Remove(Element(change), state.NextTime(Element(change), on.Clock())),
             states => StateJson.Texts(states.SelectMany(state => state.Elements)),
             (state, _) => new JsonObject
             {
@@ -131,7 +131,7 @@ internal static class OwnTypes
                 ["rights"] = StateJson.Object(
                     state.Granted.Keys.Concat(state.Granted.Values.SelectMany(OriginsOf)).Distinct(), json.Of, origin => StateJson.Number(state.Rights(origin))),
             },
-            state => state.Granted.Aggregate(state.Used, (sum, pair) => Plus(sum, pair.Key, Total(pair.Value)))),
+            state => state.Granted.Aggregate(state.Used, (sum, pair) => Plus(sum, pair.Key, pair.Value.Sum()))),
         new StateType<ResettableCounter>(
             "resettable-counter",
             "a counter that can be reset to 0; concurrent increments survive the reset",
@@ -277,7 +277,7 @@ internal static class OwnTypes
     {
         FieldType.Flag => JsonValue.Create(value: true),
         FieldType.Register => StateJson.Texts(field.Register.Values.Values.Select(value => value.Text)),
-        FieldType.Counter => JsonValue.Create(field.Counter.Values.Values.Sum(amount => amount.Value)),
+        FieldType.Counter => StateJson.Number(field.Counter.Values.Values.Aggregate(Int128.Zero, (sum, amount) => sum + amount.Value)),
         FieldType.Set => StateJson.Texts(field.Set.Keys.Select(key => key.Text)),
         _ => Fields(field.Map),
     };
@@ -290,14 +290,7 @@ internal static class OwnTypes
         return origins;
     }
 
-    private static ulong Total(VectorClock clock)
-    {
-        var total = 0UL;
-        foreach (ref readonly var entry in clock.Entries)
-            total += entry.Counter;
-        return total;
-    }
-
-    private static VectorClock Plus(VectorClock clock, Origin origin, ulong by) =>
-        by == 0 ? clock : clock.With(new Dot(origin, clock[origin] + by));
+    /// <summary>Adds to a progress counter. It only tells which node has made a change, so it may stop at the maximum.</summary>
+    private static VectorClock Plus(VectorClock clock, Origin origin, Int128 by) =>
+        by == 0 ? clock : clock.With(new Dot(origin, ulong.CreateSaturating(clock[origin] + by)));
 }

@@ -26,6 +26,14 @@ public sealed class LastWriteWinsElementSet : ICrdt<LastWriteWinsElementSet>
     /// <summary>Whether an element is present.</summary>
     public bool Contains(string element) => Times.TryGetValue(new Element(element), out var times) && times.IsThere;
 
+    /// <summary>The time for an update of an element: now, or just after its last known update if that is later.</summary>
+    internal HybridTimestamp NextTime(string element, HybridTimestamp now)
+    {
+        var times = Times.GetValueOrDefault(new Element(element));
+        var last = HybridTimestamp.Max(times.Added, times.Removed);
+        return HybridTimestamp.Max(now, last.Next());
+    }
+
     /// <summary>Adds an element.</summary>
     /// <returns>The delta.</returns>
     public static LastWriteWinsElementSet Add(string element, HybridTimestamp time) => Of(element, new ElementTimes(Later(time), default));

@@ -100,12 +100,13 @@ public static class CrdtRoutes
         });
         var stopping = routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         routes.MapGet(Route + "/changes", Serve((http, crdts) => WatchAsync(http, crdts, stopping))).WithMetadata(new RouteDescription(
-                "crdts", "Streams the value of a CRDT after each change, with the origin of the change.",
+                "crdts", "Streams the value of a CRDT after each change, with the origin of the change. It ends with the event deleted.",
                 RouteInput.Query(
                     "after", "The ID of the last message received. The resumed stream includes every update that had reached a majority."),
                 RouteInput.Header(ServerSentEvents.ResumeHeader, "Same as after. Browsers send it when they reconnect."))
         {
             Answer = typeof(CrdtJson.CrdtBody),
+            OtherAnswers = [(200, typeof(CrdtJson.DeletedCrdtBody)), (204, null)],
             IsStream = true,
             Refusals = [404, 409],
         });
@@ -137,6 +138,13 @@ public static class CrdtRoutes
     private static async Task WatchAsync(HttpContext http, ICrdts crdts, CancellationToken stopping)
     {
         var (seen, name) = (CrdtStream.Seen(http.Request), await NameAsync(http, crdts));
+        if (await CrdtStream.HasEndedAsync(crdts, name, seen, http.RequestAborted))
+        {
+            // A browser reconnects to a stream that has ended until it gets this status.
+            http.Response.StatusCode = StatusCodes.Status204NoContent;
+            return;
+        }
+
         // Try the watch first, so that a node that cannot serve this type can return an error before the stream sends its 200.
         if (name.Type.Family == CrdtFamily.Operation)
             await crdts.WatchAsync(name, http.RequestAborted).AnyAsync(http.RequestAborted);
@@ -146,7 +154,7 @@ public static class CrdtRoutes
         }
         catch (CrdtUnansweredException) when (http.Response.HasStarted)
         {
-            // This node has left the replica set. The client resumes on another.
+            // This node is stopping or has left the replica set. The client resumes on another.
             http.Abort();
         }
     }

@@ -4,16 +4,20 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Crdts.Watching;
 
 namespace ActorDist.Node.Http;
 
 /// <summary>
 /// Streams a CRDT's value as server-sent events. Each message has the whole value, so a client can resume on any node. On resume, the node
-/// first reads from a majority, and warns the client if that fails.
+/// first catches up with a majority, and warns the client if that fails.
 /// </summary>
 internal static class CrdtStream
 {
     private const int IdBytes = 8;
+
+    /// <summary>The ID of the deletion. It has the form of a hash, so that older nodes accept it.</summary>
+    private const string DeletedId = "0000000000000000";
 
     /// <summary>Returns the ID of the client's last message, or an empty string.</summary>
     /// <exception cref="RefusedRequestException">The ID is malformed.</exception>
@@ -26,15 +30,26 @@ internal static class CrdtStream
                 $"after or {ServerSentEvents.ResumeHeader} must be the id of a message, {2 * IdBytes} hexadecimal digits; it is '{seen}'.");
     }
 
+    /// <summary>Whether the client has already received the deletion, so that no message can follow.</summary>
+    public static async Task<bool> HasEndedAsync(ICrdts crdts, CrdtName name, string seen, CancellationToken cancellation) =>
+        seen is DeletedId && (await WatchStart.CatchUpAsync(crdts, name, cancellation)).IsDeleted;
+
     /// <summary>
-    /// Yields the current value and then each change. <paramref name="seen"/> is the ID of the client's last message, possibly from another
-    /// node, or empty.
+    /// Yields the current value, each change, and at last the deletion. <paramref name="seen"/> is the ID of the client's last message,
+    /// possibly from another node, or empty.
     /// </summary>
     public static async IAsyncEnumerable<Message> FollowAsync(
         ICrdts crdts, CrdtName name, string seen, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        if (seen.Length > 0 && await CatchUpAsync(crdts, name, cancellation) is { } error)
-            yield return new Behind(error);
+        var start = seen.Length > 0 ? await WatchStart.CatchUpAsync(crdts, name, cancellation) : new WatchStart();
+        if (start.IsDeleted)
+        {
+            yield return new Deleted(name);
+            yield break;
+        }
+
+        if (start.Warning is { } warning)
+            yield return new Behind(warning);
         await foreach (var view in crdts.WatchAsync(name, cancellation))
         {
             var shown = new Shown(view, IdOf(view.Value));
@@ -43,6 +58,8 @@ internal static class CrdtStream
                 yield return shown;
             seen = "";
         }
+
+        yield return new Deleted(name);
     }
 
     public static void Write(IBufferWriter<byte> output, Message message)
@@ -58,28 +75,11 @@ internal static class CrdtStream
                 output.Write("event: behind\n"u8);
                 ServerSentEvents.WriteMessage(output, NodeJson.Line(new NodeJson.ErrorBody(error)));
                 break;
-        }
-    }
-
-    /// <summary>Merges the state of a majority into this node.</summary>
-    /// <returns>A warning for the client, or null.</returns>
-    private static async Task<string?> CatchUpAsync(ICrdts crdts, CrdtName name, CancellationToken cancellation)
-    {
-        try
-        {
-            await crdts.GetAsync(name, CrdtLevel.Majority, cancellation);
-            return null;
-        }
-        catch (CrdtRefusedException refused)
-        {
-            // A missing CRDT needs no warning: either it has yet to replicate, or it was deleted and the stream ends.
-            return refused.Reason == CrdtRefusal.Malformed
-                ? $"the following values may be older than those already received: {refused.Message}"
-                : null;
-        }
-        catch (CrdtUnansweredException unanswered)
-        {
-            return $"the following values may be older than those already received: {unanswered.Message}";
+            case Deleted(var name):
+                Encoding.UTF8.GetBytes($"event: deleted\nid: {DeletedId}\n", output);
+                var body = new CrdtJson.DeletedCrdtBody(name.Name, name.Type.Name, Deleted: true);
+                ServerSentEvents.WriteMessage(output, NodeJson.Line(body));
+                break;
         }
     }
 
@@ -93,4 +93,7 @@ internal static class CrdtStream
 
     /// <summary>A warning that the next values may be older than the client's.</summary>
     internal sealed record Behind(string Error) : Message;
+
+    /// <summary>The last message of a stream.</summary>
+    internal sealed record Deleted(CrdtName Name) : Message;
 }

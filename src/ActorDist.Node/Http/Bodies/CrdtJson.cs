@@ -52,6 +52,9 @@ public static class CrdtJson
         JsonArray? Raw = null,
         IReadOnlyList<string>? By = null);
 
+    /// <summary>The data of the event <c>deleted</c>, which ends a watch.</summary>
+    public sealed record DeletedCrdtBody(string Name, string Type, bool Deleted);
+
     /// <summary>The response to an update whose outcome is <c>failed</c> or <c>unknown</c>.</summary>
     public sealed record CrdtNotDoneBody(string Name, string Type, string Outcome, string? Error);
 }

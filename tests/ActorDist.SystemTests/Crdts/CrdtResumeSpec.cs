@@ -1,0 +1,108 @@
+using System.Net.Http.Json;
+using System.Net.ServerSentEvents;
+using System.Text.Json.Nodes;
+using ActorDist.Testbed.Links;
+using Xunit;
+
+namespace ActorDist.SystemTests.Crdts;
+
+/// <summary>Streams of every CRDT type, on a replica that is behind and on a member that is not a replica.</summary>
+[FullTier]
+public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
+{
+    /// <summary>The ID of no value. A stream that resumes from it starts with the current one.</summary>
+    private const string AnyId = "0123456789abcdef";
+
+    [SimulatedFact]
+    public async Task A_stream_that_resumes_on_a_lagging_replica_does_not_go_back()
+    {
+        using var http = new HttpClient();
+        var types = await TypesAsync(http);
+        var links = new FaultSwitchLinks(() => Cluster.Nodes);
+        foreach (var type in types.Where(type => type.Acts[0] is not "enable"))
+            await UpdateAsync(http, type, 1, "all");
+        await links.BreakAsync(new LinkFault.Partition(["n1", "n2"], ["n3"]), Cancellation);
+        Dictionary<CrdtType, string> seen = [];
+        foreach (var type in types)
+        {
+            await UpdateAsync(http, type, 2, "majority");
+            seen[type] = await ReadAsync(http, type);
+        }
+
+        var isolated = await Task.WhenAll(types.Select(ResumeAsync));
+        Assert.All(isolated, first => Assert.Equal("behind", first.EventType));
+
+        // The streams race with the replication that follows the healing.
+        await links.HealAsync(Cancellation);
+        await Task.WhenAll(types.Select(async type =>
+        {
+            SseItem<string> first = default;
+            await Eventually.HoldsAsync(async () => (first = await ResumeAsync(type)).EventType is "message", $"{type.Name} catches up");
+            Assert.Equal((type.Name, seen[type]), (type.Name, ValueOf(first.Data)));
+        }));
+
+        Task<SseItem<string>> ResumeAsync(CrdtType type) => StreamAsync(http, "n3", type, AnyId).FirstAsync(Cancellation).AsTask();
+    }
+
+    [SimulatedFact]
+    public async Task A_member_that_is_not_a_replica_streams_the_value_and_the_deletion()
+    {
+        await Cluster.JoinAsync("n4", Cancellation);
+        await Cluster.MembersBecomeAsync(Cluster.Nodes, Cluster.Nodes, Cancellation);
+        using var http = new HttpClient();
+        var types = await TypesAsync(http);
+        foreach (var type in types)
+        {
+            await UpdateAsync(http, type, 1, "majority");
+            await using var stream = StreamAsync(http, "n4", type, AnyId).GetAsyncEnumerator(Cancellation);
+            Assert.True(await stream.MoveNextAsync());
+            Assert.Equal((type.Name, "message"), (type.Name, stream.Current.EventType));
+            Assert.Equal(await ReadAsync(http, type), ValueOf(stream.Current.Data));
+
+            (await http.DeleteAsync(Route("n1", type, "?w=all"), Cancellation)).EnsureSuccessStatusCode();
+
+            Assert.True(await stream.MoveNextAsync());
+            Assert.Equal((type.Name, "deleted"), (type.Name, stream.Current.EventType));
+            Assert.False(await stream.MoveNextAsync());
+            Assert.Equal("deleted", (await StreamAsync(http, "n4", type, after: "").SingleAsync(Cancellation)).EventType);
+        }
+    }
+
+    private static string ValueOf(string body) => JsonNode.Parse(body)!["value"]!.ToJsonString();
+
+    private async Task<CrdtType[]> TypesAsync(HttpClient http) =>
+        (await http.GetFromJsonAsync<TypeList>(new Uri(Home.Node("n1").Spec.Http, "v1/crdts/types"), Cancellation))!.Types;
+
+    private Uri Route(string node, CrdtType type, string rest) => new(Home.Node(node).Spec.Http, $"v1/crdts/{type.Name}/{type.Name}{rest}");
+
+    private async Task UpdateAsync(HttpClient http, CrdtType type, int number, string level)
+    {
+        using var reply = await http.PostAsJsonAsync(Route("n1", type, $"?w={level}"), type.Update(number), Cancellation);
+        reply.EnsureSuccessStatusCode();
+    }
+
+    private async Task<string> ReadAsync(HttpClient http, CrdtType type) =>
+        ValueOf(await http.GetStringAsync(Route("n1", type, ""), Cancellation));
+
+    private async IAsyncEnumerable<SseItem<string>> StreamAsync(HttpClient http, string node, CrdtType type, string after)
+    {
+        await using var body = await http.GetStreamAsync(Route(node, type, $"/changes?after={after}"), Cancellation);
+        await foreach (var message in SseParser.Create(body).EnumerateAsync(Cancellation))
+            yield return message;
+    }
+
+    private sealed record TypeList(CrdtType[] Types);
+
+    private sealed record CrdtType(string Name, string[] Acts)
+    {
+        /// <summary>Updates with rising numbers each change the value, except that of a flag.</summary>
+        public object Update(int number) => new
+        {
+            Act = Acts[0],
+            Path = Name.EndsWith("map", StringComparison.Ordinal) ? "key" : null,
+            Element = Acts[0] is "add" ? $"e{number}" : null,
+            Value = Acts[0] is "set" ? $"{(Name is "min-register" ? -number : number)}" : null,
+            Insert = Acts[0] is "edit" ? $"{number} " : null,
+        };
+    }
+}
