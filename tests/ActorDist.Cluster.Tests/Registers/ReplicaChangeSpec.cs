@@ -1,5 +1,6 @@
 using System.Text;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Registers;
@@ -108,6 +109,23 @@ public sealed class ReplicaChangeSpec
     }
 
     [Fact]
+    [FullTier]
+    public async Task A_change_that_needs_a_silent_replica_is_rejected_and_its_advice_works()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(4, Cancel);
+        await nodes.StopAsync("n4");
+
+        var change = nodes["n1"].Replicas.ChangeAsync(new ReplicaChange([], ["n3"]) { Force = true }, progress: null, Cancel);
+
+        await Eventually.HoldsAsync(() => change.IsCompleted || nodes["n1"].Replicas.View.Configuration.IsJoint);
+        Assert.Equal(1, nodes["n1"].Replicas.View.Configuration.Epoch);
+        var rejection = await Assert.ThrowsAsync<ReplicaChangeException>(() => change);
+        Assert.StartsWith("No answer from the disk of n4.", rejection.Message, StringComparison.Ordinal);
+        var view = await nodes["n1"].Replicas.ChangeAsync(new ReplicaChange([], ["n3", "n4"]), progress: null, Cancel);
+        Assert.Equal("n1 n2", Names(view));
+    }
+
+    [Fact]
     public async Task A_change_whose_new_node_has_died_is_called_off()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
@@ -116,12 +134,16 @@ public sealed class ReplicaChangeSpec
         await Eventually.HoldsAsync(() => nodes["n1"].Knows("n4"));
         Assert.True((await nodes["n1"].Registers.PutAsync("kept", Bytes("a"))).IsOk);
 
+        // Start the change in the engine, as if n4 had died just after it answered the check.
+        var added = new Member(nodes["n4"].Part<EngineOptions>().Self, "n4");
+        Member[] target = [.. nodes["n1"].Replicas.View.Configuration.Members.Where(member => member.Name is not "n3"), added];
         nodes["n4"].Crash();
-        using var watching = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        var change = nodes["n1"].Replicas.ChangeAsync(new ReplicaChange(["n4"], ["n3"]), progress: null, watching.Token);
+        await nodes["n1"].Part<ReplicaEngine>().CallAsync((engine, now) =>
+        {
+            engine.Replica!.Reconfigure(now, target, EngineOptions.NewSession(), engine.Outbox);
+            return true;
+        });
         await Eventually.HoldsAsync(() => nodes["n2"].Replicas.View.Configuration.IsJoint);
-        await watching.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => change);
         await Eventually.HoldsAsync(
             () => nodes["n1"].Replicas.View.Reconfiguration.WaitsFor is "n4 (unreachable); if lost for good, run 'replicas cancel'");
         await AssertRefusedAsync(new ReplicaChange([], ["n2"]), "run replicas cancel");

@@ -19,9 +19,7 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
 
     private readonly NodeSurvey _survey = new(system, ReplicaReporter.Name);
 
-    /// <exception cref="ReplicaChangeException">
-    /// The current or the target set has no live majority, or the change could remove the last copy of an item in one of the stores.
-    /// </exception>
+    /// <exception cref="ReplicaChangeException">The change breaks one of the <see cref="ReplicaChangeRules"/>.</exception>
     public async Task RequireSafeAsync(
         string cluster,
         IReadOnlyList<Member> current,
@@ -29,8 +27,9 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
         IReadOnlyList<IReplicatedStore> stores,
         CancellationToken cancellation)
     {
-        await WaitForDirectoryAsync(cancellation);
         HashSet<string> live = new(StringComparer.Ordinal);
+        var rules = new ReplicaChangeRules(JointOf(current, target), stores, member => live.Contains(member.Id.ToString()));
+        await WaitForDirectoryAsync(cancellation);
         // Only members hand over their data, so a replica that has not joined counts as silent.
         var restarted = directory.Nodes.Except(directory.Members).Select(node => node.Address);
         var questions = directory.Members.ExceptBy(restarted, node => node.Address, StringComparer.Ordinal)
@@ -45,34 +44,11 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
                 live.Add(report.Replica);
             }
 
-            if (HasMajority(current) && HasMajority(target) && AtRisk() is null)
+            if (rules.Objection() is null)
                 return;
         }
 
-        if (HasMajority(current) && HasMajority(target) && AtRisk() is { } store)
-        {
-            throw new ReplicaChangeException(
-                $"No answer from the disk of {Names(current.Where(member => !IsLive(member)))}. With n = {store.FewestCopies}, the "
-                + $"{store.Name} may have no other copy of some objects. Nothing was changed. Start those nodes, then remove them. "
-                + "If the disks are lost, repeat the change with --force (HTTP: \"force\": true).");
-        }
-
-        throw new ReplicaChangeException(HasMajority(current)
-            ? $"The new replica set {Describe(target)}. Nothing was changed. Start, replace or remove the missing replicas first."
-            : $"The current replica set {Describe(current)}. Nothing was changed. Start the missing replicas. "
-                + "If their disks are lost, see 'actordist recover --help'.");
-
-        bool IsLive(Member member) => live.Contains(member.Id.ToString());
-
-        // Finds a store that could lose data. Count all silent replicas, not only those being removed, or removing them one at a time would
-        // bypass the check.
-        IReplicatedStore? AtRisk() => current.Except(target).All(IsLive) ? null
-            : stores.FirstOrDefault(each => each.FewestCopies <= current.Count(member => !IsLive(member)));
-
-        bool HasMajority(IReadOnlyList<Member> set) => set.Count(IsLive) > set.Count / 2;
-
-        string Describe(IReadOnlyList<Member> set) =>
-            $"({Names(set)}) has no live majority: no answer from the disk of {Names(set.Where(member => !IsLive(member)))}";
+        throw new ReplicaChangeException(rules.Objection()!);
     }
 
     /// <summary>The unreachable replicas that hold up a running change, and what to do about them. Null if there are none.</summary>
@@ -87,11 +63,21 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
             ? $"{Missing(configuration.MustCopy())} (unreachable); if lost for good, run 'replicas cancel'"
             : null;
 
-        string Missing(uint needed) => Names(configuration.Members.Where((_, index) => ((needed & ~live) >> index & 1) != 0));
+        string Missing(uint needed) =>
+            ReplicaChangeRules.Names(configuration.Members.Where((_, index) => ((needed & ~live) >> index & 1) != 0));
     }
 
-    private static string Names(IEnumerable<Member> members) =>
-        string.Join(", ", members.Select(member => member.Name).Order(StringComparer.Ordinal));
+    private static Configuration JointOf(IReadOnlyList<Member> current, IReadOnlyList<Member> target)
+    {
+        try
+        {
+            return Configuration.Joint(epoch: 1, current, target);
+        }
+        catch (ArgumentException invalid)
+        {
+            throw new ReplicaChangeException(invalid.Message);
+        }
+    }
 
     /// <summary>Waits for the node directory to list the other members' disks, which takes a moment after joining.</summary>
     private async Task WaitForDirectoryAsync(CancellationToken cancellation)
