@@ -31,7 +31,7 @@ internal sealed class ShardHealth
             "sharding",
             HealthStatus.Critical,
             $"No member can host the shards, because none has the role '{role}'. Scaling groups get no servers.",
-            $"Remove {Setting}, and restart the nodes.");
+            $"Add the role to akka.cluster.roles or remove {Setting}, and restart the nodes.");
     }
 
     public void Start(ActorSystem system) => system.ActorOf(Props.Create(() => new Prober(this)).WithDeploy(Deploy.Local), "shard-health");

@@ -72,22 +72,28 @@ public static class HoconLayers
             settings = profile.WithFallback(settings);
         }
 
-        if ((options.Config ?? environment["ACTORDIST_CONFIG"] as string) is { Length: > 0 } given)
+        foreach (var (source, layer) in GivenLayers(options, environment))
         {
-            var own = ReadOwn(given);
-            known.Check(own, given);
-            settings = own.WithFallback(settings);
-        }
-
-        foreach (var (source, path, value) in FromEnvironment(environment).Concat(FromOptions(options)))
-        {
-            var layer = Parse($"{path} = {(string.IsNullOrWhiteSpace(value) ? Quote("") : value)}", source);
             known.Check(layer, source);
             settings = layer.WithFallback(settings);
         }
 
         known.CheckWithAkka(settings);
         return settings;
+    }
+
+    /// <summary>Only the settings that the user gave, without the defaults and the profile.</summary>
+    /// <exception cref="SettingException">The node's file cannot be read, or a setting is malformed.</exception>
+    internal static Config Given(NodeOptions options, IDictionary environment) =>
+        GivenLayers(options, environment).Aggregate(Config.Empty, (below, layer) => layer.Settings.WithFallback(below));
+
+    private static IEnumerable<(string Source, Config Settings)> GivenLayers(NodeOptions options, IDictionary environment)
+    {
+        if ((options.Config ?? environment["ACTORDIST_CONFIG"] as string) is { Length: > 0 } file)
+            yield return (file, ReadOwn(file));
+
+        foreach (var (source, path, value) in FromEnvironment(environment).Concat(FromOptions(options)))
+            yield return (source, Parse($"{path} = {(string.IsNullOrWhiteSpace(value) ? Quote("") : value)}", source));
     }
 
     /// <summary>A node's own settings file.</summary>

@@ -37,11 +37,14 @@ public sealed class KnownSettings
             .WithFallback(ConfigurationFactory.Default());
     }
 
+    /// <summary>Every known setting, with its default.</summary>
+    internal IEnumerable<(string Path, HoconValue Value)> All => Leaves(_known);
+
     /// <summary>Rejects a layer with an unknown setting or a value of the wrong type. The source names the layer in the error.</summary>
     /// <exception cref="SettingException">A setting is invalid.</exception>
     public void Check(Config layer, string source)
     {
-        foreach (var (path, value) in Leaves(layer.Root, ""))
+        foreach (var (path, value) in Leaves(layer))
         {
             if (_known.HasPath(path))
             {
@@ -73,6 +76,9 @@ public sealed class KnownSettings
         Config With(string path, string value) =>
             ConfigurationFactory.ParseString($"{path} = {HoconLayers.Quote(value)}").WithFallback(all);
     }
+
+    /// <summary>The settings of a configuration, each with its full path.</summary>
+    internal static IEnumerable<(string Path, HoconValue Value)> Leaves(Config config) => config.IsEmpty ? [] : Leaves(config.Root, "");
 
     private static string? AkkaError(Config config)
     {

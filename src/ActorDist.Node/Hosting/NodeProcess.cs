@@ -4,6 +4,8 @@ using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Logging;
 using Akka.Actor;
+using Akka.Configuration;
+using Serilog.Core;
 
 namespace ActorDist.Node.Hosting;
 
@@ -66,6 +68,7 @@ public static class NodeProcess
         try
         {
             var (settings, standard, storageOptions, level) = await NodeStartup.ReadAsync(options, cancellation);
+            var given = HoconLayers.Given(options, Environment.GetEnvironmentVariables());
             IReadOnlyList<Capability> capabilities = [.. standard, .. more];
             if (isAgain)
                 await WaitForRoomAsync(settings.Data, storageOptions, cancellation);
@@ -80,7 +83,8 @@ public static class NodeProcess
                 using (var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.Report))
                 {
                     directory.CountStart(storage);
-                    await RunAsync(settings, capabilities, new NodeResources(directory, storage, failure, log) { LogLevel = level }, replace, cancellation);
+                    var resources = new NodeResources(directory, storage, failure, log) { LogLevel = level };
+                    await RunAsync(settings, given, capabilities, resources, replace, cancellation);
                     if (failure.StartsAgain && !cancellation.IsCancellationRequested)
                         return null;
                 }
@@ -138,8 +142,19 @@ public static class NodeProcess
     internal static NodeSettings Read(NodeOptions options) => NodeSettings.From(
         HoconLayers.Load(HoconLayers.Shipped, options, Environment.GetEnvironmentVariables()), options.Seeds);
 
+    private static void WarnOfIgnoredSettings(Config given, ActorSystem system, PeerSettings peers, Logger log)
+    {
+        foreach (var (path, reason) in IgnoredSettings.Find(given, system.Settings.Config, peers))
+            log.Warning("The setting {Path:l} does not apply as given. {Reason:l}", path, reason);
+    }
+
     private static async Task RunAsync(
-        NodeSettings settings, IReadOnlyList<Capability> capabilities, NodeResources resources, Action<IServiceCollection> replace, CancellationToken cancellation)
+        NodeSettings settings,
+        Config given,
+        IReadOnlyList<Capability> capabilities,
+        NodeResources resources,
+        Action<IServiceCollection> replace,
+        CancellationToken cancellation)
     {
         var (directory, failure) = (resources.Directory, resources.Failure);
         await using var app = NodeHost.Build(settings, capabilities, resources, replace);
@@ -150,6 +165,8 @@ public static class NodeProcess
             resources.Log.Warning("akka.loglevel=DEBUG adds nothing to this log. Set actordist.log.level=debug instead");
         var endpoints = new EndpointsFile(directory.Path);
         app.Lifetime.ApplicationStarted.Register(() => NodeHost.Announce(app, settings, directory.Identity, endpoints));
+        app.Lifetime.ApplicationStarted.Register(
+            () => WarnOfIgnoredSettings(given, app.Services.GetRequiredService<ActorSystem>(), settings.Peers, resources.Log));
         try
         {
             await app.StartAsync(cancellation);

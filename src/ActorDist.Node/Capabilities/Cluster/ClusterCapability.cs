@@ -82,12 +82,13 @@ internal sealed class ClusterCapability(Config config) : Capability
 
     private static AkkaConfigurationBuilder AddMembership(AkkaConfigurationBuilder akka, NodeSettings settings, IServiceProvider services)
     {
-        var (peers, role) = (settings.Peers, NodeDirectory.RoleOf(settings.Name));
+        var peers = settings.Peers;
+        var roles = NodeRoles.Of(settings.Name, settings.Config);
         if (peers.Search is { } search)
-            return akka.AddDiscovery(search, joins: !services.BelongsToCluster(), role);
+            return akka.AddDiscovery(search, joins: !services.BelongsToCluster(), roles);
         IReadOnlyList<Address> known = [.. peers.Seeds.Union(services.RememberedPeers(peers.Self))];
         return services.BelongsToCluster()
-            ? akka.AddReturning(known, role)
-            : akka.AddJoining(peers.Self, known, settings.Config.Time("actordist.node.join-retry"), role);
+            ? akka.AddReturning(known, roles)
+            : akka.AddJoining(peers.Self, known, settings.Config.Time("actordist.node.join-retry"), roles);
     }
 }
