@@ -23,6 +23,9 @@ internal sealed record Call(HttpMethod Method, string Route)
     /// </summary>
     public bool MayOverlap { get; init; } = true;
 
+    /// <summary>Whether this long poll waits for a lock. Other clients queue behind it, so its node is probed throughout.</summary>
+    public bool AwaitsGrant { get; init; }
+
     public IReadOnlyList<(string Name, string Value)> Headers { get; private init; } = [];
 
     /// <summary>The ID of a scaling request, which determines its shard. Null for other calls.</summary>

@@ -10,6 +10,8 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
 {
     private const string HedgeHeader = "Hedged-Attempt";
 
+    private static readonly TimeSpan GrantProbePause = TimeSpan.FromMilliseconds(200);
+
     private readonly long _began = Stopwatch.GetTimestamp();
     private readonly RetryPolicy _policy = new(call.Repetition, client.Patience, Random.Shared);
     private readonly CallKey? _key = call.Repetition == Repetition.Named ? new CallKey(client.Keys, client.Patience) : null;
@@ -70,7 +72,8 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
         _retry = null;
 
         // A healthy node holds a long poll too, and a local call means this node only.
-        var isWatched = call.Lane != Lane.LongPoll && !call.IsLocal && client.Nodes.HasChoice;
+        var expectsPromptAnswer = call.Lane != Lane.LongPoll || call.AwaitsGrant;
+        var isWatched = expectsPromptAnswer && !call.IsLocal && client.Nodes.HasChoice;
         _wake = isWatched ? client.Probes.CheckIfLateAsync(node, _newest.Reply, waited: TimeSpan.Zero) : null;
     }
 
@@ -100,9 +103,14 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
         var needsHedge = call.MayOverlap && client.Nodes.IsAvoided(late.Node);
         var healthy = IdleNodes().Where(node => !client.Nodes.IsAvoided(node));
         if (needsHedge && _policy.HedgeAmong(healthy, Elapsed) is { } next && client.Hedges.TryTake())
+        {
             Start(next, followsHint: false);
-        else
-            _wake = client.Probes.CheckIfLateAsync(late.Node, late.Reply, Elapsed - late.SentAt);
+            return;
+        }
+
+        // The time that a node holds a poll is no sign of overload, so it does not slow the probes down.
+        var waited = call.AwaitsGrant ? GrantProbePause : Elapsed - late.SentAt;
+        _wake = client.Probes.CheckIfLateAsync(late.Node, late.Reply, waited);
     }
 
     private bool EndsCall(Attempt attempt, Reply reply)
@@ -111,7 +119,8 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
             return false;
 
         // These rejections say nothing about an earlier attempt.
-        var isAboutThisAttempt = reply.Status == 401 || _key?.IsMisreadIn(reply) == true;
+        var isFromProxy = reply.Status is 403 or 408 or 429 && reply.ClusterId is null && client.Nodes.ClusterId is not null;
+        var isAboutThisAttempt = reply.Status == 401 || isFromProxy || _key?.IsMisreadIn(reply) == true;
         if (MayBeDone && isAboutThisAttempt)
             return false;
 

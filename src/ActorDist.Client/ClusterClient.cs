@@ -8,6 +8,11 @@ namespace ActorDist.Client;
 /// </summary>
 public sealed class ClusterClient : IDisposable
 {
+    // Any node gives the same result on these routes. The others are about the receiving node, so they are not hedged.
+    private static readonly string[] ConsensusRoutes =
+        ["v1/registers", "v1/requests", "v1/groups", "v1/recipes", "v1/transactions", "v1.0/"];
+    private static readonly string[] ReplicatedRoutes = ["v1/quorum/", "v1/crdts/", "v1/documents/"];
+
     private readonly NodeRequests _nodes;
 
     /// <summary>Creates a client. It connects on the first request.</summary>
@@ -92,8 +97,11 @@ public sealed class ClusterClient : IDisposable
         var lane = mayWait ? Lane.LongPoll : Lane.Ordinary;
         var isLocal = route.Contains("=local", StringComparison.OrdinalIgnoreCase);
 
-        // The other routes administer the node that receives them.
-        var isDataRoute = route.TrimStart('/').StartsWith("v1", StringComparison.Ordinal);
-        return new Call(method, route) { Lane = lane, IsLocal = isLocal, MayOverlap = isDataRoute }.WithJson(body);
+        var path = route.TrimStart('/');
+        var isStoreRead = method == HttpMethod.Get && Array.Exists(ReplicatedRoutes, IsPrefix);
+        var mayOverlap = isStoreRead || Array.Exists(ConsensusRoutes, IsPrefix);
+        return new Call(method, route) { Lane = lane, IsLocal = isLocal, MayOverlap = mayOverlap }.WithJson(body);
+
+        bool IsPrefix(string prefix) => path.StartsWith(prefix, StringComparison.Ordinal);
     }
 }

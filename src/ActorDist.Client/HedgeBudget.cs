@@ -1,6 +1,6 @@
 namespace ActorDist.Client;
 
-/// <summary>Limits hedges to one in twenty calls, as gRPC's retry throttling does, so that they cannot feed an overload. Thread-safe.</summary>
+/// <summary>Limits hedges to one in twenty calls, as in gRPC, so that they cannot feed an overload. Thread-safe.</summary>
 internal sealed class HedgeBudget
 {
     public const int CallsPerHedge = 20;

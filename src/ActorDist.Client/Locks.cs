@@ -58,7 +58,8 @@ public sealed class Locks
 
                 // The session keeps its place in the queue. Wait for a state change, then try again.
                 var route = $"v1/recipes/{recipe}?after={reply.Text("version")}&waitMs={_nodes.LongPollMilliseconds}";
-                var change = await _nodes.SendAsync(Call.Get(route) with { Lane = Lane.LongPoll }, cancellation);
+                var poll = Call.Get(route) with { Lane = Lane.LongPoll, AwaitsGrant = true };
+                var change = await _nodes.SendAsync(poll, cancellation);
                 change.Expect(304);
             }
         }

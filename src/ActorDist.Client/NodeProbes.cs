@@ -12,7 +12,7 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
     /// <summary>Most calls are answered sooner, and so cause no probe.</summary>
     private static readonly TimeSpan FirstProbeAfter = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>A node gets 0.6 s, counted in steps. If this program is itself paused or short of CPU time, the steps take longer.</summary>
+    /// <summary>A node gets 0.6 s, counted in steps. If this program is paused or short of CPU time, the steps take longer.</summary>
     private const int Steps = 12;
 
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(50);
@@ -20,7 +20,10 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
     /// <summary>An answer that comes after the steps still ends the avoidance of its node.</summary>
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly Dictionary<Uri, Task> _checks = [];
+    /// <summary>Keeps many waiting calls from causing as many probes.</summary>
+    private static readonly TimeSpan ReuseFor = TimeSpan.FromMilliseconds(100);
+
+    private readonly Dictionary<Uri, Check> _checks = [];
     private readonly ConcurrentDictionary<Uri, long> _answeredAt = new();
     private readonly Lock _lock = new();
 
@@ -37,7 +40,7 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
             nodes.Avoid(node);
     }
 
-    /// <summary>Probes the avoided and the newly discovered addresses in the background. Calls drive it, so an idle client is silent.</summary>
+    /// <summary>Probes avoided and newly discovered addresses in the background. Calls drive it, so an idle client is silent.</summary>
     public void CheckUnused()
     {
         foreach (var node in nodes.TakeDueProbes(Environment.TickCount64))
@@ -60,10 +63,13 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
     {
         lock (_lock)
         {
-            if (!_checks.TryGetValue(node, out var check) || check.IsCompleted)
-                _checks[node] = check = ProbeInTimeAsync(node);
+            var last = _checks.GetValueOrDefault(node);
+            if (last is not null && (!last.Verdict.IsCompleted || Stopwatch.GetElapsedTime(last.StartedAt) < ReuseFor))
+                return last.Verdict;
 
-            return check;
+            var check = new Check(ProbeInTimeAsync(node), Stopwatch.GetTimestamp());
+            _checks[node] = check;
+            return check.Verdict;
         }
     }
 
@@ -102,4 +108,6 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
         if (_answeredAt.GetValueOrDefault(node) == lastAnswer)
             nodes.Avoid(node);
     }
+
+    private sealed record Check(Task Verdict, long StartedAt);
 }

@@ -63,9 +63,10 @@ internal static class BenchFailoverCommand
         command.Validators.Add(result =>
         {
             Option[] ofStages = [Nodes, Case, System, Rate, Busy];
-            if (result.GetValue(ClientWaits) && Array.Find(ofStages, option => result.GetResult(option) is { Implicit: false }) is { } other)
+            var measuresWaits = result.GetValue(ClientWaits);
+            if (measuresWaits && Array.Find(ofStages, option => result.GetResult(option) is { Implicit: false }) is { } other)
                 result.AddError($"--client-wait cannot be combined with {other.Name}.");
-            if (!result.GetValue(ClientWaits) && result.GetResult(Fault) is { Implicit: false })
+            if (!measuresWaits && result.GetResult(Fault) is { Implicit: false })
                 result.AddError("--fault requires --client-wait.");
             var most = Chosen(result.GetValue(Case)).Select(what => what.Victims + (what.HasPausedMember ? 1 : 0)).DefaultIfEmpty().Max();
             var nodes = result.GetResult(Nodes)?.GetValueOrDefault<int>() ?? 5;

@@ -24,7 +24,7 @@ internal sealed class FailedJoinRule
         return isOwnPreviousProcess ? "its previous process was admitted too" : null;
     }
 
-    /// <summary>A peer rejects this process. Before the node knows any member, that means that its Welcome message was lost or late.</summary>
+    /// <summary>A peer rejects this process. If the node knows no member yet, its Welcome message was lost or late.</summary>
     public string? QuarantinedBy(string peer) => _knowsMembers ? null : $"{peer} removed it before its join completed";
 
     /// <summary>A periodic check of a node that is not Up.</summary>

@@ -82,6 +82,22 @@ public sealed class RepairTests
     }
 
     [Fact]
+    public void A_repair_waits_for_a_slow_replica_that_may_have_a_newer_state()
+    {
+        _cluster[1].IsUp = false;
+        _cluster.Reply(2, RegisterCommand.Put("old"u8));
+        AcceptAlone(_cluster, 3, " and new", unaware: [1]);
+        _cluster.Nodes.ForEach(_cluster.Restart);
+        _cluster.Nodes.ForEach(node => node.Replica.Avoid([Id(3)]));
+
+        // Only its promise reveals what the slow replica has.
+        _cluster.Drop = envelope => envelope.Message is RepairMessage && Isolated(3)(envelope);
+        Wait(40_000);
+
+        Assert.Equal("old and new", Stored(1, Key));
+    }
+
+    [Fact]
     public void ALatePage_DoesNotReviveACollectedRegister()
     {
         MissOnThird(Key);

@@ -18,7 +18,7 @@ public sealed class HedgingSpec : IAsyncLifetime
         ["local CRDT read"] = client => client.Objects.SumAsync("visits", Reach.Local, Cancellation),
         ["quorum put"] = client => client.Quorum.PutAsync("bucket", "key", default, cancellation: Cancellation),
         ["long poll"] = client => client.AskAsync("v1/registers/color/watch?waitMs=60000", Cancellation),
-        ["administration"] = client => client.DoAsync(HttpMethod.Post, "cluster/leave", cancellation: Cancellation),
+        ["administration"] = client => client.DoAsync(HttpMethod.Put, "v1/log/level", cancellation: Cancellation),
     };
 
     private StubNode _first = null!;
@@ -96,6 +96,7 @@ public sealed class HedgingSpec : IAsyncLifetime
     [Theory]
     [InlineData(503)]
     [InlineData(401)]
+    [InlineData(429)]
     public async Task A_rejected_hedge_leaves_the_outcome_unknown(int status)
     {
         _first.Answer = StubNode.StaySilentAsync;
@@ -105,7 +106,9 @@ public sealed class HedgingSpec : IAsyncLifetime
             http.Response.StatusCode = status;
             return http.Response.WriteAsJsonAsync(new { outcome = "failed" }, http.RequestAborted);
         };
+        _first.ClusterId = "ours";
         using var client = new ClusterClient(Options with { Timeout = AttemptTimeout, Patience = AttemptTimeout });
+        await client.AskAsync("cluster/members", Cancellation);
 
         var error = await Assert.ThrowsAsync<NotDoneException>(() => DeleteAsync(client));
 

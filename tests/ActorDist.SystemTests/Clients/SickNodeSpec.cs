@@ -43,6 +43,24 @@ public sealed class SickNodeSpec() : ClusterTest(ClusterSpec.Of(3, "production",
     public Task Calls_leave_a_node_whose_disk_hangs() => AssertShortWaitsAsync(Oldest, () => DelaySyncsAsync(Oldest, milliseconds: 60_000));
 
     [SimulatedFact]
+    public async Task A_client_that_waits_for_a_lock_gets_it_although_its_node_is_paused()
+    {
+        using var holder = Connect(Oldest);
+        using var waiter = Connect(Younger);
+        var held = await holder.Locks.AcquireAsync("report", lease: null, Cancellation);
+        var acquired = waiter.Locks.AcquireAsync("report", lease: null, Cancellation);
+        await Eventually.HoldsAsync(async () =>
+            (await holder.AskAsync("v1/recipes/lock/report", Cancellation))?["state"]?["waiters"]?.AsArray().Count == 1);
+        await RunAsync(holder, Calls, rounds: 8);
+
+        await Younger.PauseAsync(Cancellation);
+        await held.DisposeAsync();
+
+        await using var granted = await acquired.WaitAsync(Promise, Cancellation);
+        Assert.True(granted.Token > held.Token);
+    }
+
+    [SimulatedFact]
     public Task A_slow_disk_costs_nothing_until_it_recovers() =>
         AssertSlowNodeIsAvoidedAsync(node => DelaySyncsAsync(node, milliseconds: 400), node => DelaySyncsAsync(node, milliseconds: 0));
 

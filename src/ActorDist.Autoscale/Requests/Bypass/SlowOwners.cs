@@ -3,7 +3,7 @@ using ActorDist.Cluster.Membership.Latency;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>Knows the shards whose owner is one of the <see cref="SlowNodes"/>. It learns the owners from their replies. Thread-safe.</summary>
+/// <summary>Knows the shards whose owner is one of the <see cref="SlowNodes"/>. It learns the owners from replies. Thread-safe.</summary>
 internal sealed class SlowOwners(SlowNodes slowNodes, int shards)
 {
     private readonly ScalingRequestExtractor _extractor = new(shards);

@@ -3,7 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Failover.ClientWait;
 
-/// <summary>ActorDist's nodes, reached through the shipped client with its default options, and through HAProxy if it is installed.</summary>
+/// <summary>ActorDist's nodes, reached through the shipped client with default options, and through HAProxy if it is installed.</summary>
 internal sealed class WaitedNodes(ClusterSpec spec) : IWaitedCluster
 {
     private const int Groups = 6;

@@ -35,8 +35,11 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     /// </summary>
     public long ReplyTimeout => Math.Max(options.ResendAfter, (long)(2 * _averageLatency));
 
-    /// <summary>The members that are worth waiting for. It excludes slow ones, and one that timed out until its next message.</summary>
-    public uint Responsive => ~(_silent | _slow);
+    /// <summary>The members that answer, however slowly. A member is excluded from a timeout until its next message.</summary>
+    public uint Live => ~_silent;
+
+    /// <summary>The live members that are not slow. Only these are worth waiting for if a round can do without them.</summary>
+    public uint Responsive => Live & ~_slow;
 
     /// <summary>The promises of registers that are not in memory.</summary>
     public KeptPromises KeptPromises { get; } = new(port, options);

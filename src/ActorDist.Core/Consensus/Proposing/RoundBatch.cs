@@ -33,9 +33,9 @@ internal sealed class RoundBatch(int rememberedOperations)
 
     /// <summary>
     /// Whether a repair must wait for more than a quorum of promises. If a disk has lost an acknowledged write, a quorum without the
-    /// <see cref="RegisterRequest.Holders"/> would overwrite its last copy. Any other responsive replica may have an even newer state.
+    /// <see cref="RegisterRequest.Holders"/> would overwrite its last copy. Any other live replica may have an even newer state.
     /// </summary>
-    public bool RepairNeedsMorePromises(uint heard, uint responsive)
+    public bool RepairNeedsMorePromises(uint heard, uint live)
     {
         foreach (var item in _items)
         {
@@ -43,8 +43,8 @@ internal sealed class RoundBatch(int rememberedOperations)
             if (holders == 0)
                 continue;
             var hasHeardHolder = (heard & holders) != 0;
-            var hasHeardAllResponsive = (responsive & ~heard) == 0;
-            if (!hasHeardHolder || !hasHeardAllResponsive)
+            var hasHeardAllLive = (live & ~heard) == 0;
+            if (!hasHeardHolder || !hasHeardAllLive)
                 return true;
         }
 

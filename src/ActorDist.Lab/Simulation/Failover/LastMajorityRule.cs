@@ -1,8 +1,8 @@
 namespace ActorDist.Lab.Simulation.Failover;
 
 /// <summary>
-/// Exits that nobody asked for never end the last connected majority. If majorities overlap, <see cref="MajorityStaysRule"/> lets either end
-/// of a broken link go. This rule keeps both from going.
+/// Exits that nobody asked for never end the last connected majority. If majorities overlap, <see cref="MajorityStaysRule"/> lets either
+/// end of a broken link go. This rule keeps both from going.
 /// </summary>
 internal sealed class LastMajorityRule(ConnectionHistory history)
 {

@@ -74,11 +74,13 @@ internal sealed class ClusterCapability(Config config) : Capability
     }
 
     /// <summary>Clients and load balancers leave a node on this probe's word, so an old result would add to their wait.</summary>
-    private static QuorumProbe CreateQuorumProbe(IServiceProvider services) =>
-        new(services.GetRequiredService<IConsensus>(), services.GetRequiredService<IReplicas>(), services.GetRequiredService<TimeProvider>())
-        {
-            ReuseFor = TimeSpan.FromMilliseconds(100),
-        };
+    private static QuorumProbe CreateQuorumProbe(IServiceProvider services)
+    {
+        var consensus = services.GetRequiredService<IConsensus>();
+        var replicas = services.GetRequiredService<IReplicas>();
+        var time = services.GetRequiredService<TimeProvider>();
+        return new QuorumProbe(consensus, replicas, time) { ReuseFor = TimeSpan.FromMilliseconds(100) };
+    }
 
     private static AkkaConfigurationBuilder AddMembership(AkkaConfigurationBuilder akka, NodeSettings settings, IServiceProvider services)
     {

@@ -17,7 +17,7 @@ public static class HealthRoutes
         routes.MapGet("/alive", AliveAsync)
             .WithMetadata(new RouteDescription(
                 "cluster", "Returns 200 while the process runs.",
-                RouteInput.Switch("quorum", $"Also read from a quorum. If that takes over 0.5 s, the header {NodeCondition.Header} says so."))
+                RouteInput.Switch("quorum", $"Also read from a quorum. After 0.5 s without one, answer with {NodeCondition.Header}."))
             { Answer = typeof(NodeJson.Liveness) });
         routes.MapGet("/ready", ReadyAsync)
             .WithMetadata(new RouteDescription(
