@@ -47,7 +47,7 @@ public sealed class CrdtWatchSpec : IAsyncLifetime
                 Assert.True(await views.MoveNextAsync());
                 var shown = ((JsonArray)views.Current.Value!).Select(element => (string)element!).ToList();
                 count = shown.Count;
-                Assert.Equal(Enumerable.Range(1, count).Select(number => $"e{number}").Order(StringComparer.Ordinal), shown);
+                Assert.Equal(Enumerable.Range(1, count).Select(number => $"e{number}").Order(StringComparer.Ordinal), shown, StringComparer.Ordinal);
             }
         }
     }

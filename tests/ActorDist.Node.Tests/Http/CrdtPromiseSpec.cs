@@ -64,7 +64,7 @@ public sealed class CrdtPromiseSpec(RunningNode node)
         // A flag has no next value, so its deletion is the next message.
         var isFlag = CrdtUpdates.IsFlag(CrdtTypes.Named(type));
         await (isFlag ? DeleteAsync(type) : UpdateAsync(type, Updates + 1));
-        var next = await MessagesAsync(resumed).FirstAsync(Cancel);
+        var next = await MessagesAsync(resumed, Cancel).FirstAsync(Cancel);
 
         Assert.Equal(isFlag ? "deleted" : "message", next.EventType);
         if (!isFlag)

@@ -13,7 +13,7 @@ internal static class SlowDisk
     {
         var injection = $"inject={Calls}:delay_enter={(long)delay.TotalMicroseconds}";
         string[] arguments = ["-f", "-qq", "-e", $"trace={Calls}", "-e", "signal=none", "-e", injection, "-p", $"{process.Pid}"];
-        using var strace = Tool.Start(new ProcessStartInfo("strace", arguments) { RedirectStandardError = true });
+        using var strace = Tool.Start(new ProcessStartInfo("strace", arguments) { RedirectStandardError = true, UseShellExecute = false });
         var output = strace.StandardError.ReadToEndAsync(CancellationToken.None);
         try
         {

@@ -26,7 +26,7 @@ public sealed class ScenarioTests
 
         if (Environment.GetEnvironmentVariable("ACTORDIST_UPDATE_SCENARIOS") is "1")
             File.WriteAllText(path, string.Join('\n', transcript) + '\n');
-        Assert.Equal(File.ReadAllLines(path), transcript);
+        Assert.Equal(File.ReadAllLines(path), transcript, StringComparer.Ordinal);
         Assert.Empty(scenario.InFlight);
     }
 }
