@@ -8,17 +8,28 @@ public sealed class UpgradeScriptSpec : IDisposable
 {
     private const string LastRelease = "86934b94";
 
+    /// <summary>The last release with an older cluster version. Only an upgrade from such a release has something to finalize.</summary>
+    private const string OlderFormatsRelease = "346c75ae";
+
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-upgrade-spec-").FullName;
 
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Fact]
-    public async Task Should_lose_nothing_between_two_versions()
+    public Task Should_lose_nothing_between_two_versions()
     {
         var from = Environment.GetEnvironmentVariable("ACTORDIST_UPGRADE_FROM") is { Length: > 0 } commit ? commit : LastRelease;
+        return AssertUpgradeHoldsAsync(from, finalizes: false);
+    }
+
+    [Fact]
+    public Task Should_write_new_formats_only_after_finalization() => AssertUpgradeHoldsAsync(OlderFormatsRelease, finalizes: true);
+
+    private async Task AssertUpgradeHoldsAsync(string from, bool finalizes)
+    {
         Assert.SkipUnless(Path.Exists(Path.Combine(Script.Root, ".git")), "Building an older version requires a git clone.");
         Assert.SkipWhen(File.Exists(Path.Combine(Script.Root, ".git/shallow")), "A shallow clone lacks the release. Run: git fetch --unshallow");
-        using var script = Script.Start("scripts/upgrade.sh", _home, from, "--json", $"--finalize={from is LastRelease}");
+        using var script = Script.Start("scripts/upgrade.sh", _home, from, "--json", $"--finalize={finalizes}");
         var result = await script.EndAsync(TimeSpan.FromMinutes(15));
         Assert.True(result.ExitCode == 0, result.ToString());
         Assert.Contains("\"verdict\":\"held\"", result.LastLine, StringComparison.Ordinal);
