@@ -109,7 +109,8 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
 
     private async Task AddAsync(NodeSpec node, CancellationToken cancellation)
     {
-        var (name, port) = (NameOf(node.Name), PortOf(node.Name));
+        var name = NameOf(node.Name);
+        var port = PortOf(node.Name);
         await RunAsync($"ip netns add {name}", cancellation);
         _made.Add(name);
         _nodes.Add(node.Name);

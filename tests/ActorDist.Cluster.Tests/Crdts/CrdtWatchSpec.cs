@@ -47,7 +47,8 @@ public sealed class CrdtWatchSpec : IAsyncLifetime
                 Assert.True(await views.MoveNextAsync());
                 var shown = ((JsonArray)views.Current.Value!).Select(element => (string)element!).ToList();
                 count = shown.Count;
-                Assert.Equal(Enumerable.Range(1, count).Select(number => $"e{number}").Order(StringComparer.Ordinal), shown, StringComparer.Ordinal);
+                var written = Enumerable.Range(1, count).Select(number => $"e{number}").Order(StringComparer.Ordinal);
+                Assert.Equal(written, shown, StringComparer.Ordinal);
             }
         }
     }
