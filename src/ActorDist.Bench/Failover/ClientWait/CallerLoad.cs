@@ -47,14 +47,27 @@ internal static class CallerLoad
         var clock = Stopwatch.StartNew();
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(GiveUpAfter);
-        try
+        var lastError = "no attempt has ended";
+        while (!limit.IsCancellationRequested)
         {
-            await operation.RunAsync(limit.Token);
-            return clock.Elapsed.TotalSeconds;
+            try
+            {
+                await operation.RunAsync(limit.Token);
+                return clock.Elapsed.TotalSeconds;
+            }
+            catch (Client.NotDoneException e)
+            {
+                // The client has given up. A program would call it again, so the wait goes on.
+                lastError = e.Message;
+                await Task.Delay(Interval, cancellation);
+            }
+            catch (OperationCanceledException) when (limit.IsCancellationRequested)
+            {
+                break;
+            }
         }
-        catch (Exception e) when (e is OperationCanceledException or Client.NotDoneException && !cancellation.IsCancellationRequested)
-        {
-            throw new ClusterException($"A {operation.Name} was not acknowledged within {clock.Elapsed.TotalSeconds:0} s: {e.Message}", e);
-        }
+
+        cancellation.ThrowIfCancellationRequested();
+        throw new ClusterException($"A {operation.Name} was not acknowledged within {clock.Elapsed.TotalSeconds:0} s: {lastError}");
     }
 }
