@@ -24,8 +24,15 @@ internal sealed class RefusalFile(string directory)
     public void ThrowIfPresent()
     {
         if (File.Exists(_path))
-            throw Refusal(Lines.Load() is [var lacks] ? lacks : "an earlier start was refused");
+            throw Refusal(Reason());
     }
 
+    /// <summary>The warning for a command that copies the directory's data, or null if the directory has not been refused.</summary>
+    public string? Warning() => File.Exists(_path)
+        ? $"Warning: {directory} is an older copy, and lacks acknowledged writes: {Reason()}. Use another replica's directory if one is left."
+        : null;
+
     public void Delete() => DurableFile.Delete(_path);
+
+    private string Reason() => Lines.Load() is [var lacks] ? lacks : "an earlier start was refused";
 }

@@ -33,6 +33,8 @@ internal static class ForcedRecovery
         {
             var (file, data) = (Path.Combine(work, "rescued.backup"), Path.Combine(work, "data"));
             await progress.WriteLineAsync($"Reading {source}");
+            if (new RefusalFile(source).Warning() is { } warning)
+                await progress.WriteLineAsync(warning);
             var backup = await new BackupFolder(work).WriteAsync(
                 file, stream => OfflineBackup.SaveAsync(source, stream, progress: null, cancellation));
             await progress.WriteLineAsync($"Writing {backup.Registers + backup.Objects + backup.Replicated} entries to {to}");

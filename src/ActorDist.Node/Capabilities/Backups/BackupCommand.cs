@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using ActorDist.Cluster.Backups;
+using ActorDist.Cluster.Storage;
 
 namespace ActorDist.Node.Capabilities;
 
@@ -35,6 +36,8 @@ internal static class BackupCommand
     {
         var (data, file) = (parsed.GetRequiredValue(Data).FullName, parsed.GetRequiredValue(Target).FullName);
         var (output, error) = (parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
+        if (new RefusalFile(data).Warning() is { } warning)
+            await error.WriteLineAsync(warning);
         try
         {
             var backup = await new BackupFolder(data).WriteAsync(file, to => OfflineBackup.SaveAsync(data, to, new Lines(error), cancellation));
