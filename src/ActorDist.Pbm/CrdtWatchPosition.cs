@@ -6,12 +6,16 @@ namespace ActorDist.Pbm;
 /// <summary>Remembers the last value of <c>crdt watch</c>, so that another node neither repeats it nor shows an older one.</summary>
 internal sealed class CrdtWatchPosition(IReadOnlyList<string> words)
 {
-    private const string CatchUp = "--catch-up";
+    private const string After = "--after";
+
+    /// <summary>Stands for the row of an older node, which has no ID. The next node then still catches up with a majority.</summary>
+    private const string UnknownId = "ffffffffffffffff";
 
     private static readonly string[] TypeSwitches = ["-t", "--type"];
 
     private string? _type;
     private string? _value;
+    private string? _id;
     private bool _isResuming;
 
     /// <returns>False for the first value after a resumption, if it was already printed.</returns>
@@ -24,6 +28,7 @@ internal sealed class CrdtWatchPosition(IReadOnlyList<string> words)
         var isRepeat = _isResuming && string.Equals(value, _value, StringComparison.Ordinal);
         _type = type.GetString();
         _value = value;
+        _id = row.TryGetProperty("id", out var id) ? id.GetString() : null;
         _isResuming = false;
         return !isRepeat;
     }
@@ -36,16 +41,25 @@ internal sealed class CrdtWatchPosition(IReadOnlyList<string> words)
         _isResuming = true;
 
         // The next node cannot look the type up if it has not received the CRDT, or if that was deleted.
-        List<string> resumed = [.. words];
-        if (!TypeSwitches.Any(IsGiven))
+        var resumed = WithoutAfter();
+        if (!words.Any(word => TypeSwitches.Any(name => IsSwitch(word, name))))
             resumed.AddRange(["--type", _type]);
 
         var watch = palettes.FirstOrDefault(palette => palette.Name is "crdt")?.Find(["watch"]);
-        var canCatchUp = watch?.Arguments.Any(argument => argument.Switches.Contains(CatchUp, StringComparer.Ordinal)) == true;
-        if (canCatchUp && !IsGiven(CatchUp))
-            resumed.Add(CatchUp);
+        if (watch?.Arguments.Any(argument => argument.Switches.Contains(After, StringComparer.Ordinal)) == true)
+            resumed.AddRange([After, _id ?? UnknownId]);
         return resumed;
     }
 
-    private bool IsGiven(string name) => words.Any(word => word.Split('=')[0].Equals(name, StringComparison.OrdinalIgnoreCase));
+    private static bool IsSwitch(string word, string name) => word.Split('=')[0].Equals(name, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>The user's own <c>--after</c> is outdated once a row has arrived.</summary>
+    private List<string> WithoutAfter()
+    {
+        List<string> kept = [.. words];
+        var index = kept.FindIndex(word => IsSwitch(word, After));
+        if (index >= 0)
+            kept.RemoveRange(index, kept[index].Contains('=', StringComparison.Ordinal) ? 1 : 2);
+        return kept;
+    }
 }

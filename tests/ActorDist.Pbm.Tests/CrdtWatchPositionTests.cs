@@ -7,8 +7,9 @@ namespace ActorDist.Pbm.Tests;
 public sealed class CrdtWatchPositionTests
 {
     [Theory]
-    [InlineData("crdt watch -k a", "--catch-up", "crdt watch -k a --type gset --catch-up")]
-    [InlineData("crdt watch -k a -T gset --catch-up", "--catch-up", "crdt watch -k a -T gset --catch-up")]
+    [InlineData("crdt watch -k a", "--after", "crdt watch -k a --type gset --after id1")]
+    [InlineData("crdt watch --after id0 -k a -T gset", "--after", "crdt watch -k a -T gset --after id1")]
+    [InlineData("crdt watch --after=id0 -k a -T gset", "--after", "crdt watch -k a -T gset --after id1")]
     [InlineData("crdt watch -k a --type=gset", "--other", "crdt watch -k a --type=gset")]
     public void A_resumed_watch_catches_up_if_the_node_can(string line, string offeredSwitch, string expected)
     {
@@ -31,11 +32,12 @@ public sealed class CrdtWatchPositionTests
         Assert.True(position.Advance(Row(2)));
     }
 
-    private static JsonElement Row(int value) => JsonElement.Parse($$"""{"key":"a","type":"gset","value":["{{value}}"],"by":[]}""");
+    private static JsonElement Row(int value) =>
+        JsonElement.Parse($$"""{"key":"a","type":"gset","value":["{{value}}"],"by":[],"id":"id{{value}}"}""");
 
     private static PbmFrames.Palette[] Offering(string name)
     {
-        var argument = new PbmFrames.Argument(name, "", [name], Mandatory: false, Multiple: false, Flag: true, Values: []);
+        var argument = new PbmFrames.Argument(name, "", [name], Mandatory: false, Multiple: false, Flag: false, Values: []);
         return [new("crdt", "", [new("watch", "", Streaming: true, [argument])])];
     }
 }

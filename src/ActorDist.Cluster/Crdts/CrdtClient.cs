@@ -32,7 +32,10 @@ internal sealed class CrdtClient(
     private readonly OperationClient _operations = new(system, settings);
     private readonly OperationForwarder _forwarder = new(system, settings);
     private readonly OperationCatchUp _catchUp = new(system, settings);
+    private readonly PreviousNode _previous = new(system, settings);
     private readonly ClusterVersion _version = ClusterVersion.Get(system);
+
+    Akka.Cluster.UniqueAddress? ICrdts.Node => _cluster.SelfUniqueAddress;
 
     private IOperationCrdts OperationCrdts => _forwarder.IsNeeded ? _forwarder : _operations;
 
@@ -66,7 +69,8 @@ internal sealed class CrdtClient(
             {
                 [var only] => new CrdtName(only, name),
                 [] => throw new CrdtRefusedException(
-                    CrdtRefusal.NotFound, $"CRDT '{name}' was not found on this node; pass its type to create it"),
+                    CrdtRefusal.NotFound,
+                    $"CRDT '{name}' was not found on this node; pass its type to create it, or to learn whether it was deleted"),
                 _ => throw new CrdtRefusedException(
                     CrdtRefusal.Conflict, $"'{name}' was created concurrently as {string.Join(" and as ", known.Select(each => each.Name))}; pass the type"),
             };
@@ -174,6 +178,9 @@ internal sealed class CrdtClient(
     Task ICrdts.CatchUpAsync(CrdtName name, CancellationToken cancellation) => name.Type is ReplicatedDataType type
         ? PartsAsync(name, type, CrdtLevel.Majority, cancellation)
         : _catchUp.WaitAsync(name, OperationCrdts, cancellation);
+
+    Task<bool> ICrdts.FetchFromAsync(CrdtName name, WatchId seen, CancellationToken cancellation) =>
+        _previous.FetchAsync(name, seen, OperationCrdts, cancellation);
 
     private async IAsyncEnumerable<CrdtView> WatchAsync(
         CrdtName name, ReplicatedDataType type, [EnumeratorCancellation] CancellationToken cancellation)

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Crdts.Watching;
+using Akka.Cluster;
 
 namespace ActorDist.Cluster.Crdts;
 
@@ -10,6 +12,9 @@ namespace ActorDist.Cluster.Crdts;
 /// </summary>
 public interface ICrdts
 {
+    /// <summary>The node incarnation whose copies these are.</summary>
+    internal UniqueAddress? Node => null;
+
     /// <summary>Lists the CRDTs known to this node.</summary>
     Task<IReadOnlyList<CrdtName>> ListAsync(CancellationToken cancellation);
 
@@ -52,4 +57,7 @@ public interface ICrdts
     /// <exception cref="CrdtRefusedException">The CRDT does not exist or was deleted.</exception>
     /// <exception cref="CrdtUnansweredException">Too few replicas answered.</exception>
     internal Task CatchUpAsync(CrdtName name, CancellationToken cancellation) => GetAsync(name, CrdtLevel.Majority, cancellation);
+
+    /// <summary>Fetches the updates of the node that sent a watch's message. Returns false if that node is gone or silent.</summary>
+    internal Task<bool> FetchFromAsync(CrdtName name, WatchId seen, CancellationToken cancellation) => Task.FromResult(true);
 }

@@ -251,6 +251,7 @@ public static class NodeJson
 [JsonSerializable(typeof(CrdtJson.CrdtBody))]
 [JsonSerializable(typeof(CrdtJson.CrdtNotDoneBody))]
 [JsonSerializable(typeof(CrdtJson.DeletedCrdtBody))]
+[JsonSerializable(typeof(CrdtJson.BehindBody))]
 [JsonSerializable(typeof(DocumentJson.EditBody))]
 [JsonSerializable(typeof(DocumentJson.CursorBody))]
 [JsonSerializable(typeof(DocumentJson.EditedBody))]

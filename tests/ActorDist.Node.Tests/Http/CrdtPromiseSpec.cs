@@ -92,13 +92,43 @@ public sealed class CrdtPromiseSpec(RunningNode node)
         Assert.Equal(deletion.Data, (await StreamAsync(type, seen).SingleAsync(Cancel)).Data);
         Assert.True(IsDeletion((await pbm.ReadAsync())!.Value));
         Assert.True(IsDeletion(await node.PbmAsync($"crdt watch -k {_name} -t {type}")));
-        Assert.True(IsDeletion(await node.PbmAsync($"crdt watch -k {_name} -t {type} --catch-up")));
+        Assert.True(IsDeletion(await node.PbmAsync($"crdt watch -k {_name} -t {type} --after {seen}")));
 
         // A browser reconnects with the last ID until it gets a status other than 200.
         using var reconnected = await OpenAsync(type, deletion.EventId);
         Assert.Equal(HttpStatusCode.NoContent, reconnected.StatusCode);
 
         static bool IsDeletion(JsonElement response) => response.GetProperty("data").GetProperty("deleted").GetBoolean();
+    }
+
+    [Theory]
+    [MemberData(nameof(Types))]
+    public async Task A_watch_waits_for_its_CRDT_without_creating_it(string type)
+    {
+        using var watch = await OpenAsync(type, after: null);
+        await using var messages = MessagesAsync(watch, Cancel).GetAsyncEnumerator(Cancel);
+        var showsEmptyValue = CrdtTypes.Named(type).Family == CrdtFamily.Operation;
+        if (showsEmptyValue)
+            Assert.True(await messages.MoveNextAsync());
+
+        using var missing = await node.Http.GetAsync(Route(type), Cancel);
+        Assert.Equal(HttpStatusCode.NotFound, missing.StatusCode);
+
+        await UpdateAsync(type, 1);
+        Assert.True(await messages.MoveNextAsync());
+        Assert.Equal(await ReadAsync(type), ValueOf(messages.Current.Data));
+    }
+
+    [Theory]
+    [InlineData("op-counter")]
+    [InlineData("map")]
+    public async Task A_decrement_that_has_no_opposite_is_rejected_with_the_limit(string type)
+    {
+        var change = CrdtUpdates.Of(CrdtTypes.Named(type), "dec", 1) with { By = long.MinValue };
+
+        using var reply = await node.Http.PostAsJsonAsync(Route(type), change, Json, Cancel);
+
+        Assert.Contains($"at least {-long.MaxValue}", await reply.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -10,9 +10,6 @@ namespace ActorDist.SystemTests.Crdts;
 [FullTier]
 public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
 {
-    /// <summary>The ID of no value. A stream that resumes from it starts with the current one.</summary>
-    private const string AnyId = "0123456789abcdef";
-
     [SimulatedFact]
     public async Task A_stream_that_resumes_on_a_lagging_replica_does_not_go_back()
     {
@@ -26,11 +23,14 @@ public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
         foreach (var type in types)
         {
             await UpdateAsync(http, type, 2, "majority");
-            seen[type] = await ReadAsync(http, type);
+
+            // An ID starts with a hash of its value. With another hash, the resumed stream does not skip its first value.
+            var id = await LastIdAsync(http, "n1", type);
+            seen[type] = $"00000000{id[8..]}";
         }
 
         var isolated = await Task.WhenAll(types.Select(ResumeAsync));
-        Assert.All(isolated, first => Assert.Equal("behind", first.EventType));
+        Assert.All(isolated, first => Assert.Equal(("behind", false), (first.EventType, HasMajority(first))));
 
         // The streams race with the replication that follows the healing.
         await links.HealAsync(Cancellation);
@@ -38,10 +38,48 @@ public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
         {
             SseItem<string> first = default;
             await Eventually.HoldsAsync(async () => (first = await ResumeAsync(type)).EventType is "message", $"{type.Name} catches up");
-            Assert.Equal((type.Name, seen[type]), (type.Name, ValueOf(first.Data)));
+            Assert.Equal((type.Name, await ReadAsync(http, type)), (type.Name, ValueOf(first.Data)));
         }));
 
-        Task<SseItem<string>> ResumeAsync(CrdtType type) => StreamAsync(http, "n3", type, AnyId).FirstAsync(Cancellation).AsTask();
+        Task<SseItem<string>> ResumeAsync(CrdtType type) => StreamAsync(http, "n3", type, seen[type]).FirstAsync(Cancellation).AsTask();
+    }
+
+    [SimulatedFact]
+    public async Task A_stream_warns_before_it_goes_back_over_an_update_that_only_its_previous_node_has()
+    {
+        using var http = new HttpClient();
+        var types = (await TypesAsync(http)).Where(type => type.Acts[0] is not "enable").ToList();
+        foreach (var type in types)
+            await UpdateAsync(http, type, 1, "all");
+        await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(new LinkFault.Partition(["n1"], ["n2", "n3"]), Cancellation);
+
+        await Task.WhenAll(types.Select(async type =>
+        {
+            await UpdateAsync(http, type, 2, "local");
+            var seen = await LastIdAsync(http, "n1", type);
+
+            var first = await StreamAsync(http, "n2", type, seen).FirstAsync(Cancellation);
+
+            Assert.Equal((type.Name, "behind"), (type.Name, first.EventType));
+            Assert.True(HasMajority(first));
+        }));
+    }
+
+    [SimulatedFact]
+    public async Task A_stream_that_moves_between_healthy_nodes_keeps_a_local_update_without_a_warning()
+    {
+        using var http = new HttpClient();
+        foreach (var type in (await TypesAsync(http)).Where(type => type.Acts[0] is not "enable"))
+        {
+            await UpdateAsync(http, type, 1, "local");
+            var seen = await LastIdAsync(http, "n1", type);
+            await UpdateAsync(http, type, 2, "local");
+
+            var first = await StreamAsync(http, "n2", type, seen).FirstAsync(Cancellation);
+
+            Assert.Equal((type.Name, "message"), (type.Name, first.EventType));
+            Assert.Equal((type.Name, await ReadAsync(http, type)), (type.Name, ValueOf(first.Data)));
+        }
     }
 
     [SimulatedFact]
@@ -53,8 +91,8 @@ public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
         var types = await TypesAsync(http);
         foreach (var type in types)
         {
-            await UpdateAsync(http, type, 1, "majority");
-            await using var stream = StreamAsync(http, "n4", type, AnyId).GetAsyncEnumerator(Cancellation);
+            await UpdateAsync(http, type, 1, "all");
+            await using var stream = StreamAsync(http, "n4", type, after: "").GetAsyncEnumerator(Cancellation);
             Assert.True(await stream.MoveNextAsync());
             Assert.Equal((type.Name, "message"), (type.Name, stream.Current.EventType));
             Assert.Equal(await ReadAsync(http, type), ValueOf(stream.Current.Data));
@@ -69,6 +107,11 @@ public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
     }
 
     private static string ValueOf(string body) => JsonNode.Parse(body)!["value"]!.ToJsonString();
+
+    private static bool HasMajority(SseItem<string> warning) => (bool)JsonNode.Parse(warning.Data)!["hasMajority"]!;
+
+    private async Task<string> LastIdAsync(HttpClient http, string node, CrdtType type) =>
+        (await StreamAsync(http, node, type, after: "").FirstAsync(Cancellation)).EventId!;
 
     private async Task<CrdtType[]> TypesAsync(HttpClient http) =>
         (await http.GetFromJsonAsync<TypeList>(new Uri(Home.Node("n1").Spec.Http, "v1/crdts/types"), Cancellation))!.Types;

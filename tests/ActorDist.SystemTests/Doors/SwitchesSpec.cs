@@ -26,7 +26,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         // pbm sets these for each part of a file. BackupTransferSpec checks their effect.
         "backup download --offset", "backup upload --size", "backup upload --data",
         // This matters only on a node that is behind. CrdtResumeSpec checks the catching up.
-        "crdt watch --catch-up",
+        "crdt watch --after",
     ];
 
     /// <summary>What a command needs before a switch of it can show anything; {K} is a fresh name.</summary>

@@ -36,6 +36,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<CrdtName, OperationCrdtReplica> _objects = [];
     private readonly HashSet<OperationCrdtReplica> _live = [];
+    private readonly WaitingWatches _waiting = new();
     private readonly Parts _parts;
     private readonly ReplicaPeers _peers;
     private readonly ReachableNodes _reachable;
@@ -74,7 +75,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
                 ? new Shown(crdt.Value, crdt.Raw(), crdt.Broadcast.Delivered)
                 : throw new CrdtRefusedException(CrdtRefusal.NotFound, $"there is no {show.Name}"))));
         Receive<Follow>(OnFollow);
-        Receive<Unfollow>(unfollow => _objects.GetValueOrDefault(unfollow.Name)?.Unfollow(unfollow.Views));
+        Receive<Unfollow>(OnUnfollow);
         Receive<HandOver>(order => Sender.Tell(OnHandOver(order)));
         Receive<OperationFrame>(frame => frame.Items.IsEmpty, question => Sender.Tell(Unconfirmed(question.From)));
         Receive<OperationFrame>(Take);
@@ -217,6 +218,9 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
                 if (!crdt.Broadcast.IsMember)
                     crdt.EndWatches();
             }
+
+            if (!_view.Members.Contains(_parts.Disk))
+                _waiting.EndAll();
         }
     }
 
@@ -281,17 +285,18 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
 
     private void OnFollow(Follow follow)
     {
-        try
-        {
-            if (IsOutside())
-                follow.Views.TryComplete(new CrdtUnansweredException(NotAReplica));
-            else
-                GetForClient(follow.Name).Follow(follow.Views);
-        }
-        catch (CrdtRefusedException refused)
-        {
-            follow.Views.TryComplete(refused);
-        }
+        if (IsOutside())
+            follow.Views.TryComplete(new CrdtUnansweredException(NotAReplica));
+        else if (_objects.TryGetValue(follow.Name, out var crdt))
+            crdt.Follow(follow.Views);
+        else
+            _waiting.Add(follow.Name, follow.Views);
+    }
+
+    private void OnUnfollow(Unfollow unfollow)
+    {
+        _waiting.Remove(unfollow.Name, unfollow.Views);
+        _objects.GetValueOrDefault(unfollow.Name)?.Unfollow(unfollow.Views);
     }
 
     private OperationCrdtReplica GetForClient(CrdtName name) => _live.Count < MaxObjects || _objects.ContainsKey(name)
@@ -320,6 +325,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         }
 
         crdt.Broadcast.Change(_view);
+        crdt.Adopt(_waiting.Take(crdt.Name));
         return crdt;
     }
 

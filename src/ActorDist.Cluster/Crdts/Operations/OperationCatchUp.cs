@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
@@ -24,29 +25,59 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
     public async Task WaitAsync(CrdtName name, IOperationCrdts source, CancellationToken cancellation)
     {
         var required = await DeliveredByMajorityAsync(name, cancellation);
-        if (required.Count > 0)
-            await ShowAfterAsync(name, source, required, settings.Timeout, cancellation);
+        if (required.Count == 0)
+            return;
+        var shown = await ShowAfterAsync(name, source, required, settings.Timeout, cancellation);
+        if (WhyBehind(name, shown, required) is { } cause)
+            throw new CrdtUnansweredException(cause);
     }
 
-    /// <summary>Reads a CRDT once it includes the required operations.</summary>
+    /// <summary>Waits until <paramref name="source"/> shows every operation of one replica. Returns false if that fails.</summary>
+    public async Task<bool> TryFollowAsync(CrdtName name, UniqueAddress replica, IOperationCrdts source, CancellationToken cancellation)
+    {
+        if (await AskAsync(replica, name, cancellation) is not { Delivered: { } required })
+            return false;
+        try
+        {
+            var shown = await ShowAfterAsync(name, source, required, settings.Timeout, cancellation);
+            return WhyBehind(name, shown, required) is null;
+        }
+        catch (Exception failure) when (failure is CrdtRefusedException or CrdtUnansweredException)
+        {
+            // The caller's next step, the majority read, reports a deletion or a node that cannot read.
+            return false;
+        }
+    }
+
+    /// <summary>Reads a CRDT once it includes the required operations, or when waiting cannot help any longer.</summary>
     /// <exception cref="CrdtRefusedException">The CRDT was deleted.</exception>
-    /// <exception cref="CrdtUnansweredException">The operations did not arrive in time, or an older replica does not list them.</exception>
+    /// <exception cref="CrdtUnansweredException">The CRDT cannot be read.</exception>
     public static async Task<Shown> ShowAfterAsync(
         CrdtName name, IOperationCrdts source, VectorClock required, TimeSpan timeout, CancellationToken cancellation)
     {
         var start = Stopwatch.GetTimestamp();
         while (true)
         {
-            var shown = await ShowOrNullAsync(name, source, cancellation);
-            if (shown?.Delivered?.Descends(required) == true)
+            var shown = await ShowOrEmptyAsync(name, source, cancellation);
+            var isStillBehind = shown.Delivered is { } delivered && !delivered.Descends(required);
+            if (!isStillBehind || Stopwatch.GetElapsedTime(start) >= timeout)
                 return shown;
-            if (Stopwatch.GetElapsedTime(start) >= timeout)
-                throw new CrdtUnansweredException($"the latest operations of {name} did not reach this node in time");
             await Task.Delay(PollInterval, cancellation);
         }
     }
 
-    private static async Task<Shown?> ShowOrNullAsync(CrdtName name, IOperationCrdts source, CancellationToken cancellation)
+    /// <summary>Says why a state may lack some of the required operations. Returns null if it has them all.</summary>
+    public static string? WhyBehind(CrdtName name, Shown shown, VectorClock required) => shown.Delivered switch
+    {
+        _ when required.Count == 0 => null,
+        null => TooOld(name),
+        { } delivered when delivered.Descends(required) => null,
+        _ => $"the latest operations of {name} did not reach this node in time",
+    };
+
+    private static string TooOld(CrdtName name) => $"a replica of an older version cannot say which operations of {name} it has";
+
+    private static async Task<Shown> ShowOrEmptyAsync(CrdtName name, IOperationCrdts source, CancellationToken cancellation)
     {
         try
         {
@@ -54,7 +85,7 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
         }
         catch (CrdtRefusedException refused) when (refused.Reason == CrdtRefusal.NotFound)
         {
-            return null;
+            return new Shown(((OperationType)name.Type).EmptyValue(), [], VectorClock.Empty);
         }
     }
 
@@ -65,6 +96,7 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
 
         HashSet<UniqueAddress> answered = [];
         var delivered = VectorClock.Empty;
+        var hasOlderReplica = false;
         var questions = quorum.Members.Select(replica => AskAsync(replica, name, cancellation));
         await foreach (var question in Task.WhenEach(questions).WithCancellation(cancellation))
         {
@@ -72,16 +104,22 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
                 continue;
             if (answer.IsDeleted)
                 throw CrdtRefusedException.Deleted(name);
+            if (answer.Delivered is not { } operations)
+            {
+                hasOlderReplica = true;
+                continue;
+            }
+
             answered.Add(answer.Replica);
-            delivered = delivered.Merge(answer.Delivered);
+            delivered = delivered.Merge(operations);
             if (quorum.IsMajority(answered))
                 return delivered;
         }
 
-        throw new CrdtUnansweredException($"{name} was not read from a majority in time");
+        throw new CrdtUnansweredException(hasOlderReplica ? TooOld(name) : $"{name} was not read from a majority in time");
     }
 
-    /// <summary>Returns null if the replica is silent, cannot serve the CRDT or is too old to send its clock.</summary>
+    /// <summary>Returns null if the replica is silent or cannot serve the CRDT.</summary>
     private async Task<Answer?> AskAsync(UniqueAddress replica, CrdtName name, CancellationToken cancellation)
     {
         var show = new Schema.ForwardedRequest { Kind = Schema.ForwardedRequest.Types.Kind.Show, Type = name.Type.Name, Name = name.Name };
@@ -98,8 +136,9 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
 
         if (reply.Body.HasRefusal)
             return new Answer(replica, VectorClock.Empty, IsDeleted: (CrdtRefusal)reply.Body.Refusal == CrdtRefusal.Conflict);
-        return reply.Delivered is { } delivered ? new Answer(replica, delivered, IsDeleted: false) : null;
+        return reply.Body.HasError ? null : new Answer(replica, reply.Delivered, IsDeleted: false);
     }
 
-    private sealed record Answer(UniqueAddress Replica, VectorClock Delivered, bool IsDeleted);
+    /// <summary>A replica of an older version does not send its clock.</summary>
+    private sealed record Answer(UniqueAddress Replica, VectorClock? Delivered, bool IsDeleted);
 }

@@ -211,6 +211,9 @@ internal sealed class OperationCrdtReplica : IBroadcastPort, IBroadcastStore
         Tell([views], []);
     }
 
+    /// <summary>Subscribes the watchers that have already received the empty value.</summary>
+    public void Adopt(IEnumerable<ChannelWriter<CrdtView>> watchers) => _followers.AddRange(watchers);
+
     public void Unfollow(ChannelWriter<CrdtView> views) => _followers.Remove(views);
 
     /// <summary>Fails every watch, because no further update will arrive on this node.</summary>

@@ -9,6 +9,7 @@ using Akka.Util;
 using static ActorDist.Cluster.Crdts.Operations.ForwardedRequests;
 using static ActorDist.Cluster.Crdts.Operations.OperationProtocol;
 using Kind = ActorDist.Cluster.Crdts.Operations.Schema.ForwardedRequest.Types.Kind;
+using VectorClock = ActorDist.Core.Clocks.VectorClock;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
@@ -54,30 +55,28 @@ internal sealed class OperationForwarder(ActorSystem system, CrdtSettings settin
     /// <summary>Polls, so that a watch survives the loss of its replica and leaves nothing behind there.</summary>
     public async IAsyncEnumerable<CrdtView> WatchAsync(CrdtName name, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        Shown? last = null;
-        while (await PollAsync(name, last, cancellation) is { } shown)
+        JsonNode? last = null;
+        var seen = VectorClock.Empty;
+        while (await PollAsync(name, seen, cancellation) is { } shown)
         {
-            if (!JsonNode.DeepEquals(last?.Value, shown.Value))
-                yield return new CrdtView(name, shown.Value, []);
-            last = shown;
+            if (!JsonNode.DeepEquals(last, shown.Value))
+                yield return new CrdtView(name, shown.Value, []) { Warning = OperationCatchUp.WhyBehind(name, shown, seen) };
+            last = shown.Value;
+            seen = shown.Delivered ?? VectorClock.Empty;
             await Task.Delay(WatchInterval, cancellation);
         }
     }
 
     /// <summary>
     /// Returns the next state of a watch, or null if the CRDT was deleted. A replica that takes over may lack operations that its
-    /// predecessor has shown, so the watch waits for them.
+    /// predecessor has shown, so the watch waits for them until the timeout.
     /// </summary>
-    /// <exception cref="CrdtUnansweredException">No replica answers, or it does not catch up.</exception>
-    private async Task<Shown?> PollAsync(CrdtName name, Shown? last, CancellationToken cancellation)
+    /// <exception cref="CrdtUnansweredException">No replica answers.</exception>
+    private async Task<Shown?> PollAsync(CrdtName name, VectorClock seen, CancellationToken cancellation)
     {
         try
         {
-            if (last is null)
-                await CreateAsync(name, cancellation);
-            return last?.Delivered is { } seen
-                ? await OperationCatchUp.ShowAfterAsync(name, this, seen, settings.Timeout, cancellation)
-                : await ShowAsync(name, cancellation);
+            return await OperationCatchUp.ShowAfterAsync(name, this, seen, settings.Timeout, cancellation);
         }
         catch (CrdtRefusedException refused) when (refused.Reason == CrdtRefusal.Conflict)
         {

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
 
@@ -96,8 +97,12 @@ internal sealed class CrdtCommands : CommandHandlerActor
 
     private void Watch(CommandArguments arguments)
     {
-        var client = Sender;
-        var tail = Context.ActorOf(CrdtTail.Props(client, _crdts, catchesUp: arguments.Has("catch-up")));
+        var after = arguments.ArgumentValue("after");
+        var seen = after is null ? null : WatchId.Parse(after);
+        if (after is not null && seen is null)
+            throw new CommandRefusedException($"--after must be the id of a row, {WatchId.Length} hexadecimal digits; it is '{after}'");
+
+        var tail = Context.ActorOf(CrdtTail.Props(Sender, _crdts, seen));
         _ = FindAsync(arguments).PipeTo(tail, success: name => name, failure: e => new Status.Failure(e));
     }
 

@@ -39,8 +39,8 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
                 .WithDescription("the read level: local, majority, all").WithSwitch("-r").WithSwitch("-R").WithSwitch("--read").WithDefaultValues("local", "majority", "all"))
             .WithArgument(b => b.WithName("raw").WithDescription("shows the internal state: dots, tombstones and per-node counts").WithSwitch("--raw").IsFlag()).Build(),
         Named("watch", "streams each new value and the nodes that changed it").IsStreaming()
-            .WithArgument(b => b.WithName("catch-up").WithSwitch("--catch-up").IsFlag()
-                .WithDescription("first waits for the updates that a majority has; pbm adds this when it continues on another node"))
+            .WithArgument(b => b.WithName("after").WithSwitch("--after")
+                .WithDescription("resumes after the row with this id; pbm adds it when it continues on another node"))
             .Build(),
         Change("delete", "deletes a CRDT permanently; its name cannot be reused").Build(),
     ]);

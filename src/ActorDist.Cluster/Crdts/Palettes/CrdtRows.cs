@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Crdts.Watching;
 
 namespace ActorDist.Cluster.Crdts.Palettes;
 
@@ -37,16 +38,17 @@ internal static class CrdtRows
         .OnTerminal(() => TextTable.OfOne(["KEY", "TYPE", "RESULT"], [name.Name, name.Type.Name, "deleted permanently"]));
 
     /// <summary>Formats one event of a watch.</summary>
-    public static CommandResponse Seen(CrdtView view, bool isFirst) => new CommandResponse(
+    public static CommandResponse Seen(CrdtView view, WatchId id, bool isFirst) => new CommandResponse(
         RowText.Of($"{view.Name.Name} | {Text(view.Value)}{(view.By.Count == 0 ? "" : $" | by {string.Join(", ", view.By)}")}"),
         final: false,
-        data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value, view.By })
+        data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value, view.By, Id = id.ToString() })
         .OnTerminal(() => TextTable.Streamed(
             ["KEY", "CHANGED BY", "VALUE"], [view.Name.Name, string.Join(", ", view.By), Text(view.Value)], isFirst));
 
-    /// <summary>Warns that a watch could not catch up with a majority.</summary>
-    public static CommandResponse Behind(CrdtName name, string warning) =>
-        CommandResponse.Remark($"note: {warning}", data: new { Key = name.Name, Type = name.Type.Name, Behind = true, Error = warning });
+    /// <summary>Warns that a watch could not catch up.</summary>
+    public static CommandResponse Behind(WatchMessage.Behind behind) => CommandResponse.Remark(
+        $"note: {behind.Error}",
+        data: new { Key = behind.Name.Name, Type = behind.Name.Type.Name, Behind = true, behind.Error, behind.HasMajority });
 
     /// <summary>Formats a CRDT's internal state.</summary>
     public static CommandResponse Raw(CrdtName name, JsonArray parts) => new(

@@ -10,18 +10,18 @@ internal sealed class CrdtTail : ReceiveActor
     private readonly CancellationTokenSource _gone = new();
     private readonly IActorRef _client;
 
-    public CrdtTail(IActorRef client, ICrdts crdts, bool catchesUp)
+    public CrdtTail(IActorRef client, ICrdts crdts, WatchId? seen)
     {
         _client = client;
-        Receive<CrdtName>(name => _ = FollowAsync(crdts, name, catchesUp, _gone.Token).PipeTo(Self));
-        Receive<Behind>(behind => client.Tell(CrdtRows.Behind(behind.Name, behind.Warning)));
+        Receive<CrdtName>(name => _ = FollowAsync(crdts, name, seen, _gone.Token).PipeTo(Self));
+        Receive<WatchMessage.Behind>(behind => client.Tell(CrdtRows.Behind(behind)));
         var isFirst = true;
-        Receive<CrdtView>(view =>
+        Receive<WatchMessage.Shown>(shown =>
         {
-            client.Tell(CrdtRows.Seen(view, isFirst));
+            client.Tell(CrdtRows.Seen(shown.View, shown.Id, isFirst));
             isFirst = false;
         });
-        Receive<Ended>(ended =>
+        Receive<WatchMessage.Deleted>(ended =>
         {
             client.Tell(new CommandResponse(RowText.Of($"{ended.Name} was deleted"), data: new { Key = ended.Name.Name, Type = ended.Name.Type.Name, Deleted = true }));
             Context.Stop(Self);
@@ -34,8 +34,8 @@ internal sealed class CrdtTail : ReceiveActor
         Receive<Terminated>(_ => Context.Stop(Self));
     }
 
-    public static Props Props(IActorRef client, ICrdts crdts, bool catchesUp) =>
-        Akka.Actor.Props.Create(() => new CrdtTail(client, crdts, catchesUp)).WithDeploy(Deploy.Local);
+    public static Props Props(IActorRef client, ICrdts crdts, WatchId? seen) =>
+        Akka.Actor.Props.Create(() => new CrdtTail(client, crdts, seen)).WithDeploy(Deploy.Local);
 
     protected override void PreStart() => Context.Watch(_client);
 
@@ -45,20 +45,10 @@ internal sealed class CrdtTail : ReceiveActor
         _gone.Dispose();
     }
 
-    private async Task<Ended> FollowAsync(ICrdts crdts, CrdtName name, bool catchesUp, CancellationToken gone)
+    private async Task FollowAsync(ICrdts crdts, CrdtName name, WatchId? seen, CancellationToken gone)
     {
         var self = Self;
-        var start = catchesUp ? await WatchStart.CatchUpAsync(crdts, name, gone) : new WatchStart();
-        if (start.IsDeleted)
-            return new Ended(name);
-        if (start.Warning is { } warning)
-            self.Tell(new Behind(name, warning));
-        await foreach (var view in crdts.WatchAsync(name, gone))
-            self.Tell(view);
-        return new Ended(name);
+        await foreach (var message in ResumableWatch.FollowAsync(crdts, name, seen, gone))
+            self.Tell(message);
     }
-
-    private sealed record Behind(CrdtName Name, string Warning) : INoSerializationVerificationNeeded;
-
-    private sealed record Ended(CrdtName Name) : INoSerializationVerificationNeeded;
 }

@@ -55,6 +55,12 @@ public sealed record CrdtChange(string Act)
     /// <summary>The amount, which may be negative.</summary>
     internal long Signed => By ?? 1;
 
+    /// <summary>The amount that a decrement adds.</summary>
+    /// <exception cref="OverflowException">The amount is the smallest long, which has no opposite.</exception>
+    internal long Negated() => By == long.MinValue
+        ? throw new OverflowException($"'by' of dec must be at least {-long.MaxValue}; it is {By}")
+        : -Signed;
+
     /// <summary>Validates the string arguments. Inserted text is checked separately by the text type.</summary>
     /// <exception cref="CrdtRefusedException">An argument is too long or cannot be encoded as UTF-8.</exception>
     internal void Check()

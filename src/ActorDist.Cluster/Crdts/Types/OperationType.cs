@@ -21,6 +21,9 @@ public abstract class OperationType(string name, string description, IReadOnlyLi
     /// <summary>Returns the CRDT's value.</summary>
     public abstract JsonNode Value(IDelivery state);
 
+    /// <summary>Returns the value before the first update.</summary>
+    internal JsonNode EmptyValue() => Value(Create(default));
+
     /// <summary>Returns the CRDT's internal state as JSON.</summary>
     internal abstract JsonObject Raw(IDelivery state, StateJson json);
 }

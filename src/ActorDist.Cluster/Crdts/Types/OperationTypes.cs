@@ -13,7 +13,7 @@ internal static class OperationTypes
             "a counter that can increase and decrease",
             ["inc", "dec"],
             _ => new OperationCounter(),
-            (_, change) => OperationCounter.Add(change.Act is "inc" ? change.Signed : checked(-change.Signed)),
+            (_, change) => OperationCounter.Add(change.Act is "inc" ? change.Signed : change.Negated()),
             state => StateJson.Number(state.Value)),
         new OperationType<OperationSet>(
             "op-set",

@@ -204,7 +204,7 @@ internal static class OwnTypes
         (state, origin, change, on) => change.Act switch
         {
             "inc" => Count(state, origin, change.Signed, change.Names, on),
-            "dec" => Count(state, origin, checked(-change.Signed), change.Names, on),
+            "dec" => Count(state, origin, change.Negated(), change.Names, on),
             "add" => state.Add(origin, Element(change), change.Names),
             "set" => state.Set(origin, change.Need(change.Value, "value"), change.Names),
             "enable" => state.Enable(origin, change.Names),

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Core.Consensus;
 using ActorDist.Node.Http.Description;
 using Microsoft.Extensions.Primitives;
@@ -102,7 +103,7 @@ public static class CrdtRoutes
         routes.MapGet(Route + "/changes", Serve((http, crdts) => WatchAsync(http, crdts, stopping))).WithMetadata(new RouteDescription(
                 "crdts", "Streams the value of a CRDT after each change, with the origin of the change. It ends with the event deleted.",
                 RouteInput.Query(
-                    "after", "The ID of the last message received. The resumed stream includes every update that had reached a majority."),
+                    "after", "The ID of the last message received. The resumed stream shows nothing older, or first sends the event behind."),
                 RouteInput.Header(ServerSentEvents.ResumeHeader, "Same as after. Browsers send it when they reconnect."))
         {
             Answer = typeof(CrdtJson.CrdtBody),
@@ -138,7 +139,7 @@ public static class CrdtRoutes
     private static async Task WatchAsync(HttpContext http, ICrdts crdts, CancellationToken stopping)
     {
         var (seen, name) = (CrdtStream.Seen(http.Request), await NameAsync(http, crdts));
-        if (await CrdtStream.HasEndedAsync(crdts, name, seen, http.RequestAborted))
+        if (await ResumableWatch.HasEndedAsync(crdts, name, seen, http.RequestAborted))
         {
             // A browser reconnects to a stream that has ended until it gets this status.
             http.Response.StatusCode = StatusCodes.Status204NoContent;
@@ -150,7 +151,8 @@ public static class CrdtRoutes
             await crdts.WatchAsync(name, http.RequestAborted).AnyAsync(http.RequestAborted);
         try
         {
-            await ServerSentEvents.ServeAsync(http, CrdtStream.FollowAsync(crdts, name, seen, CancellationToken.None), CrdtStream.Write, stopping);
+            var messages = ResumableWatch.FollowAsync(crdts, name, seen, CancellationToken.None);
+            await ServerSentEvents.ServeAsync(http, messages, CrdtStream.Write, stopping);
         }
         catch (CrdtUnansweredException) when (http.Response.HasStarted)
         {

@@ -55,6 +55,9 @@ public static class CrdtJson
     /// <summary>The data of the event <c>deleted</c>, which ends a watch.</summary>
     public sealed record DeletedCrdtBody(string Name, string Type, bool Deleted);
 
+    /// <summary>A stream's warning that its next values may be older than the client's.</summary>
+    public sealed record BehindBody(string Error, bool HasMajority);
+
     /// <summary>The response to an update whose outcome is <c>failed</c> or <c>unknown</c>.</summary>
     public sealed record CrdtNotDoneBody(string Name, string Type, string Outcome, string? Error);
 }

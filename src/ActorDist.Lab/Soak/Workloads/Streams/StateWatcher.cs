@@ -11,8 +11,10 @@ internal sealed class StateWatcher(string name, RunRecorder run, Action heard)
 {
     private readonly Lock _lock = new();
     private readonly List<ShownState> _shown = [];
-    private bool _mayBeOlder;
-    private long? _resumesFrom;
+    private long _acknowledgedAtReconnect;
+
+    /// <summary>The oldest state that a warning allows next, or null without a warning.</summary>
+    private long? _mayGoBackTo;
 
     /// <summary>The states received so far.</summary>
     public WatchedStates States
@@ -39,24 +41,25 @@ internal sealed class StateWatcher(string name, RunRecorder run, Action heard)
     {
         lock (_lock)
         {
-            _shown.Add(new ShownState(run.Now, state, _mayBeOlder || state >= _resumesFrom));
-            (_mayBeOlder, _resumesFrom) = (false, null);
+            _shown.Add(new ShownState(run.Now, state, state >= _mayGoBackTo));
+            _mayGoBackTo = null;
         }
 
         heard();
     }
 
-    /// <summary>The next node must have the writes acknowledged so far, but may lack one in flight that the previous node showed.</summary>
+    /// <summary>Records the newest write that a majority had when the watcher reconnected.</summary>
     public void Reconnect(long newestAcknowledged)
     {
         lock (_lock)
-            _resumesFrom = newestAcknowledged;
+            _acknowledgedAtReconnect = newestAcknowledged;
     }
 
     /// <summary>Records the server's warning that the next state may be older than the last.</summary>
-    public void BeWarned()
+    /// <param name="hasMajority">Whether the server still promises every acknowledged write.</param>
+    public void BeWarned(bool hasMajority)
     {
         lock (_lock)
-            _mayBeOlder = true;
+            _mayGoBackTo = hasMajority ? _acknowledgedAtReconnect : long.MinValue;
     }
 }

@@ -212,10 +212,11 @@ internal sealed class StreamClients : ISoakWorkload
 
     private static void Take(StateWatcher states, SseItem<string> item)
     {
+        var body = JsonSerializer.Deserialize<JsonElement>(item.Data);
         if (string.Equals(item.EventType, "behind", StringComparison.Ordinal))
-            states.BeWarned();
+            states.BeWarned(body.GetProperty("hasMajority").GetBoolean());
         else
-            states.Take(JsonSerializer.Deserialize<JsonElement>(item.Data).GetProperty("value").GetInt64());
+            states.Take(body.GetProperty("value").GetInt64());
     }
 
     private void Heard(int client)
