@@ -4,10 +4,12 @@ using Xunit;
 
 namespace ActorDist.Architecture.Tests;
 
-/// <summary>The README and the pages that it leads to: links, names of files and commands that are too long to be run by a test.</summary>
+/// <summary>
+/// Checks the README and the manual: their links, the files that they name, and the commands that take too long to run in a test.
+/// </summary>
 public sealed partial class DocumentationSpec
 {
-    /// <summary>Milliseconds that a page may take.</summary>
+    /// <summary>The timeout of each regular expression, in milliseconds.</summary>
     private const int Bound = 1000;
 
     private static readonly string Root = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../.."));
@@ -22,7 +24,7 @@ public sealed partial class DocumentationSpec
 
     [Theory]
     [MemberData(nameof(Pages))]
-    public void Should_link_only_to_what_is_there(string page)
+    public void Every_link_has_an_existing_target(string page)
     {
         var broken = Link().Matches(Text(page)).Select(link => link.Groups["target"].Value).Where(target => !Leads(page, target));
         Assert.Empty(broken);
@@ -30,7 +32,7 @@ public sealed partial class DocumentationSpec
 
     [Theory]
     [MemberData(nameof(Pages))]
-    public void Should_name_only_files_that_are_there(string page)
+    public void Every_file_that_a_page_names_exists(string page)
     {
         var missing = FilePath().Matches(Text(page)).Select(path => path.Value)
             .Where(path => !File.Exists(Path.Combine(Root, path)) && !Directory.Exists(Path.Combine(Root, path)));
@@ -39,11 +41,11 @@ public sealed partial class DocumentationSpec
 
     [Theory]
     [MemberData(nameof(Pages))]
-    public void Should_show_only_options_that_the_laboratory_knows(string page)
+    public void Every_documented_lab_command_parses(string page)
     {
         var lab = LabCommand.Create();
         var wrong = Command().Matches(Text(page)).Select(command => command.Value)
-            // NAME, FILE and the like stand for what the reader has; N for a number.
+            // Skip commands with placeholders such as NAME or FILE. The placeholder N is replaced with a number.
             .Where(command => !Placeholder().IsMatch(command))
             .Select(command => (command, lab.Parse(Arguments(command)).Errors))
             .Where(parsed => parsed.Errors.Count > 0)
@@ -73,9 +75,9 @@ public sealed partial class DocumentationSpec
     }
 
     [Fact]
-    public void Should_show_each_part_by_a_program_that_runs()
+    public void Package_readmes_show_the_runnable_programs_of_the_examples_folder()
     {
-        // scripts/try-packages.sh runs those of examples/parts with the packages.
+        // scripts/try-packages.sh runs the programs in examples/parts against the packages.
         var examples = Directory.GetFiles(Path.Combine(Root, "examples/parts"), "*.cs").Select(File.ReadAllText).Order(StringComparer.Ordinal);
         var shown = Directory.GetFiles(Path.Combine(Root, "src"), "README.md", SearchOption.AllDirectories)
             .SelectMany(readme => Program().Matches(File.ReadAllText(readme)).Select(program =>
@@ -97,11 +99,11 @@ public sealed partial class DocumentationSpec
                 string.Equals(Anchor(heading.Groups["words"].Value), parts[1], StringComparison.Ordinal)));
     }
 
-    /// <summary>The name that a heading gets on the page.</summary>
+    /// <summary>The anchor that GitHub generates for a heading.</summary>
     private static string Anchor(string heading) =>
         NotInAnchor().Replace(heading.ToLowerInvariant(), "").Replace(' ', '-');
 
-    /// <summary>What the script gives to the laboratory.</summary>
+    /// <summary>The arguments that a script's command line passes to the lab.</summary>
     private static string Arguments(string command)
     {
         var words = command.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal).Split(' ', 2);
@@ -125,7 +127,7 @@ public sealed partial class DocumentationSpec
     [GeneratedRegex(@"(?<![\w/.])(?:\./)?(?:src|tests|docs|scripts|hocon|\.ci)/[\w./-]*\w", RegexOptions.None, Bound)]
     private static partial Regex FilePath();
 
-    // What runs by itself under BenchmarkDotNet, in a browser or beside npm's libraries has no options there.
+    // Excludes the benchmarks that bypass the lab's parser: those under BenchmarkDotNet, in a browser, or against npm libraries.
     [GeneratedRegex(@"scripts/(?:lab|cluster|demo|bench)\.sh (?!requests|clocks|faults|page|backup|crdt`)[^`#\n]+", RegexOptions.None, Bound)]
     private static partial Regex Command();
 

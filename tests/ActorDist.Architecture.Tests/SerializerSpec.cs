@@ -5,11 +5,11 @@ using Xunit;
 
 namespace ActorDist.Architecture.Tests;
 
-/// <summary>The receiver of a message finds its serializer by a number alone, so no two may have the same.</summary>
+/// <summary>The receiver of a message finds its serializer by the identifier alone, so identifiers must be unique.</summary>
 public sealed class SerializerSpec
 {
     [Fact]
-    public void Should_have_an_identifier_each()
+    public void Every_serializer_has_a_unique_identifier()
     {
         Type[] serializers =
         [

@@ -72,7 +72,7 @@ public sealed class WorkloadCoverageSpec
     }
 
     [Fact]
-    public void Every_operation_of_every_crdt_type_is_drawn()
+    public void The_workloads_generate_every_operation_of_every_crdt_type()
     {
         var random = new Random(1);
 

@@ -29,7 +29,7 @@ internal sealed class PackedProject
 
     public string AssemblyName => Property(_project, "AssemblyName") ?? Name;
 
-    /// <summary>A package of templates has none.</summary>
+    /// <summary>False for a template package, which contains no assembly.</summary>
     public bool HasAssembly => Property(_project, "IncludeBuildOutput") is not "false";
 
     /// <summary>A tool carries its dependencies inside, so only a library's can conflict with those of an application.</summary>
