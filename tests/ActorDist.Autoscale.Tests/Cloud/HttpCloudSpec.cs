@@ -9,7 +9,7 @@ namespace ActorDist.Autoscale.Tests.Cloud;
 public sealed class HttpCloudSpec
 {
     [Fact]
-    public async Task Should_tell_when_servers_were_listed_by_the_clouds_own_clock()
+    public async Task A_listing_takes_its_time_from_the_clouds_Date_header()
     {
         using var cloud = new TcpListener(IPAddress.Loopback, 0);
         cloud.Start();
@@ -64,7 +64,7 @@ public sealed class HttpCloudSpec
         using var request = new StreamReader(stream, leaveOpen: true);
         while (!string.IsNullOrEmpty(await request.ReadLineAsync(TestContext.Current.CancellationToken)))
         {
-            // The headers are not looked at.
+            // Skip the request headers.
         }
 
         await stream.WriteAsync(

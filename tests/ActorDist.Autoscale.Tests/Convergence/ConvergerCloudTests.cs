@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Convergence;
 
-/// <summary>What clouds do that nobody asked for: lists that lag behind, deletions that do not end, and calls that they do not want.</summary>
+/// <summary>The converger against an unreliable cloud: listings that lag, deletions that never finish, and rate limits.</summary>
 public sealed class ConvergerCloudTests
 {
     private const long Start = 1_000_000;
@@ -18,12 +18,12 @@ public sealed class ConvergerCloudTests
     private ConvergenceGoal _goal = new(1, Version: 7, IsDirty: true) { LaunchVersion = 1 };
 
     [Fact]
-    public void Should_wait_for_a_created_server_that_is_not_listed_and_then_ask_under_its_token()
+    public void An_unlisted_new_server_is_awaited_and_then_requested_again_with_its_token()
     {
         var create = Assert.IsType<PlanStep.Create>(Step(Begin(Start)));
         Assert.Equal(Poll, Pause(Next(_converger.OnStepEnded(create, CloudAnswer.Done), Start + 1)));
 
-        // A decision in between does not make another server for the one that is on its way.
+        // A new decision must not create a second server while the first may still appear.
         _goal = _goal with { Version = 8 };
         Assert.Equal(Poll, Pause(Next(_converger.Wake(), Start + 2)));
 
@@ -33,7 +33,7 @@ public sealed class ConvergerCloudTests
     }
 
     [Fact]
-    public void Should_wait_for_a_deleted_server_that_is_listed_and_replace_one_that_never_goes()
+    public void A_deleted_server_that_stays_listed_is_awaited_and_then_replaced()
     {
         var broken = Server("a", "0-0-a") with { Status = ServerStatus.Error };
         var delete = Assert.IsType<PlanStep.Delete>(Step(Begin(Start, broken)));
@@ -44,7 +44,7 @@ public sealed class ConvergerCloudTests
     }
 
     [Fact]
-    public void Should_leave_a_cloud_alone_for_as_long_as_it_asks_whoever_wakes_it()
+    public void The_converger_honours_retry_after_even_if_it_is_woken()
     {
         var create = Step(Begin(Start));
         var busy = new CloudAnswer(CloudOutcome.Busy, "OverLimitError") { RetryAfter = TimeSpan.FromSeconds(42) };
@@ -53,7 +53,7 @@ public sealed class ConvergerCloudTests
         Assert.Empty(_converger.Wake());
         Assert.IsType<ConvergerOutput.Read>(Assert.Single(_converger.OnTimer(timer.Number)));
 
-        // Lists and fences say it too, and a number that cannot be meant is bounded.
+        // A listing can carry Retry-After too. An absurd delay is capped.
         _converger.OnRecord(new RecordReply(RecordOutcome.Done, 1, _goal));
         var listing = new CloudListing([], "OverLimitError") { RetryAfter = TimeSpan.FromDays(365) };
         Assert.Equal(TimeSpan.FromMinutes(10), Pause(_converger.OnGathered(listing, Start)));
@@ -82,7 +82,7 @@ public sealed class ConvergerCloudTests
     }
 
     [Fact]
-    public void Should_delete_recorded_victims_even_if_the_goal_has_dropped_again()
+    public void Servers_chosen_for_deletion_are_deleted_even_if_the_desired_size_drops_again()
     {
         Assert.IsType<ConvergerOutput.RecordVictims>(Assert.Single(Begin(Start, Server("a", "1"), Server("b", "2"))));
 
@@ -125,7 +125,7 @@ public sealed class ConvergerCloudTests
         return _converger.OnGathered(new CloudListing(servers), nowMs);
     }
 
-    /// <summary>Reads and lists, and keeps what is reported; what comes then.</summary>
+    /// <summary>Answers the converger's read and listing, acknowledges its report, and returns its next outputs.</summary>
     private IReadOnlyList<ConvergerOutput> Next(IReadOnlyList<ConvergerOutput> outputs, long nowMs, params CloudServer[] servers)
     {
         Assert.IsType<ConvergerOutput.Read>(Assert.Single(outputs));

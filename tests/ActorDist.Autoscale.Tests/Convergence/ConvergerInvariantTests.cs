@@ -3,8 +3,8 @@ using Xunit;
 namespace ActorDist.Autoscale.Tests.Convergence;
 
 /// <summary>
-/// Invariants I3, I4, I5, I8 and I10 of the converger and its planner in many short lives of a group; and that the simulation can tell:
-/// without the cloud's fence and client tokens it finds servers too many.
+/// Checks the invariants of the converger and its planner in many short simulations of one group. Also checks that the simulation
+/// detects surplus servers if the cloud lacks fencing and client tokens.
 /// </summary>
 public sealed class ConvergerInvariantTests
 {
@@ -12,7 +12,7 @@ public sealed class ConvergerInvariantTests
     private const int Steps = 1300;
 
     [Fact]
-    public void Should_keep_the_invariants_whatever_is_late_lost_or_done_twice()
+    public void The_invariants_hold_with_late_lost_and_duplicated_calls()
     {
         var (lost, refused, crashes, created, drained) = (0, 0, 0, 0, 0);
         for (var seed = 0; seed < Seeds; seed++)

@@ -13,7 +13,7 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Convergence;
 
-/// <summary>Owners over real registers on their disks and the real simulated cloud with its ledger, all in this process; two owners at once.</summary>
+/// <summary>Runs up to two owners of a group at once, in this process, with real registers on disk and the simulated cloud.</summary>
 public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLifetime, IClassFixture<ConvergerSpec.Registers>
 {
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(20);
@@ -56,7 +56,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
     }
 
     [Fact]
-    public async Task Should_create_and_delete_exactly_as_many_as_asked_with_two_owners_and_answers_that_lie()
+    public async Task Two_owners_reach_the_exact_size_despite_false_errors_and_lost_replies()
     {
         await _witness.AddFaultAsync(new CloudFault("fail-after", "create", Times: 2), Cancel);
         await _witness.AddFaultAsync(new CloudFault("lost-reply", "create", Times: 2), Cancel);
@@ -72,9 +72,11 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         Assert.Equal((5, 7, 2), await LedgerAsync());
     }
 
-    /// <summary>Lists that lag behind and come in pieces, a pause that the cloud wants, a deletion that ends in an error, and two servers for one token.</summary>
+    /// <summary>
+    /// The faults are late and paged listings, throttling, a deletion that ends in an error, and two servers for one token.
+    /// </summary>
     [Fact]
-    public async Task Should_end_with_as_many_as_asked_in_a_cloud_that_is_as_clouds_are()
+    public async Task The_group_reaches_its_size_despite_late_listings_throttling_and_duplicates()
     {
         await _witness.AddFaultAsync(new CloudFault("short-pages", Limit: 2), Cancel);
         await _witness.AddFaultAsync(new CloudFault("throttled", "create", Times: 1, Delay: "1s"), Cancel);
@@ -82,7 +84,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(7)));
         var first = await ConvergeAsync("n1");
 
-        // The owner finds its servers by ID before the witness's lists show them.
+        // The owner finds its servers by ID before the test's own listing shows them.
         await Eventually.HoldsAsync(async () => await LedgerAsync() == (7, 7, 0));
 
         await _witness.AddFaultAsync(new CloudFault("deleted-late", "delete", Delay: "300ms"), Cancel);
@@ -90,7 +92,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(5)));
         var second = await ConvergeAsync("n2");
 
-        // The witness reads the same lists, which show the last deletion late.
+        // The test reads the same listings, which show the last deletion late.
         await Eventually.HoldsAsync(async () => await LedgerAsync() == (5, 7, 2));
 
         // A fenced call of an earlier owner would use up the next fault.
@@ -122,7 +124,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         await Eventually.HoldsAsync(
             async () => (await _witness.LedgerAsync(Group, Cancel)).Any(entry => string.Equals(entry.Action, "refused", StringComparison.Ordinal)));
         Assert.Equal((1, 1, 0), await LedgerAsync());
-        // It hears that it was replaced, and ends.
+        // The old owner learns that it was replaced, and stops.
         await late.WatchAsync(Cancel).WaitAsync(Deadline, Cancel);
     }
 
@@ -139,7 +141,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         owner.Tell(ConvergenceProtocol.Drain.Instance);
         await owner.WatchAsync(Cancel).WaitAsync(Deadline, Cancel);
 
-        // Nothing of it is under way: what it began is in the ledger, and nothing comes after.
+        // No call is in flight: the cloud's ledger has the five calls that had begun, and no others.
         Assert.Equal(5, (await LedgerAsync()).Created);
         await ConvergeAsync("n2");
         Assert.Equal((30, 30, 0), await LedgerAsync());
@@ -221,7 +223,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
     }
 
     [Fact]
-    public async Task Should_record_victims_of_a_group_that_changed_meanwhile_if_enough_servers_remain()
+    public async Task A_deletion_choice_is_recorded_after_a_concurrent_change_only_if_enough_servers_remain()
     {
         var records = new RegisterGroupRecords(_nodes["n1"].Consensus, TimeProvider.System);
         var claimed = await records.ClaimAsync(Group);
@@ -278,7 +280,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
             Group, new ConvergenceParts(new RegisterGroupRecords(_nodes[node].Consensus, TimeProvider.System), cloud, settings, time)));
     }
 
-    /// <summary>Owners at these nodes, woken again and again as the sweep would, until the group is what it should be.</summary>
+    /// <summary>Starts an owner on each node, and wakes the owners repeatedly, as the sweep would, until the group has converged.</summary>
     private async Task<IActorRef[]> ConvergeAsync(params string[] nodes)
     {
         var owners = nodes.Select(Owner).ToArray();

@@ -5,8 +5,8 @@ using ActorDist.Autoscale.Convergence.Planning;
 namespace ActorDist.Autoscale.Tests.Convergence;
 
 /// <summary>
-/// One group in a world where anything may be late, lost or done twice: owners crash, are drained and come in twos, calls take effect
-/// after their caller has given up on them, servers break and vanish, and people change their minds. The same seed, the same run.
+/// A seeded simulation of one group. Calls can be late, lost or duplicated, and can take effect after their timeout. Owners crash,
+/// drain and overlap. Servers break and vanish, and the desired size changes.
 /// </summary>
 internal sealed class ConvergerWorld
 {
@@ -38,7 +38,7 @@ internal sealed class ConvergerWorld
         _cloud = new ModelCloud(isFenced, knowsTokens);
     }
 
-    /// <summary>What broke an invariant; null while none is broken.</summary>
+    /// <summary>The first violated invariant, or null.</summary>
     public string? Violation { get; private set; }
 
     public int LostReplies { get; private set; }
@@ -51,7 +51,7 @@ internal sealed class ConvergerWorld
 
     public int Created => _cloud.Created;
 
-    /// <summary>Some time of trouble, then calm; the group must be what was asked for last.</summary>
+    /// <summary>Runs with faults for the given number of steps, and then without. The group must end at its last desired size.</summary>
     public void Run(int steps)
     {
         for (var i = 0; i < steps && Violation is null; i++)
@@ -68,7 +68,7 @@ internal sealed class ConvergerWorld
             Move();
             if (_owners.Count == 0)
             {
-                // A claim of an owner that is dead may come late and make the one that lives stop; the sweep starts another.
+                // A dead owner's late claim can stop the live owner. The sweep then starts a new one.
                 Join();
             }
         }
@@ -123,7 +123,7 @@ internal sealed class ConvergerWorld
         }
     }
 
-    /// <summary>One thing happens: a server is built, a call takes effect, an answer arrives or does not, a timer fires.</summary>
+    /// <summary>Runs one event: a build finishes, a call takes effect, a reply arrives or is lost, or a timer fires.</summary>
     private void Move()
     {
         _nowMs += _random.Next(20);
@@ -175,7 +175,7 @@ internal sealed class ConvergerWorld
         }
     }
 
-    /// <summary>The caller waits no longer; the call may still take effect.</summary>
+    /// <summary>Times the call out for its caller. The call may still take effect.</summary>
     private void GiveUp(Flight flight)
     {
         if (!flight.IsAnswered)
@@ -255,7 +255,7 @@ internal sealed class ConvergerWorld
                         owner, () => raised = _cloud.Raise(fence.Epoch), c => c.OnFenced(raised), c => c.OnFenced(Unanswered)));
                     break;
                 case ConvergerOutput.Gather:
-                    // The owner's own clock is an hour ahead; the cloud tells the time.
+                    // The owner's clock is an hour ahead, so it must use the time in the cloud's listing.
                     var (listing, ownMs) = (new CloudListing([]), _nowMs + (long)TimeSpan.FromHours(1).TotalMilliseconds);
                     _flights.Add(new Flight(
                         owner,
@@ -342,7 +342,7 @@ internal sealed class ConvergerWorld
     private CloudAnswer Create(long epoch, PlanStep.Create create, long version)
     {
         var answer = _cloud.Create(epoch, create.Order, _nowMs, _isChaotic && _random.Next(20) == 0, out var isNew);
-        // What drains, or has drained and is to be deleted next, may be there beside its replacement.
+        // A server that is draining or about to be deleted may exist beside its replacement.
         var servers = _cloud.Servers.Count(server => !(_doomed.Contains(server.Id) && server.Balancing.DrainingSeconds > 0));
         if (isNew && servers > _register.Desired[version])
         {

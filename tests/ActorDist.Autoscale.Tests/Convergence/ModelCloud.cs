@@ -2,7 +2,7 @@ using ActorDist.Autoscale.Cloud;
 
 namespace ActorDist.Autoscale.Tests.Convergence;
 
-/// <summary>The cloud of a simulated world: a fence and client tokens a group, and a ledger of what was done.</summary>
+/// <summary>A model of the cloud, with one group's fence and client tokens. It counts the servers that it creates.</summary>
 internal sealed class ModelCloud(bool isFenced, bool knowsTokens)
 {
     private readonly Dictionary<string, CloudServer> _byToken = new(StringComparer.Ordinal);
@@ -15,7 +15,7 @@ internal sealed class ModelCloud(bool isFenced, bool knowsTokens)
 
     public IReadOnlyList<CloudServer> Servers => [.. _servers.Values.Where(server => server.Status is not ServerStatus.Deleted)];
 
-    /// <summary>What a list has: servers that vanished too, while load balancers have nodes of them.</summary>
+    /// <summary>The servers in a listing. A vanished server is included while a load balancer still has a node for it.</summary>
     public IReadOnlyList<CloudServer> Listed => [.. _servers.Values];
 
     public CloudAnswer Raise(long epoch) => Refusal(epoch) ?? CloudAnswer.Done;
@@ -57,7 +57,7 @@ internal sealed class ModelCloud(bool isFenced, bool knowsTokens)
         return CloudAnswer.Done;
     }
 
-    /// <summary>Has a load balancer send connections to a server, or no new ones; those that it has, where it is new, are given.</summary>
+    /// <summary>Adds a server to a load balancer, or starts to drain it. A new node starts with the given number of connections.</summary>
     public CloudAnswer PutNode(long epoch, string id, LoadBalancer balancer, bool isDraining, int connections, long nowMs)
     {
         if (Refusal(epoch) is { } refused)
@@ -95,7 +95,7 @@ internal sealed class ModelCloud(bool isFenced, bool knowsTokens)
         Forget();
     }
 
-    /// <summary>Deletes a server; its nodes stay.</summary>
+    /// <summary>Deletes a server, but leaves its load balancer nodes.</summary>
     public CloudServer? Remove(string id)
     {
         var server = _servers.Values.FirstOrDefault(one => string.Equals(one.Id, id, StringComparison.Ordinal) && one.Status is not ServerStatus.Deleted);

@@ -4,7 +4,7 @@ using ActorDist.Autoscale.Convergence.Planning;
 
 namespace ActorDist.Autoscale.Tests.Convergence;
 
-/// <summary>The group's register of a simulated world, as far as its owners see it, with all that was ever desired.</summary>
+/// <summary>A model of the group's register as its owners see it. It also records every desired size.</summary>
 internal sealed class ModelRegister
 {
     private long _epoch;
@@ -12,7 +12,7 @@ internal sealed class ModelRegister
 
     public ConvergenceGoal Goal { get; private set; } = new(0, Version: 1, IsDirty: true) { LaunchVersion = 1 };
 
-    /// <summary>What was desired at each version.</summary>
+    /// <summary>The desired size at each version.</summary>
     public Dictionary<long, int> Desired { get; } = new() { [1] = 0 };
 
     public IReadOnlyList<string> Errors { get; private set; } = [];

@@ -6,13 +6,13 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Convergence;
 
-/// <summary>The planning rules of Otter's convergence, from the field's table, and invariant I10.</summary>
+/// <summary>The rules for planning a convergence round, which follow those of Otter, Rackspace's autoscaler.</summary>
 public sealed class PlannerTests
 {
     private const long Now = 10_000_000;
     private static readonly PlanLimits Limits = new(10, 10, TimeSpan.FromHours(1));
 
-    /// <summary>All states that Nova's API reference lists, as it writes them, and what is none of them.</summary>
+    /// <summary>The cases are all statuses in Nova's API reference, with Nova's spelling, and some unknown ones.</summary>
     [Theory]
     [InlineData("ACTIVE", ServerDestiny.Available)]
     [InlineData("BUILD", ServerDestiny.WaitWithTimeout)]
@@ -37,10 +37,10 @@ public sealed class PlannerTests
     [InlineData("", ServerDestiny.Ignore)]
     [InlineData("1", ServerDestiny.Ignore)]
     [InlineData("ACTIVE, BUILD", ServerDestiny.Ignore)]
-    public void Should_give_a_state_its_destiny(string status, ServerDestiny destiny) =>
+    public void Each_server_status_maps_to_a_planner_action(string status, ServerDestiny destiny) =>
         Assert.Equal(destiny, ServerDestinies.Of(ServerStatuses.Parse(status)));
 
-    /// <summary>A restart, a freeze or a shelf is no loss: nobody makes a server more, which would make the other too many when it is back.</summary>
+    /// <summary>A rebooting, paused or shelved server is not lost. A replacement would be surplus once it returns.</summary>
     [Theory]
     [InlineData(ServerStatus.Reboot)]
     [InlineData(ServerStatus.Paused)]
@@ -52,7 +52,9 @@ public sealed class PlannerTests
         Assert.Empty(plan.NewVictims);
     }
 
-    /// <summary>B25: building, then waiting, then avoided, then the oldest in service.</summary>
+    /// <summary>
+    /// Scale-in deletes building servers first, then temporarily unavailable ones, then those in rescue, then the oldest active one.
+    /// </summary>
     [Theory]
     [InlineData(5, "")]
     [InlineData(4, "build")]
@@ -60,7 +62,7 @@ public sealed class PlannerTests
     [InlineData(2, "build reboot rescue")]
     [InlineData(1, "build reboot rescue old")]
     [InlineData(0, "build reboot rescue old new")]
-    public void Should_choose_victims_in_the_order_of_the_table(int desired, string victims)
+    public void Scale_in_deletes_the_least_useful_servers_first(int desired, string victims)
     {
         CloudServer[] servers =
         [
@@ -83,7 +85,7 @@ public sealed class PlannerTests
     }
 
     [Fact]
-    public void Should_spare_protected_servers_and_say_how_many_are_too_many()
+    public void Protected_servers_are_kept_and_counted_as_surplus()
     {
         CloudServer[] servers = [Server("a", ServerStatus.Active, 1), Server("b", ServerStatus.Active, 2), Server("c", ServerStatus.Active, 3)];
         var goal = Goal(0) with { Protected = ["a", "c"] };
@@ -95,7 +97,7 @@ public sealed class PlannerTests
         Assert.Equal(3, Plan(goal with { IsDeleting = true }, servers).NewVictims.Count);
     }
 
-    /// <summary>B20: a broken server is deleted first and replaced then, so there are never more than desired.</summary>
+    /// <summary>A broken server is deleted before it is replaced, so the group never exceeds its desired size.</summary>
     [Fact]
     public void Should_replace_a_broken_server_only_when_it_is_gone()
     {
@@ -108,7 +110,7 @@ public sealed class PlannerTests
         Assert.IsType<PlanStep.Create>(Assert.Single(Plan(Goal(2), servers[..1]).Steps));
     }
 
-    /// <summary>B21.</summary>
+    /// <summary>A server that exceeds the build timeout is deleted. A newer one is awaited.</summary>
     [Fact]
     public void Should_give_up_on_a_server_that_does_not_get_built()
     {
@@ -119,7 +121,7 @@ public sealed class PlannerTests
     }
 
     [Fact]
-    public void Should_ask_again_under_the_token_of_a_server_that_is_not_listed()
+    public void A_new_server_gets_the_first_token_that_is_neither_listed_nor_spent()
     {
         CloudServer[] servers = [Server("a", ServerStatus.Active, 1) with { Token = "7-1-0" }, Server("c", ServerStatus.Active, 1) with { Token = "7-1-2" }];
 
@@ -132,7 +134,7 @@ public sealed class PlannerTests
     }
 
     [Fact]
-    public void Should_delete_the_recorded_victims_and_no_others()
+    public void Only_the_servers_recorded_for_deletion_are_deleted()
     {
         CloudServer[] servers = [Server("a", ServerStatus.Active, 1), Server("b", ServerStatus.Active, 2), Server("c", ServerStatus.Active, 3)];
 
@@ -152,7 +154,7 @@ public sealed class PlannerTests
     }
 
     [Fact]
-    public void Should_do_no_more_in_a_round_than_its_bounds()
+    public void A_round_creates_no_more_servers_than_its_limit()
     {
         var plan = Plan(Goal(1000), []);
 
@@ -160,7 +162,9 @@ public sealed class PlannerTests
         Assert.Equal(990, plan.Postponed);
     }
 
-    /// <summary>B26: no new connections first; then, when those that there were have ended or had their time, off the load balancer; then gone.</summary>
+    /// <summary>
+    /// Draining first stops new connections. Once the open ones end or time out, the server is detached, and then deleted.
+    /// </summary>
     [Theory]
     [InlineData(false, 3, 0, "drain", 1)]
     [InlineData(true, 3, 29, "", 1)]
@@ -182,12 +186,12 @@ public sealed class PlannerTests
         Assert.Equal("delete", string.Join(' ', Plan(goal, [server with { Nodes = [] }]).Steps.Select(Word)));
     }
 
-    /// <summary>A server that goes because it is broken, or has no time to drain, leaves its load balancer at once; one that vanished does, too.</summary>
+    /// <summary>A server is detached at once if it is broken, has vanished, or has a draining time of 0.</summary>
     [Theory]
     [InlineData(ServerStatus.Error, 30)]
     [InlineData(ServerStatus.Deleted, 30)]
     [InlineData(ServerStatus.Active, 0)]
-    public void Should_take_what_is_gone_from_its_load_balancer_without_draining(ServerStatus status, int drainingSeconds)
+    public void A_server_that_cannot_drain_is_detached_at_once(ServerStatus status, int drainingSeconds)
     {
         var server = Server("a", status, 1) with
         {
@@ -198,9 +202,11 @@ public sealed class PlannerTests
         Assert.Equal("detach", string.Join(' ', Plan(Goal(0) with { Victims = ["a"] }, [server]).Steps.Select(Word)));
     }
 
-    /// <summary>B27: a node that somebody removed, stopped or moved is put back; a server that is not in service yet has none.</summary>
+    /// <summary>
+    /// A load balancer node that was removed, drained or moved to another port is restored. A building server has no node yet.
+    /// </summary>
     [Fact]
-    public void Should_put_a_server_back_to_its_load_balancer()
+    public void A_missing_or_changed_load_balancer_node_is_restored()
     {
         var server = Server("a", ServerStatus.Active, 1) with { Balancing = OneBalancer };
         BalancerNode Node(int port, bool isDraining) => new("lb", port, isDraining, Now, 0);
@@ -212,7 +218,7 @@ public sealed class PlannerTests
         Assert.Empty(Plan(Goal(1), [server with { Status = ServerStatus.Build, CreatedMs = Now }]).Steps);
     }
 
-    /// <summary>Connections that take an hour to end do not keep others from being served.</summary>
+    /// <summary>Draining can take an hour, so it must not delay the creation of other servers.</summary>
     [Fact]
     public void Should_create_beside_servers_that_drain()
     {
@@ -236,13 +242,13 @@ public sealed class PlannerTests
     [InlineData("3 x lb:80", 3)]
     [InlineData("3 30 lb", 3)]
     [InlineData("3 30 lb:x", 3)]
-    public void Should_take_no_load_balancer_from_a_label_of_somebody_else(string label, long version)
+    public void A_malformed_label_yields_no_load_balancer(string label, long version)
     {
         var read = ServerLabel.Parse(label);
         Assert.Equal((version, 0), (read.LaunchVersion, read.Balancing.Balancers.Count));
     }
 
-    /// <summary>I10: whatever is there, plans that are applied over and over end, in few rounds, with as many servers as desired.</summary>
+    /// <summary>From any starting state, repeated plans reach the desired size within a few rounds.</summary>
     [Fact]
     public void Should_end_with_an_empty_plan_when_applied_over_and_over() =>
         Gen.Select(

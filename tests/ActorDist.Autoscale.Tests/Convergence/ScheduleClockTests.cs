@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Convergence;
 
-/// <summary>When schedules are due: what fired is over, what nobody fired is due until the misfire window has passed.</summary>
+/// <summary>When schedules are due. A run that has not fired stays due until its misfire window has passed.</summary>
 public sealed class ScheduleClockTests
 {
     private const long Minute = 60_000;
@@ -24,7 +24,7 @@ public sealed class ScheduleClockTests
     }
 
     [Fact]
-    public void Should_let_go_what_is_older_than_the_misfire_window()
+    public void Runs_older_than_the_misfire_window_are_not_due()
     {
         var due = ScheduleClock.Due([Cron("* * * * *", after: 0), At(Now - Window - 1), At(Now - Window + 1)], Now, Window);
 
@@ -53,7 +53,7 @@ public sealed class ScheduleClockTests
     }
 
     [Fact]
-    public void Should_fire_once_what_is_due_once()
+    public void A_one_time_schedule_fires_once()
     {
         Assert.Equal(Now, Assert.Single(ScheduleClock.Due([At(Now)], Now, Window)).AtMs);
         Assert.Empty(ScheduleClock.Due([At(Now) with { AfterMs = Now }], Now, Window));
@@ -69,7 +69,7 @@ public sealed class ScheduleClockTests
     [InlineData("0 12 * * 5", "2026-11-27 2026-12-04 2026-12-11")]
     [InlineData("0 12 24 * *", "2026-11-24 2026-12-24 2027-01-24")]
     [InlineData("0 12 */2 * 1", "2026-11-23 2026-12-07 2026-12-21")] // a star restricts nothing, so both must match
-    public void Should_take_either_day_where_both_are_restricted(string cron, string days)
+    public void Cron_matches_either_the_day_of_month_or_the_weekday_if_both_are_restricted(string cron, string days)
     {
         var seen = new List<string>();
         for (var (i, at) = (0, Now); i < 3; i++)

@@ -16,7 +16,7 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Convergence;
 
-/// <summary>Who is woken and when, over real registers of three nodes. The region is one whose wakes all get lost.</summary>
+/// <summary>Which groups are woken, and when, with real registers on three nodes. The test records the wakes and delivers none.</summary>
 public sealed class WakingSpec : IAsyncLifetime, IConsensus
 {
     /// <summary>More than a page of a listing.</summary>
@@ -58,7 +58,7 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
     }
 
     [Fact]
-    public async Task A_new_leader_finds_who_is_dirty_or_has_schedules_and_then_reads_only_who_is_still_dirty()
+    public async Task A_new_leader_finds_dirty_and_scheduled_groups_and_then_reads_only_the_dirty_ones()
     {
         await Task.WhenAll(Enumerable.Range(0, Fleet).Select(_ => CreateAsync("a")));
         var scheduled = await CreateAsync("b", policies: new PolicyDraft("night", 0, PolicyType.Schedule, new Adjustment.Change(1), new PolicySchedule(null, "0 3 * * *")));
@@ -75,7 +75,7 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
     }
 
     [Fact]
-    public async Task A_decision_is_followed_up_by_its_node_until_the_group_is_clean()
+    public async Task The_deciding_node_keeps_waking_a_group_until_it_has_converged()
     {
         var group = await CreateAsync("a");
         var marker = await SweepAsync();
@@ -123,7 +123,7 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
     }
 
     [Fact]
-    public async Task The_heal_walk_wakes_each_dirty_group_in_turn_no_faster_than_its_rate_and_begins_again_after_its_interval()
+    public async Task Reconciliation_wakes_each_dirty_group_in_turn_at_a_limited_rate_and_repeats_after_its_interval()
     {
         const int Rate = 1000;
         var interval = TimeSpan.FromSeconds(2);
@@ -141,7 +141,7 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
     }
 
     [Fact]
-    public async Task The_heal_walk_wakes_a_clean_group_only_if_the_cloud_differs()
+    public async Task Reconciliation_wakes_a_clean_group_only_if_the_cloud_differs()
     {
         var cancel = TestContext.Current.CancellationToken;
         var (idle, damaged) = (await CreateAsync("a", servers: 1), await CreateAsync("b", servers: 1));

@@ -99,7 +99,7 @@ public sealed class ClockStepTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void A_request_outlives_its_retention_although_the_clock_says_that_it_is_over(bool isClaim)
+    public void A_forward_clock_step_does_not_expire_a_request_early(bool isClaim)
     {
         var target = new RequestTarget(new ScalingEffect("order", "web", 1), "acme/web", 1000 * Hour);
         var record = RequestRecord.Of("order", effect: null, isClaim ? new RequestClaim(target, 1, 1).Encode() : target.Encode());

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Groups;
 
-/// <summary>The arithmetic vectors of the field.</summary>
+/// <summary>Known examples for the calculation of a group's desired size.</summary>
 public sealed class DesiredCapacityTests
 {
     [Theory]

@@ -24,7 +24,7 @@ public sealed class GroupInvariantTests
     }
 
     [Fact]
-    public void HoldUnderAnySequence() => Steps.Array[1, 60].Sample(steps =>
+    public void The_invariants_hold_under_any_sequence_of_commands() => Steps.Array[1, 60].Sample(steps =>
     {
         var register = GroupRegister.With(
             GroupRegister.Configuration(cooldown: 5), new Adjustment.Change(2), new Adjustment.Change(-3), new Adjustment.Percent(40), new Adjustment.Exact(4));
@@ -45,7 +45,7 @@ public sealed class GroupInvariantTests
                         break;
                     }
 
-                    // I1: at most one change a key; every retry gets the same answer.
+                    // Each key causes at most one change, and every retry gets the same answer.
                     var answer = (reply.Outcome, reply.Desired, reply.RequestId);
                     if (answers.TryAdd(step.B, answer))
                         dirtied = register.Group.DirtyVersion;
@@ -61,7 +61,7 @@ public sealed class GroupInvariantTests
                     break;
                 case StepKind.EndRound when round is { } version:
                     register.Clear(version);
-                    // I8: what became dirty after the round began is still dirty.
+                    // A group that became dirty after the round began is still dirty.
                     Assert.Equal(dirtied > version, register.Group.IsDirty);
                     round = null;
                     break;
@@ -70,7 +70,7 @@ public sealed class GroupInvariantTests
                     break;
             }
 
-            // I2.
+            // The desired size stays within its limits, and the clean version never passes the dirty one.
             var group = register.Group;
             Assert.InRange(group.Desired, group.Configuration.MinEntities, group.Configuration.MaxEntities);
             Assert.InRange(group.CleanVersion, 0, group.DirtyVersion);

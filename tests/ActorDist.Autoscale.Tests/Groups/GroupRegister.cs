@@ -26,7 +26,7 @@ internal sealed class GroupRegister
     public static PolicyDraft Draft(Adjustment adjustment, long cooldownMs = 0) =>
         new("policy", cooldownMs, PolicyType.Webhook, adjustment, null);
 
-    /// <summary>A group whose policies do what the adjustments say.</summary>
+    /// <summary>Creates a group with one policy for each adjustment.</summary>
     public static GroupRegister With(GroupConfiguration configuration, params Adjustment[] adjustments)
     {
         var register = new GroupRegister();
@@ -54,7 +54,7 @@ internal sealed class GroupRegister
         return reply with { IsReplay = reply.IsReplay || reply.RequestId != command.Stamp.RequestId };
     }
 
-    /// <summary>Makes it the group that a node of before left, which remembers a key in the group itself.</summary>
+    /// <summary>Stores an idempotency key in the group itself, as older releases did.</summary>
     public void Remember(string key, string body, GroupReply answer)
     {
         var stamp = Stamp(key, body);
@@ -67,7 +67,7 @@ internal sealed class GroupRegister
         _state = evaluation.Result();
     }
 
-    /// <summary>As a node presents it: a key of the client's own is its name.</summary>
+    /// <summary>Builds the command as a node does: a client's idempotency key determines the operation ID.</summary>
     private Command Named(in CommandStamp stamp, byte[] body)
     {
         if (stamp.Key == stamp.RequestId)
@@ -84,7 +84,7 @@ internal sealed class GroupRegister
     public GroupReply Execute(int policy = 0, double metric = double.NaN, string? key = null) =>
         Do(stamp => new GroupCommand.Execute(stamp, Group.Policies[policy].Id, metric), key);
 
-    /// <summary>Reports servers s1, s2 ..., the first the oldest, and makes as many desired.</summary>
+    /// <summary>Reports servers s1, s2 and so on as a converger would. s1 is the oldest.</summary>
     public GroupReply Report(int servers, long fence = 1, ServerPhase phase = ServerPhase.Active, params string[] errors) =>
         Do(stamp => new GroupCommand.ReportServers(
             stamp,

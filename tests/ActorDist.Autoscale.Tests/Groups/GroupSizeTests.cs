@@ -11,7 +11,7 @@ namespace ActorDist.Autoscale.Tests.Groups;
 public sealed class GroupSizeTests
 {
     [Fact]
-    public void The_surplus_in_the_views_is_the_one_that_the_planner_may_not_delete()
+    public void The_displayed_surplus_equals_the_protected_servers_that_the_planner_cannot_delete()
     {
         var limits = new PlanLimits(MaxCreates: 10, MaxDeletes: 10, BuildTimeout: TimeSpan.FromHours(1));
         var spent = new HashSet<string>(StringComparer.Ordinal);

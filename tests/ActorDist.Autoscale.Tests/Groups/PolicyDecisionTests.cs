@@ -21,7 +21,7 @@ public sealed class PolicyDecisionTests
     [InlineData(25, 25, 56, 28)]
     [InlineData(10, 10, 55, 10)]
     [InlineData(4, 4, -1e300, 0)]
-    public void Target_tracking_scales_the_servers_that_serve(int desired, int serving, double metric, int expected)
+    public void Target_tracking_scales_from_the_number_of_serving_servers(int desired, int serving, double metric, int expected)
     {
         var register = GroupRegister.With(GroupRegister.Configuration(max: 100), new Adjustment.TargetTracking(50, 0.1, ScaleIn: true));
         if (desired > 0)

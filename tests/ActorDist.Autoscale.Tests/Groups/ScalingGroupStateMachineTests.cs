@@ -9,7 +9,7 @@ public sealed class ScalingGroupStateMachineTests
     private static readonly Adjustment Up = new Adjustment.Change(2);
 
     [Fact]
-    public void Create_DesiresTheMinimum_AndIsDirtyWhereThatIsSome()
+    public void A_new_group_desires_its_minimum_and_is_dirty_unless_that_is_zero()
     {
         var group = GroupRegister.With(GroupRegister.Configuration(min: 3)).Group;
         Assert.Equal((3, true), (group.Desired, group.IsDirty));
@@ -17,7 +17,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Execute_WithOneKey_HappensOnce_AndIsAnsweredTheSame()
+    public void A_retry_with_the_same_key_is_applied_once_and_gets_the_same_answer()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), Up);
         var first = register.Execute(key: "kill-two");
@@ -28,7 +28,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Scale_WithOneId_HappensOnce_WithinTheBounds_AndIsHeldBackByTheGroupsCooldown()
+    public void A_scale_request_applies_once_and_respects_the_limits_and_the_cooldown()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(max: 5, cooldown: 10), Up);
         GroupReply Scale(int change, string id) => register.Do(stamp => new GroupCommand.Scale(stamp, change), id, $"{change}");
@@ -47,7 +47,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Execute_ThatWasRefused_IsRefusedAgain_ThoughItCouldBeDoneNow()
+    public void A_rejected_execution_stays_rejected_under_its_key_after_the_cooldown()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(cooldown: 60), Up);
         register.Execute();
@@ -70,7 +70,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void AGroupOfBefore_AnswersTheKeysThatItRemembers()
+    public void A_group_from_an_older_release_replays_its_stored_keys()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(max: 1000), Up);
         register.Remember("old", "", new GroupReply(GroupOutcome.Done, 2, 1, Guid.NewGuid()));
@@ -81,7 +81,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Cooldowns_OfPolicyAndGroup_HoldBack_AndStartOnlyWithAnExecution()
+    public void Cooldowns_block_executions_and_start_only_after_a_change()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(max: 2, cooldown: 10), Up, new Adjustment.Change(-1));
         Assert.Equal(GroupOutcome.Done, register.Execute(0).Outcome);
@@ -93,7 +93,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Cooldowns_AreNoLonger_ForAClockThatIsBehind()
+    public void A_clock_that_is_behind_does_not_lengthen_a_cooldown()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(max: 100), Up);
         register.Execute();
@@ -117,7 +117,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Configuration_MovesDesired_WhateverTheCooldown()
+    public void New_limits_change_the_desired_size_despite_a_cooldown()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(cooldown: 100), Up);
         register.Execute();
@@ -130,7 +130,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Pause_StopsExecutingAndConverging_ButNotDefining()
+    public void A_paused_group_rejects_executions_and_convergence_but_accepts_new_policies()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), Up);
         register.Do(stamp => new GroupCommand.Pause(stamp));
@@ -145,7 +145,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Webhook_NeedsItsCapability()
+    public void A_webhook_executes_only_with_its_own_secret()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), Up);
         var policy = register.Group.Policies[0].Id;
@@ -162,7 +162,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Schedule_FiresOnceAnOccurrence_AndOnlyInItsVersion()
+    public void A_schedule_fires_once_per_occurrence_and_only_for_the_current_policy_version()
     {
         var register = GroupRegister.With(GroupRegister.Configuration());
         var draft = new PolicyDraft("night", 0, PolicyType.Schedule, Up, new PolicySchedule(null, "0 3 * * *"));
@@ -170,7 +170,7 @@ public sealed class ScalingGroupStateMachineTests
         var policy = register.Group.Policies[0];
         GroupReply Fire(long version, long occurrence) => register.Do(
             stamp => new GroupCommand.FireSchedule(stamp, policy.Id, version, register.NowMs + occurrence));
-        // What was due before the policy was written is over.
+        // An occurrence from before the policy was written counts as already fired.
         Assert.Equal(GroupOutcome.AlreadyFired, Fire(1, 0).Outcome);
         Assert.Equal(GroupOutcome.Done, Fire(1, 1000).Outcome);
         Assert.Equal(GroupOutcome.AlreadyFired, Fire(1, 1000).Outcome);
@@ -185,7 +185,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Claim_GivesATokenToOneOnly()
+    public void Each_fencing_token_can_be_claimed_only_once()
     {
         var register = GroupRegister.With(GroupRegister.Configuration());
         Assert.Equal(GroupOutcome.Fenced, register.Do(stamp => new GroupCommand.Claim(stamp, 2)).Outcome);
@@ -239,7 +239,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Delete_WantsForce_AndIsOverWhenTheServersAreGone()
+    public void Deleting_a_group_with_servers_needs_force_and_ends_when_they_are_gone()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), Up);
         register.Execute();
@@ -256,7 +256,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Delete_OfAnEmptyGroup_IsOverAtOnce()
+    public void An_empty_group_is_deleted_at_once()
     {
         var register = GroupRegister.With(GroupRegister.Configuration());
         Assert.True(register.Do(stamp => new GroupCommand.Delete(stamp, Force: false)).IsGone);
@@ -264,7 +264,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void RemoveServer_TakesOutOne_Once()
+    public void Removing_a_server_affects_only_that_server_and_applies_once()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(min: 1), Up);
         register.Execute();
@@ -282,7 +282,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Victims_AreRecordedOnce_AndNeverBelowDesired()
+    public void Servers_are_marked_for_deletion_once_and_never_below_the_desired_size()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), new Adjustment.Exact(4), new Adjustment.Exact(2));
         register.Execute(0);
@@ -301,7 +301,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Protected_AreNeverVictims_UnlessBroken()
+    public void A_protected_server_is_marked_for_deletion_only_if_it_is_broken()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), new Adjustment.Exact(2), new Adjustment.Exact(1));
         register.Execute(0);
@@ -363,7 +363,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Errors_MakeAndUnmakeTheStatus()
+    public void Reported_errors_set_the_error_status_and_a_clean_report_clears_it()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(min: 1));
         register.Report(0, errors: "over quota");
@@ -375,7 +375,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void AReport_ThatSaysTheSame_WritesNothing()
+    public void An_unchanged_report_writes_nothing()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(min: 1));
         register.Report(1);
@@ -385,7 +385,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void History_TellsCauseAndRequest_AndIsBounded()
+    public void The_history_records_the_cause_and_request_and_has_a_size_limit()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), Up);
         var reply = register.Execute();

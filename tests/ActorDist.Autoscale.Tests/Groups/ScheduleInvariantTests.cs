@@ -5,8 +5,8 @@ using Xunit;
 namespace ActorDist.Autoscale.Tests.Groups;
 
 /// <summary>
-/// Invariant I7: owners that come and go, read the group late, ask twice and are heard late fire every occurrence of every schedule exactly
-/// once, as long as somebody asks within the misfire window.
+/// Every occurrence of every schedule fires exactly once, if an owner tries it within the misfire window. This holds although owners
+/// restart, read stale state, and send duplicate or late commands.
 /// </summary>
 public sealed class ScheduleInvariantTests
 {
@@ -22,7 +22,7 @@ public sealed class ScheduleInvariantTests
         var refused = 0;
         for (var seed = 0; seed < Seeds; seed++)
             refused += Run(seed);
-        // A run in which nobody came twice or late would prove nothing.
+        // A run without duplicate or late commands would prove nothing.
         Assert.True(refused > Seeds, $"{refused} refused");
     }
 

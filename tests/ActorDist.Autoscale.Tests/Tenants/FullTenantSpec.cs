@@ -12,7 +12,7 @@ public sealed class FullTenantSpec
 {
     [Fact]
     [FullTier]
-    public async Task A_creation_that_had_to_make_room_is_replayed_and_uses_no_other_user_key()
+    public async Task A_creation_that_evicted_an_abandoned_entry_is_replayed_and_uses_no_other_user_key()
     {
         await using var nodes = await RegisterNodes.StartAsync(
             1, TestContext.Current.CancellationToken, settings: null, new TenantStateMachine(), new ScalingGroupStateMachine());

@@ -13,7 +13,7 @@ public sealed class TenantStateMachineTests
     private TenantState Tenant => TenantState.Decode(_content);
 
     [Fact]
-    public void Groups_AreKeptInOrder_AndTakenOutOnce()
+    public void Groups_stay_in_order_and_removing_one_twice_is_harmless()
     {
         var (a, b) = (Add().GroupId, Add().GroupId);
         Assert.Equal([a, b], Tenant.Groups.Select(group => group.Id));
@@ -23,7 +23,7 @@ public sealed class TenantStateMachineTests
     }
 
     [Fact]
-    public void TheLimit_IsCheckedWhereAGroupIsAdded()
+    public void A_full_tenant_rejects_a_new_group_until_one_is_removed()
     {
         for (var i = 0; i < GroupLimits.MaxGroups; i++)
             Assert.Equal(TenantOutcome.Done, Add().Outcome);
@@ -34,7 +34,7 @@ public sealed class TenantStateMachineTests
     }
 
     [Fact]
-    public void ATenantOfBefore_KnowsTheGroupThatAKeyMade()
+    public void A_tenant_from_an_older_release_replays_its_stored_creation_keys()
     {
         var made = Add().GroupId;
         var stamp = Stamp("k", "body", made);
@@ -55,7 +55,7 @@ public sealed class TenantStateMachineTests
     [InlineData("a/b")]
     [InlineData("a b")]
     [InlineData("é")]
-    public void ATenant_HasAPlainName(string name) => Assert.Throws<FormatException>(() => TenantStateMachine.KeyOf(name));
+    public void An_invalid_tenant_name_is_rejected(string name) => Assert.Throws<FormatException>(() => TenantStateMachine.KeyOf(name));
 
     private TenantReply Add(string? key = null, string body = "")
     {

@@ -12,8 +12,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorDist.Autoscale.Tests.Cloud.OpenStack;
 
 /// <summary>
-/// Keystone and Nova on loopback, following their API references and <c>nova/compute/api.py</c>: tokens that end, pages with a marker,
-/// names that say nothing, bodies that are refused for a field too many. What goes wrong is ordered one request at a time.
+/// A fake Keystone and Nova on loopback, following their API references and <c>nova/compute/api.py</c>. Tokens expire, listings are
+/// paged with a marker, server names are not unique, and unknown fields are rejected. Tests inject faults one request at a time.
 /// </summary>
 internal sealed class LoopbackOpenStack : IAsyncDisposable
 {
@@ -54,10 +54,10 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
     /// <summary>The regions that have a compute service.</summary>
     public string[] Regions { get; set; } = ["RegionOne"];
 
-    /// <summary>How long a token is good, by Keystone's clock.</summary>
+    /// <summary>The lifetime of a token, on Keystone's clock.</summary>
     public TimeSpan Lifetime { get; set; } = TimeSpan.FromHours(1);
 
-    /// <summary>Called behind each page, before the next can be asked for.</summary>
+    /// <summary>Called after each page, before the client can request the next one.</summary>
     public Action AfterPage { get; set; } = () => { };
 
     /// <summary>The servers of a cell that is down.</summary>
@@ -88,7 +88,7 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
 
     public async ValueTask DisposeAsync() => await _app.DisposeAsync();
 
-    /// <summary>The next such request meets this.</summary>
+    /// <summary>Injects a fault into the next request with this HTTP method.</summary>
     public void Next(string method, Trouble trouble)
     {
         lock (_gate)
@@ -99,7 +99,7 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
         }
     }
 
-    /// <summary>No token is good any more.</summary>
+    /// <summary>Revokes all tokens.</summary>
     public void Revoke()
     {
         lock (_gate)
@@ -108,7 +108,7 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
         }
     }
 
-    /// <summary>A server that somebody made.</summary>
+    /// <summary>Adds a server directly, without an API request.</summary>
     public JsonObject Add(string name, JsonObject metadata, string status = "ACTIVE")
     {
         var server = new JsonObject
@@ -143,7 +143,7 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
         return context.Response.WriteAsync(body.ToJsonString());
     }
 
-    /// <summary>What Nova finds wrong with a body; null for nothing.</summary>
+    /// <summary>Nova's validation error for a request body, or null if the body is valid.</summary>
     private static string? WrongWith(JsonObject body)
     {
         if (body["server"] is not JsonObject server || body.Count != 1)
@@ -320,13 +320,13 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
     }
 }
 
-/// <summary>What a request meets instead of its answer.</summary>
-/// <param name="Status">The status; 0: the connection ends without an answer.</param>
+/// <summary>A fault that replaces the normal response to a request.</summary>
+/// <param name="Status">The HTTP status, or 0 to close the connection without a response.</param>
 /// <param name="Name">The fault's name.</param>
 /// <param name="Message">The fault's message.</param>
 internal sealed record Trouble(int Status, string Name = "computeFault", string Message = "Trouble")
 {
-    /// <summary>Whether the request was carried out all the same.</summary>
+    /// <summary>Whether the request takes effect despite the fault.</summary>
     public bool IsDone { get; init; }
 
     public string? RetryAfter { get; init; }

@@ -53,7 +53,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_server_is_asked_for_with_the_launch_configuration_and_whose_it_is()
+    public async Task A_create_request_carries_the_launch_configuration_and_the_groups_metadata()
     {
         Assert.Equal(CloudAnswer.Done, await CreateAsync("7-1-0"));
 
@@ -66,14 +66,14 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
         var listed = Assert.Single((await _cloud.ListAsync(Group, Cancel)).Servers);
         Assert.Equal((ServerStatus.Build, "7-1-0", 3), (listed.Status, listed.Token, listed.LaunchVersion));
 
-        // Nova says in its own words what it does not take.
+        // A rejection contains Nova's own error message.
         var answer = await CreateAsync("7-1-1", """{"args":{"server":{"flavorRef":"2","personality":[]}}}""");
         Assert.Equal(CloudOutcome.Refused, answer.Outcome);
         Assert.Contains("'personality' was unexpected", answer.Error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task An_application_credential_and_a_user_each_log_in_as_keystone_has_it()
+    public async Task Application_credentials_and_passwords_use_keystones_login_format()
     {
         using var user = Client(
             $"username = ada, password = {LoopbackOpenStack.Secret}, project-name = shop, project-domain-name = Shops, region-name = RegionOne");
@@ -111,7 +111,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Pages_of_a_thousand_are_read_to_the_end_though_a_marker_goes_and_others_have_servers_of_the_same_name()
+    public async Task A_paged_listing_survives_a_deleted_marker_and_omits_other_groups_servers_of_the_same_name()
     {
         for (var number = 0; number < 2 * LoopbackOpenStack.MaxLimit + 1; number++)
             _openStack.Add("web-1-1-0", number % 1000 == 0 ? Of(Group, $"1-1-{number}") : Of("others/web", "1-1-0"));
@@ -127,7 +127,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
 
         Assert.Null(listing.Error);
         Assert.Equal(["1-1-0", "1-1-1000", "1-1-2000"], listing.Servers.Select(server => server.Token).Order(StringComparer.Ordinal), StringComparer.Ordinal);
-        // One page, one with a marker that is gone, and all again: a thousand, five pages of 200 and an empty one.
+        // Two requests until the marker is missing. The listing then restarts: a page of 1,000, five pages of 200, and an empty one.
         Assert.Equal(2 + 7, _openStack.Calls.Count(call => call.StartsWith("GET", StringComparison.Ordinal)));
     }
 
@@ -140,7 +140,8 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     [InlineData(409, null, CloudOutcome.Refused)]
     [InlineData(500, null, CloudOutcome.Unknown)]
     [InlineData(504, null, CloudOutcome.Unknown)]
-    public async Task An_answer_tells_whether_a_creation_was_done(int status, string? retryAfter, CloudOutcome expected)
+    public async Task The_status_of_a_failed_creation_decides_between_busy_and_refused(
+        int status, string? retryAfter, CloudOutcome expected)
     {
         _openStack.Next("POST", new Trouble(status, "overLimit", "Quota exceeded for cores") { RetryAfter = retryAfter });
         var answer = await CreateAsync("1-1-0");
@@ -149,7 +150,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_creation_whose_answer_was_lost_makes_one_server_whether_it_happened_or_not()
+    public async Task A_lost_create_response_yields_exactly_one_server_whether_or_not_the_call_took_effect()
     {
         var register = new ModelRegister();
         register.Launch(Launch);
@@ -163,7 +164,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
         Assert.False(register.Goal.IsDirty);
         Assert.Equal(2, _openStack.Servers.Count);
         Assert.Equal(2, _openStack.Servers.Select(server => (string?)server["metadata"]!["actordist:token"]).Distinct(StringComparer.Ordinal).Count());
-        // Nova may still be at the one that was not listed: it is not asked for again at once.
+        // Nova may still be creating the unlisted server, so the owner waits before it retries.
         Assert.True(_time.GetUtcNow() - begin > TimeSpan.FromSeconds(30));
         register.Decide(0);
         await ConvergeAsync(register);
@@ -171,7 +172,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_server_in_error_says_why_and_one_that_is_gone_is_deleted()
+    public async Task A_listing_shows_a_servers_fault_and_deleting_a_missing_server_succeeds()
     {
         var broken = _openStack.Add("web", Of(Group, "1-1-0"), "ERROR");
         broken["fault"] = new JsonObject { ["code"] = 500, ["created"] = "2026-08-01T00:00:00Z", ["message"] = "No valid host was found." };
@@ -186,7 +187,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_server_leaves_its_group_and_an_owner_that_is_over_changes_nothing()
+    public async Task A_stale_owner_cannot_delete_a_server_and_the_current_owner_can_disown_it()
     {
         var server = _openStack.Add("web", Of(Group, "1-1-0"));
         Assert.Equal(CloudAnswer.Done, await _cloud.FenceAsync(Group, 5, Cancel));
@@ -197,14 +198,14 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Servers_of_a_part_of_the_cloud_that_is_down_are_not_taken_for_deleted()
+    public async Task Servers_in_a_down_cell_are_not_treated_as_deleted()
     {
         var server = _openStack.Add("web", Of(Group, "1-1-0"));
         for (var number = 0; number < LoopbackOpenStack.MaxLimit; number++)
             _openStack.Add("other", []);
         var known = Assert.Single((await _cloud.ListAsync(Group, Cancel)).Servers);
 
-        // It was on the second page, which leaves it out without a word.
+        // The server was on the second page, which silently omits the servers of a down cell.
         _openStack.DownCell.Add(server);
         var inventory = await ServerInventory.ReadAsync(_cloud, Group, [known], Cancel);
         Assert.Contains("down", Assert.Single(inventory.Servers).Fault, StringComparison.Ordinal);
@@ -215,7 +216,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_token_is_renewed_when_it_ends_and_when_the_cloud_takes_it_no_more()
+    public async Task A_token_is_renewed_when_it_expires_or_is_revoked()
     {
         await CreateAsync("1-1-0");
         await CreateAsync("1-1-1");
@@ -230,7 +231,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_wrong_secret_is_not_sent_again_and_again()
+    public async Task A_rejected_login_is_retried_only_after_a_pause()
     {
         using var stranger = Client("application-credential-id = 423f19a4, application-credential-secret = guessed");
         for (var time = 0; time < 3; time++)
@@ -247,7 +248,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_catalog_with_several_regions_wants_one_named()
+    public async Task A_catalog_with_several_regions_requires_a_region_name()
     {
         _openStack.Regions = ["north", "south"];
         Assert.Contains("north, south", (await _cloud.ListAsync(Group, Cancel)).Error, StringComparison.Ordinal);
@@ -274,7 +275,7 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     private Task<CloudAnswer> CreateAsync(string token, string launch = Launch) =>
         _cloud.CreateAsync(Group, 1, new ServerOrder(token, $"web-{token}", 3, launch), Cancel);
 
-    /// <summary>An owner's work until it rests or the seconds have passed, its pauses on this test's clock.</summary>
+    /// <summary>Runs the group's owner until it is idle or the given seconds have passed. Its pauses advance the test's clock.</summary>
     private async Task ConvergeAsync(ModelRegister register, int seconds = 3600)
     {
         var converger = _owner ??= new Converger(new ConvergerLimits(

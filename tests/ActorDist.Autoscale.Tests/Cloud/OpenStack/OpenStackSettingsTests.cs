@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Cloud.OpenStack;
 
-/// <summary>clouds.yaml and openrc variables as OpenStack people have them.</summary>
+/// <summary>Reads clouds.yaml and openrc variables in the forms that OpenStack users already have.</summary>
 public sealed class OpenStackSettingsTests : IDisposable
 {
     private const string Clouds = """
@@ -63,7 +63,7 @@ public sealed class OpenStackSettingsTests : IDisposable
     }
 
     [Fact]
-    public void Older_names_and_addresses_mean_what_they_meant()
+    public void Legacy_setting_names_and_auth_urls_are_still_understood()
     {
         var settings = Read("cloud = old, region-name = north", Write("clouds.yaml", Encoding.UTF8.GetBytes(Clouds)))!;
         Assert.Equal(new Uri("https://old.example/identity/v3/"), settings.AuthUrl);
@@ -95,7 +95,7 @@ public sealed class OpenStackSettingsTests : IDisposable
     [InlineData("auth-url = \"https://keystone.example\", username = ada, password = hush", "there is no project_name")]
     [InlineData("auth-url = \"https://keystone.example\", application-credential-secret = hush", "application_credential_id")]
     [InlineData("cloud = shop, cacert = /no/such/file.pem", "/no/such/file.pem")]
-    public void What_is_missing_or_wrong_is_named_and_no_secret_with_it(string settings, string expected)
+    public void An_invalid_setting_is_named_without_revealing_secrets(string settings, string expected)
     {
         var environment = Write("clouds.yaml", Encoding.UTF8.GetBytes(Clouds));
         var message = Assert.Throws<ConfigurationException>(() => Read(settings, environment)).Message;
@@ -108,7 +108,7 @@ public sealed class OpenStackSettingsTests : IDisposable
     [InlineData("clouds:\n\tshop:\n\t\tauth_url: x\n", "tab as indentation")]
     [InlineData("clouds: [shop]\n", "has no cloud shop; it has none")]
     [InlineData("", "has no cloud shop; it has none")]
-    public void A_file_that_is_none_says_where(string content, string expected)
+    public void A_malformed_or_empty_file_is_named_in_the_error(string content, string expected)
     {
         var environment = Write("clouds.yaml", Encoding.UTF8.GetBytes(content));
         var message = Assert.Throws<ConfigurationException>(() => Read("cloud = shop", environment)).Message;
