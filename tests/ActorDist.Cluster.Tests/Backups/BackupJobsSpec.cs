@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Backups;
 
-/// <summary>Backups that are started and asked about, in a real folder.</summary>
+/// <summary>Starts background backup jobs and queries their state, with a real folder.</summary>
 public sealed class BackupJobsSpec : IAsyncDisposable
 {
     private static readonly BackupReport Whole = new("lab", DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch, 3, 2, 1, []);
@@ -21,7 +21,7 @@ public sealed class BackupJobsSpec : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Should_write_one_at_a_time_and_none_twice()
+    public async Task Only_one_backup_runs_at_a_time_and_a_finished_one_is_not_repeated()
     {
         Assert.Null(_jobs.Find("monday"));
         Assert.Equal(new BackupJob("monday", BackupStage.Writing), _jobs.Start("monday"));
@@ -32,13 +32,13 @@ public sealed class BackupJobsSpec : IAsyncDisposable
         Assert.Same(Whole, _jobs.Start("monday").Report);
         Assert.Equal(1, _backups.Asked);
 
-        // Another start of the node knows that it is there.
+        // After a restart, the node finds the finished backup in the folder.
         await using var later = new BackupJobs(_backups, new BackupFolder(_directory["n1"]));
         Assert.Equal(new BackupJob("monday", BackupStage.Written), later.Start("monday"));
     }
 
     [Fact]
-    public async Task Should_say_why_one_failed_and_begin_it_again()
+    public async Task A_failed_backup_reports_its_error_and_can_be_started_again()
     {
         _jobs.Start("monday");
         await Eventually.HoldsAsync(() => _jobs.Find("monday")!.Progress.Registers == 3);
@@ -66,7 +66,7 @@ public sealed class BackupJobsSpec : IAsyncDisposable
         Assert.Equal(BackupStage.Writing, _jobs.Start("monday").Stage);
     }
 
-    /// <summary>Backups that are whole when the test says so.</summary>
+    /// <summary>Fake backups that finish only when the test releases them.</summary>
     private sealed class HeldBackups : IBackups
     {
         private TaskCompletionSource<BackupReport> _held = new();

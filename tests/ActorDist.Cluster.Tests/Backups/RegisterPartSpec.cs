@@ -15,7 +15,7 @@ public sealed class RegisterPartSpec
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_key_that_its_register_forgets_during_the_backup_is_in_it()
+    public async Task An_idempotency_key_that_leaves_its_register_during_the_backup_is_still_backed_up()
     {
         await using var lost = await RegisterNodes.StartAsync(1, Cancellation);
         var registers = lost["n1"].Registers;
@@ -43,7 +43,7 @@ public sealed class RegisterPartSpec
     [Theory]
     [InlineData(0, 30)]
     [InlineData(30, 0)]
-    public async Task A_receipt_is_new_in_another_cluster_whichever_is_the_older(int lostPeriods, int foundPeriods)
+    public async Task A_restored_idempotency_record_gets_the_current_period_of_the_new_cluster(int lostPeriods, int foundPeriods)
     {
         await using var lost = await RegisterNodes.StartAsync(1, Cancellation);
         await using var found = await RegisterNodes.StartAsync(1, Cancellation);

@@ -15,7 +15,7 @@ public sealed class RestoreBatchTests
     [Theory]
     [InlineData(1, 4)]
     [InlineData(1024 * 1024, 2)]
-    public async Task Entries_AreUnderWayTogether_AndFewerOfTheLarge(int bytes, int together)
+    public async Task Entries_are_restored_concurrently_and_large_ones_with_less_concurrency(int bytes, int together)
     {
         for (var i = 0; i < together; i++)
             await _batch.AddAsync(_part, Entry(bytes));
@@ -29,7 +29,7 @@ public sealed class RestoreBatchTests
     }
 
     [Fact]
-    public async Task TheNextPart_WaitsForThisOne()
+    public async Task The_next_part_starts_only_after_the_current_one_has_finished()
     {
         await _batch.AddAsync(_part, Entry(1));
         var next = _batch.AddAsync(new HeldPart(), Entry(1));
@@ -40,7 +40,7 @@ public sealed class RestoreBatchTests
     }
 
     [Fact]
-    public async Task AFailure_IsToldOfWhenTheOthersHaveEnded()
+    public async Task A_failure_is_reported_only_after_the_other_entries_have_finished()
     {
         await _batch.AddAsync(_part, Entry(1));
         await _batch.AddAsync(_part, Entry(1));
@@ -68,7 +68,7 @@ public sealed class RestoreBatchTests
 
     private static Schema.Entry Entry(int bytes) => new() { Register = new Schema.Register { State = ByteString.CopyFrom(new byte[bytes]) } };
 
-    /// <summary>Each of its entries is restored when the test says so.</summary>
+    /// <summary>A backup part whose entries finish restoring only when the test completes them.</summary>
     private sealed class HeldPart : IBackupPart
     {
         public List<TaskCompletionSource<RestoreAction>> Begun { get; } = [];

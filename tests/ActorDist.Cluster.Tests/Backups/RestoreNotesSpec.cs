@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Tests.Backups;
 public sealed class RestoreNotesSpec
 {
     [Fact]
-    public async Task A_note_whose_outcome_is_unknown_is_made_again_but_not_without_end()
+    public async Task A_restore_note_with_an_unknown_outcome_is_retried_a_limited_number_of_times()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, TestContext.Current.CancellationToken);
         var registers = new LostAnswers(nodes["n1"].Consensus) { Left = 1 };

@@ -10,7 +10,7 @@ public sealed class NodeClockSpec
     private readonly Machine _machine = new();
 
     [Fact]
-    public void Should_add_its_skew_to_the_wall_and_jump_when_it_changes()
+    public void The_skew_shifts_the_wall_clock_and_a_new_skew_applies_at_once()
     {
         var clock = new NodeClock(TimeSpan.FromMilliseconds(-250), _machine);
         Assert.Equal(Noon - TimeSpan.FromMilliseconds(250), clock.GetUtcNow());
@@ -21,7 +21,7 @@ public sealed class NodeClockSpec
     }
 
     [Fact]
-    public void Should_keep_what_waiting_is_measured_with_free_of_skew()
+    public void The_skew_does_not_affect_the_monotonic_clock()
     {
         var clock = new NodeClock(TimeSpan.FromHours(1), _machine);
         _machine.Elapsed = TimeSpan.FromMilliseconds(40);
@@ -39,7 +39,7 @@ public sealed class NodeClockSpec
     [InlineData("soon")]
     [InlineData("25h")]
     [InlineData("-25h")]
-    public void Should_refuse_a_skew_that_is_none_or_beyond_a_day(string skew)
+    public void A_malformed_skew_or_one_beyond_a_day_is_rejected(string skew)
     {
         var error = Assert.Throws<ConfigurationException>(() => NodeClock.From(Of(skew))).Message;
         Assert.Contains("actordist.clock.skew", error, StringComparison.Ordinal);

@@ -51,7 +51,7 @@ public sealed class CommandParserSpec
     [InlineData("request submit -i a -I b", "switch '-I' of 'request submit' may be given only once")]
     [InlineData("request submit stray", "unknown switch 'stray'")]
     [InlineData("Request submit -i a", "unknown palette 'Request'")]
-    public void A_wrong_line_is_named(string line, string expected)
+    public void An_invalid_command_line_gets_an_error_that_names_the_mistake(string line, string expected)
     {
         var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         Assert.False(new CommandParser(Palette).TryParse(words, out _, out var command, out var error));

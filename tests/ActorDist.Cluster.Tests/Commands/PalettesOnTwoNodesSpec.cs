@@ -84,7 +84,7 @@ public sealed class PalettesOnTwoNodesSpec : IAsyncLifetime
     {
         await ClusterSharding.Get(_nodes.First).ShardRegion("item").Ask<string>("e1", TimeSpan.FromSeconds(20), Cancel);
         var second = TwoNodes.AddressOf(_nodes.Second);
-        // The peer stays a member (the detector is patient) but its region no longer answers.
+        // The peer stays a member, because nothing downs it, but its region no longer answers.
         var region = await _nodes.Second.ActorSelection("/system/sharding/item").ResolveOne(TimeSpan.FromSeconds(5), Cancel);
         ((IInternalActorRef)region).Suspend();
 
@@ -104,7 +104,7 @@ public sealed class PalettesOnTwoNodesSpec : IAsyncLifetime
         await RunAsync(sink, "cluster", "leave", "-a", second.Split('@')[1], "--wait");
         Assert.Equal($"{second} | removed", sink.Responses.Last().Msg);
         Assert.Contains(sink.Responses, r => r.Msg.EndsWith("| exiting", StringComparison.Ordinal) || r.Msg.EndsWith("| leaving", StringComparison.Ordinal));
-        // The node's view of its cluster may hear of it a moment after the command has.
+        // The node's view of the cluster may show the removal a moment after the command does.
         await Eventually.HoldsAsync(async () => (await RunAsync("cluster", "show")).Msg.EndsWith("\nCount: 1 nodes", StringComparison.Ordinal));
     }
 

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>A node that comes gets what the others have, also where DistributedData's own gossip is not heard for minutes.</summary>
+/// <summary>A joining node fetches the CRDTs of the others, even if DistributedData's own gossip does not run for minutes.</summary>
 public sealed class CatchUpSpec : IAsyncLifetime
 {
     /// <summary>More than a page.</summary>
@@ -20,7 +20,7 @@ public sealed class CatchUpSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
     [Fact]
-    public async Task A_node_with_an_empty_disk_has_at_once_what_any_other_has_and_makes_no_deleted_object_again()
+    public async Task A_node_with_an_empty_disk_catches_up_at_once_and_revives_no_deleted_crdt()
     {
         var (deleted, shared) = (Name("pncounter", "deleted"), Name("aw-set", "shared"));
         await DoneAsync(_nodes["n1"].ChangeAsync(deleted, new CrdtChange("inc"), CrdtLevel.All, Cancel));
@@ -28,7 +28,7 @@ public sealed class CatchUpSpec : IAsyncLifetime
         await _nodes.EndAsync("n3");
         _nodes.WipeDisk("n3");
 
-        // Only who makes a change has it.
+        // These updates are local, so only the node that makes one has it.
         await DoneAsync(_nodes["n1"].ChangeAsync(shared, new CrdtChange("add") { Element = "x" }, CrdtLevel.Local, Cancel));
         await DoneAsync(_nodes["n2"].ChangeAsync(shared, new CrdtChange("add") { Element = "x" }, CrdtLevel.Local, Cancel));
         await DoneAsync(_nodes["n2"].ChangeAsync(shared, new CrdtChange("add") { Element = "y" }, CrdtLevel.Local, Cancel));

@@ -4,11 +4,11 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>The names that a node knows, beside its replicator.</summary>
+/// <summary>The catalogue of CRDT names that a node keeps beside its replicator.</summary>
 public sealed class CrdtCatalogueSpec
 {
     [Fact]
-    public async Task A_look_forgets_what_was_gone_before_it_and_not_what_came_while_it_waited()
+    public async Task A_refresh_drops_missing_names_but_keeps_those_added_while_it_ran()
     {
         var cancel = TestContext.Current.CancellationToken;
         using var data = new TemporaryDirectory();

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>What becomes of objects when nodes go: pruned of those that left, there again after all have ended.</summary>
+/// <summary>CRDTs when nodes go away: the entries of a removed node are pruned, and values survive a restart of all nodes.</summary>
 public sealed class CrdtLossSpec : IAsyncLifetime
 {
     private readonly CrdtNodes _nodes = new();
@@ -18,7 +18,7 @@ public sealed class CrdtLossSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
     [Fact]
-    public async Task Objects_are_pruned_of_a_node_that_has_left_and_come_back_after_all_have_ended()
+    public async Task A_removed_node_is_pruned_from_crdts_and_their_values_survive_a_full_restart()
     {
         var (set, counter) = (new CrdtName(CrdtTypes.Named("aw-graph"), "graph"), new CrdtName(CrdtTypes.Named("bounded-counter"), "stock"));
         foreach (var node in _nodes.Names)
@@ -36,7 +36,7 @@ public sealed class CrdtLossSpec : IAsyncLifetime
         await ShowsAsync(["n1", "n2"], set, """{"vertices":["by-n1","by-n2","by-n3"],"edges":[]}""");
         await ShowsAsync(["n1", "n2"], counter, "6");
 
-        // Its rights went to the one that pruned it, and none were lost.
+        // The rights of n3 went to the node that pruned it, and none were lost.
         var rights = ((JsonObject)(await _nodes["n1"].GetRawAsync(counter, Cancel))[0]!["rights"]!).Sum(pair => pair.Value!.GetValue<long>());
         Assert.Equal(6, rights);
 
@@ -61,7 +61,7 @@ public sealed class CrdtLossSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_change_that_no_majority_confirms_is_unknown_and_stands()
+    public async Task An_update_without_enough_confirmations_is_unknown_and_stays_applied_locally()
     {
         var name = new CrdtName(CrdtTypes.Named("pncounter"), "lonely");
         await DoneAsync("n1", name, new CrdtChange("inc"));
@@ -74,7 +74,7 @@ public sealed class CrdtLossSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_deleted_object_is_not_there_again_after_all_have_ended()
+    public async Task A_deleted_crdt_stays_deleted_after_a_full_restart()
     {
         var (kept, gone) = (new CrdtName(CrdtTypes.Named("aw-set"), "kept"), new CrdtName(CrdtTypes.Named("aw-set"), "gone"));
         await DoneAsync("n1", kept, new CrdtChange("add") { Element = "x" });
@@ -95,7 +95,7 @@ public sealed class CrdtLossSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Who_asks_a_node_whose_replicator_has_ended_hears_that_a_change_is_unknown_and_a_read_unanswered()
+    public async Task With_a_stopped_replicator_an_update_is_unknown_and_a_read_fails()
     {
         var name = new CrdtName(CrdtTypes.Named("pncounter"), "silent");
         await DoneAsync("n1", name, new CrdtChange("inc"));
@@ -130,7 +130,7 @@ public sealed class CrdtLossSpec : IAsyncLifetime
                 }
                 catch (CrdtRefusedException)
                 {
-                    // What was on its disk is not read yet.
+                    // The node has not loaded the CRDT from its disk yet.
                     return false;
                 }
             }

@@ -17,7 +17,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>One node with replicated objects in this process, over a data directory of its own.</summary>
+/// <summary>One node with CRDTs in this process, with its own data directory.</summary>
 internal sealed class CrdtNode : IAsyncDisposable
 {
     public const int MaxKeys = DurableKeys.Few + 100;
@@ -50,7 +50,7 @@ internal sealed class CrdtNode : IAsyncDisposable
 
     private ActorSystem System => _host.Services.GetRequiredService<ActorSystem>();
 
-    /// <summary>Starts one whose replicator gossips so often, and sends deltas five times as often. It is no member yet.</summary>
+    /// <summary>Starts a node that has not joined yet. It gossips at the given interval, and sends deltas five times as often.</summary>
     public static async Task<CrdtNode> StartAsync(string name, string data, string gossip, CancellationToken cancel)
     {
         var directory = DataDirectory.Open(data, name);
@@ -97,13 +97,13 @@ internal sealed class CrdtNode : IAsyncDisposable
         return node;
     }
 
-    /// <summary>Joins the cluster of another node, or founds one.</summary>
+    /// <summary>Joins the cluster of the seed, or bootstraps a new cluster if the seed is null.</summary>
     public Task JoinAsync(Address? seed, CancellationToken cancel) => AkkaCluster.Get(System).JoinAsync(seed ?? Address, cancel);
 
     /// <summary>How many members it sees Up.</summary>
     public int Members => AkkaCluster.Get(System).State.Members.Count(member => member.Status == Akka.Cluster.MemberStatus.Up);
 
-    /// <summary>The kinds of the kept events about an object.</summary>
+    /// <summary>The kinds of the retained events about a CRDT.</summary>
     public IReadOnlyList<string> EventsOf(string subject)
     {
         var log = _host.Services.GetRequiredService<NodeEventLog>();
@@ -111,7 +111,7 @@ internal sealed class CrdtNode : IAsyncDisposable
         return [.. events.Take(log.Read(after: 0, events)).Where(one => string.Equals(one.Subject, subject, StringComparison.Ordinal)).Select(one => one.Kind.Name())];
     }
 
-    /// <summary>Ends what replicates on it and returns when it has ended; the node stays a member.</summary>
+    /// <summary>Stops the replicator and waits until it has terminated. The node stays a member.</summary>
     public async Task StopReplicatorAsync(TimeSpan patience) => Assert.True(
         await Akka.DistributedData.DistributedData.Get(System).Replicator.GracefulStop(patience), "The replicator has not ended.");
 

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>Three nodes with replicated objects in this process.</summary>
+/// <summary>Three nodes with CRDTs in this process.</summary>
 public sealed class CrdtNodes : IAsyncLifetime
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
@@ -44,9 +44,9 @@ public sealed class CrdtNodes : IAsyncLifetime
 
     public NodeEventLog LogOf(string node) => Node(node).Log;
 
-    /// <summary>Starts a node over the disk that it had.</summary>
-    /// <param name="name">The node.</param>
-    /// <param name="joining">What is tried on it while it joins.</param>
+    /// <summary>Starts a node on its existing data directory.</summary>
+    /// <param name="name">The node's name.</param>
+    /// <param name="joining">Operations to run on the node while it joins.</param>
     public async Task StartAsync(string name, Func<ICrdts, Task>? joining = null)
     {
         var cancel = TestContext.Current.CancellationToken;
@@ -54,7 +54,7 @@ public sealed class CrdtNodes : IAsyncLifetime
         var seed = _nodes.FirstOrDefault()?.Address;
         _nodes.Add(node);
 
-        // Its replicator has read its disk and would answer: it is asked before it knows anybody.
+        // Wait until the replicator has loaded its disk, so that the operations reach it before it knows any peer.
         if (joining is not null)
             await node.Crdts.ListAsync(cancel);
         var tried = joining?.Invoke(node.Crdts) ?? Task.CompletedTask;
@@ -62,7 +62,7 @@ public sealed class CrdtNodes : IAsyncLifetime
         await tried;
     }
 
-    /// <summary>Lets a node leave, and ends it.</summary>
+    /// <summary>Makes a node leave the cluster, and stops it.</summary>
     public async Task EndAsync(string name)
     {
         var node = Node(name);
@@ -72,13 +72,13 @@ public sealed class CrdtNodes : IAsyncLifetime
         await Eventually.HoldsAsync(() => _nodes.TrueForAll(each => each.Members == _nodes.Count), $"{name} is removed");
     }
 
-    /// <summary>Empties the disk of a node that has ended.</summary>
+    /// <summary>Deletes the data directory of a stopped node.</summary>
     public void WipeDisk(string name) => Directory.Delete(_directory[name], recursive: true);
 
-    /// <summary>Ends what replicates on a node, which stays a member.</summary>
+    /// <summary>Stops a node's replicator. The node stays a member.</summary>
     public Task StopReplicatorAsync(string name) => Node(name).StopReplicatorAsync(Patience);
 
-    /// <summary>Ends all nodes.</summary>
+    /// <summary>Stops all nodes.</summary>
     public async Task StopAllAsync()
     {
         foreach (var node in _nodes)

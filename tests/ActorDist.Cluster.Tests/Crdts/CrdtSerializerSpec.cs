@@ -20,7 +20,7 @@ public sealed class CrdtSerializerSpec : IDisposable
     public void Dispose() => _system.Dispose();
 
     [Fact]
-    public void Equal_data_gives_equal_bytes_however_it_came_to_be()
+    public void Equal_states_serialize_to_equal_bytes_in_any_merge_order()
     {
         var empty = Replicated<AddWinsSet>.Empty;
         var milk = empty.Change(One, (state, origin) => state.Add(origin, "milk"));
@@ -37,7 +37,7 @@ public sealed class CrdtSerializerSpec : IDisposable
     }
 
     [Fact]
-    public void A_change_leaves_what_it_was_made_of_as_it_was()
+    public void An_update_does_not_modify_the_original_state()
     {
         var before = Replicated<AddWinsSet>.Empty.Change(One, (state, origin) => state.Add(origin, "milk")).ResetDelta();
         var after = before.Change(One, (state, origin) => state.Add(origin, "bread"));

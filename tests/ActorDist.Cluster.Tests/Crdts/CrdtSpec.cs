@@ -7,14 +7,14 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>Every type over Akka.DistributedData and RocksDB, on three nodes of this process.</summary>
+/// <summary>Tests every CRDT type with Akka.DistributedData and RocksDB, on three nodes in this process.</summary>
 public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
 {
     private static int Objects;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>What n1, n2 and n3 do at once, and what all of them show then.</summary>
+    /// <summary>For each type: the concurrent updates of n1, n2 and n3, and the value that all nodes must converge to.</summary>
     public static TheoryData<string, CrdtChange[], string> Scripts => new()
     {
         { "gcounter", [Inc(1), Inc(2), Inc(3)], "6" },
@@ -50,7 +50,7 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
 
     [Theory]
     [MemberData(nameof(Scripts))]
-    public async Task What_every_node_changes_at_once_all_of_them_show_in_the_end(string type, CrdtChange[] changes, string expected)
+    public async Task Concurrent_updates_converge_to_the_expected_value_on_every_node(string type, CrdtChange[] changes, string expected)
     {
         var name = NewName(type);
         var outcomes = await Task.WhenAll(nodes.Names.Zip(changes, (node, change) => nodes[node].ChangeAsync(name, change, CrdtLevel.Local, Cancel)));
@@ -68,11 +68,11 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
     }
 
     [Fact]
-    public void Every_type_has_a_script() =>
+    public void Every_crdt_type_has_a_convergence_case() =>
         Assert.Empty(CrdtTypes.All.OfType<ReplicatedDataType>().Select(type => type.Name).Except(Scripts.Select(row => row.Data.Item1), StringComparer.Ordinal));
 
     [Fact]
-    public async Task A_change_is_at_a_majority_when_it_is_answered_and_a_majority_shows_it()
+    public async Task A_majority_read_sees_an_acknowledged_majority_write()
     {
         var name = NewName("aw-set");
         for (var i = 0; i < 20; i++)
@@ -130,7 +130,7 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
 
     [Theory]
     [MemberData(nameof(Bad))]
-    public async Task A_change_that_makes_no_sense_is_refused_and_changes_nothing(string type, CrdtChange change, CrdtRefusal reason, string why)
+    public async Task An_invalid_update_is_rejected_and_changes_nothing(string type, CrdtChange change, CrdtRefusal reason, string why)
     {
         var name = NewName(type);
         await nodes["n1"].CreateAsync(name, CrdtLevel.Local, Cancel);
@@ -154,7 +154,7 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
     }
 
     [Fact]
-    public async Task Rights_go_to_the_node_that_they_are_given_to()
+    public async Task A_node_can_decrement_a_bounded_counter_after_rights_are_transferred_to_it()
     {
         var name = NewName("bounded-counter");
         await DoneAsync("n1", name, Inc(3), CrdtLevel.All);
@@ -196,7 +196,7 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
     }
 
     [Fact]
-    public async Task Merges_are_told_of_at_those_who_merge_also_right_after_a_deletion()
+    public async Task Only_receiving_nodes_log_a_merge_event_even_right_after_a_deletion()
     {
         var (gone, name) = (NewName("resettable-counter"), NewName("resettable-counter"));
         await DoneAsync("n1", gone, Inc(1), CrdtLevel.All);
@@ -234,7 +234,7 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
     }
 
     [Fact]
-    public async Task A_watch_shows_each_change_with_who_made_it_and_ends_with_the_deletion()
+    public async Task A_watch_shows_each_update_with_its_author_and_ends_with_the_deletion()
     {
         var name = NewName("resettable-counter");
         await DoneAsync("n1", name, Inc(1), CrdtLevel.All);

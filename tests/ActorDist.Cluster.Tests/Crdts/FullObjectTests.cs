@@ -9,7 +9,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>States that are larger than the limit, as merges leave them of what nodes have added side by side.</summary>
+/// <summary>CRDT states above the size limit. Merging concurrent additions can produce them.</summary>
 public sealed class FullObjectTests
 {
     private const int Limit = 1024;
@@ -19,7 +19,7 @@ public sealed class FullObjectTests
     [Theory]
     [InlineData("aw-set")]
     [InlineData("orset")]
-    public void ASet_TakesNothingMore_AndCanBeMadeSmaller(string name)
+    public void An_oversized_set_rejects_additions_and_accepts_removals(string name)
     {
         var type = (ReplicatedDataType)CrdtTypes.Named(name);
         var full = "abc".Aggregate(type.Empty(Self), (set, letter) => type.Change(set, Of("add", letter), Here with { MaxBytes = int.MaxValue }));

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>Three nodes with more keys than DistributedData may walk over at every tick. Its own gossip never comes here.</summary>
+/// <summary>Three nodes with too many keys for DistributedData to scan at every tick. Its own gossip never runs in this test.</summary>
 public sealed class ManyObjectsSpec : IAsyncLifetime
 {
     private readonly CrdtNodes _nodes = new() { Gossip = "1h" };
@@ -18,7 +18,7 @@ public sealed class ManyObjectsSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
     [Fact]
-    public async Task What_one_node_has_spreads_and_is_found_by_its_name_and_beyond_the_limit_nothing_new_is_made()
+    public async Task Many_crdts_replicate_and_are_found_by_name_and_the_key_limit_rejects_new_ones()
     {
         foreach (var some in Enumerable.Range(2, CrdtNode.MaxKeys - 2).Chunk(100))
             await Task.WhenAll(some.Select(number => SetAsync("n1", number, CrdtLevel.All)));

@@ -10,7 +10,7 @@ using static ActorDist.Cluster.Tests.Storage.StorageCalls;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>Objects by operations on the wire and on the disk.</summary>
+/// <summary>The wire and disk formats of operation-based CRDTs.</summary>
 public sealed class OperationWireTests
 {
     private static readonly Origin One = new(new ReplicaId(1, 2), 1);
@@ -18,7 +18,7 @@ public sealed class OperationWireTests
     private static readonly VectorClock Clock = VectorClock.Of(new Dot(One, 5), new Dot(Other, 300));
 
     [Fact]
-    public void Every_message_comes_as_it_went()
+    public void Every_message_survives_encoding_and_decoding()
     {
         BroadcastMessage[] messages =
         [
@@ -76,10 +76,10 @@ public sealed class OperationWireTests
     [Theory]
     [InlineData("twice", 2)]
     [InlineData("never", 0)]
-    public void A_fault_of_deliveries_has_a_name(string name, int times) => Assert.Equal(times, DeliveryFault.Parse(name)!.Times);
+    public void A_delivery_fault_is_parsed_from_its_name(string name, int times) => Assert.Equal(times, DeliveryFault.Parse(name)!.Times);
 
     [Fact]
-    public void A_fault_of_deliveries_that_there_is_none_of_is_refused() =>
+    public void An_unknown_delivery_fault_is_rejected() =>
         Assert.Contains("off, twice or never", Assert.Throws<FormatException>(() => DeliveryFault.Parse("often")).Message, StringComparison.Ordinal);
 
     private static Operation OperationOf(ulong counter) => new(new Dot(One, counter), Clock, new byte[] { (byte)counter });

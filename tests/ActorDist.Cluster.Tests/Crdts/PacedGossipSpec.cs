@@ -5,11 +5,11 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>Akka's replicator does take the mailbox, and its tick is still called so.</summary>
+/// <summary>Checks that Akka's replicator really uses the paced mailbox, and that its gossip tick still has the expected name.</summary>
 public sealed class PacedGossipSpec
 {
     [Fact]
-    public async Task Rounds_are_left_out_while_a_large_set_changes()
+    public async Task Gossip_rounds_are_skipped_while_a_large_set_changes()
     {
         var cancel = TestContext.Current.CancellationToken;
         using var data = new TemporaryDirectory();

@@ -47,7 +47,7 @@ public sealed class TextTypeTests
     }
 
     [Fact]
-    public void ATextThatItsHistoryFilled_HasFreeSpaceOnceTheUpgradeIsFinalized()
+    public void A_text_filled_by_its_history_accepts_edits_again_after_the_upgrade_is_finalized()
     {
         var (text, random) = (Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, new string('.', 30)), new Random(1));
         Assert.Throws<CrdtRefusedException>(() => Replace(Here with { MayFreezeText = false }, 2000));
@@ -62,7 +62,7 @@ public sealed class TextTypeTests
     }
 
     [Fact]
-    public void OneEditorTooMany_IsToldToFinalizeTheUpgrade()
+    public void An_editor_beyond_the_limit_is_told_to_finalize_the_upgrade()
     {
         var all = new TextDocument(default);
         for (var editor = (uint)TextType.MaxEditors; editor > 0; editor--)

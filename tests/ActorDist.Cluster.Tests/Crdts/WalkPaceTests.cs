@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
 
-/// <summary>How often the replicator walks over its keys.</summary>
+/// <summary>How often the replicator scans all its keys. Such a scan is called a walk.</summary>
 public sealed class WalkPaceTests
 {
     private readonly WalkPace _pace = new();
@@ -18,14 +18,14 @@ public sealed class WalkPaceTests
     [InlineData(2500, 200, 200)]
     [InlineData(10_000, 50, 100)]
     [InlineData(100_000, 5, 10)]
-    public void TheMoreKeys_TheFewerWalks(int keys, int gossips, int deltas)
+    public void More_keys_cause_fewer_scans(int keys, int gossips, int deltas)
     {
         Assert.Equal(gossips, Taken(Walk.Gossip, keys, ticks: 200, isUpdated: true));
         Assert.Equal(deltas, Taken(Walk.Deltas, keys, ticks: 200, isUpdated: true));
     }
 
     [Fact]
-    public void AmongManyKeys_DeltasAreLookedForOnlyAfterAChange_AndThenAtOnce()
+    public void With_many_keys_the_delta_scan_runs_only_after_an_update_and_then_at_once()
     {
         Assert.Equal(0, Taken(Walk.Deltas, keys: 10_000, ticks: 200, isUpdated: false));
         Assert.Equal(1, Taken(Walk.Deltas, keys: 10_000, ticks: 1, isUpdated: true));
@@ -33,17 +33,18 @@ public sealed class WalkPaceTests
     }
 
     [Fact]
-    public void ForAReplicatorThatIsBusy_WalksDoNotPileUp()
+    public void Scans_do_not_pile_up_while_the_replicator_is_busy()
     {
         _pace.Updated();
         Assert.Equal([1, 1, 20], Enum.GetValues<Walk>().Select(walk => Enumerable.Range(0, 200).Count(_ => _pace.Admits(walk, keys: 10_000))));
     }
 
     [Fact]
-    public void AkkaHasAMessageForEachWalk() => Assert.Equal(Enum.GetValues<Walk>(), MessagesOfAkka().Select(PacedGossipMailbox.WalkOf).OfType<Walk>().Distinct().Order());
+    public void Akka_has_a_tick_message_for_each_kind_of_scan() =>
+        Assert.Equal(Enum.GetValues<Walk>(), MessagesOfAkka().Select(PacedGossipMailbox.WalkOf).OfType<Walk>().Distinct().Order());
 
     [Fact]
-    public void TheMailbox_SeesUpdatesPass_AndTicks()
+    public void With_many_keys_the_mailbox_drops_delta_ticks_until_an_update_arrives()
     {
         var keys = new DurableKeys();
         foreach (var key in Enumerable.Range(0, DurableKeys.Few + 1))

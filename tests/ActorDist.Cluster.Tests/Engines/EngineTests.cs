@@ -9,7 +9,7 @@ public class EngineTests
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
 
     [Fact]
-    public async Task Should_take_the_turn_on_the_thread_that_brings_something()
+    public async Task An_idle_engine_handles_an_input_on_the_callers_thread()
     {
         using var engine = await Counter.StartAsync();
         var input = new Addition();
@@ -21,7 +21,7 @@ public class EngineTests
     }
 
     [Fact]
-    public async Task Should_leave_the_disk_to_its_own_thread_where_others_must_not_wait()
+    public async Task The_engines_own_thread_syncs_if_the_caller_must_not_block()
     {
         using var engine = await Counter.StartAsync();
         var input = new Addition();
@@ -33,7 +33,7 @@ public class EngineTests
     }
 
     [Fact]
-    public async Task Should_queue_the_turn_behind_what_waits_in_the_pool()
+    public async Task The_turn_is_queued_if_the_thread_pool_is_busy()
     {
         using var engine = await Counter.StartAsync();
         engine.IsPoolBusy = true;
@@ -52,7 +52,7 @@ public class EngineTests
     }
 
     [Fact]
-    public async Task Should_leave_for_the_next_turn_what_comes_during_one()
+    public async Task An_input_that_arrives_during_a_turn_waits_for_the_next_turn()
     {
         using var engine = await Counter.StartAsync();
         using var hold = new Hold();
@@ -69,7 +69,7 @@ public class EngineTests
     }
 
     [Fact]
-    public async Task Should_handle_everything_once_and_one_at_a_time_whoever_brings_it()
+    public async Task Inputs_from_many_threads_are_handled_once_each_and_never_concurrently()
     {
         using var engine = await Counter.StartAsync();
         var (before, brought) = (engine.Handled, new ConcurrentBag<Addition>());
@@ -90,7 +90,7 @@ public class EngineTests
     }
 
     [Fact]
-    public async Task Should_end_on_its_own_thread_when_a_turn_of_another_fails()
+    public async Task A_failure_on_a_callers_thread_stops_the_engine_on_its_own_thread()
     {
         using var engine = await Counter.StartAsync();
 
@@ -103,7 +103,7 @@ public class EngineTests
         Assert.False(engine.Run(new Addition(), maySync: true));
     }
 
-    /// <summary>Counts what it is brought, and what of that is durable.</summary>
+    /// <summary>An engine that counts its inputs, and how many of them are durable.</summary>
     private sealed class Counter : Engine<Counter>
     {
         private readonly TaskCompletionSource<(Exception Fault, int Thread)> _fatal;
@@ -132,7 +132,7 @@ public class EngineTests
 
         protected override bool IsMoreComing => IsPoolBusy;
 
-        /// <summary>One whose own thread sleeps.</summary>
+        /// <summary>Starts an engine, and waits until its own thread is idle.</summary>
         public static async Task<Counter> StartAsync()
         {
             var engine = new Counter(new(TaskCreationOptions.RunContinuationsAsynchronously));
@@ -175,7 +175,7 @@ public class EngineTests
 
         public int HandledBy { get; private set; }
 
-        /// <summary>The thread that made it durable.</summary>
+        /// <summary>Completes with the ID of the thread that synced this input.</summary>
         public Task<int> Synced => _synced.Task;
 
         public void Handle(Counter engine, long now)
@@ -186,7 +186,7 @@ public class EngineTests
         }
     }
 
-    /// <summary>Keeps the turn until it may end.</summary>
+    /// <summary>An input that blocks the engine's turn until the test releases it.</summary>
     private sealed class Hold : IEngineInput<Counter>, IDisposable
     {
         public ManualResetEventSlim Began { get; } = new();

@@ -9,7 +9,7 @@ public sealed class SyncSharingTests
     [InlineData(2, 2, 0)]
     [InlineData(20, 2, 3)]
     [InlineData(20, 64, 0)]
-    public void Should_put_a_sync_off_only_under_load_and_for_few_turns(int usual, int waiting, int turns)
+    public void A_sync_is_delayed_only_under_load_and_only_for_a_few_turns(int usual, int waiting, int turns)
     {
         var sharing = new SyncSharing();
         sharing.Syncs(100_000);

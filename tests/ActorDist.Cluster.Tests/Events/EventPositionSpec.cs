@@ -10,16 +10,16 @@ public sealed class EventPositionSpec
         Gen.Select(Gen.Int[1, 3], Gen.Int[1, 3], Gen.Int[1, 20], (node, start, number) => new EventId($"n{node}", start, number));
 
     [Fact]
-    public void Should_count_what_is_missing_and_refuse_what_it_has()
+    public void A_position_counts_missed_events_and_rejects_duplicates()
     {
         var position = new EventPosition();
         Assert.True(position.Take(new EventId("n1", 1, 50), out var lost));
-        Assert.Equal(0, lost); // who begins to read has lost nothing
+        Assert.Equal(0, lost); // a new reader has missed nothing
         Assert.True(position.Take(new EventId("n1", 1, 54), out lost));
         Assert.Equal(3, lost);
         Assert.False(position.Take(new EventId("n1", 1, 54), out lost));
         Assert.False(position.Take(new EventId("n1", 1, 7), out lost));
-        Assert.True(position.Take(new EventId("n1", 2, 3), out lost)); // its next start
+        Assert.True(position.Take(new EventId("n1", 2, 3), out lost)); // n1 has restarted
         Assert.Equal(2, lost);
         Assert.False(position.Take(new EventId("n1", 1, 99), out lost));
         Assert.True(position.Take(new EventId("n2", 1, 9), out lost));
@@ -27,13 +27,13 @@ public sealed class EventPositionSpec
     }
 
     [Fact]
-    public void Should_read_what_it_writes_and_never_take_an_event_twice() => Ids.List[0, 60].Sample(ids =>
+    public void A_position_survives_formatting_and_parsing_and_accepts_no_event_twice() => Ids.List[0, 60].Sample(ids =>
     {
         var position = new EventPosition();
         var taken = new HashSet<EventId>();
         foreach (var id in ids)
         {
-            // At any moment the reader may go on at another node.
+            // The reader may resume on another node at any moment.
             position = EventPosition.Parse(position.ToString());
             if (position.Take(id, out var lost) && (lost < 0 || !taken.Add(id)))
                 return false;
@@ -48,7 +48,7 @@ public sealed class EventPositionSpec
     [InlineData("n1.1.x")]
     [InlineData("n1.1.5,;drop")]
     [InlineData("n1.1.99999999999999999999")]
-    public void Should_refuse_what_is_no_position(string text) => Assert.Throws<FormatException>(() => EventPosition.Parse(text));
+    public void A_malformed_position_is_rejected(string text) => Assert.Throws<FormatException>(() => EventPosition.Parse(text));
 
     [Fact]
     public void Should_refuse_a_position_that_is_too_long() => Assert.Contains(

@@ -12,7 +12,7 @@ public sealed class EventsSerializerSpec : IDisposable
     private readonly ActorSystem _system = ActorSystem.Create("events");
 
     [Fact]
-    public void Should_bring_every_message_across()
+    public void Every_message_survives_serialization()
     {
         var pull = new EventProtocol.Pull(3, 17);
         Assert.Equal(pull, Across(pull));

@@ -13,7 +13,7 @@ public sealed class GatheredEventsSpec
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Should_lose_the_oldest_and_count_them_for_a_slow_reader_only()
+    public async Task Only_a_slow_reader_loses_the_oldest_events_and_is_told_how_many()
     {
         var gathered = new GatheredEvents(Settings);
         using var quick = gathered.TryOpen(new EventPosition())!;
@@ -36,7 +36,7 @@ public sealed class GatheredEventsSpec
     }
 
     [Fact]
-    public async Task Should_wait_for_events_and_for_no_longer_than_it_may()
+    public async Task A_read_waits_for_events_until_its_timeout()
     {
         var gathered = new GatheredEvents(Settings);
         using var reader = gathered.TryOpen(new EventPosition())!;
@@ -48,7 +48,7 @@ public sealed class GatheredEventsSpec
     }
 
     [Fact]
-    public async Task Should_go_on_at_another_node_where_it_was()
+    public async Task A_reader_resumes_from_its_position_on_another_node()
     {
         var (here, there) = (new GatheredEvents(Settings), new GatheredEvents(Settings));
         here.Append(Events(1, 5));
@@ -63,7 +63,7 @@ public sealed class GatheredEventsSpec
     }
 
     [Fact]
-    public async Task Should_say_where_events_are_missing()
+    public async Task A_read_reports_the_gaps_between_events()
     {
         var gathered = new GatheredEvents(Settings);
         using var reader = gathered.TryOpen(EventPosition.Parse("n1.1.5,n2.1.7"))!;
@@ -71,7 +71,7 @@ public sealed class GatheredEventsSpec
         var read = await reader.ReadAsync(Long, Cancel);
         Assert.Equal(
             [
-                // Some of n1 came too fast; n2 has started again, and nobody knows how far it had come; n3 came while the reader was away.
+                // n1 dropped some events. n2 restarted, so its last events are unknown. n3 joined while the reader was away.
                 new EventGap(new EventId("n1", 1, 5), new EventId("n1", 1, 9), 3),
                 new EventGap(new EventId("n2", 1, 7), new EventId("n2", 2, 3), 2),
                 new EventGap(default, new EventId("n3", 1, 4), 3),
@@ -81,7 +81,7 @@ public sealed class GatheredEventsSpec
     }
 
     [Fact]
-    public async Task Should_say_once_that_no_more_will_come_of_a_node_that_is_no_member()
+    public async Task A_reader_gets_one_final_gap_for_a_node_that_has_left()
     {
         var gathered = new GatheredEvents(Settings);
         gathered.Append(Events(1, 2, "n2"));
@@ -89,16 +89,16 @@ public sealed class GatheredEventsSpec
         using var fresh = gathered.TryOpen(new EventPosition())!;
         Assert.Equal((1, 2), ((await resumed.ReadAsync(Long, Cancel)).Events.Count, (await fresh.ReadAsync(Long, Cancel)).Events.Count));
 
-        // While nobody says who is a member, nobody is missed.
+        // No node counts as gone until the membership is known.
         var waiting = resumed.ReadAsync(Long, Cancel);
         Assert.False(waiting.IsCompleted);
         gathered.KnowMembers(new HashSet<string>(StringComparer.Ordinal) { "n1", "n3" });
         Assert.Equal([new EventGap(new EventId("n2", 1, 2), default, 0)], (await waiting).Gaps);
         Assert.Empty((await resumed.ReadAsync(Short, Cancel)).Gaps);
-        // One that had nothing before is told only of those that go later.
+        // A reader without a previous position is told only about nodes that leave later.
         Assert.Empty((await fresh.ReadAsync(Short, Cancel)).Gaps);
 
-        // What comes after all is told.
+        // A late event of the departed node is still delivered.
         gathered.Append(Events(3, 1, "n2"));
         Assert.Equal([3L], (await resumed.ReadAsync(Long, Cancel)).Events.Select(e => e.Id.Sequence));
     }

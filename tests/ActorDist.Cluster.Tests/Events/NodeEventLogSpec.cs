@@ -27,7 +27,7 @@ public sealed class NodeEventLogSpec
     }
 
     [Fact]
-    public void Should_tell_causes_and_place_what_they_bring_about_later()
+    public void An_event_records_its_cause_and_has_a_later_Lamport_time()
     {
         var (here, there) = (Log("n1"), Log("n2"));
         for (var i = 0; i < 9; i++)
@@ -53,10 +53,10 @@ public sealed class NodeEventLogSpec
     [InlineData("n1.3.345@9223372036854775807")]
     [InlineData("@7")]
     [InlineData(".1.1@7")]
-    public void Should_take_a_stamp_that_makes_no_sense_for_none(string text) => Assert.True(EventStamp.Parse(text).IsNone);
+    public void A_malformed_stamp_is_parsed_as_no_stamp(string text) => Assert.True(EventStamp.Parse(text).IsNone);
 
     [Fact]
-    public void Should_record_so_many_beginnings_a_second_and_tell_how_many_were_left_out()
+    public void Sampling_is_limited_per_second_and_reports_the_number_of_suppressed_events()
     {
         var time = new ManualTime();
         var log = new NodeEventLog("n1", 7, Small, time);
@@ -96,7 +96,7 @@ public sealed class NodeEventLogSpec
             log.TakesSample(EventKind.RequestAccepted);
         }
 
-        // A second that ends meanwhile writes how many it left out.
+        // If a second ends during the loop, the log allocates one event with the suppressed count.
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1000);
     }
 

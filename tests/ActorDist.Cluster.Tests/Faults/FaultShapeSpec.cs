@@ -18,18 +18,18 @@ public sealed class FaultShapeSpec
     }
 
     [Fact]
-    public void A_node_of_neither_group_hears_all() =>
+    public void A_node_outside_both_groups_keeps_all_its_links() =>
         Assert.DoesNotContain(CutBy(new FaultShape.Partition(["n1"], ["n2"]), Five), link => link.From is "n3" || link.To is "n3");
 
     [Fact]
-    public void Isolated_nodes_hear_nobody_not_even_each_other() => Assert.Equal(
+    public void Isolated_nodes_lose_all_links_even_to_each_other() => Assert.Equal(
         "n1 -> n2, n1 -> n3, n2 -> n1, n2 -> n3, n3 -> n1, n3 -> n2",
         Text(CutBy(new FaultShape.Isolate(["n1", "n2"]), ["n1", "n2", "n3"])));
 
     [Theory]
     [InlineData(null, null)]
     [InlineData("n1,n2", "n4,n5")]
-    public void A_bridge_hears_both_halves_which_do_not_hear_each_other(string? a, string? b)
+    public void A_bridge_node_reaches_both_sides_of_a_partition(string? a, string? b)
     {
         var cut = CutBy(new FaultShape.Bridge("n3", Group(a), Group(b)), Five);
         Assert.Equal(8, cut.Count);
@@ -39,7 +39,7 @@ public sealed class FaultShapeSpec
     }
 
     [Fact]
-    public void On_a_majorities_ring_every_node_hears_a_majority_and_no_two_the_same_one() => Gen.Int[4, 12].Sample(count =>
+    public void In_a_majorities_ring_every_node_reaches_a_different_majority() => Gen.Int[4, 12].Sample(count =>
     {
         string[] nodes = [.. Enumerable.Range(1, count).Select(i => $"n{i:00}")];
         var cut = CutBy(new FaultShape.MajoritiesRing(), nodes);
@@ -57,7 +57,7 @@ public sealed class FaultShapeSpec
     }
 
     [Fact]
-    public void Mending_makes_only_that_link_whole() => Assert.Equal(
+    public void Healing_a_link_affects_only_that_link() => Assert.Equal(
         [new LinkFault(new Link("n1", "n4"), LinkRule.Pass), new LinkFault(new Link("n4", "n1"), LinkRule.Pass)],
         new FaultShape.Mend("n1", "n4", OneWay: false).On(Five));
 
@@ -67,7 +67,7 @@ public sealed class FaultShapeSpec
     [InlineData("n1", null, true, 4)]
     [InlineData(null, "n1", true, 4)]
     [InlineData("n1", "n2", true, 1)]
-    public void Slow_is_what_the_named_ends_send(string? from, string? to, bool oneWay, int links)
+    public void A_slow_fault_applies_to_the_links_selected_by_sender_and_receiver(string? from, string? to, bool oneWay, int links)
     {
         var rule = LinkRule.Slow("100ms", jitter: null, rate: null, loss: null);
         var faults = new FaultShape.Slow(rule, from, to, oneWay).On(Five);
@@ -91,7 +91,7 @@ public sealed class FaultShapeSpec
 
     [Theory]
     [MemberData(nameof(Refused))]
-    public void What_makes_no_sense_is_refused_with_the_reason(FaultShape shape, string reason) => Assert.Contains(
+    public void An_invalid_fault_is_rejected_with_a_reason(FaultShape shape, string reason) => Assert.Contains(
         reason, Assert.Throws<FaultRefusedException>(() => shape.On(Five)).Message, StringComparison.Ordinal);
 
     [Fact]

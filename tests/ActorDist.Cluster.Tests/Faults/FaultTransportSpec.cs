@@ -33,7 +33,7 @@ public sealed class FaultTransportSpec : IAsyncLifetime
         }
 
         await Eventually.HoldsAsync(() => _nodes.Values.All(node => node.Up == 3));
-        // A link counts once each end knows the other's name.
+        // Fault rules apply to a link only once each end knows the other's name, so wait for that.
         await Eventually.HoldsAsync(() => _nodes.Values.All(node => node.Faults.Observe().Count(seen => seen.Passed > 0) == 4));
     }
 
@@ -47,7 +47,7 @@ public sealed class FaultTransportSpec : IAsyncLifetime
     public void Addresses_keep_their_scheme() => Assert.Equal("akka.tcp", N1.Cluster.SelfAddress.Protocol);
 
     [Fact]
-    public async Task A_partition_loses_frames_until_both_sides_find_the_other_unreachable_and_a_heal_mends_it()
+    public async Task A_partition_makes_both_sides_unreachable_until_it_is_healed()
     {
         var members = N1.Cluster.State.Members.Select(member => member.UniqueAddress).Order().ToArray();
         Make(new FaultShape.Partition(["n1"], ["n2", "n3"]));
@@ -71,7 +71,7 @@ public sealed class FaultTransportSpec : IAsyncLifetime
         Make(new FaultShape.Cut("n1", "n2", OneWay: true));
         var there = Seen(N2, N1).Passed;
         Assert.False(await N2.HearsEchoOfAsync(N1));
-        // What n2 said has arrived at n1; n1's answer was lost.
+        // The message from n2 reached n1, but n1's reply was dropped.
         await Eventually.HoldsAsync(() => Seen(N2, N1).Passed > there && Seen(N1, N2).Dropped > 0);
         Assert.Equal(0, Seen(N2, N1).Dropped);
 
@@ -150,7 +150,7 @@ public sealed class FaultTransportSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_that_comes_back_whole_is_cut_off_until_the_others_heal()
+    public async Task A_restarted_node_without_fault_rules_stays_isolated_until_its_peers_heal()
     {
         Make(new FaultShape.Isolate(["n3"]));
         var port = N3.Cluster.SelfAddress.Port!.Value;
@@ -174,12 +174,12 @@ public sealed class FaultTransportSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_that_comes_back_is_heard_though_a_connection_was_given_up_while_it_was_made()
+    public async Task A_restarted_node_is_reachable_although_a_pending_connection_to_it_was_abandoned()
     {
         var address = N3.Cluster.SelfAddress;
         await N3.System.Terminate();
         await N3.DisposeAsync();
-        // From here on n1 waits for a connection, until it gives up the n3 that has ended.
+        // n1 now waits for a connection, until it removes the stopped n3.
         Make(new FaultShape.Isolate(["n3"]));
         await Assert.ThrowsAsync<AskTimeoutException>(() =>
             N1.System.ActorSelection($"{address}/user/echo").Ask<string>("hello", TimeSpan.FromSeconds(1), Cancel));
@@ -193,7 +193,7 @@ public sealed class FaultTransportSpec : IAsyncLifetime
         await EchoComesAsync(N3, N1);
     }
 
-    /// <summary>Hears of no connection.</summary>
+    /// <summary>Ignores incoming connections.</summary>
     private sealed class Deaf : IAssociationEventListener
     {
         public void Notify(IAssociationEvent ev)
@@ -201,7 +201,7 @@ public sealed class FaultTransportSpec : IAsyncLifetime
         }
     }
 
-    /// <summary>What the sender saw of what it sent over Akka.Remote.</summary>
+    /// <summary>The sender's counters for its Akka.Remote link to the other node.</summary>
     private static LinkObservation Seen(FaultyNode from, FaultyNode to) => from.Faults.Observe().Single(seen =>
         string.Equals(seen.From, from.Name, StringComparison.Ordinal) && string.Equals(seen.To, to.Name, StringComparison.Ordinal));
 
@@ -217,7 +217,7 @@ public sealed class FaultTransportSpec : IAsyncLifetime
             node.Faults.Heal();
     }
 
-    /// <summary>Asks until the answer comes: a busy machine may take longer than one question waits.</summary>
+    /// <summary>Retries until the echo arrives, because one attempt can time out on a busy machine.</summary>
     private static async Task EchoComesAsync(FaultyNode from, FaultyNode to)
     {
         var tries = 0;

@@ -13,12 +13,12 @@ using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Cluster.Tests.Faults;
 
-/// <summary>A member in this process whose links obey a table, with an actor at /user/echo that sends every message back.</summary>
+/// <summary>A member in this process with fault injection on its links. Its actor /user/echo returns every message.</summary>
 internal sealed class FaultyNode : IAsyncDisposable
 {
     private const string Passive = "akka.remote.use-passive-connections";
 
-    /// <summary>As every node has it.</summary>
+    /// <summary>The setting that real nodes use, read from actordist.conf.</summary>
     private static readonly bool UsesPassive = ConfigurationFactory
         .ParseString(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "../../../../hocon/actordist.conf"))).GetBoolean(Passive, @default: true);
 
@@ -40,11 +40,12 @@ internal sealed class FaultyNode : IAsyncDisposable
     /// <summary>The members that are up.</summary>
     public int Up => Cluster.State.Members.Count(member => member.Status == MemberStatus.Up);
 
-    /// <param name="name">Its name.</param>
-    /// <param name="seed">A member; null for the first.</param>
-    /// <param name="port">Its port; 0 for a free one.</param>
-    /// <param name="cancel">Ends it.</param>
-    /// <param name="isEnabled">Whether the table lies under its links; else they are Akka's own.</param>
+    /// <summary>Starts a member.</summary>
+    /// <param name="name">The node's name.</param>
+    /// <param name="seed">The member to join, or null to bootstrap.</param>
+    /// <param name="port">The port, or 0 for a free one.</param>
+    /// <param name="cancel">Cancels the start.</param>
+    /// <param name="isEnabled">Whether to use the fault transport instead of Akka's own.</param>
     public static async Task<FaultyNode> StartAsync(
         string name, Address? seed, int port, CancellationToken cancel, bool isEnabled = true)
     {
@@ -79,10 +80,10 @@ internal sealed class FaultyNode : IAsyncDisposable
         return node;
     }
 
-    /// <summary>The echo of another node, through this one's links.</summary>
+    /// <summary>Another node's echo actor, reached through this node's links.</summary>
     public ActorSelection EchoOf(FaultyNode other) => System.ActorSelection($"{other.Cluster.SelfAddress}/user/echo");
 
-    /// <summary>Whether what the other node is told comes back within a second.</summary>
+    /// <summary>Whether the other node echoes a message within one second.</summary>
     public async Task<bool> HearsEchoOfAsync(FaultyNode other)
     {
         try
@@ -96,7 +97,7 @@ internal sealed class FaultyNode : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends it as a crash does for the others: without leaving.</summary>
+    /// <summary>Stops the node without leaving the cluster, so the others see a crash.</summary>
     public async ValueTask DisposeAsync()
     {
         await _host.StopAsync();

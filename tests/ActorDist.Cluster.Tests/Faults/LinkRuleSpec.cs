@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Tests.Faults;
 public sealed class LinkRuleSpec
 {
     [Fact]
-    public void A_slow_link_is_read_and_written_in_the_same_words()
+    public void A_slow_link_rule_is_parsed_and_printed_in_the_same_format()
     {
         var rule = LinkRule.Slow("100ms", "20ms", "64KiB", "1%");
         Assert.Equal((100, 20, 65536L, 0.01), (rule.Delay.TotalMilliseconds, rule.Jitter.TotalMilliseconds, rule.Rate!.Value, rule.Loss));
@@ -28,12 +28,13 @@ public sealed class LinkRuleSpec
     [InlineData(null, null, null, "NaN", "'NaN'")]
     [InlineData(null, null, null, null, "needs a delay")]
     [InlineData("0ms", null, null, "0", "needs a delay")]
-    public void What_is_malformed_or_beyond_a_limit_is_refused_naming_it(string? delay, string? jitter, string? rate, string? loss, string named) =>
+    public void A_malformed_or_out_of_range_value_is_named_in_the_error(
+        string? delay, string? jitter, string? rate, string? loss, string named) =>
         Assert.Contains(
             named, Assert.Throws<FaultRefusedException>(() => LinkRule.Slow(delay, jitter, rate, loss)).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void A_link_is_not_cut_and_slow() =>
+    public void A_rule_cannot_both_cut_and_slow_a_link() =>
         Assert.Throws<FaultRefusedException>(() => LinkRule.Of(cut: true, "1s", jitter: null, rate: null, loss: null));
 
     [Fact]
@@ -43,12 +44,12 @@ public sealed class LinkRuleSpec
         // 512 bytes take half a second on the wire; the second frame waits for the first.
         Assert.Equal(600, pacer.Arrival(512, TimeSpan.Zero).TotalMilliseconds);
         Assert.Equal(1100, pacer.Arrival(512, TimeSpan.Zero).TotalMilliseconds);
-        // A link that was idle saves nothing up.
+        // An idle link accumulates no bandwidth credit.
         Assert.Equal(60_600, pacer.Arrival(512, TimeSpan.FromSeconds(60)).TotalMilliseconds);
     }
 
     [Fact]
-    public void A_lost_frame_comes_a_retransmission_later()
+    public void A_lost_frame_arrives_after_a_retransmission_delay()
     {
         var chances = new Queue<double>([0.4, 0.4, 0.6, 0.6]);
         var pacer = new LinkPacer(LinkRule.Slow(null, null, null, "50%"), chances.Dequeue);

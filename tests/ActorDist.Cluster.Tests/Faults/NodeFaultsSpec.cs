@@ -16,7 +16,7 @@ public sealed class NodeFaultsSpec
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void Only_links_that_begin_or_end_at_the_node_concern_it_and_each_direction_is_by_itself()
+    public void A_node_keeps_only_the_rules_for_its_own_links_and_each_direction_is_separate()
     {
         _faults.Apply(new FaultShape.Cut("n1", "n2", OneWay: true).On(["n1", "n2", "n3"]));
         _faults.Apply(new FaultShape.Cut("n2", "n3", OneWay: false).On(["n1", "n2", "n3"]));
@@ -30,7 +30,7 @@ public sealed class NodeFaultsSpec
     }
 
     [Fact]
-    public void What_is_dropped_and_what_passes_is_counted_by_direction_and_channel()
+    public void Dropped_and_passed_frames_are_counted_by_direction_and_channel()
     {
         var flow = _faults.Flow("n2", "akka");
         using var sender = new LinkSender<int>(_faults, flow, _ => true);
@@ -52,7 +52,7 @@ public sealed class NodeFaultsSpec
     }
 
     [Fact]
-    public async Task A_healed_link_passes_again_and_tells_who_waits_to_connect()
+    public async Task Healing_a_link_releases_waiting_connection_attempts()
     {
         Cut("n1", "n2");
         var waiting = _faults.WhenConnectableAsync("n2", Cancel);
@@ -66,7 +66,7 @@ public sealed class NodeFaultsSpec
     }
 
     [Fact]
-    public void A_table_has_room_for_so_many_nodes_and_refuses_more_unchanged()
+    public void Rules_for_too_many_peers_are_rejected_and_change_nothing()
     {
         LinkFault[] faults = [.. Enumerable.Range(0, NodeFaults.MaxPeers + 1).Select(i => new LinkFault(new Link("n1", $"x{i}"), LinkRule.Cut))];
         Assert.Contains("256", Assert.Throws<FaultRefusedException>(() => _faults.Apply(faults)).Message, StringComparison.Ordinal);
@@ -86,7 +86,7 @@ public sealed class NodeFaultsSpec
             Assert.True(sender.Send(i, 100));
         }
 
-        // A link that is whole again passes no frame by those that wait.
+        // After the heal, a new frame must not overtake the delayed ones.
         _faults.Heal();
         Assert.True(sender.Send(100, 100));
         for (var i = 0; i <= 100; i++)
@@ -104,7 +104,7 @@ public sealed class NodeFaultsSpec
     }
 
     [Fact]
-    public void A_throttled_link_carries_its_rate_and_takes_no_more_than_may_wait()
+    public void A_throttled_link_keeps_its_rate_and_rejects_frames_if_its_queue_is_full()
     {
         var done = new BlockingCollection<int>();
         using var sender = Sender(done.Add);
@@ -121,7 +121,7 @@ public sealed class NodeFaultsSpec
     }
 
     [Fact]
-    public void What_waits_when_a_link_is_cut_is_lost()
+    public void Cutting_a_link_drops_its_delayed_frames()
     {
         var arrived = 0;
         using var sender = Sender(_ => Interlocked.Increment(ref arrived));

@@ -23,9 +23,9 @@ public sealed class ActorDistHostingSpec : IDisposable
     public void Dispose() => _data.Dispose();
 
     [Fact]
-    public async Task Should_agree_across_applications_and_go_on_after_all_were_down()
+    public async Task Applications_share_a_register_and_keep_it_through_a_full_restart()
     {
-        // Twice: at the second start the disks belong to a cluster.
+        // On the second start, the disks already belong to a cluster.
         for (var start = 0; start < 2; start++)
         {
             var hosts = new[] { 1, 2, 3 }.Select(Build).ToArray();
@@ -55,7 +55,7 @@ public sealed class ActorDistHostingSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_end_the_application_where_the_disk_fails()
+    public async Task A_disk_failure_stops_the_application_with_exit_code_1()
     {
         var folder = NodeFolder.Open(_data["n1"], "n1");
         using var host = new HostBuilder().ConfigureServices(services => services.AddHostedService(_ => folder)).Build();
@@ -69,7 +69,7 @@ public sealed class ActorDistHostingSpec : IDisposable
         }
         finally
         {
-            // The tests' own process has not failed.
+            // Restore the exit code, because this is the test runner's own process.
             Environment.ExitCode = exitCode;
         }
     }

@@ -21,12 +21,12 @@ public sealed class AkkaInternalsSpec
 
     [Theory]
     [InlineData("DeletedData")]
-    public void Should_not_depend_on(string member) => Assert.True(new RenamedAkka(member).Run());
+    public void An_unused_Akka_member_can_be_renamed_without_effect(string member) => Assert.True(new RenamedAkka(member).Run());
 
     [Theory]
     [InlineData("LeaderActionsTick")]
     [InlineData("SeenBy")]
-    public void Should_turn_the_hurry_off(string member) => Assert.False(new RenamedAkka(member).Run());
+    public void A_missing_optional_member_turns_off_only_the_failover_speedup(string member) => Assert.False(new RenamedAkka(member).Run());
 
     [Theory]
     [InlineData("_stableDeadline")]

@@ -52,7 +52,7 @@ public sealed class MixedClusterSpec
     }
 
     [Fact]
-    public async Task Should_adopt_the_registers_of_a_member_without_the_role_as_earlier_releases_are()
+    public async Task A_new_member_adopts_the_registers_of_an_older_member_that_lacks_the_role()
     {
         await using var applications = new Applications();
         Assert.Equal(1, await IncrementAsync(await applications.StartAsync(0, replicas: 1, "akka.cluster.roles = [web]")));

@@ -10,7 +10,7 @@ public sealed class KeyNamesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes
     private readonly RegisterNodes _nodes = shared.Nodes;
 
     [Fact]
-    public async Task Names_that_begin_so_are_found_and_deleted_ones_are_not()
+    public async Task A_prefix_search_finds_live_names_and_omits_deleted_ones()
     {
         foreach (var name in (string[])["ord", "orchid", "order-1", "order-2", "order 3", "Order", "p", "ärger"])
             await _nodes["n1"].Registers.PutAsync(name, "x"u8.ToArray());
@@ -26,7 +26,7 @@ public sealed class KeyNamesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes
     }
 
     [Fact]
-    public async Task Locks_are_found_among_locks()
+    public async Task A_search_for_locks_finds_only_locks()
     {
         await using var session = await _nodes["n1"].Recipes.StartAsync(TimeSpan.FromSeconds(10), "spec");
         await using var grant = await session.LockAsync("deploy", TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);

@@ -19,7 +19,7 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
     [InlineData("test")]
     [InlineData("lww")]
     [InlineData("plain")]
-    public async Task A_value_put_at_one_node_is_got_at_every_other_and_deleted_with_its_context(string bucket)
+    public async Task A_value_written_on_one_node_is_read_on_all_others_and_deleted_with_its_context(string bucket)
     {
         var key = QuorumNodes.NewKey(bucket);
         Assert.Null((await GetAsync("n1", key)).Context);
@@ -73,7 +73,7 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
     [Theory]
     [InlineData("test", 2, 2)]
     [InlineData("plain", 12, 12)]
-    public async Task Interleaved_writers_leave_two_siblings_with_dots_and_pile_them_up_without(string bucket, int least, int most)
+    public async Task Interleaved_writers_leave_two_siblings_with_dots_and_many_without_dots(string bucket, int least, int most)
     {
         var key = QuorumNodes.NewKey(bucket);
         // Each writer sends the context from its own last put, which does not include the other writer's last put.
@@ -90,7 +90,7 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
     }
 
     [Fact]
-    public async Task A_value_of_a_mebibyte_passes_in_parts()
+    public async Task A_value_of_one_mebibyte_is_transferred_in_parts()
     {
         var key = nodes.KeyWithPrimary("n2", "big");
         var value = new byte[1024 * 1024];

@@ -123,7 +123,7 @@ public sealed class QuorumStoreTests : IDisposable
     }
 
     [Fact]
-    public void A_record_that_cannot_be_read_stops_the_node_instead_of_being_taken_for_nothing()
+    public void An_unreadable_record_stops_the_node_instead_of_counting_as_absent()
     {
         var key = new QuorumKey("b/k");
         using var storage = Open();

@@ -63,7 +63,7 @@ public sealed class QuorumWireTests
     }
 
     [Fact]
-    public void Every_message_comes_out_as_it_went_in()
+    public void Every_message_survives_encoding_and_decoding()
     {
         foreach (var message in Messages)
         {

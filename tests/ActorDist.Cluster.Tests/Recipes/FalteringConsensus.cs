@@ -4,7 +4,10 @@ using ActorDist.Core.Recipes.Granting;
 
 namespace ActorDist.Cluster.Tests.Recipes;
 
-/// <summary>Real registers at a node that loses its disk: the first change of a lock is done, but nobody says so, and from then on it refuses all of them.</summary>
+/// <summary>
+/// Real registers that imitate a failing disk. The first change of a lock is applied but not confirmed, and all later ones are
+/// rejected.
+/// </summary>
 internal sealed class FalteringConsensus(IConsensus registers) : IConsensus
 {
     private bool _hasFaltered;

@@ -49,7 +49,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     }
 
     [Fact]
-    public async Task Who_asks_again_goes_on_waiting_in_its_place()
+    public async Task A_repeated_acquire_keeps_its_place_in_the_queue()
     {
         await using var holder = await _nodes["n1"].Recipes.StartAsync(Lease, "holder");
         await using var first = await _nodes["n1"].Recipes.StartAsync(Lease, "first");
@@ -62,7 +62,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
         Assert.True((await _nodes["n3"].Recipes.QueueAsync(LockMachine.KindName, "kept", asks, soon, Cancel)).Is(RecipeStatus.Waiting));
         await held!.DisposeAsync();
 
-        // It was served while nobody asked.
+        // The lock was granted while no request was waiting.
         var served = await _nodes["n3"].Recipes.QueueAsync(LockMachine.KindName, "kept", asks, Patience, Cancel);
         Assert.True(served.IsOk);
         Assert.True(served.Reply.Token > 0);
@@ -72,9 +72,9 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
         static RecipeCommand Acquire(RecipeSession session) => new(RecipeOperation.Acquire) { Session = $"{session.Id}" };
     }
 
-    /// <summary>As at a node whose disk is full: it asks again, is refused for certain, and that is no answer to the first request.</summary>
+    /// <summary>As on a node with a full disk, the retry certainly fails. That says nothing about the first attempt.</summary>
     [Fact]
-    public async Task What_may_have_been_granted_is_never_said_to_have_failed()
+    public async Task An_acquire_that_may_have_been_granted_is_reported_as_unknown()
     {
         var node = _nodes["n1"];
         await using var session = await node.Recipes.StartAsync(Lease, "spec");
@@ -88,10 +88,10 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     }
 
     [Fact]
-    public async Task Sessions_expire_though_who_would_see_to_it_has_crashed_and_is_a_member_still()
+    public async Task Sessions_expire_although_their_sweeper_has_crashed_and_is_still_a_member()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel, machines: [.. RecipeMachines.All]);
-        // One of three nodes sees to a group: hardly ever is it another than n3 for all of them.
+        // One of the three nodes sweeps each session group. With 16 groups, n3 almost certainly sweeps one.
         var groups = Enumerable.Range(1, 16).Select(i => $"spec-{i}").ToArray();
         foreach (var group in groups)
         {
@@ -117,11 +117,11 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     }
 
     [Fact]
-    public async Task A_dead_holders_lock_goes_on_with_a_higher_token_and_its_own_write_is_refused()
+    public async Task An_expired_holders_lock_passes_on_with_a_higher_token_and_its_write_is_rejected()
     {
         var (dying, living) = (_nodes["n1"].Recipes, _nodes["n2"].Recipes);
 
-        // Nobody renews it: as if its process had been killed, or paused.
+        // This session is never renewed, as if its process were killed or paused.
         var (paused, _) = await dying.OpenAsync(TimeSpan.FromMilliseconds(RecipeLimits.MinLease), "paused");
         var acquire = new RecipeCommand(RecipeOperation.Acquire) { Session = $"{paused}" };
         var first = await dying.ExecuteAsync(LockMachine.KindName, "x", acquire);
@@ -143,7 +143,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     }
 
     [Fact]
-    public async Task A_kept_session_outlives_its_lease_and_a_disposed_one_gives_back_at_once()
+    public async Task A_renewed_session_outlives_its_lease_and_a_disposed_one_releases_its_locks_at_once()
     {
         await using var waiting = await _nodes["n2"].Recipes.StartAsync(Lease, "waits");
         var lease = TimeSpan.FromSeconds(3);
@@ -157,7 +157,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     }
 
     [Fact]
-    public async Task Those_who_meet_at_a_double_barrier_go_on_together()
+    public async Task A_double_barrier_releases_its_members_together()
     {
         await using var one = await _nodes["n1"].Recipes.StartAsync(Lease, "one");
         await using var two = await _nodes["n3"].Recipes.StartAsync(Lease, "two");
@@ -176,7 +176,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     [InlineData(SemaphoreMachine.KindName)]
     [InlineData(ElectionMachine.KindName)]
     [InlineData(DoubleBarrierMachine.KindName)]
-    public async Task Whoever_stops_waiting_is_withdrawn(string kind)
+    public async Task A_waiter_that_times_out_or_cancels_leaves_the_queue(string kind)
     {
         var recipes = _nodes["n1"].Recipes;
         var isBarrier = string.Equals(kind, DoubleBarrierMachine.KindName, StringComparison.Ordinal);
@@ -186,7 +186,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
         if (!isBarrier)
             Assert.True((await recipes.ExecuteAsync(kind, "left", ask with { Session = $"{one.Id}" })).IsOk);
 
-        // By the time that it was given, and by going away; under a key, asked again, it is answered the same.
+        // The wait ends by timeout, and then by cancellation. A retry with the same key gets the same answer.
         var waits = ask with { Session = $"{two.Id}", Name = "b" };
         foreach (var key in (string?[])[null, "k", "k"])
             Assert.True((await recipes.ExecuteAsync(kind, "left", waits, key, TimeSpan.FromMilliseconds(100), Cancel)).Is(RecipeStatus.Waiting));
@@ -289,7 +289,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
         await using var one = await _nodes["n1"].Recipes.StartAsync(Lease, "one");
         await using var two = await _nodes["n2"].Recipes.StartAsync(Lease, "two");
 
-        // It joins by hand and never looks again.
+        // This member joins without a partitioner, so it never releases an item.
         await _nodes["n1"].Recipes.ExecuteAsync(
             "partition", "stuck", new RecipeCommand(RecipeOperation.Join) { Session = $"{one.Id}", Name = "stuck", Items = items });
         await using var second = await SetPartitioner.JoinAsync(
@@ -299,7 +299,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     }
 
     [Fact]
-    public async Task What_makes_no_sense_is_refused_before_anything_happens()
+    public async Task Invalid_commands_are_rejected_without_effect()
     {
         var recipes = _nodes["n1"].Recipes;
         await Assert.ThrowsAsync<FormatException>(() => recipes.ExecuteAsync("locks", "x", new RecipeCommand(RecipeOperation.Get)));

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers;
 
-/// <summary>Pages of a replica's registers, on a real storage.</summary>
+/// <summary>Paged reads of a replica's registers, on real storage.</summary>
 public sealed class AcceptorStoreTests : IDisposable
 {
     private readonly TemporaryDirectory _folder = new();
@@ -31,7 +31,7 @@ public sealed class AcceptorStoreTests : IDisposable
     }
 
     [Fact]
-    public void Pages_show_what_was_saved_last_whether_it_is_synced_or_not()
+    public void Pages_show_the_latest_saved_state_even_before_a_sync()
     {
         var random = new Random(1);
         SortedDictionary<RegisterKey, int> model = [];
@@ -53,7 +53,7 @@ public sealed class AcceptorStoreTests : IDisposable
     }
 
     [Fact]
-    public void Large_registers_are_read_no_further_than_a_page_goes()
+    public void A_page_of_large_registers_reads_no_more_than_it_returns()
     {
         for (var i = 0; i < 50; i++)
             _store.Save(Key(i), Holding(RegisterState.MaxContentBytes));

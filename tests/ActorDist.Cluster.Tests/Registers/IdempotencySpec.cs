@@ -16,7 +16,7 @@ public sealed class IdempotencySpec
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_named_transaction_is_the_same_whichever_interface_parsed_it()
+    public async Task A_keyed_transaction_matches_its_retry_through_either_pbm_or_http()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
         var transactions = nodes["n1"].Transactions;
@@ -32,7 +32,7 @@ public sealed class IdempotencySpec
     }
 
     [Fact]
-    public async Task A_rejected_transaction_stays_rejected_under_its_name()
+    public async Task A_rejected_transaction_stays_rejected_under_its_idempotency_key()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
         var (node, request) = (nodes["n1"], Named("pay", "put log paid; incr balance 5"));
@@ -48,7 +48,7 @@ public sealed class IdempotencySpec
     }
 
     [Fact]
-    public async Task An_attempt_that_finds_nothing_gets_the_choice_of_the_attempt_that_overtook_it()
+    public async Task A_slower_attempt_gets_the_answer_that_a_concurrent_attempt_recorded_first()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
         var effects = nodes["n1"].Part<NamedEffects>();

@@ -31,7 +31,7 @@ internal sealed class RegisterNode : IAsyncDisposable
 
     public string Name => _directory.Identity.Name;
 
-    /// <summary>Ends with the reason where the node would start again, to join others.</summary>
+    /// <summary>Completes with the reason if the node asks for a restart in order to rejoin its cluster.</summary>
     public Task<string> StartsAgain { get; }
 
     public IRegisters Registers => Part<IRegisters>();
@@ -44,20 +44,20 @@ internal sealed class RegisterNode : IAsyncDisposable
 
     public IReplicas Replicas => Part<IReplicas>();
 
-    /// <summary>One of the parts that it is made of.</summary>
+    /// <summary>Resolves one of the node's services.</summary>
     public T Part<T>()
         where T : notnull => _host.Services.GetRequiredService<T>();
 
-    /// <summary>The quorum store, where the node was started with one.</summary>
+    /// <summary>The quorum store, if the node was started with one.</summary>
     public IQuorum Quorum => Part<IQuorum>();
 
     public IQuorumReplicas QuorumReplicas => Part<IQuorumReplicas>();
 
-    /// <summary>Whether the node has heard where another one is.</summary>
+    /// <summary>Whether the node's directory lists the other node.</summary>
     public bool Knows(string name) => Part<NodeDirectory>().Nodes
         .Any(node => string.Equals(node.Name, name, StringComparison.Ordinal));
 
-    /// <summary>The kept events about something, in their order.</summary>
+    /// <summary>The retained events about a subject, in order.</summary>
     public IReadOnlyList<EventRow> EventsOf(string subject)
     {
         var log = _host.Services.GetRequiredService<NodeEventLog>();
@@ -132,11 +132,11 @@ internal sealed class RegisterNode : IAsyncDisposable
         return node;
     }
 
-    /// <summary>Has it told of another node as that tells its members.</summary>
+    /// <summary>Delivers the announcement that the other node sends to the members of its cluster.</summary>
     public void Hear(RegisterNode other) => System.ActorSelection($"/user/{NodeDirectory.Keeper.Name}").Tell(
         other.Part<NodeDirectory>().Nodes.First(node => string.Equals(node.Name, other.Name, StringComparison.Ordinal)));
 
-    /// <summary>Ends its actor system as a crash would: it leaves nothing, and stays a member that cannot be reached.</summary>
+    /// <summary>Aborts the actor system, as a crash would. The node does not leave, and stays an unreachable member.</summary>
     public void Crash() => ((ExtendedActorSystem)System).Abort();
 
     public async ValueTask DisposeAsync()
@@ -158,7 +158,7 @@ internal sealed class RegisterNode : IAsyncDisposable
             });
 }
 
-/// <summary>Starts what only some nodes have.</summary>
+/// <summary>Starts the optional services of a node.</summary>
 file static class OptionalParts
 {
     public static AkkaConfigurationBuilder StartQuorum(this AkkaConfigurationBuilder builder, bool hasQuorum) =>

@@ -25,11 +25,11 @@ internal sealed class RegisterNodes : IAsyncDisposable
 
     public IEnumerable<RegisterNode> Running => _running.Values;
 
-    /// <summary>Starts nodes and waits until their registers are founded.</summary>
-    /// <param name="count">How many.</param>
-    /// <param name="cancel">Ends the wait.</param>
-    /// <param name="settings">Other settings than <see cref="Settings"/>.</param>
-    /// <param name="machines">Kinds of keys beside <c>register</c>.</param>
+    /// <summary>Starts nodes and waits until their registers are bootstrapped.</summary>
+    /// <param name="count">The number of nodes.</param>
+    /// <param name="cancel">Cancels the wait.</param>
+    /// <param name="settings">Replaces <see cref="Settings"/>.</param>
+    /// <param name="machines">State machines in addition to <c>register</c>.</param>
     public static Task<RegisterNodes> StartAsync(
         int count, CancellationToken cancel, RegisterSettings? settings = null, params IStateMachine[] machines) =>
         StartAsync(count, settings ?? Settings, quorum: null, machines, cancel);
@@ -43,7 +43,7 @@ internal sealed class RegisterNodes : IAsyncDisposable
         return nodes;
     }
 
-    /// <summary>Starts nodes; those that come later have more parts.</summary>
+    /// <summary>Starts nodes. The extra services apply only to nodes that are started later.</summary>
     public static async Task<RegisterNodes> StartAsync(int count, RegisterSettings settings, Action<IServiceCollection> more, CancellationToken cancel)
     {
         var nodes = await StartAsync(count, settings, quorum: null, [], cancel);
@@ -89,10 +89,10 @@ internal sealed class RegisterNodes : IAsyncDisposable
             _seed = _running.Values.FirstOrDefault()?.Address;
     }
 
-    /// <summary>What the node kept is gone; it must not run.</summary>
+    /// <summary>Deletes the data directory of a stopped node.</summary>
     public void WipeDisk(string name) => Directory.Delete(_data[name], recursive: true);
 
-    /// <summary>Its identity stays, and what it promised is gone; it must not run.</summary>
+    /// <summary>Deletes the storage of a stopped node, but keeps its identity file.</summary>
     public void LoseStorage(string name) => Directory.Delete(Path.Combine(_data[name], "storage"), recursive: true);
 
     public async ValueTask DisposeAsync()

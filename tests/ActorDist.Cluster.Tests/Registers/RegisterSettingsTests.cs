@@ -45,14 +45,14 @@ public sealed class RegisterSettingsTests
     }
 
     [Fact]
-    public void Proposers_AreSpreadOnlyWhereThatIsAskedFor()
+    public void Proposers_are_spread_only_if_the_setting_is_on()
     {
         Assert.False(Read().SpreadsProposers);
         Assert.True(Read("actordist.registers.spread-proposers", "on").SpreadsProposers);
     }
 
     [Fact]
-    public void StreamsElsewhere_AreRefused()
+    public void Streams_without_tls_are_rejected_off_loopback()
     {
         var refused = Assert.Throws<ConfigurationException>(
             () => Read("akka.remote.dot-netty.tcp.hostname", "10.1.2.3", "actordist.registers.channel", "stream"));

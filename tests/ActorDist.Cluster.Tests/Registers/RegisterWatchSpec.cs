@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers;
 
-/// <summary>How those who wait for a register hear of its changes.</summary>
+/// <summary>How the watchers of a register are notified of its changes.</summary>
 public sealed class RegisterWatchSpec
 {
     private static readonly RegisterKey Key = new("register/hits");
@@ -17,7 +17,7 @@ public sealed class RegisterWatchSpec
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Every_node_is_told_sooner_than_it_would_read()
+    public async Task Every_node_is_notified_of_a_change_sooner_than_by_polling()
     {
         const int Changes = 40;
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
@@ -29,12 +29,12 @@ public sealed class RegisterWatchSpec
             Assert.All(await told, state => Assert.Equal(version + 1, state?.Version));
         }
 
-        // Who hears nothing reads once a second.
+        // Without notifications, a watcher would poll once a second.
         Assert.InRange(Stopwatch.GetElapsedTime(began).TotalSeconds, 0, Changes / 2);
     }
 
     [Fact]
-    public async Task One_who_waits_is_woken_by_what_matters_to_it_whatever_becomes_of_others()
+    public async Task A_watcher_wakes_on_its_own_condition_even_if_another_watchers_condition_throws()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
         var third = NextAsync(nodes["n1"], 0, state => state.Version == 3);

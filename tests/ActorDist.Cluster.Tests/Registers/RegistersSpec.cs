@@ -16,7 +16,7 @@ public sealed class RegistersSpec
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task What_one_node_wrote_every_node_reads(bool overStreams)
+    public async Task Every_node_reads_the_value_that_any_node_wrote(bool overStreams)
     {
         var settings = RegisterNodes.Settings with { StreamEndPoint = overStreams ? new IPEndPoint(IPAddress.Loopback, 0) : null };
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel, settings);
@@ -73,7 +73,7 @@ public sealed class RegistersSpec
     }
 
     [Fact]
-    public async Task A_minority_that_is_gone_stops_nothing_and_without_a_majority_nothing_is_done()
+    public async Task Registers_survive_the_loss_of_a_minority_and_stop_without_a_majority()
     {
         var settings = RegisterNodes.Settings with { OperationTimeout = TimeSpan.FromSeconds(1) };
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel, settings);
@@ -86,7 +86,7 @@ public sealed class RegistersSpec
             Assert.Equal("after", Text(await nodes["n2"].Registers.GetAsync($"k{i}")));
         }
 
-        // Where n2 proposes, n1 is told a moment later what was chosen.
+        // If n2 is the proposer, n1 learns the chosen value a moment later.
         await Eventually.HoldsAsync(async () => Text(await nodes["n1"].Registers.GetAsync("k0", ReadMode.Stale)) is "after", "n1 knows what was chosen");
         await nodes.StopAsync("n2");
         var alone = await nodes["n1"].Registers.PutAsync("k0", Bytes("alone"));
@@ -98,14 +98,14 @@ public sealed class RegistersSpec
     }
 
     [Fact]
-    public async Task What_a_dead_node_was_handed_is_done_by_another_whatever_the_registers_have_forgotten()
+    public async Task Operations_forwarded_to_a_dead_node_complete_even_if_the_registers_operation_history_is_full()
     {
         const int Names = 12;
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
         var before = Enumerable.Range(0, Names * (RegisterState.MaxOperations + 2))
             .Select(i => nodes["n1"].Registers.IncrementAsync($"k{i % Names}", idempotencyKey: $"order-{i}"));
         Assert.All(await Task.WhenAll(before), result => Assert.True(result.IsOk, result.Error));
-        // A node that has read a register knows what was chosen, even if n3 ends before it could tell.
+        // A read makes n1 learn the chosen value, even if n3 stops before it announces that value.
         Assert.All(
             await Task.WhenAll(Enumerable.Range(0, Names).Select(i => nodes["n1"].Registers.GetAsync($"k{i}"))),
             result => Assert.Equal($"{RegisterState.MaxOperations + 2}", Text(result)));
@@ -116,7 +116,7 @@ public sealed class RegistersSpec
     }
 
     [Fact]
-    public async Task All_nodes_restarted_hold_what_was_acknowledged()
+    public async Task Acknowledged_writes_survive_a_restart_of_all_nodes()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
         for (var i = 0; i < 50; i++)
@@ -146,7 +146,7 @@ public sealed class RegistersSpec
     }
 
     [Fact]
-    public async Task A_node_that_is_no_replica_asks_the_replicas_for_a_stale_read()
+    public async Task A_node_that_is_not_a_replica_forwards_stale_reads_to_the_replicas()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
         Assert.True((await nodes["n1"].Registers.PutAsync("k", Bytes("v"))).IsOk);
@@ -157,7 +157,7 @@ public sealed class RegistersSpec
     }
 
     [Fact]
-    public async Task A_disk_that_lost_its_storage_does_not_come_back_as_itself()
+    public async Task A_node_that_lost_its_storage_but_kept_its_identity_refuses_to_start()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
         await nodes.StopAsync("n3");

@@ -4,12 +4,14 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers;
 
-/// <summary>Nodes of one cluster that came up in two memberships.</summary>
+/// <summary>Nodes of one cluster that have formed two separate Akka clusters.</summary>
 public sealed class RejoiningSpec
 {
-    /// <summary>Where it asked to be let in and then began for itself, the others take it for one of them and tell it who they are.</summary>
+    /// <summary>
+    /// A node asked to join, and then formed its own cluster. The others count it as a member, and announce themselves to it.
+    /// </summary>
     [Fact]
-    public async Task Who_is_apart_gives_way_though_the_others_take_it_for_a_member()
+    public async Task A_node_in_a_separate_cluster_restarts_although_the_majority_counts_it_as_a_member()
     {
         var cancel = TestContext.Current.CancellationToken;
         await using var nodes = await RegisterNodes.StartAsync(3, cancel);

@@ -14,7 +14,7 @@ public sealed class ReplicaChangeSpec
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_wiped_node_comes_back_as_a_stranger_and_is_replaced()
+    public async Task A_wiped_node_returns_as_a_non_replica_and_can_replace_its_old_disk()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
         for (var i = 0; i < 600; i++)
@@ -30,7 +30,7 @@ public sealed class ReplicaChangeSpec
         Assert.Equal(3, view.Configuration.Epoch);
         Assert.Equal("n1 n2 n3", Names(view));
 
-        // The copy holds alone with one other: whatever was written before must be there.
+        // Without n1, every majority needs the new disk, and all earlier writes must still be readable.
         await nodes.StopAsync("n1");
         for (var i = 0; i < 600; i += 50)
             Assert.Equal($"v{i}", Text(await nodes["n2"].Registers.GetAsync($"k{i}")));
@@ -67,7 +67,7 @@ public sealed class ReplicaChangeSpec
     }
 
     [Fact]
-    public async Task Changes_that_make_no_sense_are_refused_with_what_is_wrong()
+    public async Task An_invalid_change_is_rejected_with_a_reason()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
         await AssertRefusedAsync(new ReplicaChange([], []), "names no node");
@@ -126,7 +126,7 @@ public sealed class ReplicaChangeSpec
     }
 
     [Fact]
-    public async Task A_change_whose_new_node_has_died_is_called_off()
+    public async Task A_change_whose_new_node_has_died_can_be_cancelled()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
         await AssertRefusedAsync(ReplicaChange.Cancel, "No change is under way");
@@ -159,7 +159,7 @@ public sealed class ReplicaChangeSpec
     }
 
     [Fact]
-    public async Task A_change_outlives_the_node_that_drove_it()
+    public async Task A_change_completes_although_the_node_that_started_it_stops()
     {
         var store = new HeldStore();
         await using var nodes = await RegisterNodes.StartAsync(
@@ -168,7 +168,7 @@ public sealed class ReplicaChangeSpec
         await nodes.StartAsync("n4", Cancel);
         await Eventually.HoldsAsync(() => nodes["n4"].Knows("n3") && nodes["n4"].Replicas.View.WaitingFor is null);
 
-        // It cannot end before the store at n3 has handed over, and n4 goes before that.
+        // The change cannot finish before n3's store has handed over, and n4 stops before that.
         using var watching = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         var change = nodes["n4"].Replicas.ChangeAsync(new ReplicaChange(["n3"], []), progress: null, watching.Token);
         await Eventually.HoldsAsync(() => nodes["n2"].Replicas.View.Configuration.IsJoint);
@@ -237,7 +237,7 @@ public sealed class ReplicaChangeSpec
         public void Report(ReconfigurationStatus value) => phases.Add(value.Phase);
     }
 
-    /// <summary>A store that hands nothing over while it is held.</summary>
+    /// <summary>A store whose hand-over does not finish until the test releases it.</summary>
     private sealed class HeldStore : IReplicatedStore
     {
         public bool IsHeld { get; set; } = true;

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers;
 
-/// <summary>A disk of registers that stay, and of jobs that are deleted as they are done, by a clock of the test's own.</summary>
+/// <summary>Tombstone collection in virtual time, on a model disk with permanent registers and a stream of deleted jobs.</summary>
 public sealed class TombstoneWatchTests
 {
     private const long Age = 10_000;
@@ -22,14 +22,14 @@ public sealed class TombstoneWatchTests
     private int _looked;
 
     [Fact]
-    public void AThousandDeletionsASecond_DoNotPileUp_AndNoneGoesBeforeItsAge()
+    public void Collection_keeps_up_with_a_thousand_deletions_per_second_and_respects_the_minimum_age()
     {
         Run(seconds: 60, perSecond: 1000, keyed: []);
         Assert.InRange(_disk.Count - Staying, 10_000, 25_000);
     }
 
     [Fact]
-    public void FewDeletions_TakeAPageASecond_AndGoAllTheSame()
+    public void Rare_deletions_are_collected_by_scanning_one_page_per_second()
     {
         Run(seconds: 120, perSecond: 1, keyed: []);
         Assert.InRange(_looked, 120, 121);
@@ -37,14 +37,14 @@ public sealed class TombstoneWatchTests
     }
 
     [Fact]
-    public void TombstonesThatNeedReceipts_ComeNoFasterThanABatchASecond()
+    public void Tombstones_with_idempotency_records_are_collected_at_one_batch_per_second()
     {
         Run(seconds: 30, perSecond: 1000, keyed: [new OperationRecord(new OpId(1, 1), 0, 1, default)]);
         Assert.InRange(_deletedAt.Count - (_disk.Count - Staying), 256, 256 * 20);
     }
 
     [Fact]
-    public void WithoutDeletions_TheDiskIsWalkedOnce()
+    public void Without_deletions_the_disk_is_scanned_only_once()
     {
         Run(seconds: 120, perSecond: 0, keyed: []);
         Assert.Equal(6, _looked);
@@ -53,7 +53,7 @@ public sealed class TombstoneWatchTests
     [Theory]
     [InlineData(3)]
     [InlineData(20)]
-    public void ATombstoneBehindTheWalkOrAfterIt_IsFound_AgainAndAgainWhileItStays(int stepsBefore)
+    public void A_tombstone_that_the_scan_has_passed_is_found_by_every_later_scan(int stepsBefore)
     {
         var watch = new TombstoneWatch(List, age: 0);
         for (var step = 0; step < stepsBefore; step++)

@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Tests.Replicas;
 public sealed class FrameReaderTests
 {
     [Fact]
-    public void Frames_that_have_arrived_come_together_and_one_that_is_cut_short_never()
+    public void Buffered_frames_are_returned_together_and_a_truncated_one_is_dropped()
     {
         using var stream = new MemoryStream([.. Framed([1]), .. Framed([2, 3]), .. Framed([4, 5])[..^1]]);
         var reader = new FrameReader(stream);

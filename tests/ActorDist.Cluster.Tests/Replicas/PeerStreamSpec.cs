@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Replicas;
 
-/// <summary>A stream to a socket of the test's own, which reads when the test says so.</summary>
+/// <summary>A replica stream to a local socket. The test decides when the socket is read.</summary>
 public sealed class PeerStreamSpec : IDisposable
 {
     private static readonly byte[] Megabyte = [.. Enumerable.Range(0, 1_000_000).Select(i => (byte)(i % 251))];
@@ -29,7 +29,7 @@ public sealed class PeerStreamSpec : IDisposable
     }
 
     [Fact]
-    public async Task The_first_frame_and_what_the_socket_has_no_room_for_arrive_though_nothing_follows()
+    public async Task The_first_frame_and_buffered_frames_arrive_without_a_later_send()
     {
         await Eventually.HoldsAsync(() => _peer.IsConnected);
         Send(1);
@@ -44,7 +44,7 @@ public sealed class PeerStreamSpec : IDisposable
     }
 
     [Fact]
-    public async Task Past_the_limit_whole_frames_are_lost_and_later_ones_arrive()
+    public async Task A_full_send_buffer_drops_whole_frames_and_later_ones_still_arrive()
     {
         const int Many = 200, Later = 1000, Kept = FrameWriter.MaxWaiting / FrameLength.Max;
         await Eventually.HoldsAsync(() => _peer.IsConnected);
@@ -64,7 +64,7 @@ public sealed class PeerStreamSpec : IDisposable
     }
 
     [Fact]
-    public async Task After_a_connection_has_ended_within_a_frame_the_next_begins_with_a_whole_one()
+    public async Task After_a_disconnect_within_a_frame_the_next_connection_starts_with_a_whole_frame()
     {
         await Eventually.HoldsAsync(() => _peer.IsConnected);
         for (var number = 1; number <= 25; number++)

@@ -12,7 +12,7 @@ public sealed class ReplicaNodesTests
     [Theory]
     [InlineData(1, 2, "new")]
     [InlineData(2, 1, "old")]
-    public void TheLastStartOnADisk_IsWhereItIs(ulong old, ulong @new, string expected)
+    public void A_disk_maps_to_the_node_with_its_latest_incarnation(ulong old, ulong @new, string expected)
     {
         var nodes = ReplicaNodes.ByDisk([Node("old", Disk, old), Node("new", Disk, @new)]);
         Assert.Equal(expected, Assert.Single(nodes).Value.Address);
@@ -20,7 +20,7 @@ public sealed class ReplicaNodesTests
     }
 
     [Fact]
-    public void ANodeWhoseDiskCannotBeRead_IsNoReplica() =>
+    public void A_node_with_a_malformed_disk_id_is_not_a_replica() =>
         Assert.Empty(ReplicaNodes.ByDisk([Node("other version", "disk-7", 1), Node("none", "", 1)]));
 
     private static NodeDescription Node(string address, string disk, ulong incarnation) =>

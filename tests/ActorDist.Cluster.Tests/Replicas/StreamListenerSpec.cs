@@ -38,7 +38,7 @@ public sealed class StreamListenerSpec
     [InlineData(new byte[] { 0xFF, 0xFF, 0xFF, 0x7F })]
     [InlineData(new byte[] { 0xFF, 0xFF, 0xFF, 0xFF })]
     [InlineData(new byte[] { 3, 0, 0, 0, 0xFF, 0xFF, 0xFF })]
-    public async Task A_stream_that_makes_no_sense_is_closed_and_others_go_on(byte[] sent)
+    public async Task A_malformed_stream_is_closed_without_affecting_others(byte[] sent)
     {
         using var received = new BlockingCollection<Frame>();
         using var listener = Listen(received);

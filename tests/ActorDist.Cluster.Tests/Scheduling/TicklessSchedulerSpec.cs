@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Scheduling;
 
-/// <summary>What Akka and its users count on in a scheduler, in a real actor system.</summary>
+/// <summary>The scheduler behaviour that Akka and its users rely on, in a real actor system.</summary>
 public sealed class TicklessSchedulerSpec() : TestKit($"akka.scheduler.implementation = \"{typeof(TicklessScheduler).AssemblyQualifiedName}\"")
 {
     private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(20);
@@ -16,7 +16,7 @@ public sealed class TicklessSchedulerSpec() : TestKit($"akka.scheduler.implement
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Should_wake_for_what_is_due_before_that_which_it_sleeps_for()
+    public async Task A_sleeping_scheduler_wakes_for_a_new_job_that_is_due_earlier()
     {
         Assert.IsType<TicklessScheduler>(Sys.Scheduler);
         Sys.Scheduler.ScheduleTellOnce(TimeSpan.MaxValue, TestActor, "never", ActorRefs.NoSender);
@@ -31,7 +31,7 @@ public sealed class TicklessSchedulerSpec() : TestKit($"akka.scheduler.implement
     }
 
     [Fact]
-    public async Task Should_repeat_neither_what_is_cancelled_nor_what_has_failed_and_go_on_with_the_rest()
+    public async Task Cancelled_and_failed_jobs_stop_repeating_while_others_continue()
     {
         var (cancelled, failed, cancelable) = (0, 0, new Cancelable(Sys.Scheduler));
         Sys.Scheduler.Advanced.ScheduleRepeatedly(Soon, Soon, Cancel, cancelable);
@@ -49,7 +49,7 @@ public sealed class TicklessSchedulerSpec() : TestKit($"akka.scheduler.implement
     }
 
     [Fact]
-    public async Task Should_let_an_actor_time_out_among_messages_that_do_not_count()
+    public async Task Messages_that_do_not_influence_the_receive_timeout_do_not_delay_it()
     {
         var actor = Sys.ActorOf(dsl =>
         {
@@ -62,7 +62,7 @@ public sealed class TicklessSchedulerSpec() : TestKit($"akka.scheduler.implement
     }
 
     [Fact]
-    public void Should_do_at_its_end_what_is_still_wanted_and_take_nothing_afterwards()
+    public void Disposing_runs_the_pending_jobs_and_rejects_new_ones()
     {
         List<string> done = [];
         var scheduler = new TicklessScheduler(Sys.Settings.Config, Sys.Log);

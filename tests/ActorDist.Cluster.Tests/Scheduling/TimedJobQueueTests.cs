@@ -17,14 +17,14 @@ public sealed class TimedJobQueueTests
     [InlineData(3, 0, 250, new[] { 10, 260, 510, 760 })]
     [InlineData(3, 200, 200, new[] { 210, 500, 700, 900 })]
     [InlineData(3, 960, 1, new[] { 970, 980, 990 })]
-    public void Work_IsNeverEarly_AndSharesItsWakings(int now, int delay, int interval, int[] times)
+    public void Jobs_never_run_early_and_share_wakeups(int now, int delay, int interval, int[] times)
     {
         _timetable.Add(1, Ms(now), Ms(delay), Ms(interval));
         Assert.Equal(times, Enumerable.Range(now, 1000 - now).Where(time => _timetable.TakeDue(Ms(time)).Count > 0));
     }
 
     [Fact]
-    public void WorkOfOneTick_ComesInTheOrderOfItsAdding()
+    public void Jobs_of_one_tick_run_in_the_order_in_which_they_were_added()
     {
         foreach (var work in Enumerable.Range(0, 50))
             _timetable.Add(work, Ms(1), Ms(5), TimeSpan.Zero);
@@ -32,7 +32,7 @@ public sealed class TimedJobQueueTests
     }
 
     [Fact]
-    public void AfterAPause_WorkIsDoneOnce_AndAgainAfterItsWholeInterval()
+    public void After_a_pause_a_repeating_job_runs_once_and_then_waits_a_full_interval()
     {
         _timetable.Add(1, TimeSpan.Zero, Ms(100), Ms(100));
         Assert.Equal([1], _timetable.TakeDue(Ms(5090)));
@@ -54,7 +54,7 @@ public sealed class TimedJobQueueTests
     }
 
     [Fact]
-    public void TheLongestDelay_IsNever()
+    public void The_maximum_delay_means_never()
     {
         _timetable.Add(1, Ms(3), TimeSpan.MaxValue, TimeSpan.Zero);
         _timetable.Add(2, Ms(3), TimeSpan.Zero, TimeSpan.MaxValue);

@@ -2,10 +2,10 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>What a kill would leave of a storage that is open.</summary>
+/// <summary>A copy of an open storage's files, as a kill would leave them.</summary>
 internal static class CrashImage
 {
-    /// <summary>Copies a storage to which nobody commits meanwhile, and its mark; again where its own work has changed a file in between.</summary>
+    /// <summary>Copies an idle storage and its synced mark. Retries if background work changes a file during the copy.</summary>
     public static void Take(string storage, string copy)
     {
         Assert.True(SpinWait.SpinUntil(() => TryTake(storage, copy), StorageCalls.Deadline), "the storage's files never stood still");

@@ -85,7 +85,7 @@ public sealed class DataDirectorySpec : IDisposable
     }
 
     [Fact]
-    public void Should_count_on_from_the_storage_where_the_identity_file_was_put_back()
+    public void The_incarnation_continues_from_the_storage_if_an_old_identity_file_is_restored()
     {
         Assert.Equal(1, CountedStart());
         var copy = File.ReadAllBytes(IdentityFile);
@@ -95,7 +95,7 @@ public sealed class DataDirectorySpec : IDisposable
     }
 
     [Fact]
-    public void Should_name_each_start_by_a_higher_number_on_a_new_disk_and_when_the_clock_was_set_back()
+    public void The_start_number_rises_even_on_a_new_disk_or_after_the_clock_went_back()
     {
         var clock = new ManualTime();
         var first = NamedStart(clock);

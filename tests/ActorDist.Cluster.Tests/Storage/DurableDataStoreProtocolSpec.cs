@@ -44,7 +44,7 @@ public sealed class DurableDataStoreProtocolSpec : TestKit
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Should_load_in_bounded_parts_and_end_with_completed()
+    public async Task A_load_arrives_in_bounded_parts_and_then_completes()
     {
         var store = Store();
         for (var i = 0; i < 30; i++)
@@ -71,7 +71,7 @@ public sealed class DurableDataStoreProtocolSpec : TestKit
     }
 
     [Fact]
-    public async Task Should_keep_the_marks_of_what_was_pruned_longer_by_the_time_in_which_nobody_used_the_data()
+    public async Task Pruning_markers_are_extended_by_the_time_that_the_cluster_was_down()
     {
         var (obsolete, away) = (DateTime.UtcNow.AddDays(1), TimeSpan.FromDays(30));
         var (family, serializer) = (_storage.OpenColumnFamily(DurableDataStore.ColumnFamily), Sys.Serialization.FindSerializerForType(typeof(DurableDataEnvelope)));
@@ -194,7 +194,7 @@ public sealed class DurableDataStoreProtocolSpec : TestKit
 
     private static DurableDataEnvelope Envelope(int size) => new(GSet.Create(new string('x', size)));
 
-    /// <summary>Tells what its store dies of.</summary>
+    /// <summary>Reports the exception that stops its store.</summary>
     private sealed class Supervisor(IActorRef observer) : ReceiveActor
     {
         private readonly IActorRef _store = Context.ActorOf(Props.Create<DurableDataStore>(Durable("off")));

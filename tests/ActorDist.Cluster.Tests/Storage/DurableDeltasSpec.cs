@@ -14,7 +14,7 @@ using static ActorDist.Cluster.Tests.Storage.StorageCalls;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>Large states go to the disk by what was merged into them, with the test in the replicator's place.</summary>
+/// <summary>Large states are written to disk as deltas. The test plays the replicator.</summary>
 public sealed class DurableDeltasSpec : TestKit
 {
     private const string Key = "crdt/aw-set/basket/7";
@@ -57,7 +57,7 @@ public sealed class DurableDeltasSpec : TestKit
     private static Replicated<AddWinsSet> Large { get; } = With(Replicated<AddWinsSet>.Empty, Here, "base", 2000);
 
     [Fact]
-    public async Task A_change_of_a_large_set_writes_what_it_changes()
+    public async Task An_update_of_a_large_set_writes_only_its_delta()
     {
         var store = Store();
         await KeepAsync(store, Large);
@@ -70,12 +70,12 @@ public sealed class DurableDeltasSpec : TestKit
         Assert.Equal(whole, Whole());
         Assert.Equal(50, Deltas().Count);
         Assert.InRange(Deltas().Sum(delta => delta.Length), 50, 50 * 300);
-        // Nobody has stopped the first store: this is what a crash leaves.
+        // The first store is still running, so the disk is as a crash would leave it.
         Assert.Equal(state, await LoadAsync(Store()));
     }
 
     [Fact]
-    public async Task The_whole_is_written_again_when_the_deltas_are_as_large()
+    public async Task The_full_state_is_rewritten_when_the_deltas_reach_its_size()
     {
         var store = Store();
         var state = Large;
@@ -95,7 +95,7 @@ public sealed class DurableDeltasSpec : TestKit
     }
 
     [Fact]
-    public async Task A_store_that_stops_leaves_the_whole_as_versions_without_deltas_read_it()
+    public async Task A_stopping_store_writes_the_full_state_so_that_older_versions_can_read_it()
     {
         var store = Store();
         await KeepAsync(store, Large);
@@ -113,7 +113,7 @@ public sealed class DurableDeltasSpec : TestKit
     }
 
     [Fact]
-    public async Task What_was_refused_is_on_the_disk_with_the_next_change()
+    public async Task A_rejected_write_reaches_the_disk_with_the_next_update()
     {
         var store = Store();
         await KeepAsync(store, Large);
@@ -145,14 +145,14 @@ public sealed class DurableDeltasSpec : TestKit
         var store = Store();
         await KeepAsync(store, Large);
         await KeepAsync(store, With(Large, Here, "more", 1));
-        // DistributedData's mark of a deleted key is its own; any other data takes the same way.
+        // DistributedData's tombstone type is internal. Data of any other type takes the same code path.
         await KeepAsync(store, GSet.Create("deleted"));
         Assert.Empty(Deltas());
         Assert.Equal(GSet.Create("deleted"), await LoadAsync(Store()));
     }
 
     [Fact]
-    public async Task Deltas_that_an_older_version_left_beside_other_data_are_passed_over()
+    public async Task Stale_deltas_are_ignored_after_an_older_version_has_replaced_the_state()
     {
         var store = Store();
         await KeepAsync(store, Large);
@@ -171,7 +171,7 @@ public sealed class DurableDeltasSpec : TestKit
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public async Task Whatever_is_changed_merged_and_pruned_comes_back_after_crashes_and_stops(int seed)
+    public async Task Random_updates_merges_and_prunings_survive_crashes_and_restarts(int seed)
     {
         var random = new Random(seed);
         var (store, state) = (Store(), Large);
@@ -222,7 +222,7 @@ public sealed class DurableDeltasSpec : TestKit
         _directory.Dispose();
     }
 
-    /// <summary>What the replicator makes of a change.</summary>
+    /// <summary>Applies an update as the replicator does.</summary>
     private static Replicated<AddWinsSet> Changed(Replicated<AddWinsSet> state, UniqueAddress node, Func<AddWinsSet, AddWinsSet> change) =>
         state.Merge(state.Change(node, (set, _) => change(set)).ResetDelta());
 

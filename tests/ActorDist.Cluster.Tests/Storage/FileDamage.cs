@@ -3,7 +3,7 @@ namespace ActorDist.Cluster.Tests.Storage;
 /// <summary>Changes a byte of a file.</summary>
 internal static class FileDamage
 {
-    /// <summary>Doing it again undoes it.</summary>
+    /// <summary>Flips some bits of one byte. A second call restores the byte.</summary>
     public static void Flip(string path, int offset) => Change(path, offset, value => (byte)(value ^ 0x41));
 
     public static void Change(string path, int offset, Func<byte, byte> change)

@@ -19,7 +19,7 @@ public sealed class FullDiskSpec : IDisposable
 
     [Fact]
     [FullTier]
-    public async Task Should_fail_for_good_on_a_full_disk_and_hold_what_was_acknowledged()
+    public async Task A_full_disk_fails_the_storage_permanently_and_keeps_acknowledged_writes()
     {
         Directory.CreateDirectory(Disk);
         Assert.SkipUnless(await Run("mount", "-t", "tmpfs", "-o", "size=6m", "tmpfs", Disk) == 0, "a file system cannot be mounted here");
@@ -67,7 +67,7 @@ public sealed class FullDiskSpec : IDisposable
         Assert.All(failures, failure => Assert.Contains("No space left on device", failure!.Message, StringComparison.Ordinal));
         Assert.Contains(failures, failure => failure!.MayHaveBeenWritten);
 
-        // Room again does not make it well: what the failed write left behind is unknown until the log is replayed.
+        // Free space does not repair the storage: the effect of the failed write is unknown until the log is replayed.
         Assert.Equal(0, await Run("mount", "-o", "remount,size=32m", Disk));
         var later = await Assert.ThrowsAsync<StorageFailedException>(() => storage.PutAsync(family, "later", "1"));
         Assert.False(later.MayHaveBeenWritten);

@@ -13,10 +13,12 @@ public sealed class GossipPaceTests
     [InlineData(1, 40)]
     [InlineData(4, 10)]
     [InlineData(1000, 2)]
-    public void TheMoreKeepsChanging_TheFewerRounds(int states, int rounds) => Assert.Equal(rounds, Enumerable.Range(0, 40).Count(_ => TickAfterChangesOf(states)));
+    public void More_changing_states_cause_fewer_gossip_rounds(int states, int rounds) =>
+        Assert.Equal(rounds, Enumerable.Range(0, 40).Count(_ => TickAfterChangesOf(states)));
 
     [Fact]
-    public void SoonAfterTheChangesEnd_NoRoundIsLeftOut() => Assert.Equal([false, false, false, true, true], ((int[])[64, 0, 0, 0, 0]).Select(TickAfterChangesOf).ToArray());
+    public void Gossip_returns_to_every_tick_soon_after_the_changes_end() =>
+        Assert.Equal([false, false, false, true, true], ((int[])[64, 0, 0, 0, 0]).Select(TickAfterChangesOf).ToArray());
 
     private bool TickAfterChangesOf(int states)
     {

@@ -57,7 +57,7 @@ public sealed class GroupCommitSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_what_is_over_the_queue_and_lose_nothing_that_it_accepted()
+    public async Task A_full_queue_rejects_commits_and_loses_no_accepted_one()
     {
         using var storage = Open(_directory["storage"], new NodeStorageOptions { CommitQueueSize = 10_000 });
         var family = storage.OpenColumnFamily("ddata");
@@ -87,7 +87,7 @@ public sealed class GroupCommitSpec : IDisposable
     }
 
     [Fact]
-    public void Should_commit_what_waits_when_it_is_closed()
+    public void Closing_the_storage_finishes_the_queued_commits()
     {
         var completed = 0;
         using (var storage = Open(_directory["storage"]))
@@ -105,7 +105,7 @@ public sealed class GroupCommitSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_close_under_readers_without_harm()
+    public async Task Closing_the_storage_makes_concurrent_readers_fail_cleanly()
     {
         for (var round = 0; round < 20; round++)
         {

@@ -6,12 +6,12 @@ using static ActorDist.Cluster.Tests.Storage.StorageCalls;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>Damages the journal that a crash has left, in which each commit has a block, and opens the storage again.</summary>
+/// <summary>Damages the journal that a crash has left, and reopens the storage. Each commit occupies one block of the journal.</summary>
 public sealed class JournalDamageSpec : IDisposable
 {
     private const int Block = 4096;
 
-    /// <summary>Commits that fill a file.</summary>
+    /// <summary>The number of commits that fill one journal file.</summary>
     private const int Lap = 1023;
 
     private readonly TemporaryDirectory _directory = new();
@@ -60,7 +60,7 @@ public sealed class JournalDamageSpec : IDisposable
     [InlineData(1, 20)]
     [InlineData(7, 14)]
     [InlineData(20, 1)]
-    public void Should_refuse_a_changed_byte_in_what_was_acknowledged_and_name_its_record(int record, int lost)
+    public void A_changed_byte_in_an_acknowledged_record_is_rejected_with_its_position(int record, int lost)
     {
         Crash(20);
         Flip(First, (record * Block) + 40);
@@ -70,7 +70,7 @@ public sealed class JournalDamageSpec : IDisposable
     }
 
     [Fact]
-    public void Should_refuse_zeros_before_further_records_though_a_power_loss_took_the_mark_and_go_on_with_what_is_before_them_when_told()
+    public void A_zeroed_record_is_detected_without_the_synced_mark_and_accept_loss_keeps_the_earlier_ones()
     {
         Crash(20);
         File.Delete(Mark);
@@ -90,7 +90,7 @@ public sealed class JournalDamageSpec : IDisposable
     }
 
     [Fact]
-    public void Should_refuse_a_journal_that_was_deleted_or_cut_short_and_take_it_when_it_is_back()
+    public void A_deleted_or_truncated_journal_is_rejected_until_it_is_restored()
     {
         Crash(20);
         var whole = File.ReadAllBytes(First);
@@ -105,7 +105,7 @@ public sealed class JournalDamageSpec : IDisposable
     }
 
     [Fact]
-    public void Should_take_both_files_where_the_first_had_not_reached_RocksDB_and_refuse_the_second_alone()
+    public void Recovery_needs_both_journal_files_if_the_first_had_not_reached_RocksDB()
     {
         using (var storage = Open(_directory["storage"]))
         {
@@ -124,7 +124,7 @@ public sealed class JournalDamageSpec : IDisposable
     }
 
     [Fact]
-    public void Should_not_do_again_what_RocksDB_has_from_before_a_large_commit()
+    public void Recovery_does_not_replay_records_from_before_a_commit_that_bypassed_the_journal()
     {
         using (var storage = Open(_directory["storage"]))
         {
@@ -138,7 +138,7 @@ public sealed class JournalDamageSpec : IDisposable
     }
 
     [Fact]
-    public void Should_not_take_a_value_for_a_record()
+    public void A_value_that_looks_like_a_journal_record_is_not_replayed()
     {
         var forged = new byte[Block];
         using (var storage = Open(_directory["storage"]))
@@ -168,7 +168,7 @@ public sealed class JournalDamageSpec : IDisposable
     }
 
     [Fact]
-    public void Should_call_a_commit_unknown_that_the_journal_did_not_take_and_fail_for_good()
+    public void A_failed_journal_write_has_an_unknown_outcome_and_fails_the_storage_permanently()
     {
         List<StorageFailedException> fatal = [];
         using var storage = Open(Path, onFatal: fatal.Add);

@@ -23,7 +23,7 @@ public sealed class JournalSpec : IDisposable
     [InlineData(1, true)]
     [InlineData(2, true)]
     [InlineData(3, false)]
-    public void Should_hold_what_a_dictionary_does_while_it_is_open_and_after_a_crash(int seed, bool hasJournal)
+    public void The_storage_matches_a_dictionary_while_open_and_after_a_crash(int seed, bool hasJournal)
     {
         var random = new Random(seed);
         var models = Families.ToDictionary(name => name, _ => new SortedDictionary<string, string>(StringComparer.Ordinal), StringComparer.Ordinal);
@@ -47,14 +47,14 @@ public sealed class JournalSpec : IDisposable
                 continue;
             CrashImage.Take(Path, _directory["crashed"]);
             using var crashed = Open(_directory["crashed"]);
-            // Were it higher, the other nodes would take this copy for the disk that went on.
+            // With a higher sequence number, the other nodes would mistake this copy for the current disk.
             Assert.Equal(storage.Synced, crashed.Synced);
             Assert.All(Families, name => Assert.Equal(models[name], Entries(crashed.OpenColumnFamily(name))));
         }
     }
 
     [Fact]
-    public void Should_show_a_scan_one_moment_though_both_files_are_written_over_meanwhile()
+    public void A_scan_sees_one_snapshot_although_both_journal_files_are_overwritten()
     {
         using var storage = Open(Path);
         var family = storage.OpenColumnFamily("one");
@@ -73,7 +73,7 @@ public sealed class JournalSpec : IDisposable
     }
 
     [Fact]
-    public void Should_wait_with_a_file_until_RocksDB_has_what_it_holds()
+    public void A_journal_file_is_reused_only_after_RocksDB_has_its_records()
     {
         const int each = 10_000;
         const int commits = 70;
@@ -118,7 +118,7 @@ public sealed class JournalSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_make_every_write_of_those_who_commit_at_once_visible_before_it_returns()
+    public async Task Concurrent_commits_are_visible_before_they_return()
     {
         using var storage = Open(Path);
         var family = storage.OpenColumnFamily("one");
@@ -134,7 +134,7 @@ public sealed class JournalSpec : IDisposable
     }
 
     [Fact]
-    public void Should_keep_older_versions_away_only_until_it_is_closed_and_leave_them_the_same_number()
+    public void Older_versions_are_locked_out_only_until_a_clean_close_which_keeps_the_sequence_number()
     {
         ulong synced;
         using (var storage = Open(Path))
@@ -160,7 +160,7 @@ public sealed class JournalSpec : IDisposable
 
     private static int VersionOfMark(string storage) => BinaryPrimitives.ReadInt32LittleEndian(File.ReadAllBytes(storage + ".synced").AsSpan(4));
 
-    /// <summary>Mostly puts and removals; seldom what does not go through the journal.</summary>
+    /// <summary>Adds a random write: usually a put or a deletion, and rarely one that bypasses the journal.</summary>
     private static void Change(Random random, StorageBatch batch, IColumnFamily family, SortedDictionary<string, string> model)
     {
         var (key, kind) = (Key(random), random.Next(1000));

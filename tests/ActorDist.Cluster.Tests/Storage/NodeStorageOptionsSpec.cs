@@ -33,7 +33,7 @@ public sealed class NodeStorageOptionsSpec
     [InlineData("max-open-files")]
     [InlineData("commit-queue-size")]
     [InlineData("verify-checksums-limit")]
-    public void Should_refuse_what_is_not_positive_and_name_it(string key)
+    public void A_setting_that_is_not_positive_is_rejected_by_name(string key)
     {
         var refusal = Assert.Throws<ConfigurationException>(
             () => NodeStorageOptions.FromConfig(ConfigurationFactory.ParseString($"{key} = 0")));

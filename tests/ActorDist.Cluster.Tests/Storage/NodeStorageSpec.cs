@@ -80,7 +80,7 @@ public sealed class NodeStorageSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_answer_every_call_after_it_was_closed()
+    public async Task Every_call_on_a_closed_storage_fails_cleanly()
     {
         var storage = Open(Path);
         var family = storage.OpenColumnFamily("ddata");
@@ -94,7 +94,7 @@ public sealed class NodeStorageSpec : IDisposable
     }
 
     [Fact]
-    public void Should_take_nothing_in_and_say_why_when_its_directory_was_taken_away()
+    public void The_storage_rejects_commits_with_a_reason_if_its_directory_was_deleted()
     {
         using var storage = Open(_directory["storage"], new NodeStorageOptions { KeepFree = 1 });
         var family = storage.OpenColumnFamily("ddata");

@@ -2,7 +2,9 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>For work that spins or blocks: on the pool it would take all threads for seconds, and other tests' nodes would miss their heartbeats.</summary>
+/// <summary>
+/// Runs spinning or blocking work on a dedicated thread. On the pool, it would delay the heartbeats of other tests' nodes.
+/// </summary>
 internal static class OwnThread
 {
     public static Task RunAsync(Action work) =>

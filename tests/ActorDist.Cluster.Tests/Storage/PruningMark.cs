@@ -2,11 +2,13 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>A mark of Akka.DistributedData that what a removed node had counted was pruned, as the end of an envelope: Akka lets nobody else make one.</summary>
+/// <summary>
+/// The bytes of Akka.DistributedData's pruning marker, to append to a serialized envelope. Akka has no public way to create one.
+/// </summary>
 internal static class PruningMark
 {
-    /// <summary>The mark.</summary>
-    /// <param name="obsolete">When it may be forgotten.</param>
+    /// <summary>Encodes a marker.</summary>
+    /// <param name="obsolete">The time at which the marker expires.</param>
     public static byte[] Of(DateTime obsolete) => Message(envelope => Put(envelope, 2, Message(mark =>
     {
         Put(mark, 1, Node(2551));

@@ -7,7 +7,7 @@ namespace ActorDist.Cluster.Tests.Storage;
 public sealed class RecentRecordsTests
 {
     [Fact]
-    public void WhatIsKnown_IsWhatWasKeptLast_WithinTheCapacity()
+    public void The_cache_returns_the_latest_record_and_stays_within_its_capacity()
     {
         const long Capacity = 4000;
         var (random, recent, disk) = (new Random(1), new RecentRecords<RegisterKey>(Capacity), new Dictionary<RegisterKey, byte[]?>());
@@ -33,7 +33,7 @@ public sealed class RecentRecordsTests
     }
 
     [Fact]
-    public void WhatIsUsed_StaysLongerThanWhatIsNot()
+    public void A_recently_used_record_outlives_unused_ones()
     {
         var recent = new RecentRecords<RegisterKey>(2000);
         recent.Keep(Key(0), new byte[10]);

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>The storage's calls as a test wants to write them: awaited, and with text for bytes.</summary>
+/// <summary>Helpers that make storage calls awaitable, and take strings instead of bytes.</summary>
 internal static class StorageCalls
 {
     public static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);

@@ -4,7 +4,7 @@ using static ActorDist.Cluster.Tests.Storage.StorageCalls;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>Kills a real process that writes and looks for everything it acknowledged.</summary>
+/// <summary>Kills a real writing process, and checks that every acknowledged record survives.</summary>
 public sealed class StorageCrashSpec : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();
@@ -26,12 +26,12 @@ public sealed class StorageCrashSpec : IDisposable
         Assert.True(acknowledged.Count >= 800, $"only {acknowledged.Count} records were acknowledged");
     }
 
-    /// <summary>A file of the journal takes 1,023 commits of one writer; then it is on its way to RocksDB.</summary>
+    /// <summary>A journal file holds 1,023 commits of one writer, and is then written to RocksDB.</summary>
     [Theory]
     [InlineData(1024)]
     [InlineData(2047)]
     [InlineData(3300)]
-    public async Task Should_hold_every_acknowledged_record_when_the_kill_meets_a_change_of_files(int records) =>
+    public async Task Acknowledged_records_survive_a_kill_during_a_switch_of_journal_files(int records) =>
         AssertHolds(await WriteAndKill(first: 0, writers: 1, atLeast: records));
 
     [Fact]

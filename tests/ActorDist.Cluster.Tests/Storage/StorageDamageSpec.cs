@@ -41,7 +41,7 @@ public sealed class StorageDamageSpec : IDisposable
     [Theory]
     [InlineData(1)]
     [InlineData(20_000)]
-    public async Task Should_refuse_a_log_that_was_cut_short_behind_what_was_acknowledged(int missing)
+    public async Task A_truncated_log_that_lacks_acknowledged_records_is_rejected(int missing)
     {
         await Fill(records: 300);
         Truncate(Log, missing);
@@ -80,7 +80,7 @@ public sealed class StorageDamageSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_a_storage_without_the_file_that_names_its_manifest_and_leave_the_others_alone()
+    public async Task A_storage_without_its_CURRENT_file_is_rejected_and_its_files_are_kept()
     {
         await FillTables();
         File.Delete(System.IO.Path.Combine(Path, "CURRENT"));
@@ -92,7 +92,7 @@ public sealed class StorageDamageSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_take_a_storage_that_was_never_marked_and_one_whose_last_changes_are_in_tables()
+    public async Task A_storage_opens_without_a_synced_mark_and_with_empty_logs()
     {
         await Fill(records: 300);
         File.Delete(Mark);
@@ -122,7 +122,7 @@ public sealed class StorageDamageSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_a_length_that_makes_the_records_behind_it_look_torn()
+    public async Task A_damaged_record_length_is_not_mistaken_for_a_torn_tail()
     {
         await Fill(records: 100);
         var start = RecordStarts(Log)[50];
@@ -131,7 +131,7 @@ public sealed class StorageDamageSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_zeros_before_further_records()
+    public async Task A_zeroed_range_in_the_middle_of_the_log_is_rejected()
     {
         const int block = 32 * 1024;
         await Fill(records: 300);
@@ -161,7 +161,7 @@ public sealed class StorageDamageSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_fail_for_good_when_a_read_meets_damage_in_tables_too_large_to_verify()
+    public async Task Damage_that_only_a_read_detects_fails_the_storage_permanently()
     {
         await FillTables();
         foreach (var table in Directory.GetFiles(Path, "*.sst"))
@@ -230,7 +230,7 @@ public sealed class StorageDamageSpec : IDisposable
         }
     }
 
-    /// <summary>Opening a storage writes what its log holds into a table file; the records after that stay in the log.</summary>
+    /// <summary>Fills table files and the log. Each opening of the storage flushes the previous log into a table file.</summary>
     private async Task FillTables()
     {
         await Fill(records: 200);
@@ -253,7 +253,7 @@ public sealed class StorageDamageSpec : IDisposable
     private static IEnumerable<string> ExpectedKeys(int records) =>
         Enumerable.Range(0, records).Select(i => i.ToString("d6", CultureInfo.InvariantCulture));
 
-    /// <summary>Walks the records of a log by their lengths; less than a header at a block's end is padding.</summary>
+    /// <summary>The offsets of a log's records. A block's last bytes are padding if no header fits in them.</summary>
     private static List<int> RecordStarts(string path)
     {
         const int block = 32 * 1024;

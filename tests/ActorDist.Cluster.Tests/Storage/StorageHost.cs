@@ -6,8 +6,8 @@ using ActorDist.Cluster.Storage;
 namespace ActorDist.Cluster.Tests.Storage;
 
 /// <summary>
-/// This test program as a process of its own that writes records into a storage until it is killed. It prints each record's number
-/// only when its commit was acknowledged.
+/// Runs this test assembly as a separate process that writes records until it is killed. It prints each record's number after the
+/// commit is acknowledged.
 /// </summary>
 internal static class StorageHost
 {
@@ -18,7 +18,8 @@ internal static class StorageHost
     public const string Family = "acknowledged";
 
     /// <summary>
-    /// Starts the process, under <c>strace</c> if a trace file is given. That one is no parent of it (-D), so that it outlives a kill and writes all it saw.
+    /// Starts the process, under <c>strace</c> if a trace file is given. With -D, strace is not the parent, so it survives the kill and
+    /// finishes the trace.
     /// </summary>
     public static Process Start(string path, int first, int writers, string? syncTrace = null)
     {
@@ -37,7 +38,7 @@ internal static class StorageHost
 
     public static byte[] Key(int number) => Encoding.UTF8.GetBytes(number.ToString("d9", CultureInfo.InvariantCulture));
 
-    /// <summary>A value that only its number can have, of a length that varies so that records end anywhere in a block.</summary>
+    /// <summary>A value that is unique to its record number. Its length varies, so that records end at any offset in a block.</summary>
     public static byte[] Value(int number)
     {
         var value = new byte[50 + (number % 400)];

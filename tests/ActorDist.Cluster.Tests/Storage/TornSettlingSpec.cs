@@ -5,7 +5,9 @@ using static ActorDist.Cluster.Tests.Storage.StorageCalls;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>The write that hands a full file of the journal to RocksDB is large: the power fails in the middle of it, or the disk does.</summary>
+/// <summary>
+/// A full journal file is moved to RocksDB in one large write. These tests interrupt that write with a power loss or a disk failure.
+/// </summary>
 public sealed class TornSettlingSpec : IDisposable
 {
     private const int Page = 4096;
@@ -30,7 +32,7 @@ public sealed class TornSettlingSpec : IDisposable
     [InlineData(false, 500, 300)]
     [InlineData(true, 0, 1)]
     [InlineData(true, 21, 40)]
-    public void Should_take_from_the_journal_what_has_a_hole_in_the_log(bool hasTables, int page, int pages)
+    public void A_hole_in_the_RocksDB_log_is_repaired_from_the_journal(bool hasTables, int page, int pages)
     {
         if (hasTables)
         {
@@ -46,7 +48,7 @@ public sealed class TornSettlingSpec : IDisposable
     }
 
     [Fact]
-    public void Should_take_from_the_journal_what_was_cut_short_in_the_log()
+    public void A_truncated_RocksDB_log_is_repaired_from_the_journal()
     {
         Crash();
         File.WriteAllBytes(Log, File.ReadAllBytes(Log)[..(100 * Page)]);
@@ -55,7 +57,7 @@ public sealed class TornSettlingSpec : IDisposable
     }
 
     [Fact]
-    public void Should_refuse_a_hole_where_the_journal_is_gone_and_leave_the_log_as_it_is()
+    public void Without_the_journal_a_hole_is_rejected_and_the_log_is_left_unchanged()
     {
         Crash();
         Erase(3, 2);
@@ -65,7 +67,7 @@ public sealed class TornSettlingSpec : IDisposable
     }
 
     [Fact]
-    public void Should_refuse_a_hole_where_the_journal_lacks_its_end()
+    public void A_hole_is_rejected_if_the_second_journal_file_is_missing()
     {
         Crash();
         Erase(3, 2);
@@ -75,7 +77,7 @@ public sealed class TornSettlingSpec : IDisposable
     }
 
     [Fact]
-    public void Should_refuse_a_hole_in_a_log_that_another_follows()
+    public void A_hole_is_rejected_unless_it_is_in_the_newest_log()
     {
         Crash();
         var (damaged, whole) = (Log, File.ReadAllBytes(Log));
@@ -89,7 +91,7 @@ public sealed class TornSettlingSpec : IDisposable
     [Theory]
     [InlineData(3)]
     [InlineData(1000)]
-    public void Should_refuse_a_hole_before_or_in_a_commit_that_went_past_the_journal_though_a_power_loss_took_the_mark(int page)
+    public void A_hole_is_rejected_if_a_commit_bypassed_the_journal_even_without_the_synced_mark(int page)
     {
         Crash(storage => storage.Commit(new StorageBatch().Put(storage.OpenColumnFamily("ddata"), Bytes("large"), Enumerable.Repeat((byte)'l', 100 * Page).ToArray())));
         File.Delete(Path + ".synced");
@@ -101,9 +103,9 @@ public sealed class TornSettlingSpec : IDisposable
     [Theory]
     [InlineData(1)]
     [InlineData(Lap + 1)]
-    public void Should_say_that_RocksDB_did_not_take_the_journal_and_keep_it_for_the_next_start(int commits)
+    public void A_failed_write_to_RocksDB_is_reported_and_the_journal_is_kept_for_the_next_start(int commits)
     {
-        // RocksDB refuses a column family of another database; the journal goes by its name.
+        // RocksDB rejects the column family of another database. The journal accepts it, because it records only the name.
         using var other = Open(_directory["other"]);
         var foreign = other.OpenColumnFamily("ddata");
         var fatal = new TaskCompletionSource<StorageFailedException>();
@@ -123,7 +125,7 @@ public sealed class TornSettlingSpec : IDisposable
     private static void Put(NodeStorage storage, int number) =>
         storage.Commit(new StorageBatch().Put(storage.OpenColumnFamily("ddata"), Bytes(Key(number)), Value));
 
-    /// <summary>What is on the disk once the first file is settled, and something more was done.</summary>
+    /// <summary>Takes a crash image after the first journal file has reached RocksDB and the optional action has run.</summary>
     private void Crash(Action<NodeStorage>? more = null)
     {
         using var storage = Open(_directory["storage"]);

@@ -7,7 +7,7 @@ namespace ActorDist.Cluster.Tests.Storage;
 public sealed class WriteBufferTests
 {
     [Fact]
-    public void LittleInManyFamilies_WritesNoTables()
+    public void Small_writes_to_many_column_families_create_no_table_files()
     {
         using var data = new TemporaryDirectory();
         using (var storage = NodeStorage.Open(data["storage"], new NodeStorageOptions(), _ => { }))

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Tls;
 
-/// <summary>Certificates as people and their tools bring them.</summary>
+/// <summary>Loads certificates in the formats that users and their tools supply.</summary>
 public sealed class NodeCertificateSpec : IDisposable
 {
     private readonly TestCertificates _certificates = new();
@@ -87,7 +87,9 @@ public sealed class NodeCertificateSpec : IDisposable
         Assert.Null(refusal);
     }
 
-    /// <summary>What a client that knows some roots makes of a server's certificate.</summary>
+    /// <summary>
+    /// Runs a TLS handshake with a client that trusts the given roots. Returns its objection to the certificate, or null.
+    /// </summary>
     private static async Task<string?> ShowAsync(NodeCertificate certificate, X509Certificate2Collection roots)
     {
         var cancel = TestContext.Current.CancellationToken;

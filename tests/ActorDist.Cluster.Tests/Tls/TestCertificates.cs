@@ -2,7 +2,7 @@ using ActorDist.Cluster.Tls;
 
 namespace ActorDist.Cluster.Tests.Tls;
 
-/// <summary>An authority that a test makes, and files of certificates of it.</summary>
+/// <summary>A temporary certificate authority (CA), and the files of the certificates that it issues.</summary>
 internal sealed class TestCertificates : IDisposable
 {
     private readonly TemporaryDirectory _folder = new();
@@ -17,7 +17,7 @@ internal sealed class TestCertificates : IDisposable
 
     public string AuthorityFile { get; }
 
-    /// <summary>Makes a certificate and writes it, over the one of that name if there is any.</summary>
+    /// <summary>Issues a certificate and writes its files, replacing any of the same name.</summary>
     public CertificateFiles Issue(string name, params string[] hosts)
     {
         var (certificate, key) = Authority.Issue(name, hosts.Length > 0 ? hosts : ["127.0.0.1"], DateTimeOffset.UtcNow, TimeSpan.FromHours(1));

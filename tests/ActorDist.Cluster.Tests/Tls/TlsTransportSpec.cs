@@ -29,7 +29,7 @@ public sealed class TlsTransportSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Nodes_of_one_authority_talk_in_frames_small_and_large()
+    public async Task Nodes_with_the_same_CA_exchange_small_and_large_frames()
     {
         var (one, other) = (Start(_certificates.Issue("n1")), Start(_certificates.Issue("n2")));
         Assert.Equal("akka.ssl.tcp", AddressOf(one).Protocol);
@@ -39,7 +39,7 @@ public sealed class TlsTransportSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_of_another_authority_is_turned_away_even_where_that_has_the_same_name()
+    public async Task A_node_from_another_CA_is_rejected_even_if_that_CA_has_the_same_name()
     {
         using var forged = new TestCertificates();
         var node = Start(_certificates.Issue("n1"));
@@ -79,7 +79,7 @@ public sealed class TlsTransportSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_peer_that_goes_away_in_the_handshake_costs_its_connection_only()
+    public async Task An_aborted_handshake_affects_only_its_own_connection()
     {
         var node = Start(_certificates.Issue("n1"));
         using var rude = new TcpListener(IPAddress.Loopback, 0);
@@ -92,7 +92,7 @@ public sealed class TlsTransportSpec : IAsyncLifetime
         rude.Stop();
         await closing;
 
-        // As a client too: half a handshake, none, and a browser's plain request.
+        // The same for incoming connections: no handshake, half of one, and a plain HTTP request.
         foreach (var bytes in new byte[][] { [], [0x16, 3, 1], "GET / HTTP/1.1\r\n\r\n"u8.ToArray() })
         {
             using var client = new TcpClient("127.0.0.1", AddressOf(node).Port!.Value);
@@ -123,7 +123,7 @@ public sealed class TlsTransportSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_renewed_certificate_is_shown_without_a_restart_and_half_a_file_is_not()
+    public async Task A_renewed_certificate_is_used_without_a_restart_and_a_half_written_file_is_ignored()
     {
         var time = new ManualTime();
         var files = _certificates.Issue("n1");
@@ -173,7 +173,7 @@ public sealed class TlsTransportSpec : IAsyncLifetime
     private static Task<string> EchoAsync(ActorSystem from, Address to, string text) =>
         from.ActorSelection($"{to}/user/echo").Ask<string>(text, TimeSpan.FromSeconds(3));
 
-    /// <summary>The library's own transport ended the system in such a case.</summary>
+    /// <summary>Asserts that the system still runs and answers. Akka's own transport shut it down after a failed handshake.</summary>
     private async Task StaysAsync(ActorSystem system)
     {
         var other = Start(_certificates.Issue("witness"));
@@ -200,7 +200,7 @@ public sealed class TlsTransportSpec : IAsyncLifetime
         }
         catch (SocketException)
         {
-            // The test has stopped it.
+            // The test has stopped the listener.
         }
     }
 

@@ -12,13 +12,13 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Transactions;
 
-/// <summary>What a node leaves at a register when it dies in the middle of a transaction.</summary>
+/// <summary>Recovery from the locks that a coordinator leaves behind if it dies during a transaction.</summary>
 public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixture<TransactSpec.Nodes>
 {
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task The_lock_of_a_reader_is_ended_by_who_wants_to_write(bool isNamed)
+    public async Task A_writer_clears_the_read_lock_of_a_dead_coordinator(bool isNamed)
     {
         var (name, dead) = ($"d{Guid.NewGuid():N}", nodes.All["n1"]);
         var (key, locks) = (TransactionPlan.Key(name), dead.Part<TransactionLocks>());
@@ -36,7 +36,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
     [Theory]
     [InlineData(1, "old")]
     [InlineData(2, "new")]
-    public async Task Who_meets_its_lock_settles_it_only_where_all_have_voted(int voted, string expected)
+    public async Task A_reader_commits_an_abandoned_transaction_only_if_all_participants_voted(int voted, string expected)
     {
         string[] names = [$"a{Guid.NewGuid():N}", $"b{Guid.NewGuid():N}"];
         foreach (var name in names)
@@ -48,7 +48,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
     }
 
     [Fact]
-    public async Task A_backup_has_what_was_committed_and_not_settled()
+    public async Task A_backup_includes_a_committed_transaction_that_is_not_yet_applied()
     {
         var (changed, made, node) = ($"a{Guid.NewGuid():N}", $"b{Guid.NewGuid():N}", nodes.All["n2"]);
         await node.Registers.PutAsync(changed, "old"u8.ToArray());
@@ -84,7 +84,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
     }
 
     [Fact]
-    public async Task Marks_that_only_some_registers_have_forgotten_make_room()
+    public async Task Commit_marks_that_only_some_registers_have_dropped_do_not_block_new_transactions()
     {
         var (full, other, locks) = ($"a{Guid.NewGuid():N}", $"b{Guid.NewGuid():N}", nodes.All["n1"].Part<TransactionLocks>());
         for (var i = 0; i < RegisterLocks.MaxOpen; i++)
@@ -94,7 +94,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
             await locks.SendStepAsync(StepKind.Forget, transaction, [transaction.Participants[1]]);
         }
 
-        // Beside the marks, a register remembers its last operations.
+        // A register also remembers its last operations, so push those out too.
         for (var i = 0; i < RegisterState.MaxOperations; i++)
         {
             var transaction = await VoteAsync([other], voted: 1);
@@ -107,7 +107,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
     }
 
     [Fact]
-    public async Task Its_claim_holds_changes_back_at_other_nodes_and_lapses()
+    public async Task A_priority_claim_delays_writes_on_other_nodes_until_it_expires()
     {
         var (key, way) = (TransactionPlan.Key($"c{Guid.NewGuid():N}"), nodes.All["n2"].Part<WritePriority>());
 
@@ -121,7 +121,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
     private async Task<Stamp> StampAsync(RegisterKey key) =>
         TransactionDraft.StampOf((await nodes.All["n1"].Part<TransactionLocks>().ReadAllAsync([key], seesUncommitted: null))[0]!.Value.Now);
 
-    /// <summary>A transaction that writes "new" to registers, of which the first ones have voted.</summary>
+    /// <summary>Starts a transaction that writes "new" to the registers. Only the given number of them vote.</summary>
     private async Task<TransactionLock> VoteAsync(string[] names, int voted)
     {
         var locks = nodes.All["n1"].Part<TransactionLocks>();

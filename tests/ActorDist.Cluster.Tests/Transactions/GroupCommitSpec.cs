@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Transactions;
 
-/// <summary>Transactions that want the same registers at once, on nodes of this process.</summary>
+/// <summary>Concurrent transactions on the same registers, on nodes in this process.</summary>
 public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<TransactSpec.Nodes>
 {
     private readonly string _name = $"g{Guid.NewGuid():N}";
@@ -18,19 +18,19 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
     private string B => $"{_name}-b";
 
     [Fact]
-    public async Task Each_of_many_at_once_finds_what_the_one_before_it_made()
+    public async Task Each_concurrent_transaction_sees_the_result_of_the_previous_one()
     {
         const int Count = 90;
         var answers = await Task.WhenAll(Enumerable.Range(0, Count).Select(i => On(i).ExecuteAsync(new TransactionRequest([], [Add(A), Add(B)], []))));
         Assert.All(answers, answer => Assert.Equal(OutcomeKind.Done, answer.Outcome));
 
-        // A value and a version of its own for each, the same at both registers; and a later version has a greater value.
+        // Each transaction gets its own value and version, the same in both registers. A later version has a greater value.
         var seen = answers.Select(answer => answer.Responses).OrderBy(responses => responses[0].Version).ToArray();
         Assert.Equal(Enumerable.Range(1, Count), seen.Select(responses => Number(responses[0])));
         Assert.All(seen, responses => Assert.Equal((Number(responses[0]), responses[0].Version), (Number(responses[1]), responses[1].Version)));
         Assert.Equal(Count, seen.Select(responses => responses[0].Version).Distinct().Count());
 
-        // Together they were fewer votes than they are.
+        // The register ends with the value and version of the last transaction, although they were committed in groups.
         var register = await nodes.All["n1"].Registers.GetAsync(A);
         Assert.Equal((Count.ToString(CultureInfo.InvariantCulture), (long?)seen[^1][0].Version), (Encoding.UTF8.GetString(register.Value.Span), register.Version));
     }
@@ -89,7 +89,7 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
     }
 
     [Fact]
-    public async Task Conditions_hold_or_not_by_what_those_before_it_have_done()
+    public async Task Conditions_see_the_writes_of_earlier_transactions_in_the_group()
     {
         await One.ExecuteAsync(new TransactionRequest([], [Put(A, "free"), Put(B, "free")], []));
         var taken = await Task.WhenAll(Enumerable.Range(0, 40).Select(i => On(i).ExecuteAsync(new TransactionRequest(
@@ -100,7 +100,7 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
     }
 
     [Fact]
-    public async Task One_that_cannot_be_done_or_writes_less_spoils_nothing_for_the_others()
+    public async Task A_rejected_or_partly_writing_transaction_does_not_affect_the_others_in_its_group()
     {
         await One.ExecuteAsync(new TransactionRequest([], [Put(A, "0"), Put(B, "no number")], []));
         var answers = await Task.WhenAll(Enumerable.Range(0, 30).Select(i => One.ExecuteAsync((i % 3) switch
@@ -114,7 +114,7 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
     }
 
     [Fact]
-    public async Task One_whose_answer_would_grow_without_bound_is_refused()
+    public async Task A_transaction_with_an_oversized_response_is_rejected()
     {
         await One.ExecuteAsync(new TransactionRequest([], [Put(A, new string('x', 60_000))], []));
         var request = new TransactionRequest([], [.. Enumerable.Repeat(new TransactionOperation(TransactionOperationKind.Get, A), 100), Put(B, "done")], []);

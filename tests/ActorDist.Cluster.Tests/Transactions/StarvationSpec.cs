@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Transactions;
 
-/// <summary>Whoever wants registers that others never stop changing, on nodes of this process.</summary>
+/// <summary>An operation must not starve while other clients keep changing its registers.</summary>
 public sealed class StarvationSpec(StarvationSpec.Nodes nodes) : IClassFixture<StarvationSpec.Nodes>
 {
     private const int Pairs = 4;
@@ -21,7 +21,7 @@ public sealed class StarvationSpec(StarvationSpec.Nodes nodes) : IClassFixture<S
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public Task A_transaction_reads_all_at_one_moment(bool othersArePlain) => AmongOthersAsync(othersArePlain, added: 0, async node =>
+    public Task A_read_is_consistent_under_contention(bool othersArePlain) => AmongOthersAsync(othersArePlain, added: 0, async node =>
     {
         var read = await RunAsync(node, Keys.Select(key => $"get {key}"));
         Assert.Equal((OutcomeKind.Done, null), (read.Outcome, read.Error));
@@ -32,34 +32,38 @@ public sealed class StarvationSpec(StarvationSpec.Nodes nodes) : IClassFixture<S
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public Task A_transaction_changes_all(bool othersArePlain) => AmongOthersAsync(othersArePlain, Times, async node =>
+    public Task A_write_commits_under_contention(bool othersArePlain) => AmongOthersAsync(othersArePlain, Times, async node =>
         Assert.Null((await RunAsync(node, Keys.Select(key => $"incr {key} {Much}"))).Error));
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public Task A_body_changes_all(bool commutes) => AmongOthersAsync(arePlain: true, Times, node => nodes.All[node].Transactions.TransactAsync(
-        async tx =>
-        {
-            foreach (var account in Keys.Select(key => nodes.All[node].Transactions.Ref<long>(key)))
+    public Task A_body_commits_under_contention(bool commutes) =>
+        AmongOthersAsync(arePlain: true, Times, node => nodes.All[node].Transactions.TransactAsync(
+            async tx =>
             {
-                if (commutes)
-                    tx.Commute(account, value => value + Much);
-                else
-                    await tx.AlterAsync(account, value => value + Much);
-            }
-        },
-        new TransactOptions { Timeout = Patience },
-        TestContext.Current.CancellationToken));
+                foreach (var account in Keys.Select(key => nodes.All[node].Transactions.Ref<long>(key)))
+                {
+                    if (commutes)
+                        tx.Commute(account, value => value + Much);
+                    else
+                        await tx.AlterAsync(account, value => value + Much);
+                }
+            },
+            new TransactOptions { Timeout = Patience },
+            TestContext.Current.CancellationToken));
 
     [Fact]
-    public Task Plain_operations_get_between_transactions() => AmongOthersAsync(arePlain: false, Times, node => Task.WhenAll(Keys.Select(async key =>
+    public Task Plain_operations_do_not_starve() => AmongOthersAsync(arePlain: false, Times, node => Task.WhenAll(Keys.Select(async key =>
     {
         Assert.Equal(OutcomeKind.Done, (await nodes.All[node].Registers.GetAsync(key)).Outcome);
         Assert.Equal(OutcomeKind.Done, (await nodes.All[node].Registers.IncrementAsync(key, Much)).Outcome);
     })));
 
-    /// <summary>Does something at each node in turn while both add 1 to all registers without a pause, and counts how often it has added much to each.</summary>
+    /// <summary>
+    /// Runs the action on each node in turn, while both nodes keep adding 1 to all registers. Then checks how often the action has
+    /// added its large amount to each.
+    /// </summary>
     private async Task AmongOthersAsync(bool arePlain, int added, Func<string, Task> act)
     {
         using var enough = new CancellationTokenSource();

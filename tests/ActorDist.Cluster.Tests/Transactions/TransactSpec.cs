@@ -21,7 +21,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     private ITransactions Two => nodes.All["n2"].Transactions;
 
     [Fact]
-    public async Task Money_that_many_move_at_once_stays_the_same()
+    public async Task Concurrent_transfers_preserve_the_total()
     {
         var accounts = Enumerable.Range(0, 3).Select(i => One.Ref($"{_name}-{i}", 100L)).ToArray();
         var moves = Enumerable.Range(0, 40).Select(i => (i % 2 == 0 ? One : Two).TransactAsync(
@@ -50,7 +50,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
                 runs++;
                 tx.Commute(count, value => value + 1);
 
-                // Somebody else is first.
+                // Another transaction commits first.
                 await Two.TransactAsync(other => other.AlterAsync(count, value => value + 10), cancellation: Cancel);
             },
             cancellation: Cancel);
@@ -59,7 +59,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     }
 
     [Fact]
-    public async Task A_body_runs_again_where_what_it_read_has_changed()
+    public async Task A_body_runs_again_if_a_value_that_it_read_has_changed()
     {
         var (source, runs) = (One.Ref<long>(_name), 0);
         var seen = await One.TransactAsync(
@@ -80,7 +80,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     [InlineData(false, true)]
     [InlineData(true, false)]
     [InlineData(true, false, Isolation.None)]
-    public async Task A_snapshot_lets_two_leave_at_once_unless_each_ensures_that_the_other_stays(
+    public async Task Snapshot_isolation_allows_write_skew_unless_the_read_uses_Ensure(
         bool ensures, bool isSkewed, Isolation isolation = Isolation.Snapshot)
     {
         var (a, b) = (One.Ref($"{_name}-a", true), One.Ref($"{_name}-b", true));
@@ -111,7 +111,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     }
 
     [Fact]
-    public async Task Whoever_finds_nothing_waits_until_there_is_something()
+    public async Task Retry_blocks_until_a_value_that_was_read_changes()
     {
         var stock = One.Ref<int>(_name);
         var taken = One.TransactAsync(
@@ -129,7 +129,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     }
 
     [Fact]
-    public async Task What_has_a_name_is_done_once_and_answered_the_same_whatever_the_body_would_say_by_then()
+    public async Task A_keyed_transaction_applies_once_and_replays_its_first_result()
     {
         var (stock, order) = (One.Ref(_name, 1), new TransactOptions { Name = $"order {_name}" });
         async Task<string> BuyAsync(ITransaction tx) => await tx.GetAsync(stock) == 0
@@ -146,7 +146,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     }
 
     [Fact]
-    public async Task What_a_body_throws_or_is_cancelled_in_leaves_nothing()
+    public async Task A_body_that_throws_or_is_cancelled_writes_nothing()
     {
         var value = One.Ref<string>(_name, "");
         await Assert.ThrowsAsync<InvalidOperationException>(() => One.TransactAsync(tx => { tx.Set(value, "never"); throw new InvalidOperationException("no"); }, cancellation: Cancel));
@@ -203,7 +203,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     private async Task<string?> TextAsync(string register) =>
         await nodes.All["n1"].Registers.GetAsync(register) is { IsOk: true } found ? Encoding.UTF8.GetString(found.Value.Span) : null;
 
-    /// <summary>Two nodes for all of these.</summary>
+    /// <summary>Two nodes that the tests of a class share.</summary>
     public sealed class Nodes : IAsyncLifetime
     {
         internal RegisterNodes All { get; private set; } = null!;

@@ -18,7 +18,7 @@ public sealed class TransactionTextTests
     [Theory]
     [InlineData("Stock version 7; state = 'a=B c'")]
     [InlineData("Stock VERSION 7\nstate='a=B c'")]
-    public void Conditions_are_too(string text)
+    public void Conditions_are_parsed_as_people_type_them(string text)
     {
         var conditions = TransactionText.Conditions(text);
         Assert.Equal([("Stock", 7L), ("state", null)], conditions.Select(condition => (condition.Key, condition.Version)));
@@ -26,7 +26,7 @@ public sealed class TransactionTextTests
     }
 
     [Fact]
-    public void A_line_that_is_no_step_is_named() =>
+    public void An_invalid_step_is_reported_with_its_position() =>
         Assert.StartsWith(
             "line 2, column 1: 'incr b x' is not a step",
             Assert.Throws<FormatException>(() => TransactionText.Steps("get a\nincr b x")).Message, StringComparison.Ordinal);

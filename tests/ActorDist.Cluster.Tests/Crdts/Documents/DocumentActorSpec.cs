@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Tests.Crdts.Documents;
 /// <summary>Documents over Akka.DistributedData on three nodes of this process.</summary>
 public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
 {
-    /// <summary>Stands for half of a pair of surrogates, which test names cannot have.</summary>
+    /// <summary>A placeholder for a lone surrogate, which cannot appear in a test's display name.</summary>
     private const string Lone = "half";
 
     private static int Documents;
@@ -19,7 +19,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Should_tell_everybody_what_one_writes_and_who()
+    public async Task Every_session_receives_an_edit_with_its_author()
     {
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");
@@ -80,7 +80,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     }
 
     [Fact]
-    public async Task Should_take_one_of_many_edits_of_the_same_text()
+    public async Task Only_one_of_many_concurrent_edits_of_the_same_revision_is_accepted()
     {
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");
@@ -145,7 +145,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");
         await ada.TextBecomesAsync("");
-        // At the replicator, which tells the document a little later.
+        // This update goes directly to the replicator, which notifies the document a little later.
         await nodes["n1"].ChangeAsync(new CrdtName(CrdtTypes.Named("text"), name), new CrdtChange("edit") { Insert = "command" }, CrdtLevel.Local, Cancel);
         var outcome = await ada.EditAsync(0, 0, "page");
         Assert.Equal(DocumentOutcomeKind.Stale, outcome.Kind);
@@ -164,7 +164,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     [InlineData(0, 2, "", CrdtRefusal.Malformed, "surrogate")]
     [InlineData(0, 0, Lone, CrdtRefusal.Malformed, "surrogate")]
     [InlineData(0, 0, "", CrdtRefusal.Malformed, "must delete or insert")]
-    public async Task Should_refuse_what_makes_no_sense_and_change_nothing(int index, int delete, string insert, CrdtRefusal reason, string why)
+    public async Task An_invalid_edit_is_rejected_and_changes_nothing(int index, int delete, string insert, CrdtRefusal reason, string why)
     {
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");
@@ -179,7 +179,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     }
 
     [Fact]
-    public async Task Should_refuse_what_is_too_large_and_who_has_not_opened_it()
+    public async Task Oversized_edits_unknown_sessions_and_invalid_names_are_rejected()
     {
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");
@@ -202,7 +202,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     }
 
     [Fact]
-    public async Task Should_give_who_comes_back_what_it_has_missed()
+    public async Task A_session_that_reconnects_receives_the_edits_that_it_missed()
     {
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");
@@ -225,7 +225,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     }
 
     [Fact]
-    public async Task Should_tell_every_node_who_is_there()
+    public async Task Every_node_sees_the_open_sessions_and_their_cursors()
     {
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");
@@ -240,7 +240,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     }
 
     [Fact]
-    public async Task Should_end_with_the_deletion_of_the_object()
+    public async Task Deleting_the_crdt_ends_its_document_sessions()
     {
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");

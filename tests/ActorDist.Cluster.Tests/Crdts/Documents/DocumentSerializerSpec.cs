@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts.Documents;
 
-/// <summary>What nodes tell each other about those who have a document open.</summary>
+/// <summary>Serializes the presence messages, which list the sessions that have a document open.</summary>
 public sealed class DocumentSerializerSpec : TestKit
 {
     [Fact]

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts.Documents;
 
-/// <summary>An edit at the replicator.</summary>
+/// <summary>The update function that applies a document edit inside the replicator.</summary>
 public sealed class DocumentUpdateSpec
 {
     private static readonly UniqueAddress Self = new(Address.Parse("akka.tcp://crdts@127.0.0.1:1"), 7);
@@ -18,7 +18,7 @@ public sealed class DocumentUpdateSpec
     private static readonly Replicated<ReplicatedText> Text = Replicated<ReplicatedText>.Empty.Change(Self, (state, origin) => state.Edit(origin, 0, 0, "ab"));
 
     [Fact]
-    public void Should_edit_the_text_that_was_seen()
+    public void An_edit_applies_if_the_text_is_unchanged()
     {
         var update = Update(Text.State);
         var edited = Assert.IsType<Replicated<ReplicatedText>>(update.Apply(Text));
@@ -27,7 +27,7 @@ public sealed class DocumentUpdateSpec
     }
 
     [Fact]
-    public void Should_leave_a_text_that_has_changed_and_give_it()
+    public void A_stale_edit_is_rejected_and_exposes_the_current_text()
     {
         var update = Update(ReplicatedText.Empty);
         Assert.Throws<DocumentUpdate.StaleTextException>(() => update.Apply(Text));

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts.Documents;
 
-/// <summary>A session that has a document open, and what it was told.</summary>
+/// <summary>A session that has a document open, with the events that it has received.</summary>
 internal sealed class OpenDocument(IDocuments documents, string name, string session, DocumentReader reader) : IDisposable
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -22,7 +22,7 @@ internal sealed class OpenDocument(IDocuments documents, string name, string ses
 
     public Dot FirstId => new(reader.Author, 1);
 
-    /// <summary>Opens it, or goes on with a text that it has seen.</summary>
+    /// <summary>Opens the document, or resumes from a revision that the session has seen.</summary>
     public static async Task<OpenDocument> OpenAsync(
         CrdtNodes nodes, string node, string name, string session, DocumentRevision? seen, string text)
     {
@@ -30,7 +30,7 @@ internal sealed class OpenDocument(IDocuments documents, string name, string ses
         return new OpenDocument(documents, name, session, await documents.OpenAsync(name, session, "Ada", seen, Cancel)) { Text = text };
     }
 
-    /// <summary>Edits what it has seen.</summary>
+    /// <summary>Edits the session's current revision, unless another one is given.</summary>
     public Task<DocumentOutcome> EditAsync(int index, int delete, string insert, DocumentRevision? revision = null) =>
         documents.EditAsync(name, new DocumentEdit(revision ?? Revision, index, delete, insert, session, Cursor: null), Cancel);
 
@@ -41,7 +41,7 @@ internal sealed class OpenDocument(IDocuments documents, string name, string ses
 
     public Task TextBecomesAsync(string text) => UntilAsync(() => string.Equals(Text, text, StringComparison.Ordinal), () => $"'{text}'; it is '{Text}'");
 
-    /// <summary>Takes what it is told until a condition holds.</summary>
+    /// <summary>Processes the session's events until a condition holds.</summary>
     public Task UntilAsync(Func<bool> condition, Func<string> what)
     {
         return Eventually.HoldsAsync(

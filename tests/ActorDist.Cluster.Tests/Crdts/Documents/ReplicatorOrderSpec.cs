@@ -13,7 +13,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts.Documents;
 
-/// <summary>A document and a replicator that tells of a change before it has answered the edit that made it, as one with a slow disk does.</summary>
+/// <summary>With a slow disk, the replicator can publish a change before it acknowledges the edit that caused it.</summary>
 public sealed class ReplicatorOrderSpec() : TestKit("""
     akka.actor.provider = cluster
     akka.remote.dot-netty.tcp { hostname = "127.0.0.1", port = 0 }
@@ -27,7 +27,7 @@ public sealed class ReplicatorOrderSpec() : TestKit("""
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Should_tell_the_writer_of_its_edit_first_and_as_its_own()
+    public async Task The_writer_receives_its_own_edit_first_and_as_its_own()
     {
         var events = Channel.CreateUnbounded<DocumentEvent>();
         var document = await OpenAsync(events.Writer);
@@ -47,7 +47,7 @@ public sealed class ReplicatorOrderSpec() : TestKit("""
     }
 
     [Fact]
-    public async Task Should_say_unknown_where_the_disk_has_failed_and_go_on_with_the_edit()
+    public async Task After_a_disk_failure_an_edit_is_unknown_and_stays_applied()
     {
         var events = Channel.CreateUnbounded<DocumentEvent>();
         var document = await OpenAsync(events.Writer);
@@ -62,7 +62,7 @@ public sealed class ReplicatorOrderSpec() : TestKit("""
         Assert.Equal(DocumentOutcomeKind.Unknown, (await FishForMessageAsync<DocumentOutcome>(_ => true, cancellationToken: Cancel)).Kind);
     }
 
-    /// <summary>A document of which the test is the replicator.</summary>
+    /// <summary>Opens a document whose replicator is the test actor.</summary>
     private async Task<IActorRef> OpenAsync(ChannelWriter<DocumentEvent> events)
     {
         var type = (ReplicatedDataType)CrdtTypes.Named("text");

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Recipes.Palettes;
 
-/// <summary>The palette before a real node.</summary>
+/// <summary>The recipe commands of pbm, against real nodes.</summary>
 public sealed class RecipePaletteSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>, IAsyncLifetime
 {
     private readonly RegisterNodes _nodes = shared.Nodes;
@@ -55,7 +55,7 @@ public sealed class RecipePaletteSpec(RecipeNodes shared) : IClassFixture<Recipe
     }
 
     [Fact]
-    public async Task Nobody_passes_a_double_barrier_with_one_who_gave_up()
+    public async Task A_member_that_timed_out_does_not_count_at_a_double_barrier()
     {
         var (a, b) = (await OpenAsync(), await OpenAsync());
         var gaveUp = await RunAsync($"recipe double-barrier enter -k D -s {a} -n a -c 2 -f 100ms");
@@ -93,11 +93,11 @@ public sealed class RecipePaletteSpec(RecipeNodes shared) : IClassFixture<Recipe
     [InlineData("recipe watch -k color", "key 'color' is not of the form kind/name")]
     [InlineData("recipe locks acquire -k x", "unknown command 'recipe locks acquire'; commands of 'recipe': session open, session renew")]
     [InlineData("recipe session keep -s x.1", "x.1 | expired | the session has ended")]
-    public async Task Commands_answer_in_a_row(string line, string expected) =>
+    public async Task Each_command_prints_its_result_row(string line, string expected) =>
         Assert.StartsWith(expected, (await RunAsync(line)).Msg, StringComparison.Ordinal);
 
     [Fact]
-    public async Task A_barrier_that_stays_up_is_an_error_to_those_who_wait()
+    public async Task A_wait_at_a_raised_barrier_times_out_until_the_barrier_is_lifted()
     {
         await RunAsync("recipe barrier raise -k b");
         Assert.StartsWith("b | waiting", (await RunAsync("recipe barrier wait -k b --for 100ms")).Msg, StringComparison.Ordinal);

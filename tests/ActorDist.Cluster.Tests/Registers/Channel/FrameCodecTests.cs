@@ -7,21 +7,21 @@ using Schema = ActorDist.Cluster.Registers.Schema;
 
 namespace ActorDist.Cluster.Tests.Registers.Channel;
 
-/// <summary>What a read may do without, and would only be slower for: nothing else would notice its loss on the wire.</summary>
+/// <summary>These fields only speed up reads, so no other test would notice if the codec dropped them.</summary>
 public sealed class FrameCodecTests
 {
     private static readonly RegisterKey Key = new("register/x");
     private static readonly Ballot Known = new(4, new ReplicaId(1, 2), 3);
 
     [Fact]
-    public void WhatIsEnoughForARead_Arrives()
+    public void The_Enough_ballot_of_a_read_survives_encoding()
     {
         var read = new Read(Key, 7, Known) { Enough = Known.Next() };
         Assert.Equal(read, Arrived(read));
     }
 
     [Fact]
-    public void AChosenSample_Arrives()
+    public void A_chosen_sample_survives_encoding()
     {
         var sample = new ChosenSample(Key, 7, Known, "state"u8.ToArray());
         var arrived = Assert.IsType<ChosenSample>(Arrived(sample));

@@ -11,7 +11,9 @@ using Schema = ActorDist.Cluster.Registers.Schema;
 
 namespace ActorDist.Cluster.Tests.Registers.Channel;
 
-/// <summary>Frames as replicas send them, with some bytes changed: they are refused as a whole or do a replica no harm.</summary>
+/// <summary>
+/// Changes random bytes in real replica frames. Each frame must be rejected as a whole, or be handled without an exception.
+/// </summary>
 public sealed class MalformedFrameTests
 {
     private static readonly byte[][] Frames = Sent();
@@ -55,7 +57,7 @@ public sealed class MalformedFrameTests
         return copy;
     }
 
-    /// <summary>What travels while registers are written and read from every node, deleted, and the configuration is changed.</summary>
+    /// <summary>Captures the frames of writes and reads on every node, a deletion, and a change of the replica set.</summary>
     private static byte[][] Sent()
     {
         var cluster = new TestCluster(members: 3, spares: 1);

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers.Palettes;
 
-/// <summary>A command host in an actor system of its own, driven as a connection drives it.</summary>
+/// <summary>A command host in its own actor system. The test drives it as a pbm connection would.</summary>
 internal sealed class CommandLine : IAsyncDisposable
 {
     private readonly ActorSystem _system = ActorSystem.Create("commands", "akka { loglevel = OFF, stdout-loglevel = OFF }");
@@ -49,7 +49,7 @@ internal sealed class CommandLine : IAsyncDisposable
         return JsonSerializer.SerializeToElement(response.Data, JsonSerializerOptions.Web);
     }
 
-    /// <summary>A command under way.</summary>
+    /// <summary>A running command.</summary>
     internal sealed class Running : ICommandSink
     {
         private readonly TaskCompletionSource<CommandResponse> _final = new(TaskCreationOptions.RunContinuationsAsynchronously);

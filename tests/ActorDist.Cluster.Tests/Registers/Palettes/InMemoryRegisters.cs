@@ -5,7 +5,7 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Cluster.Tests.Registers.Palettes;
 
-/// <summary>The real state machine without replicas, for tests of the doors to it.</summary>
+/// <summary>The real register state machine without replicas, for tests of the pbm and HTTP APIs.</summary>
 public sealed class InMemoryRegisters : IRegisters
 {
     private readonly Lock _gate = new();
@@ -15,10 +15,10 @@ public sealed class InMemoryRegisters : IRegisters
 
     public static TimeSpan Age { get; } = TimeSpan.FromMilliseconds(12.3);
 
-    /// <summary>Answers everything from now on as failed or unknown; null for the state machine's answers.</summary>
+    /// <summary>If set, every operation gets this outcome and error instead of running.</summary>
     public (OutcomeKind Outcome, string Error)? Broken { get; set; }
 
-    /// <summary>How long ago a stale read says that a quorum answered.</summary>
+    /// <summary>The time since the last quorum contact, as stale reads report it.</summary>
     public TimeSpan? QuorumContact { get; set; } = TimeSpan.FromMilliseconds(40);
 
     public async Task<RegisterResult> GetAsync(string name, ReadMode mode = ReadMode.Linearizable)

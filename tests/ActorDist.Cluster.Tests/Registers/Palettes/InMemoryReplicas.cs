@@ -4,7 +4,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Tests.Registers.Palettes;
 
-/// <summary>Replicas n1, n2 and n3, of which n3 does not answer; a change goes as far as the test lets it.</summary>
+/// <summary>Fake replicas n1, n2 and n3, of which n3 does not answer. The test decides when a replica change ends.</summary>
 public sealed class InMemoryReplicas : IReplicas
 {
     private static readonly ImmutableDictionary<ReplicaId, CopyProgress> NoCopies = ImmutableDictionary<ReplicaId, CopyProgress>.Empty;
@@ -27,7 +27,7 @@ public sealed class InMemoryReplicas : IReplicas
     /// <summary>The change that was asked for last.</summary>
     public ReplicaChange? Asked { get; private set; }
 
-    /// <summary>Whether a watcher of a change has gone away.</summary>
+    /// <summary>Completes when the caller stops watching a change.</summary>
     public TaskCompletionSource Unwatched { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public static Member Member(ulong number) => new(new ReplicaId(number, number), $"n{number}");
@@ -36,7 +36,7 @@ public sealed class InMemoryReplicas : IReplicas
         $"n{number}", Member(number).Id.ToString(), "c0ffee", 3, "epoch 3: {n1, n2, n3}", isMember, copied, CopyDone: false,
         BusyRegisters: 0, TimeSpan.FromMilliseconds(7.5));
 
-    /// <summary>Ends the change: through, or with an error.</summary>
+    /// <summary>Completes the change, or fails it if an error is given.</summary>
     public void End(string? error = null) => _outcome.TrySetResult(error);
 
     public Task<IReadOnlyList<ReplicaReport>> SurveyAsync() => Task.FromResult(Reports);

@@ -43,7 +43,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_version_condition_lets_only_that_version_pass()
+    public async Task A_version_condition_accepts_only_that_version()
     {
         await _pbm.AssertAsync("a | version 1 | written", "register", "put", "-k", "a", "-v", "1", "--if-version", "0");
         await _pbm.AssertFailsAsync(
@@ -62,7 +62,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     [InlineData("\ufeff5", "byte 1 of 4 is 0xEF, which is not a digit")]
     [InlineData("5x", null)]
     [InlineData("99999999999999999999", null)]
-    public void What_nobody_sees_in_a_number_is_named(string value, string? fault) =>
+    public void An_invisible_character_in_a_number_is_named_in_the_error(string value, string? fault) =>
         Assert.Equal(fault, NumberText.Fault(System.Text.Encoding.UTF8.GetBytes(value)));
 
     [Fact]
@@ -79,7 +79,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_operation_repeated_with_its_name_is_applied_once()
+    public async Task An_operation_repeated_with_its_idempotency_key_is_applied_once()
     {
         await _pbm.AssertAsync("n | version 1 | 1", "register", "incr", "-k", "n", "-i", "order 1");
         await _pbm.AssertAsync("n | version 1 | 1", "register", "incr", "-k", "n", "-i", "order 1");
@@ -98,7 +98,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     [InlineData(new byte[] { 0xC3, 0x28 }, "2 bytes: 0xc328", false)]
     [InlineData(new byte[] { 0x67, 0x72, 0xC3, 0xBC, 0x6E }, "grün", true)]
     [InlineData(new byte[] { 0x61, 0x0A, 0x62, 0x09, 0x1B, 0x5B, 0x31, 0x6D, 0x00 }, "a\\nb\\t\\u001b[1m\\u0000", true)]
-    public async Task Whatever_a_value_is_it_prints_in_one_line(byte[] value, string text, bool isText)
+    public async Task Any_value_prints_on_one_line(byte[] value, string text, bool isText)
     {
         await _registers.PutAsync("a", value);
         var data = await _pbm.AssertAsync($"a | version 1 | {text}", "register", "get", "-k", "a");
@@ -109,7 +109,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Of_many_bytes_only_the_first_are_printed()
+    public async Task A_long_binary_value_is_truncated_in_the_text_output()
     {
         var value = Enumerable.Repeat((byte)0xFE, 1000).ToArray();
         await _registers.PutAsync("a", value);
@@ -121,7 +121,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     [Theory]
     [InlineData(OutcomeKind.Failed, "failed")]
     [InlineData(OutcomeKind.Unknown, "unknown")]
-    public async Task What_is_not_done_fails_and_says_whether_it_may_be(OutcomeKind outcome, string named)
+    public async Task An_unsuccessful_command_says_whether_it_failed_or_is_unknown(OutcomeKind outcome, string named)
     {
         _registers.Broken = (outcome, "no quorum within 5 s");
         foreach (var words in new string[][]
@@ -135,7 +135,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_name_against_the_rules_is_refused()
+    public async Task An_invalid_key_is_rejected()
     {
         await _pbm.AssertFailsAsync("key holds the control character U+0007", "register", "get", "-k", "a\a");
         await _pbm.AssertFailsAsync(
@@ -143,7 +143,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Stat_has_a_row_a_replica_and_names_the_silent()
+    public async Task Stat_prints_a_row_for_each_replica_and_names_those_that_do_not_answer()
     {
         var data = await _pbm.AssertAsync(
             """

@@ -22,7 +22,7 @@ public sealed class ReplicasPaletteSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _pbm.DisposeAsync();
 
     [Fact]
-    public async Task Show_has_the_configuration_each_report_and_the_silent()
+    public async Task Show_prints_the_configuration_each_report_and_the_silent_replicas()
     {
         _replicas.Reports =
         [
@@ -43,7 +43,7 @@ public sealed class ReplicasPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Show_says_what_the_registers_wait_for()
+    public async Task Show_says_why_the_registers_are_not_bootstrapped_yet()
     {
         _replicas.View = _replicas.View with { Cluster = "", Configuration = Configuration.None, WaitingFor = "2 of 3 nodes are up" };
         _replicas.Reports = [];
@@ -58,7 +58,7 @@ public sealed class ReplicasPaletteSpec : IAsyncLifetime
     [InlineData("", "", "cancel")]
     [InlineData("", "n3", "remove", "-n", "n3", "--force")]
     [InlineData("n3", "n3", "replace", "-o", "n3", "--force")]
-    public async Task A_change_streams_its_steps_until_it_is_through(string add, string remove, params string[] words)
+    public async Task A_change_streams_its_steps_until_it_completes(string add, string remove, params string[] words)
     {
         var change = await _pbm.StartAsync(["replicas", .. words]);
         await change.AwaitAsync("copying | n4 1200 registers copied");
@@ -81,7 +81,7 @@ public sealed class ReplicasPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_cancelled_command_ends_the_watching()
+    public async Task Cancelling_the_command_stops_watching_the_change()
     {
         var change = await _pbm.StartAsync("replicas", "add", "-n", "n4");
         await change.AwaitAsync("copying | n4 1200 registers copied");

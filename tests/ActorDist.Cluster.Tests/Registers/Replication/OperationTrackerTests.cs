@@ -14,7 +14,10 @@ using Schema = ActorDist.Cluster.Registers.Schema;
 
 namespace ActorDist.Cluster.Tests.Registers.Replication;
 
-/// <summary>Whose answer to a handed-over operation is believed, in the orders in which the answers of two proposers can come.</summary>
+/// <summary>
+/// A forwarded operation can be answered by the preferred proposer and by a local hedge. These tests cover the orders of the two
+/// replies.
+/// </summary>
 public sealed class OperationTrackerTests : IReplicaChannel
 {
     private const long Patience = 2000;
@@ -48,7 +51,7 @@ public sealed class OperationTrackerTests : IReplicaChannel
     }
 
     [Fact]
-    public async Task WhatThePreferredProposerDid_IsTheAnswer()
+    public async Task A_success_of_the_preferred_proposer_answers_the_operation()
     {
         Reply(OutcomeKind.Done, 10);
         Assert.Equal(OutcomeKind.Done, (await _operation.Task).Outcome.Kind);
@@ -75,14 +78,14 @@ public sealed class OperationTrackerTests : IReplicaChannel
     [Theory]
     [InlineData(OutcomeKind.Done, 0L)]
     [InlineData(OutcomeKind.Unknown, null)]
-    public void WhatThePreferredProposerDid_CountsAsContactWithAQuorum(OutcomeKind there, long? contact)
+    public void A_success_of_the_preferred_proposer_counts_as_quorum_contact(OutcomeKind there, long? contact)
     {
         Reply(there, 10);
         Assert.Equal(contact, _replica.LastQuorumContact);
     }
 
     [Fact]
-    public async Task ARefusalBeforeTheHedge_IsFollowedByAProposalHere()
+    public async Task A_failure_before_the_hedge_causes_a_local_proposal()
     {
         Reply(OutcomeKind.Failed, 10);
         Assert.False(_operation.Task.IsCompleted);
@@ -91,7 +94,7 @@ public sealed class OperationTrackerTests : IReplicaChannel
     }
 
     [Fact]
-    public async Task OnceHedged_ARefusalIsNotBelievedAndTheHedgeAnswers()
+    public async Task After_a_hedge_a_remote_failure_waits_for_the_hedges_outcome()
     {
         Hedge();
         Reply(OutcomeKind.Failed, 150);
@@ -101,7 +104,7 @@ public sealed class OperationTrackerTests : IReplicaChannel
     }
 
     [Theory]
-    // The other node's answer, the hedge's, and what is certain then.
+    // The columns are the preferred proposer's outcome, the hedge's outcome, and the reported outcome.
     [InlineData(OutcomeKind.Done, OutcomeKind.Failed, OutcomeKind.Done)]
     [InlineData(OutcomeKind.Failed, OutcomeKind.Failed, OutcomeKind.Failed)]
     [InlineData(OutcomeKind.Unknown, OutcomeKind.Failed, OutcomeKind.Unknown)]
@@ -111,7 +114,8 @@ public sealed class OperationTrackerTests : IReplicaChannel
     [InlineData(null, OutcomeKind.Failed, OutcomeKind.Unknown)]
     [InlineData(null, OutcomeKind.Unknown, OutcomeKind.Unknown)]
     [InlineData(null, OutcomeKind.Done, OutcomeKind.Done)]
-    public async Task OnceHedged_OnlyWhatIsCertainIsSaid(OutcomeKind? there, OutcomeKind here, OutcomeKind expected)
+    public async Task After_a_hedge_an_operation_fails_only_if_both_attempts_failed(
+        OutcomeKind? there, OutcomeKind here, OutcomeKind expected)
     {
         Hedge();
         if (there is { } kind)
@@ -121,7 +125,7 @@ public sealed class OperationTrackerTests : IReplicaChannel
     }
 
     [Fact]
-    public void AProposerThatIsHeard_IsWaitedForLonger()
+    public void The_hedge_waits_longer_while_the_proposer_is_still_sending_messages()
     {
         for (var now = 100; now <= 1000; now += 100)
         {
@@ -134,7 +138,7 @@ public sealed class OperationTrackerTests : IReplicaChannel
     }
 
     [Fact]
-    public void AProposerThatFallsSilentMeanwhile_IsNotWaitedForToTheEnd()
+    public void The_hedge_starts_early_if_the_proposer_falls_silent()
     {
         _desk.Heard(Preferred, 1);
         Tick(300);
@@ -144,7 +148,7 @@ public sealed class OperationTrackerTests : IReplicaChannel
     }
 
     [Fact]
-    public void AProposerThatIsFoundSilentByOneOperation_IsNotWaitedForByAnother()
+    public void A_proposer_that_one_operation_finds_silent_causes_all_operations_to_hedge()
     {
         _desk.Heard(Preferred, 1);
         var later = Take(2);
@@ -159,7 +163,8 @@ public sealed class OperationTrackerTests : IReplicaChannel
     [InlineData(false, 10, 11_010, true)]
     [InlineData(false, 400, 1500, true)]
     [InlineData(true, 10, 1500, true)]
-    public void AProposerThatIsHeardAndGetsNothingDone_IsPassedOverForAWhile(bool doesOthers, long takesHere, long later, bool isPreferred)
+    public void A_reachable_proposer_that_makes_no_progress_is_bypassed_for_a_while(
+        bool doesOthers, long takesHere, long later, bool isPreferred)
     {
         var other = Take(10);
         if (doesOthers)
@@ -175,14 +180,14 @@ public sealed class OperationTrackerTests : IReplicaChannel
     [InlineData("register", false, 1)]
     [InlineData("register", true, 3)]
     [InlineData("lock", false, 3)]
-    public void PlainRegisters_HaveOneProposerUnlessTheyAreSpread(string kind, bool isByKey, int proposers)
+    public void Plain_registers_share_one_preferred_proposer_unless_spreading_is_on(string kind, bool isByKey, int proposers)
     {
         var affinity = new Affinity(isByKey);
         Assert.Equal(proposers, Enumerable.Range(1, 100).Select(name => affinity.Preferred(new RegisterKey($"{kind}/{name}"), _replica.Configuration, Member(1).Id)).Distinct().Count());
     }
 
     [Fact]
-    public void AProposerWhoseAnswersTakeLong_IsTakenForSilentLater()
+    public void Slow_replies_lengthen_the_delay_before_a_hedge()
     {
         Reply(OutcomeKind.Done, 300);
         var next = Take(1000);

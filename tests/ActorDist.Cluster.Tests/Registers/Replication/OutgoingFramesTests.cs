@@ -16,7 +16,7 @@ public sealed class OutgoingFramesTests : IReplicaChannel
     public OutgoingFramesTests() => _frames = new OutgoingFrames(Self, this);
 
     [Fact]
-    public void What_may_wait_leaves_when_the_first_of_it_is_due()
+    public void Deferred_messages_are_sent_together_when_the_first_is_due()
     {
         Add(1, mayWait: true);
         _frames.Flush(100);
@@ -32,7 +32,7 @@ public sealed class OutgoingFramesTests : IReplicaChannel
     }
 
     [Fact]
-    public void Nothing_overtakes_what_waits()
+    public void An_urgent_message_does_not_overtake_deferred_ones()
     {
         Add(1, mayWait: true);
         _frames.Flush(100);
@@ -44,7 +44,7 @@ public sealed class OutgoingFramesTests : IReplicaChannel
     }
 
     [Fact]
-    public void Operations_share_a_frame_with_messages_and_two_epochs_never()
+    public void A_frame_combines_forwards_and_messages_but_never_two_epochs()
     {
         _frames.Add(Other, new Wire.Forward());
         Add(1, mayWait: true, epoch: 7);
