@@ -13,7 +13,7 @@ public sealed class AccessTokensTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public void Should_replace_a_token_without_a_moment_at_which_nobody_gets_in()
+    public void A_token_can_be_rotated_without_locking_clients_out()
     {
         var time = new ManualTime();
         System.IO.File.WriteAllText(File, "\uFEFF# of the operators\r\nold\r\n\r\n");
@@ -26,7 +26,7 @@ public sealed class AccessTokensTests : IDisposable
         Assert.True(tokens.Accept("old") && tokens.Accept("new"));
         Assert.Equal("new", tokens.Own);
 
-        // A file that somebody is about to write opens nothing and closes nothing.
+        // An empty file, as during a rewrite, neither grants nor revokes access.
         System.IO.File.WriteAllText(File, "");
         time.Advance(TimeSpan.FromSeconds(6));
         Assert.True(tokens.Accept("new"));
@@ -38,7 +38,7 @@ public sealed class AccessTokensTests : IDisposable
     }
 
     [Fact]
-    public void Should_take_the_token_of_the_settings_beside_those_of_the_file()
+    public void The_configured_token_is_accepted_together_with_those_in_the_file()
     {
         System.IO.File.WriteAllText(File, "other");
         var tokens = AccessTokens.Open("fixed", File, TimeProvider.System);

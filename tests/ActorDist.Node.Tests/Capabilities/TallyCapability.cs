@@ -17,7 +17,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Node.Tests.Capabilities;
 
-/// <summary>A small capability with all its parts: counts under names, agreed by the replicas.</summary>
+/// <summary>A minimal example of a capability, with all its parts. It keeps named counters in replicated registers.</summary>
 internal sealed class TallyCapability : Capability
 {
     public override IEnumerable<IStateMachine> StateMachines => [new TallyMachine()];
@@ -40,10 +40,10 @@ internal sealed class TallyCapability : Capability
         .WithMetadata(new RouteDescription("tallies", "Counts one more.") { Answer = typeof(TallyBody) });
 }
 
-/// <summary>How many were counted under a name.</summary>
+/// <summary>The current value of a counter.</summary>
 internal sealed record TallyBody(int Count);
 
-/// <summary>Kind <c>tally</c>: whatever the command says, it counts one more.</summary>
+/// <summary>The state machine of kind <c>tally</c>. Every command adds 1.</summary>
 internal sealed class TallyMachine : IStateMachine
 {
     public const string KindName = "tally";

@@ -16,7 +16,7 @@ public sealed class CommandDoorSpec
     private const string Show = """{"type":"run","id":7,"words":["cluster","leader"]}""";
 
     [Fact]
-    public async Task Hello_brings_the_palettes_and_the_nodes()
+    public async Task The_hello_lists_the_palettes_and_the_nodes()
     {
         await using var host = await DoorHost.StartAsync(joined: false);
         host.Nodes = [new CommandNode("n1", "akka.tcp://a@h:1", "h:9110")];
@@ -38,7 +38,7 @@ public sealed class CommandDoorSpec
     [InlineData("""{"type":"run","id":1}""", "incomplete")]
     [InlineData("""{"type":"run","id":1,"words":[null]}""", "incomplete")]
     [InlineData("""{"type":"run","id":1,"words":7}""", "not a JSON frame")]
-    public async Task A_malformed_frame_is_named_and_the_connection_lives_on(string line, string error)
+    public async Task A_malformed_frame_gets_an_error_and_the_connection_stays_open(string line, string error)
     {
         await using var host = await DoorHost.StartAsync();
         using var client = await RawClient.GreetAsync(host.Port);
@@ -103,7 +103,7 @@ public sealed class CommandDoorSpec
     }
 
     [Fact]
-    public async Task A_client_that_says_no_hello_is_told_so_and_closed()
+    public async Task A_client_that_sends_no_hello_gets_an_error_and_is_disconnected()
     {
         await using var host = await DoorHost.StartAsync(new CommandDoorOptions { HelloTimeout = TimeSpan.FromMilliseconds(200) }, joined: false);
         using var client = await RawClient.ConnectAsync(host.Port);
@@ -111,7 +111,7 @@ public sealed class CommandDoorSpec
     }
 
     [Fact]
-    public async Task A_client_that_falls_silent_is_told_so_and_closed()
+    public async Task A_silent_client_gets_an_error_and_is_disconnected()
     {
         await using var host = await DoorHost.StartAsync(new CommandDoorOptions { SilenceTimeout = TimeSpan.FromMilliseconds(300) }, joined: false);
         using var client = await RawClient.GreetAsync(host.Port);
@@ -119,7 +119,7 @@ public sealed class CommandDoorSpec
     }
 
     [Fact]
-    public async Task Another_protocol_is_told_both_versions()
+    public async Task A_protocol_mismatch_names_both_versions()
     {
         await using var host = await DoorHost.StartAsync(joined: false);
         using var client = await RawClient.ConnectAsync(host.Port);
@@ -130,7 +130,7 @@ public sealed class CommandDoorSpec
     [Theory]
     [InlineData("""{"type":"hello","protocol":1}""")]
     [InlineData("""{"type":"hello","protocol":1,"token":"wrong"}""")]
-    public async Task Without_the_token_nobody_comes_in_and_no_log_shows_it(string hello)
+    public async Task A_missing_or_wrong_token_is_rejected_and_the_real_token_is_never_logged(string hello)
     {
         await using var host = await DoorHost.StartAsync(new CommandDoorOptions { Token = "s3cret-of-the-test" }, joined: false);
         using var client = await RawClient.ConnectAsync(host.Port);
@@ -143,7 +143,7 @@ public sealed class CommandDoorSpec
     }
 
     [Fact]
-    public async Task With_a_certificate_the_door_speaks_tls_and_this_machine_may_do_without()
+    public async Task With_a_certificate_the_listener_offers_tls_and_still_accepts_plain_loopback_clients()
     {
         var (file, key) = PemFiles.Write();
         var certificate = NodeCertificate.Open(new CertificateFiles(file, key), TimeProvider.System);

@@ -79,7 +79,7 @@ public sealed class DoorHost : IAsyncDisposable
         await _app.DisposeAsync();
     }
 
-    /// <summary>A node that is Up may still know of no leader: that is gossip of its own, which a busy machine delays.</summary>
+    /// <summary>Also waits for a leader. On a busy machine, a node can be Up before it knows one.</summary>
     private static async Task JoinAsync(Akka.Cluster.Cluster cluster)
     {
         cluster.Join(cluster.SelfAddress);

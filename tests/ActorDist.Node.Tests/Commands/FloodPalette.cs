@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Node.Tests.Commands;
 
-/// <summary>Commands that are hard on a door.</summary>
+/// <summary>Commands that stress the pbm listener.</summary>
 public sealed class FloodPalette() : CommandPaletteHandler(Definition)
 {
     private static CommandPalette Definition { get; } = new("flood", "hard on a door",

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace ActorDist.Node.Tests.Commands;
 
-/// <summary>A client that speaks bytes, so that it can misbehave.</summary>
+/// <summary>A pbm client that sends raw bytes, so that it can violate the protocol.</summary>
 internal sealed class RawClient : IDisposable
 {
     private readonly TcpClient _tcp = new();
@@ -22,7 +22,7 @@ internal sealed class RawClient : IDisposable
         return client;
     }
 
-    /// <summary>Connects and says hello; the hello is read.</summary>
+    /// <summary>Connects, sends a hello, and reads the node's hello.</summary>
     public static async Task<RawClient> GreetAsync(int port, int? receiveBuffer = null)
     {
         var client = await ConnectAsync(port, receiveBuffer);

@@ -10,7 +10,7 @@ public sealed class HoconLayersTests
     private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "hocon");
 
     [Fact]
-    public void Should_let_the_profile_win_over_the_base_the_environment_over_it_and_the_command_line_over_all()
+    public void The_precedence_is_command_line_then_environment_then_profile_then_base()
     {
         var demo = new NodeOptions { Profile = "demo" };
         Assert.Equal("200ms", Load(demo).GetString(GossipInterval));
@@ -30,7 +30,7 @@ public sealed class HoconLayersTests
     }
 
     [Fact]
-    public void Should_put_options_where_their_settings_are()
+    public void Each_option_sets_its_hocon_setting()
     {
         var config = Load(new NodeOptions { Name = "n3", Port = 4055, Http = 0, Http2 = 9083, Pbm = 9112, Data = "C:\\n\"3", Host = "127.0.0.1", Replicas = 5, ClockSkew = "-5s" });
         Assert.Equal("n3", config.GetString("actordist.node.name"));
@@ -44,7 +44,7 @@ public sealed class HoconLayersTests
     }
 
     [Fact]
-    public void Should_take_one_token_for_both_doors_from_the_environment()
+    public void The_token_variable_applies_to_both_http_and_pbm()
     {
         var config = Load(new NodeOptions(), new Hashtable { ["ACTORDIST_TOKEN"] = "s3cret" });
         Assert.Equal("s3cret", config.GetString("actordist.http.token"));
@@ -57,25 +57,25 @@ public sealed class HoconLayersTests
     [InlineData("nonsense", "nonsense")]
     [InlineData("actordist.http.port=${HOME}", "substitution")]
     [InlineData("actordist.http.port={ a = 1 }", "actordist.http.port.a")]
-    public void Should_refuse_a_setting_that_nobody_reads_or_can_read_naming_it(string setting, string named) =>
+    public void An_unknown_or_malformed_setting_is_rejected_by_name(string setting, string named) =>
         Assert.Contains(
             named,
             Assert.Throws<SettingException>(() => Load(new NodeOptions { Overrides = [setting] })).Message,
             StringComparison.Ordinal);
 
     [Fact]
-    public void Should_refuse_an_unknown_variable_of_ours() =>
+    public void An_unknown_ACTORDIST_variable_is_rejected() =>
         Assert.Contains("ACTORDIST__NO__SUCH", Assert.Throws<SettingException>(
             () => Load(new NodeOptions(), new Hashtable { ["ACTORDIST__NO__SUCH"] = "1" })).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void Should_refuse_an_unknown_profile_naming_those_that_there_are() =>
+    public void An_unknown_profile_is_rejected_with_the_list_of_profiles() =>
         Assert.Contains("demo, production, lab", Assert.Throws<SettingException>(
             () => Load(new NodeOptions { Profile = "fast" })).Message, StringComparison.Ordinal);
 
     [Theory]
     [MemberData(nameof(ProfileNames))]
-    public void Should_ship_profiles_whose_every_setting_somebody_reads(string profile) =>
+    public void Every_shipped_profile_has_only_known_settings(string profile) =>
         Assert.NotEmpty(Load(new NodeOptions { Profile = profile }).GetString("akka.cluster.down-removal-margin"));
 
     public static TheoryData<string> ProfileNames => [.. HoconLayers.Profiles];

@@ -52,7 +52,7 @@ public sealed class HoconSyntaxTests : IDisposable
     [InlineData("abc#def")]
     [InlineData("abc//def")]
     [InlineData("abc}def")]
-    public void Should_not_cut_an_override_short(string value) =>
+    public void An_override_that_hocon_would_truncate_is_rejected(string value) =>
         Assert.Throws<SettingException>(() => Load("", $"actordist.http.token={value}"));
 
     [Fact]

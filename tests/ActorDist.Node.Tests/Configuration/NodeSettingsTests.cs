@@ -11,7 +11,7 @@ public sealed class NodeSettingsTests
     private static readonly NodeOptions Valid = new() { Name = "n1", Data = "n1" };
 
     [Fact]
-    public void Should_be_its_own_seed_where_none_was_given()
+    public void A_node_without_seeds_is_its_own_seed()
     {
         Assert.Equal(["127.0.0.1:4053"], Read(Valid).Seeds);
         Assert.Equal(["127.0.0.1:4054"], Read(Valid with { Seeds = ["127.0.0.1:4054"] }).Seeds);
@@ -43,7 +43,7 @@ public sealed class NodeSettingsTests
     [Theory]
     [InlineData("actordist.discovery=\"dns:Nodes.example\"")]
     [InlineData("actordist.discovery=dns nodes.example")]
-    public void Should_look_for_the_others_where_it_is_told(string setting)
+    public void Dns_discovery_is_configured_from_its_setting(string setting)
     {
         var peers = Read(Valid with { Overrides = [setting, "actordist.takeover.hello-port=4054"], Seeds = ["127.0.0.1:4053"] }).Peers;
         Assert.Equal(("dns:nodes.example", 4054, 3), (peers.Search!.List.ToString(), peers.Search.HelloPort, peers.Search.Enough));
@@ -51,7 +51,7 @@ public sealed class NodeSettingsTests
     }
 
     [Fact]
-    public void Should_be_on_the_stage_for_those_at_this_machine_only()
+    public void The_stage_profile_requires_a_loopback_address()
     {
         var (certificate, key) = PemFiles.Write();
         string[] elsewhere =
@@ -68,7 +68,7 @@ public sealed class NodeSettingsTests
     }
 
     [Fact]
-    public void Should_listen_elsewhere_with_a_token_and_a_certificate_only()
+    public void A_public_http_address_requires_a_token_and_a_certificate()
     {
         string[] elsewhere = ["actordist.http.host=0.0.0.0", "actordist.http.token=s3cret"];
         Assert.Contains(
@@ -106,7 +106,7 @@ public sealed class NodeSettingsTests
         Assert.Contains("--seed", Assert.Throws<SettingException>(() => Read(Valid with { Seeds = [seed] })).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void Should_announce_a_name_and_listen_elsewhere()
+    public void A_node_can_advertise_a_host_name_and_bind_to_another_address()
     {
         var (certificate, key) = PemFiles.Write();
         string[] tls = [$"actordist.tls.certificate=\"{certificate}\"", $"actordist.tls.certificate-key=\"{key}\""];
@@ -124,7 +124,7 @@ public sealed class NodeSettingsTests
     }
 
     [Fact]
-    public void Should_want_a_certificate_for_tls_between_nodes() => Assert.Contains(
+    public void Tls_between_nodes_requires_a_certificate() => Assert.Contains(
         "actordist.tls.certificate",
         Refusal(Valid with { Overrides = ["akka.remote.dot-netty.tcp.enable-ssl=true"] }),
         StringComparison.Ordinal);
@@ -134,7 +134,7 @@ public sealed class NodeSettingsTests
     [InlineData("akka.tcp://actordist@127.0.0.1:4054", "127.0.0.1:4054")]
     [InlineData(" Node2.example:4054 ", "node2.example:4054")]
     [InlineData("[::1]:4054", "[::1]:4054")]
-    public void Should_take_a_seed_as_people_write_it(string seed, string known)
+    public void A_seed_is_accepted_in_its_common_spellings(string seed, string known)
     {
         Assert.Equal([known], Read(Valid with { Seeds = [seed] }).Seeds);
         Assert.Equal([known], Read(Valid with { Overrides = [$"akka.cluster.seed-nodes=[\"{seed}\"]"] }).Seeds);
@@ -143,7 +143,7 @@ public sealed class NodeSettingsTests
     [Theory]
     [InlineData("--http")]
     [InlineData("--http2")]
-    public void Should_refuse_a_port_that_somebody_holds_naming_the_option(string option)
+    public void A_port_in_use_is_rejected_with_the_name_of_its_option(string option)
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();

@@ -12,7 +12,7 @@ public sealed class TakeoverSettingsTests
     [InlineData("demo")]
     [InlineData("production")]
     [InlineData("lab")]
-    public void Should_keep_a_margin_between_the_end_of_a_minority_and_the_resolver(string profile)
+    public void A_minority_shuts_down_well_before_the_resolver_acts(string profile)
     {
         var config = Load(profile);
         var settings = TakeoverSettings.From(config);
@@ -21,12 +21,12 @@ public sealed class TakeoverSettingsTests
         Assert.True(settings.Hurries);
         var stable = config.GetTimeSpan("akka.cluster.split-brain-resolver.stable-after");
         Assert.True(stable - settings.EarlyMinorityAfter >= settings.EarlyMinorityAfter, $"{stable} leaves too short a margin");
-        // Else every proven crash would pay the margin.
+        // A removal margin would delay the failover after every proven crash.
         Assert.Equal(TimeSpan.FromMilliseconds(1), config.GetTimeSpan("akka.cluster.down-removal-margin"));
     }
 
     [Fact]
-    public void Should_be_off_by_one_key_each()
+    public void Each_failover_mechanism_has_its_own_off_switch()
     {
         Assert.Null(TakeoverSettings.From(Load("demo", "actordist.takeover.evidence=off")).Hello);
         Assert.Null(TakeoverSettings.From(Load("demo", "actordist.takeover.early-minority.enabled=off")).EarlyMinorityAfter);

@@ -6,8 +6,8 @@ using Xunit;
 namespace ActorDist.Node.Tests.Http;
 
 /// <summary>
-/// What tenants write over HTTP, on a Kestrel that listens as a node's does, with the real state machines. Behaviours of Otter are named by
-/// their numbers in its tests' table (B1 to B40).
+/// Defines groups, policies and webhooks over HTTP, with a node's Kestrel setup and the real state machines. The expected behaviour is
+/// that of Otter, Rackspace's autoscaler.
 /// </summary>
 public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
 {
@@ -106,7 +106,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
         Assert.Equal((1000, 1.5), ((int)shown["groupConfiguration"]!["maxEntities"]!, (double)shown["scalingPolicies"]![0]!["cooldown"]!));
         Assert.Equal(Launch, shown["launchConfiguration"]!.ToJsonString());
 
-        // B6 and B7: raising the minimum scales up at once, lowering it does nothing; B8: lowering the maximum scales down.
+        // Raising the minimum scales up at once, and lowering it does nothing. Lowering the maximum scales down.
         Assert.Equal(5, await DesiredAfterAsync(group, least: 5, most: 10));
         Assert.Equal(5, await DesiredAfterAsync(group, least: 0, most: 10));
         Assert.Equal(3, await DesiredAfterAsync(group, least: 0, most: 3));
@@ -117,7 +117,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
         Assert.Equal(["LaunchChanged", "Configured", "Configured", "Configured", "Created"], history.Select(activity => (string?)activity!["kind"]), StringComparer.Ordinal);
         Assert.All(history, activity => Assert.NotEqual(Guid.Empty, Guid.Parse((string)activity!["requestId"]!)));
 
-        // B14.
+        // Deleting a group that has servers requires force.
         await RefusedAsync("DELETE", group, null, HttpStatusCode.Forbidden, "GroupNotEmptyError");
         await RefusedAsync("DELETE", group + "?force=perhaps", null, HttpStatusCode.BadRequest, "InvalidQueryArgument");
         Assert.Equal(HttpStatusCode.NoContent, (await SendAsync("DELETE", group + "?force=true")).Status);
@@ -146,7 +146,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_key_that_is_being_decided_is_in_progress()
+    public async Task A_retry_of_a_running_request_gets_409()
     {
         var group = await CreateAsync();
         var policy = await AddPolicyAsync(group, """{"name":"up","cooldown":0,"type":"webhook","change":1}""");
@@ -155,7 +155,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
         var came = _host.Groups.Came;
         var first = SendAsync("POST", policy + "/execute", key: "k");
         await Eventually.HoldsAsync(() => _host.Groups.Came > came);
-        // Whoever comes second does not wait for the register.
+        // The retry is answered without waiting for the register.
         Assert.Equal(HttpStatusCode.Conflict, (await SendAsync("POST", policy + "/execute", key: "k")).Status);
         held.SetResult();
         Assert.Equal(HttpStatusCode.Accepted, (await first).Status);
@@ -164,14 +164,14 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_creation_that_is_being_decided_is_in_progress()
+    public async Task A_retry_of_a_running_creation_gets_409()
     {
         var held = new TaskCompletionSource();
         _host.Groups.Held = held.Task;
         var came = _host.Groups.Came;
         var first = SendAsync("POST", Groups, Body(), "create");
         await Eventually.HoldsAsync(() => _host.Groups.Came > came);
-        // Whoever comes second does not wait for the register.
+        // The retry is answered without waiting for the register.
         Assert.Equal(HttpStatusCode.Conflict, (await SendAsync("POST", Groups, Body(), "create")).Status);
         held.SetResult();
         Assert.Equal(HttpStatusCode.Created, (await first).Status);
@@ -180,7 +180,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(BadGroups))]
-    public async Task A_group_that_makes_no_sense_is_refused_and_not_created(string body, string type)
+    public async Task An_invalid_group_is_rejected_and_not_created(string body, string type)
     {
         await RefusedAsync("POST", Groups, body, HttpStatusCode.BadRequest, type);
         Assert.Empty((await SendAsync("GET", Groups)).Body["groups"]!.AsArray());
@@ -188,18 +188,18 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(BadPolicies))]
-    public async Task A_policy_that_makes_no_sense_is_refused_and_not_added(string policy)
+    public async Task An_invalid_policy_is_rejected_and_not_added(string policy)
     {
-        // B37, and the rules of the schema.
+        // The cases are invalid schedules and violations of the schema.
         var group = await CreateAsync();
         await RefusedAsync("POST", group + "/policies", $"[{policy}]", HttpStatusCode.BadRequest, "ValidationError");
         Assert.Empty((await SendAsync("GET", group + "/policies")).Body["policies"]!.AsArray());
     }
 
     [Fact]
-    public async Task Limits_are_those_that_are_told()
+    public async Task The_reported_limits_are_enforced()
     {
-        // B35.
+        // Read the limits, and then try to exceed them.
         var limits = (await SendAsync("GET", "/v1.0/acme/limits")).Body["limits"]!["absolute"]!;
         Assert.Equal((1000, 100, 25), ((int)limits["maxGroups"]!, (int)limits["maxPoliciesPerGroup"]!, (int)limits["maxWebhooksPerPolicy"]!));
         var group = await CreateAsync();
@@ -220,9 +220,9 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Pages_are_as_large_as_asked_for_within_one_and_a_hundred()
+    public async Task The_page_size_is_clamped_to_between_1_and_100()
     {
-        // B36.
+        // Three policies are enough to show the paging.
         var group = await CreateAsync();
         await SendAsync("POST", group + "/policies", List("""{"name":"p","cooldown":0,"type":"webhook","change":1}""", 3));
         async Task<(int Count, string? Next)> PageAsync(string query)
@@ -269,7 +269,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
             Assert.All(JsonNode.Parse(body)!.AsObject(), field => Assert.True(JsonNode.DeepEquals(field.Value, shown[field.Key]), $"{field.Key} of {shown}"));
         }
 
-        // The last one follows a target: 100 is twice the target of 50.
+        // The policy now tracks a target of 50, so a metric of 100 doubles the group.
         await DesiredAfterAsync(group, least: 2, most: 10);
         await RefusedAsync("POST", policy + "/execute", null, HttpStatusCode.BadRequest, "ValidationError");
         await RefusedAsync("POST", policy + "/execute?metric=x", null, HttpStatusCode.BadRequest, "InvalidQueryArgument");
@@ -305,9 +305,9 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_webhook_executes_without_a_token_and_says_nothing_else_ever()
+    public async Task A_webhook_executes_without_a_token_and_never_reveals_the_outcome()
     {
-        // B10 and B11.
+        // The cooldown makes later executions fail, which the webhook's caller must not see.
         var group = await CreateAsync();
         var policy = await AddPolicyAsync(group, """{"name":"up","cooldown":60,"type":"webhook","change":1}""");
         var (status, made) = await SendAsync("POST", policy + "/webhooks", """[{"name":"w","metadata":{"who":"me"}}]""", "hook");
@@ -350,7 +350,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_description_has_exactly_the_routes_that_are_served()
+    public async Task The_OpenAPI_document_lists_exactly_the_served_routes()
     {
         var described = (await SendAsync("GET", "/v1.0/openapi.json")).Body["paths"]!.AsObject()
             .SelectMany(path => path.Value!.AsObject().Select(method => $"{method.Key.ToUpperInvariant()} {path.Key}"));

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>The routes of scaling groups on a Kestrel that listens as a node's does.</summary>
+/// <summary>The routes of scaling groups, with a node's Kestrel setup.</summary>
 public sealed class AutoscaleRoutesSpec : IAsyncLifetime
 {
     private HttpHost _host = null!;
@@ -72,7 +72,7 @@ public sealed class AutoscaleRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_does_not_exist_is_not_found()
+    public async Task An_unknown_group_or_policy_gets_404()
     {
         var nobody = Guid.NewGuid();
         await RefusedAsync(PostAsync($"{_group}/policies/{nobody}/execute"), HttpStatusCode.NotFound, "NoSuchPolicyError");
@@ -104,7 +104,7 @@ public sealed class AutoscaleRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_unknown_end_is_called_so()
+    public async Task An_unknown_outcome_gets_503_with_the_type_OutcomeUnknown()
     {
         _host.Groups.Broken = new Outcome(OutcomeKind.Unknown, null, default, "no quorum");
         await RefusedAsync(PostAsync(_policy), HttpStatusCode.ServiceUnavailable, "OutcomeUnknown");

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>The changes of a replicated object on a Kestrel as a node has it, to readers who come from another node.</summary>
+/// <summary>A CRDT's change stream over HTTP, for readers that resume after reading from another node.</summary>
 public sealed class CrdtStreamSpec : IAsyncLifetime
 {
     private readonly LaggingCrdts _crdts = new();
@@ -37,14 +37,14 @@ public sealed class CrdtStreamSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_show_nothing_older_and_nothing_twice_to_one_who_comes_back()
+    public async Task A_resumed_stream_shows_no_older_or_repeated_value()
     {
         _crdts.Here = 5;
         var (_, id) = await NextAsync(seen: "");
         (_crdts.Here, _crdts.Majority) = (3, 6);
         Assert.Equal(("message", 6), Shown((await NextAsync(id)).Item));
 
-        // What it has is not shown again: the next message is of the next change, whenever that is heard of.
+        // The reader already has 5, so the next message must be the next change.
         (_crdts.Here, _crdts.Majority) = (3, 5);
         var next = NextAsync(id);
         await Eventually.HoldsAsync(() => _crdts.Here == 5, "the node has taken in what a majority has");
@@ -60,7 +60,7 @@ public sealed class CrdtStreamSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_say_that_it_may_be_behind_where_no_majority_answers()
+    public async Task A_resumed_stream_warns_that_it_may_be_behind_if_no_majority_answers()
     {
         _crdts.Here = 3;
         using var reply = await _client.GetAsync("v1/crdts/pncounter/likes/changes?after=0123456789abcdef", HttpCompletionOption.ResponseHeadersRead, Cancel);

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>What the routes of a node declare about themselves.</summary>
+/// <summary>The OpenAPI description of a node's routes.</summary>
 public sealed class DescriptionSpec : IAsyncLifetime
 {
     private WebApplication _app = null!;

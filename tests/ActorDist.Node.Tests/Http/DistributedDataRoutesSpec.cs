@@ -12,7 +12,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>The registers that the quorum store is compared with, on a cluster of one node.</summary>
+/// <summary>The routes of the DistributedData registers that serve as a baseline for the quorum store, on one node.</summary>
 public sealed class DistributedDataRoutesSpec : IAsyncLifetime
 {
     private readonly HttpClient _http = new();
@@ -47,7 +47,7 @@ public sealed class DistributedDataRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_last_value_comes_back_as_it_went()
+    public async Task A_read_returns_the_last_written_bytes()
     {
         byte[] last = [0, 255, 10, 128];
         Assert.Equal(HttpStatusCode.NoContent, await PutAsync("a", [1]));
@@ -64,7 +64,7 @@ public sealed class DistributedDataRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_replicator_that_does_not_answer_is_told_of()
+    public async Task A_silent_replicator_causes_503()
     {
         System.Stop(DistributedData.Get(System).Replicator);
         await AnswersAsync(HttpStatusCode.ServiceUnavailable, "did not answer in time", "a");

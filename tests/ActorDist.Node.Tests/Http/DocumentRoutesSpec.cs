@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>The bodies of the routes of documents.</summary>
+/// <summary>The request and response bodies of the document routes.</summary>
 public sealed class DocumentRoutesSpec : IAsyncLifetime
 {
     private const string Edit = """{"revision": "9f0c.12", "index": 3, "delete": 1, "insert": "x", "session": "a1", "cursor": 4}""";
@@ -29,7 +29,7 @@ public sealed class DocumentRoutesSpec : IAsyncLifetime
     [InlineData(DocumentOutcomeKind.Accepted, HttpStatusCode.OK, "accepted")]
     [InlineData(DocumentOutcomeKind.Stale, HttpStatusCode.Conflict, "stale")]
     [InlineData(DocumentOutcomeKind.Unknown, HttpStatusCode.ServiceUnavailable, "unknown")]
-    public async Task Should_say_what_became_of_an_edit(DocumentOutcomeKind kind, HttpStatusCode status, string outcome)
+    public async Task The_response_reports_the_outcome_of_an_edit(DocumentOutcomeKind kind, HttpStatusCode status, string outcome)
     {
         _host.Documents.Next = kind;
         using var response = await PostAsync("edits", Edit);
@@ -54,7 +54,7 @@ public sealed class DocumentRoutesSpec : IAsyncLifetime
     [InlineData("""{"revision":"9.1","index":3,"delete":1,"insert":"x","session":"a1","id":"AAAAAAAAAAAAAAAAAAAAAICAgICAgICAgAE:1"}""")]
     [InlineData("null")]
     [InlineData("")]
-    public async Task Should_refuse_a_body_that_is_no_edit(string body)
+    public async Task A_malformed_edit_is_rejected(string body)
     {
         using var response = await PostAsync("edits", body);
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
@@ -74,14 +74,14 @@ public sealed class DocumentRoutesSpec : IAsyncLifetime
     [Theory]
     [InlineData("""{"session": "a1", "name": "Ada", "index": 3}""", HttpStatusCode.NoContent)]
     [InlineData("""{"session": "a1", "name": "Ada", "index": 3, "secret": 1}""", HttpStatusCode.BadRequest)]
-    public async Task Should_take_a_cursor_and_nothing_else(string body, HttpStatusCode status)
+    public async Task A_cursor_update_with_an_unknown_field_is_rejected(string body, HttpStatusCode status)
     {
         using var response = await PostAsync("cursors", body);
         Assert.Equal(status, response.StatusCode);
     }
 
     [Fact]
-    public async Task Should_not_keep_the_node_from_ending_by_an_edit_whose_answer_never_comes()
+    public async Task An_unanswered_edit_does_not_block_the_shutdown()
     {
         _host.Documents.Answers = new TaskCompletionSource().Task;
         using var gone = CancellationTokenSource.CreateLinkedTokenSource(Cancel);

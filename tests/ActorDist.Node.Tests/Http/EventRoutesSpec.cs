@@ -11,7 +11,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>/events on a Kestrel as a node has it, with events of the test's own.</summary>
+/// <summary>The /events route, with a node's Kestrel setup and events that the test supplies.</summary>
 public sealed class EventRoutesSpec : IAsyncLifetime
 {
     private static readonly EventSettings Settings = EventSettings.Usual with { Gathered = 1000, MaxReaders = 3 };
@@ -94,7 +94,7 @@ public sealed class EventRoutesSpec : IAsyncLifetime
     [InlineData("/events?since=-1", "", HttpStatusCode.BadRequest, "since")]
     [InlineData("/events?since=99999", "", HttpStatusCode.BadRequest, "3600")]
     [InlineData("/events", "%%%", HttpStatusCode.BadRequest, "n1.3.345")]
-    public async Task Should_refuse_what_makes_no_sense(string path, string lastId, HttpStatusCode status, string says)
+    public async Task Invalid_parameters_are_rejected(string path, string lastId, HttpStatusCode status, string says)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, path);
         if (lastId.Length > 0)
@@ -122,11 +122,12 @@ public sealed class EventRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_keep_nothing_for_a_reader_that_does_not_read()
+    public async Task A_stalled_reader_loses_events_instead_of_making_the_node_buffer_them()
     {
         using var stuck = new TcpClient { ReceiveBufferSize = 4096 };
         await stuck.ConnectAsync(_client.BaseAddress!.Host, _client.BaseAddress.Port, Cancel);
-        await stuck.GetStream().WriteAsync(Encoding.ASCII.GetBytes("GET /events HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n"), Cancel); // 1.0: no chunks
+        // HTTP/1.0 avoids chunked encoding.
+        await stuck.GetStream().WriteAsync(Encoding.ASCII.GetBytes("GET /events HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n"), Cancel);
         using var quick = await OpenAsync("/events");
 
         const int Count = 20_000;
@@ -136,7 +137,7 @@ public sealed class EventRoutesSpec : IAsyncLifetime
             Assert.Equal(100, (await NumbersAsync(quick, 100)).Count);
         }
 
-        // The stuck one reads at last: it gets what the socket held, is told how much it lost, and goes on to the end of the stream.
+        // The stalled reader finally reads. It gets the socket's buffer, then the number of lost events, then the rest of the stream.
         using var text = new StreamReader(stuck.GetStream());
         var (lost, read, last) = (0L, 0, 0L);
         while (last < Count)

@@ -33,7 +33,7 @@ public sealed class FaultRoutesSpec
     }
 
     [Fact]
-    public async Task A_nodes_own_links_and_clock_are_changed_and_shown_in_the_words_of_the_palette()
+    public async Task Link_rules_and_clock_skew_can_be_set_and_are_shown_in_pbm_syntax()
     {
         await using var host = await HttpHost.StartAsync(faults: true);
         var http = host.Client(HttpVersion.Version11);
@@ -46,7 +46,7 @@ public sealed class FaultRoutesSpec
             string.Join(", ", status.GetProperty("rules").EnumerateArray().Select(rule =>
                 $"{rule.GetProperty("from")}>{rule.GetProperty("to")} {rule.GetProperty("rule")}")));
 
-        // A rule without words makes the link whole; the others stay.
+        // A rule without a fault heals its link. The other rules stay.
         status = await OkAsync(http, HttpMethod.Post, Node, """{"rules": [{"from": "n1", "to": "n2"}]}""");
         Assert.Equal("n3", Assert.Single(status.GetProperty("rules").EnumerateArray()).GetProperty("to").GetString());
         status = await OkAsync(http, HttpMethod.Delete, Node, body: null);
@@ -79,7 +79,7 @@ public sealed class FaultRoutesSpec
     [InlineData("POST", Node, """{"rules": [null]}""", "null")]
     [InlineData("POST", Node, """{"rules": [{"from": "n1", "to": "n1", "cut": true}]}""", "must be different nodes")]
     [InlineData("POST", Node, """{"rules": [{"from": "n1", "to": "n2", "cut": true, "delay": "1s"}]}""", "both cut and slow")]
-    public async Task What_makes_no_sense_is_refused_and_nothing_changes(string method, string route, string body, string named)
+    public async Task An_invalid_fault_is_rejected_and_changes_nothing(string method, string route, string body, string named)
     {
         await using var host = await HttpHost.StartAsync(faults: true);
         var http = host.Client(HttpVersion.Version11);
@@ -92,7 +92,7 @@ public sealed class FaultRoutesSpec
     }
 
     [Fact]
-    public async Task What_comes_after_its_time_is_not_done()
+    public async Task A_fault_that_arrives_after_its_deadline_is_not_applied()
     {
         await using var host = await HttpHost.StartAsync(faults: true);
         var http = host.Client(HttpVersion.Version11);
@@ -103,7 +103,7 @@ public sealed class FaultRoutesSpec
     }
 
     [Fact]
-    public async Task Changes_need_the_token_where_there_is_one()
+    public async Task Changes_require_the_token_if_one_is_configured()
     {
         await using var host = await HttpHost.StartAsync("s3cret", faults: true);
         using var response = await SendAsync(host.Client(HttpVersion.Version11), HttpMethod.Delete, Node, body: null);

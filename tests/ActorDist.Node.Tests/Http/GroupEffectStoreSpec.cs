@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>Requests with an ID and the groups that follow them, on the real state machines.</summary>
+/// <summary>Applies scaling requests to their groups by request ID, on the real state machines.</summary>
 public sealed class GroupEffectStoreSpec
 {
     private static readonly RegisterSettings Settings = new(1, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(0.1), 1, 1, 1, TimeSpan.Zero);
@@ -22,7 +22,7 @@ public sealed class GroupEffectStoreSpec
     }
 
     [Fact]
-    public async Task TheGroupOfThatName_Follows_Once()
+    public async Task A_request_scales_the_named_group_once()
     {
         var group = await CreateAsync("acme", "web");
         Assert.Equal(EffectWriteStatus.Written, await WriteAsync("order-1", "web", 2));
@@ -33,7 +33,7 @@ public sealed class GroupEffectStoreSpec
     }
 
     [Fact]
-    public async Task AGroupThatDoesNotExist_IsMadeOnce_AndAgainAfterItsDeletion()
+    public async Task A_missing_group_is_created_once_and_again_after_its_deletion()
     {
         await Task.WhenAll(Enumerable.Range(1, 5).Select(i => WriteAsync($"order-{i}", "web", 1)));
         var group = Assert.Single(await _groups.ListAsync(GroupNames.UsualTenant));
@@ -48,7 +48,7 @@ public sealed class GroupEffectStoreSpec
     }
 
     [Fact]
-    public async Task WhoeverComesWhileAGroupIsMade_WaitsForIt_HoweverItIsCalled()
+    public async Task Concurrent_requests_wait_for_a_groups_creation_under_either_form_of_its_name()
     {
         List<Task<EffectWriteStatus>> writes = [];
         var held = new TaskCompletionSource();
@@ -59,7 +59,7 @@ public sealed class GroupEffectStoreSpec
     }
 
     [Fact]
-    public async Task WhoeverGoesOnInTheMiddle_ScalesTheSameGroup_AndNoMore()
+    public async Task A_retry_of_an_interrupted_request_scales_the_same_group_only_once()
     {
         var group = await CreateAsync("acme", "web");
         var operations = 0;
@@ -69,7 +69,7 @@ public sealed class GroupEffectStoreSpec
         Assert.Equal(EffectWriteStatus.Unknown, await WriteAsync("order-1", "web", 2));
         _registers.Fails = _ => null;
 
-        // By now the name stands for two.
+        // The name is now ambiguous.
         await CreateAsync("other", "web");
         Assert.Equal(EffectWriteStatus.Written, await WriteAsync("order-1", "web", 2));
         Assert.Equal(2, (await _groups.ReadAsync(group))!.Desired);
@@ -77,7 +77,7 @@ public sealed class GroupEffectStoreSpec
     }
 
     [Fact]
-    public async Task WhatTheGroupRefuses_HasNoEffect()
+    public async Task A_request_that_the_group_rejects_records_no_effect()
     {
         var group = await CreateAsync("acme", "web");
         await _groups.DecideAsync(group, null, stamp => new GroupCommand.Pause(stamp));
@@ -86,14 +86,14 @@ public sealed class GroupEffectStoreSpec
     }
 
     [Fact]
-    public async Task AnotherBodyUnderTheSameId_LearnsOfTheFirst()
+    public async Task Another_body_under_the_same_id_is_a_conflict()
     {
         await WriteAsync("order-1", "web", 2);
         Assert.Equal(EffectWriteStatus.Conflict, await WriteAsync("order-1", "web", 3));
         Assert.Equal(EffectWriteStatus.Conflict, await WriteAsync("order-1", "api", 2));
     }
 
-    /// <summary>At a node that has not looked the name up yet.</summary>
+    /// <summary>The store of another node, which has not cached any name.</summary>
     private GroupEffectStore Another() => new(
         new RegisterEffectStore(_registers), new ScalingGroups(_registers, _registers, TimeProvider.System), _registers, Settings, TimeProvider.System);
 

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>Names among the many groups of one tenant, which another node changes, on the real state machines.</summary>
+/// <summary>Looks up groups by name in a large tenant while another node changes them, on the real state machines.</summary>
 public sealed class GroupFinderTests : IAsyncLifetime
 {
     private readonly InMemoryGroups _registers = new();
@@ -28,7 +28,7 @@ public sealed class GroupFinderTests : IAsyncLifetime
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
-    public async Task TheNextName_TakesReadsOfTheTenantAndOfOneGroup()
+    public async Task A_lookup_by_name_reads_only_the_tenant_and_one_group()
     {
         var before = _registers.Came;
         Assert.Equal(_made[7], await _here.FindAsync("acme/web7"));
@@ -36,7 +36,7 @@ public sealed class GroupFinderTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AnIdWithoutItsTenant_TakesReadsOfOneGroup_AndMayBeAName()
+    public async Task A_bare_id_reads_only_its_group_and_falls_back_to_a_name_lookup()
     {
         var before = _registers.Came;
         Assert.Equal(_made[7], await _here.FindAsync(_made[7]["acme/".Length..].ToUpperInvariant()));
@@ -48,7 +48,7 @@ public sealed class GroupFinderTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ANameThatWentToAnotherGroup_MeansThatOneAtOnce()
+    public async Task A_name_that_moved_to_another_group_resolves_to_it_at_once()
     {
         await RenameAsync(7, "old");
         await RenameAsync(8, "web7");
@@ -73,7 +73,7 @@ public sealed class GroupFinderTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ANodeThatHasNotHeardOfAChange_GoesByItAllTheSame()
+    public async Task A_node_with_stale_replicas_still_resolves_the_current_names()
     {
         var behind = new ScalingGroups(new Behind(_registers, knows: _registers), _registers, _time);
         Assert.Equal(_made[7], await behind.FindAsync("acme/web7"));
@@ -87,7 +87,7 @@ public sealed class GroupFinderTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ANodeThatKnowsNothingOfAGroup_HasItInItsSurvey()
+    public async Task A_survey_includes_groups_that_the_local_replica_lacks()
     {
         var surveyed = await new ScalingGroups(new Behind(_registers, knows: new InMemoryGroups()), _registers, _time).SurveyAsync(_made.Count);
 
@@ -180,7 +180,7 @@ public sealed class GroupFinderTests : IAsyncLifetime
         }
     }
 
-    /// <summary>Its stale reads stay at what they found first.</summary>
+    /// <summary>A lagging replica: its stale reads keep returning their first result.</summary>
     private sealed class Behind(IConsensus registers, IConsensus knows) : IConsensus
     {
         private readonly ConcurrentDictionary<RegisterKey, Task<ConsensusAnswer>> _known = new();

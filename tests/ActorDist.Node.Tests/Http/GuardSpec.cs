@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>What keeps other sites' pages and those without the token from changing anything.</summary>
+/// <summary>Protects writes against cross-site requests and against clients without the token.</summary>
 public sealed partial class GuardSpec : IAsyncLifetime
 {
     private HttpHost _host = null!;
@@ -21,7 +21,7 @@ public sealed partial class GuardSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _host.DisposeAsync();
 
     [Fact]
-    public async Task Should_want_the_token_on_every_route_that_changes_something()
+    public async Task Every_write_route_requires_the_token()
     {
         var changing = _host.Routes.Where(route => !route.StartsWith("GET ", StringComparison.Ordinal)).ToArray();
         Assert.True(changing.Length > 20, $"only {changing.Length} such routes were found");
@@ -39,15 +39,15 @@ public sealed partial class GuardSpec : IAsyncLifetime
     [InlineData("Origin", "null")]
     [InlineData("Sec-Fetch-Site", "cross-site")]
     [InlineData("Sec-Fetch-Site", "same-site")]
-    public async Task Should_refuse_a_change_that_another_sites_page_asks_for(string header, string value)
+    public async Task A_cross_site_write_is_rejected(string header, string value)
     {
         Assert.Equal(HttpStatusCode.Forbidden, await SendAsync(HttpMethod.Put, header, value));
-        // A page may look: what it gets, the browser keeps from it.
+        // A cross-site read is allowed, because the browser hides the response from the other site.
         Assert.Equal(HttpStatusCode.NotFound, await SendAsync(HttpMethod.Get, header, value));
     }
 
     [Fact]
-    public async Task Should_take_a_change_of_its_own_page_and_of_programs()
+    public async Task Writes_from_the_dashboard_and_from_non_browser_clients_are_accepted()
     {
         Assert.Equal(HttpStatusCode.NoContent, await SendAsync(HttpMethod.Put, "Origin", _http.BaseAddress!.GetLeftPart(UriPartial.Authority)));
         Assert.Equal(HttpStatusCode.NoContent, await SendAsync(HttpMethod.Put, "Sec-Fetch-Site", "same-origin"));
@@ -57,7 +57,7 @@ public sealed partial class GuardSpec : IAsyncLifetime
     [Theory]
     [InlineData("evil.example")]
     [InlineData("192.0.2.1")]
-    public async Task Should_serve_no_other_name_on_loopback(string host)
+    public async Task A_loopback_listener_rejects_a_foreign_Host_header(string host)
     {
         Assert.Equal(HttpStatusCode.MisdirectedRequest, await SendAsync(HttpMethod.Get, "Host", host));
         Assert.Equal(HttpStatusCode.MisdirectedRequest, await SendAsync(HttpMethod.Put, "Host", host));

@@ -20,7 +20,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>The routes of registers on a Kestrel that listens as a node's does, without a cluster behind them.</summary>
+/// <summary>A node's HTTP routes and Kestrel setup, with in-memory stores instead of a cluster.</summary>
 public sealed class HttpHost : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -82,7 +82,7 @@ public sealed class HttpHost : IAsyncDisposable
         return new HttpHost(app);
     }
 
-    /// <summary>A client that speaks this version only, at the port for it.</summary>
+    /// <summary>A client that uses only this HTTP version, on that version's port.</summary>
     public HttpClient Client(Version version)
     {
         var client = new HttpClient
@@ -96,14 +96,14 @@ public sealed class HttpHost : IAsyncDisposable
         return client;
     }
 
-    /// <summary>Where that version is spoken.</summary>
+    /// <summary>The address that serves this HTTP version.</summary>
     public string Address(Version version) =>
         _app.Urls.ElementAt(version.Major - 1);
 
-    /// <summary>Begins to leave, as SIGTERM does.</summary>
+    /// <summary>Begins a graceful shutdown, as SIGTERM does.</summary>
     public void BeginStop() => _app.Lifetime.StopApplication();
 
-    /// <summary>Leaves: what is under way is waited for.</summary>
+    /// <summary>Shuts down after the running requests have finished.</summary>
     public Task StopAsync() => _app.StopAsync(TestContext.Current.CancellationToken);
 
     public async ValueTask DisposeAsync()

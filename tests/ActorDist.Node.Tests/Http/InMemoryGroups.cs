@@ -11,7 +11,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>The real state machines of groups and tenants on one register each, without replicas; wakes nobody.</summary>
+/// <summary>The real state machines of groups and tenants, on unreplicated registers. It starts no convergence.</summary>
 public sealed class InMemoryGroups : IConsensus, IConvergence
 {
     private readonly StateMachineSet _machines = new(
@@ -29,16 +29,16 @@ public sealed class InMemoryGroups : IConsensus, IConvergence
 
     private int _came;
 
-    /// <summary>Why nothing is done; null while everything is.</summary>
+    /// <summary>If set, every operation gets this outcome instead of running.</summary>
     public Outcome? Broken { get; set; }
 
-    /// <summary>Which operations are not done though nothing is broken.</summary>
+    /// <summary>Selects operations that fail, by returning their outcome.</summary>
     public Func<RegisterKey, Outcome?> Fails { get; set; } = _ => null;
 
-    /// <summary>What every operation waits for before it is done.</summary>
+    /// <summary>Every operation waits for this task before it runs.</summary>
     public Task Held { get; set; } = Task.CompletedTask;
 
-    /// <summary>How many operations came.</summary>
+    /// <summary>The number of operations received.</summary>
     public int Came => Volatile.Read(ref _came);
 
     public async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)

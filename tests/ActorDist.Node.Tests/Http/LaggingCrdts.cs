@@ -7,18 +7,18 @@ using ActorDist.Cluster.Crdts.Types;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>One counter at a node that lags behind the others until it asks them.</summary>
+/// <summary>A fake counter on a node that lags behind the others until it reads from a majority.</summary>
 public sealed class LaggingCrdts : ICrdts
 {
     private ImmutableList<Channel<long>> _watches = [];
 
-    /// <summary>What the node shows.</summary>
+    /// <summary>The node's local value.</summary>
     public long Here { get; set; }
 
-    /// <summary>What a majority shows; null where none answers.</summary>
+    /// <summary>The value of a majority read, or null if no majority answers.</summary>
     public long? Majority { get; set; }
 
-    /// <summary>The node hears of a change.</summary>
+    /// <summary>Delivers a new value to the node and its watchers.</summary>
     public void Hear(long value)
     {
         Here = value;

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>What a client that was written for Otter does with the answers: it sends X-Auth-Token, and calls links as they are.</summary>
+/// <summary>Compatibility with clients of Otter, Rackspace's autoscaler. They send X-Auth-Token, and follow links unchanged.</summary>
 public sealed class OtterClientSpec : IAsyncLifetime
 {
     private const string Group = """{"groupConfiguration":{"name":"web","cooldown":0,"minEntities":0,"maxEntities":9},"launchConfiguration":{"type":"launch_server","args":{"server":{"flavorRef":"1","imageRef":"i"}}},"scalingPolicies":[{"name":"up","cooldown":0,"type":"webhook","change":1}]}""";
@@ -45,7 +45,7 @@ public sealed class OtterClientSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Errors_name_what_was_meant_in_otters_fields()
+    public async Task Errors_use_otters_fields_and_name_the_resource()
     {
         const string Absent = "/v1.0/676873/groups/5154258e-d7b7-43a3-a8a9-708b66fae2a2";
         var error = await ErrorAsync(_http, HttpMethod.Get, $"{Absent}/state", HttpStatusCode.NotFound);
@@ -60,13 +60,13 @@ public sealed class OtterClientSpec : IAsyncLifetime
         Assert.Equal("GroupPausedError", (string?)error["type"]);
         Assert.Contains("resume", (string?)error["details"], StringComparison.Ordinal);
 
-        // The guard stands before the groups, and speaks as they do.
+        // The token check runs before the group routes, and uses the same error format.
         using var stranger = _host.Client(HttpVersion.Version11);
         Assert.Equal("Unauthorized", (string?)(await ErrorAsync(stranger, HttpMethod.Post, "/v1.0/676873/groups", HttpStatusCode.Unauthorized))["type"]);
     }
 
     [Fact]
-    public async Task Limits_come_as_xml_for_those_who_ask_for_it()
+    public async Task Limits_are_returned_as_xml_on_request()
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1.0/676873/limits");
         request.Headers.Add("Accept", "application/xml");

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>Requests as people's tools send them: the same rules at every door.</summary>
+/// <summary>Requests as common tools send them. All HTTP APIs must apply the same rules.</summary>
 public sealed class PeoplesRequestsSpec : IAsyncLifetime
 {
     private const string Groups = "/v1.0/acme/groups";
@@ -50,7 +50,7 @@ public sealed class PeoplesRequestsSpec : IAsyncLifetime
     [InlineData("""{"delta":1,"delta":2}""", "uplicate")]
     [InlineData("""{"delta":""", "JSON")]
     [InlineData("""{"delta":1} x""", "after a single JSON value")]
-    public async Task What_is_no_json_is_refused_at_every_door_with_the_reason(string body, string reason)
+    public async Task Invalid_json_is_rejected_with_a_reason_by_every_api(string body, string reason)
     {
         foreach (var path in (string[])["/v1/registers/hits/increment", Groups])
         {
@@ -96,7 +96,7 @@ public sealed class PeoplesRequestsSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Pages_go_on_behind_what_has_been_deleted()
+    public async Task Paging_continues_after_deleted_items()
     {
         var ids = new List<string>();
         for (var i = 0; i < 5; i++)
@@ -110,7 +110,7 @@ public sealed class PeoplesRequestsSpec : IAsyncLifetime
             .Body["webhooks"]!.AsArray().Select(webhook => (string)webhook!["id"]!).ToArray();
         await FollowAsync($"{group}/policies/{policies[4]}/webhooks", "webhooks", webhooks);
 
-        // The marker that a client of Otter makes up from the last ID that it saw.
+        // An Otter client builds the marker itself, from the last ID that it saw.
         var behind = (await SendAsync("GET", $"{Groups}?limit=2&marker={ids[1]}")).Body["groups"]!.AsArray();
         Assert.Equal(ids.Skip(3), behind.Select(item => (string)item!["id"]!), StringComparer.Ordinal);
 
@@ -140,7 +140,7 @@ public sealed class PeoplesRequestsSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_cooldown_says_when_to_come_again()
+    public async Task A_cooldown_rejection_has_a_Retry_After_header()
     {
         var group = $"{Groups}/{(await SendAsync("POST", Groups, Encoding.UTF8.GetBytes(Group), type: null)).Body["group"]!["id"]}";
         await SendAsync("POST", group + "/policies", """[{"name":"up","cooldown":3600,"type":"webhook","change":1}]"""u8.ToArray(), type: null);
@@ -152,7 +152,7 @@ public sealed class PeoplesRequestsSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_name_means_the_only_one_that_is_called_so()
+    public async Task A_name_resolves_only_if_it_is_unique()
     {
         var created = await SendAsync("POST", Groups, Encoding.UTF8.GetBytes(Group), type: null);
         var state = Uri.EscapeDataString("wäb") + "/state";
@@ -173,7 +173,7 @@ public sealed class PeoplesRequestsSpec : IAsyncLifetime
         Assert.Equal("NoSuchWebhookError", (string?)(await SendAsync("GET", group + "/policies/down/webhooks/u")).Body["error"]!["type"]);
     }
 
-    /// <summary>Reads two, deletes the second and third, and follows the link.</summary>
+    /// <summary>Reads a page of two items, deletes the second and third items, and follows the next link.</summary>
     private async Task FollowAsync(string path, string list, IReadOnlyList<string> ids)
     {
         var page = (await SendAsync("GET", path + "?limit=2")).Body;

@@ -39,7 +39,7 @@ public sealed class PlaygroundSpec : IAsyncLifetime
     [InlineData("consensus", "deliver:12 deliver:21 deliver:12 deliver:21", "write \"A\": done")]
     [InlineData("consensus", "drop:13 deliver:12 deliver:21 drop:13 deliver:12 crash.n1 crash.n2 restart.n2 read.n3 wait.n3", "read: \"A\"")]
     [InlineData("consensus", "drop:13 deliver:12 deliver:21 drop:13 drop:12 crash.n1 read.n3 wait.n3", "read: nothing")]
-    public async Task The_client_hears_what_the_protocol_promises(string protocol, string script, string replies)
+    public async Task Each_scripted_exercise_gives_the_client_its_expected_replies(string protocol, string script, string replies)
     {
         var (moves, state) = ("", await GetAsync(protocol, ""));
         foreach (var word in script.Split(' '))
@@ -66,7 +66,7 @@ public sealed class PlaygroundSpec : IAsyncLifetime
     [Theory]
     [InlineData("quorum")]
     [InlineData("consensus")]
-    public async Task Every_offered_move_works_and_keeps_the_past(string protocol)
+    public async Task Every_offered_move_works_and_leaves_earlier_rows_unchanged(string protocol)
     {
         for (var seed = 0; seed < 5; seed++)
         {

@@ -7,7 +7,9 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>Requests as proxies pass them on: nginx with the host that it asks, or with $host; Caddy with the one that the browser had.</summary>
+/// <summary>
+/// Requests as reverse proxies forward them. nginx sends the upstream's host or $host, and Caddy sends the browser's Host header.
+/// </summary>
 public sealed class PublicUrlSpec : IAsyncLifetime
 {
     private WebApplication _app = null!;
@@ -49,7 +51,7 @@ public sealed class PublicUrlSpec : IAsyncLifetime
     [InlineData("scaling.example", "https://evil.example", HttpStatusCode.Forbidden)]
     [InlineData(null, "https://evil.example", HttpStatusCode.Forbidden)]
     [InlineData("evil.example", null, HttpStatusCode.MisdirectedRequest)]
-    public async Task Should_take_changes_of_the_page_at_its_public_address_only(string? host, string? origin, HttpStatusCode status)
+    public async Task Writes_are_accepted_only_for_the_public_host_and_origin(string? host, string? origin, HttpStatusCode status)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, "/");
         request.Headers.Host = host;

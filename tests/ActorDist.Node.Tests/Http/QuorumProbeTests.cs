@@ -15,7 +15,7 @@ public sealed class QuorumProbeTests
     public QuorumProbeTests() => _probe = new QuorumProbe(_answers, _replicas, TimeProvider.System);
 
     [Fact]
-    public async Task Should_find_no_fault_while_a_quorum_answers_and_read_once_however_often_it_is_asked()
+    public async Task Concurrent_probes_share_one_quorum_read()
     {
         _answers.Next = Task.FromResult(Answer(OutcomeKind.Done));
         var faults = await Task.WhenAll(Enumerable.Range(0, 100).Select(_ => _probe.FaultAsync()));
@@ -24,7 +24,7 @@ public sealed class QuorumProbeTests
     }
 
     [Fact]
-    public async Task Should_say_why_the_registers_are_not_founded_without_reading()
+    public async Task Before_the_bootstrap_the_probe_reports_the_reason_without_reading()
     {
         _replicas.View = _replicas.View with { WaitingFor = "2 of 3 nodes are here" };
         Assert.Equal("2 of 3 nodes are here.", await _probe.FaultAsync());
@@ -32,7 +32,7 @@ public sealed class QuorumProbeTests
     }
 
     [Fact]
-    public async Task Should_say_why_a_read_failed_and_read_anew_a_second_later()
+    public async Task A_failed_read_is_reported_and_retried_a_second_later()
     {
         _answers.Next = Task.FromResult(Answer(OutcomeKind.Failed, "1 of 3 replicas answered"));
         Assert.Contains("1 of 3 replicas answered", await _probe.FaultAsync(), StringComparison.Ordinal);

@@ -21,7 +21,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _host.DisposeAsync();
 
     [Fact]
-    public async Task A_value_comes_back_as_it_went_with_its_clock_and_context()
+    public async Task A_value_is_returned_unchanged_with_its_clock_and_context()
     {
         byte[] bytes = [0, 255, (byte)'\n', 128];
         using var put = await SendAsync("PUT", "/v1/quorum/cart/alice?w=all", bytes);
@@ -42,7 +42,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Siblings_are_multiple_choices_until_a_put_with_their_context()
+    public async Task Siblings_get_300_until_a_put_with_their_context_resolves_them()
     {
         await PutAsync("a%2Fb", "milk");
         await PutAsync("a%2Fb", "bread");
@@ -61,7 +61,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
         Assert.Equal(HttpStatusCode.OK, json.StatusCode);
         Assert.Contains("\"dot\":\"n1:3\"", await json.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
 
-        // Nothing is there after it, and it was done.
+        // A successful deletion gets 204, even with return-body, because no value is left.
         using var delete = await SendAsync("DELETE", "/v1/quorum/cart/a%2Fb?w=all&return-body=on", null, ("Quorum-Context", Header(json, "Quorum-Context")));
         Assert.Equal(HttpStatusCode.NoContent, delete.StatusCode);
     }
@@ -76,7 +76,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
     [InlineData("GET", "/v1/quorum/cart/a?timeout=2h", "timeout must be a duration such as 500ms, at most 60s; it is '2h'")]
     [InlineData("PUT", "/v1/quorum/cart/a%07", "control character U+0007")]
     [InlineData("DELETE", "/v1/quorum/cart/a", "a delete needs the context of a get")]
-    public async Task What_makes_no_sense_is_400_with_the_limit_and_changes_nothing(string method, string path, string error)
+    public async Task An_invalid_request_gets_400_and_changes_nothing(string method, string path, string error)
     {
         using var response = await SendAsync(method, path, string.Equals(method, "PUT", StringComparison.Ordinal) ? [1] : null);
         var text = await response.Content.ReadAsStringAsync(Cancel);
@@ -86,7 +86,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Contexts_that_are_none_or_of_another_key_and_values_beyond_the_limit_change_nothing()
+    public async Task An_invalid_or_foreign_context_or_an_oversized_value_changes_nothing()
     {
         await PutAsync("a", "milk");
         await PutAsync("b", "bread");
@@ -109,7 +109,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_session_never_shows_less_than_it_has_seen_and_fails_where_nobody_holds_that()
+    public async Task A_session_reads_its_own_write_or_fails_if_no_replica_has_it()
     {
         using var put = await SendAsync("PUT", "/v1/quorum/cart/a?w=all", "milk"u8.ToArray(), ("Quorum-Session", "new"));
         var written = Header(put, "Quorum-Session");
@@ -119,7 +119,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
         using var none = await SendAsync("GET", "/v1/quorum/cart/a?r=1");
         Assert.False(none.Headers.Contains("Quorum-Session"));
 
-        // What a session of a cluster that has lost this write would find.
+        // A second host stands for a cluster that has lost this write.
         await using var other = await HttpHost.StartAsync();
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/quorum/cart/a?r=all");
         request.Headers.Add("Quorum-Session", written);
@@ -136,7 +136,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
     [InlineData("%%", "neither one of new, read-your-writes, monotonic-reads nor base64url")]
     [InlineData("AAAA", "3 bytes are too few for one")]
     [InlineData("gAQ", "guarantees 4 are not known")]
-    public async Task What_is_no_session_is_400_and_changes_nothing(string session, string error)
+    public async Task A_malformed_session_token_gets_400_and_changes_nothing(string session, string error)
     {
         using var refused = await SendAsync("PUT", "/v1/quorum/cart/a", [1], ("Quorum-Session", session));
         Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
@@ -145,7 +145,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_a_quorum_cannot_do_is_503_failed_and_what_may_be_done_503_unknown()
+    public async Task A_write_without_a_quorum_gets_503_with_outcome_failed_or_unknown()
     {
         _host.Quorum.TakeDown("n3", isNoticed: true);
         await AssertNotDoneAsync("failed", "w is 3, but only 2 primaries", "/v1/quorum/cart/a?w=all&sloppy=off");
@@ -154,7 +154,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Replicas_and_repairs_are_told()
+    public async Task The_routes_report_replicas_and_repairs()
     {
         await PutAsync("a", "milk");
         using var replicas = await SendAsync("GET", "/v1/quorum-replicas/cart/a");

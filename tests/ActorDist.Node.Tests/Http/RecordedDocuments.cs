@@ -12,7 +12,7 @@ public sealed class RecordedDocuments : IDocuments
 
     public DocumentOutcomeKind Next { get; set; }
 
-    /// <summary>What an edit waits for.</summary>
+    /// <summary>Every edit waits for this task before it is answered.</summary>
     public Task Answers { get; set; } = Task.CompletedTask;
 
     public Task<DocumentReader> OpenAsync(string name, string session, string writer, DocumentRevision? seen, CancellationToken cancellation) =>

@@ -24,7 +24,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     public ValueTask DisposeAsync() => _host.DisposeAsync();
 
     [Fact]
-    public async Task A_value_comes_back_as_it_went_with_its_version()
+    public async Task A_value_is_returned_unchanged_with_its_version()
     {
         byte[] bytes = [0, 255, (byte)'\n', 128];
         using var put = await SendAsync("PUT", "/v1/registers/a", bytes);
@@ -79,7 +79,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     [InlineData("text/html, application/json;q=0.5, */*", true)]
     [InlineData("application/octet-stream, application/json;q=0.5", false)]
     [InlineData("*/*", false)]
-    public async Task Json_comes_only_to_those_who_ask_for_it(string accept, bool json)
+    public async Task Json_is_returned_only_if_the_Accept_header_asks_for_it(string accept, bool json)
     {
         await PutAsync("a", "x");
         using var get = await SendAsync("GET", "/v1/registers/a", null, ("Accept", accept));
@@ -87,14 +87,14 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_is_absent_is_404()
+    public async Task A_missing_register_gets_404()
     {
         await AssertErrorAsync(await SendAsync("GET", "/v1/registers/a"), HttpStatusCode.NotFound, "no register 'a'");
         await AssertErrorAsync(await SendAsync("DELETE", "/v1/registers/a"), HttpStatusCode.NotFound, "no register 'a'");
     }
 
     [Fact]
-    public async Task A_condition_lets_only_its_version_pass()
+    public async Task If_match_accepts_only_its_version()
     {
         await PutAsync("a", "1");
         await PutAsync("a", "2");
@@ -109,7 +109,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task If_none_match_makes_only_what_is_absent()
+    public async Task If_none_match_creates_only_a_missing_register()
     {
         using var made = await SendAsync("PUT", "/v1/registers/a", "1"u8.ToArray(), ("If-None-Match", "*"));
         Assert.Equal(HttpStatusCode.NoContent, made.StatusCode);
@@ -121,7 +121,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Increments_add_and_say_why_they_cannot()
+    public async Task An_increment_adds_or_reports_why_it_cannot()
     {
         using var first = await SendAsync("POST", "/v1/registers/a/increment");
         Assert.Equal(("a", 1, 1), await NumbersAsync(first, "value"));
@@ -185,7 +185,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     [InlineData("gr%C3%BCn", "grün")]
     [InlineData("x%2Fincrement", "x/increment")]
     [InlineData("a+b", "a+b")]
-    public async Task A_name_is_what_was_encoded(string encoded, string name)
+    public async Task A_register_name_is_url_decoded_exactly_once(string encoded, string name)
     {
         using var put = await SendAsync("PUT", $"/v1/registers/{encoded}", "x"u8.ToArray());
         Assert.Equal(HttpStatusCode.NoContent, put.StatusCode);
@@ -198,7 +198,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     [InlineData("/v1/registers/a?read=fresh", "'fresh'")]
     [InlineData("/v1/registers/a?read=", "linearizable or stale")]
     [InlineData("/v1/registers/a?read=stale&read=stale", "linearizable or stale")]
-    public async Task A_read_against_the_rules_is_400(string path, string named) =>
+    public async Task An_invalid_read_gets_400(string path, string named) =>
         await AssertErrorAsync(await SendAsync("GET", path), HttpStatusCode.BadRequest, named);
 
     [Fact]
@@ -224,7 +224,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     [InlineData("POST", "a/cas", "If-Match", "\"5\"", "cas accepts neither")]
     [InlineData("PUT", "a", "Idempotency-Key", "", "1 to 256")]
     [InlineData("POST", "a/append", "Idempotency-Key", "257", "1 to 256 characters; it has 257")]
-    public async Task A_header_against_the_rules_is_400_and_nothing_is_done(
+    public async Task An_invalid_header_gets_400_and_changes_nothing(
         string method, string path, string header, string value, string named)
     {
         value = value is "257" ? new string('k', 257) : value;
@@ -253,7 +253,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     [InlineData("cas", """{"expected": null, "value": "b"}""", "expected")]
     [InlineData("cas", """{"expected": "a", "value": "b", "ttl": 1}""", "ttl")]
     [InlineData("cas", """{"expected": "\ud800", "value": "b"}""", "The body must be")]
-    public async Task Wrong_json_is_400_and_says_what_is_right(string operation, string body, string named) =>
+    public async Task Invalid_json_gets_400_with_the_expected_format(string operation, string body, string named) =>
         await AssertErrorAsync(
             await SendAsync("POST", $"/v1/registers/a/{operation}", Encoding.UTF8.GetBytes(body)), HttpStatusCode.BadRequest, named);
 
@@ -270,7 +270,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_value_of_the_limit_in_chunks_is_taken()
+    public async Task A_chunked_value_of_the_maximum_size_is_accepted()
     {
         var value = Enumerable.Range(0, Limit).Select(i => (byte)i).ToArray();
         using var put = await _http.PutAsync("/v1/registers/a", new StreamContent(new UnseekableStream(value)), Cancel);
@@ -292,7 +292,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     [Theory]
     [InlineData(OutcomeKind.Failed, "failed")]
     [InlineData(OutcomeKind.Unknown, "unknown")]
-    public async Task What_is_not_done_is_503_and_says_whether_it_may_be(OutcomeKind outcome, string named)
+    public async Task An_unsuccessful_operation_gets_503_with_outcome_failed_or_unknown(OutcomeKind outcome, string named)
     {
         _host.Registers.Broken = (outcome, "no quorum within 3 s");
         foreach (var (method, path, body) in new[]
@@ -311,7 +311,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_changing_route_wants_the_token_where_one_is_set()
+    public async Task A_write_requires_the_token_if_one_is_configured()
     {
         await using var guarded = await HttpHost.StartAsync("s3cret");
         using var http = guarded.Client(version);

@@ -35,7 +35,7 @@ public sealed class ReplicaRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Waiting_is_said_until_the_registers_are_founded()
+    public async Task The_view_says_why_the_registers_are_not_bootstrapped_yet()
     {
         _host.Replicas.View = _host.Replicas.View with { Cluster = "", Configuration = Core.Consensus.Configuration.None, WaitingFor = "2 of 3 nodes" };
         var view = await _http.GetFromJsonAsync<JsonElement>("/v1/replicas", Cancel);
@@ -44,7 +44,7 @@ public sealed class ReplicaRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_change_answers_once_it_is_through()
+    public async Task A_change_responds_only_after_it_has_completed()
     {
         var change = PostAsync("""{"add": ["n4"], "remove": ["n3"]}""");
         await Eventually.HoldsAsync(() => _host.Replicas.Asked is not null);
@@ -72,7 +72,7 @@ public sealed class ReplicaRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_client_that_goes_away_stops_the_watching()
+    public async Task A_disconnect_stops_watching_the_change()
     {
         using var impatient = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         var change = _http.PostAsync("/v1/replicas", new StringContent("""{"add": ["n4"]}"""), impatient.Token);
@@ -103,7 +103,7 @@ public sealed class ReplicaRoutesSpec : IAsyncLifetime
     [InlineData("""{"remove": ["n4", "n4"]}""", "twice")]
     [InlineData("""{"replace": ["n4"]}""", "replace")]
     [InlineData("n4", "The body must be")]
-    public async Task A_change_that_makes_no_sense_is_400(string body, string named)
+    public async Task An_invalid_change_gets_400(string body, string named)
     {
         using var response = await PostAsync(body);
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);

@@ -14,7 +14,7 @@ public sealed class RequestsOfEndedNodeSpec
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_request_that_waits_for_an_actor_ends_with_the_actors(bool ignoresAbort)
+    public async Task A_waiting_request_is_aborted_when_the_actor_system_terminates(bool ignoresAbort)
     {
         var builder = LoopbackServer.Create();
         builder.Services.AddSingleton(ActorSystem.Create("ended"));

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Http;
 
-/// <summary>One of three replicas is missing; the quorum store knows less than that for some looks.</summary>
+/// <summary>One of three replicas is missing. For the first few polls, the quorum store's view lags behind that of the registers.</summary>
 public sealed class StoreLagTests
 {
     [Theory]
@@ -13,7 +13,8 @@ public sealed class StoreLagTests
     [InlineData(3, 2, 3, 4, null)]
     [InlineData(3, 2, 99, 16, null)]
     [InlineData(0, 0, 99, 16, "This node does not know the replica set of the quorum store yet.")]
-    public async Task A_store_that_is_behind_is_waited_for_but_not_for_long(int replicas, int missing, int behindFor, int looks, string? fault)
+    public async Task A_lagging_store_is_polled_a_limited_number_of_times(
+        int replicas, int missing, int behindFor, int looks, string? fault)
     {
         var census = new LateCensus(new ReplicaCount("quorum store", replicas, new string[missing]), behindFor);
 

@@ -15,7 +15,7 @@ public sealed class InitSpec : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task Should_write_what_each_machine_needs_and_leave_it_when_nodes_are_added()
+    public async Task Init_writes_each_machines_files_and_keeps_them_when_nodes_are_added()
     {
         var (code, output, _) = await RunAsync("init", "--folder", _folder, "--node", "n1=Node1.example", "--node", "n2=10.77.0.2", "--node", "node3.example");
         Assert.Equal(0, code);
@@ -98,7 +98,7 @@ public sealed class InitSpec : IDisposable
     [InlineData("authority=node1.example", "reserved")]
     [InlineData("N1=node1.example", "lower-case")]
     [InlineData("n1=node1.example:4053", "NAME=HOST")]
-    public async Task Should_refuse_a_node_that_nobody_could_reach(string node, string named)
+    public async Task Init_rejects_an_unreachable_node_address(string node, string named)
     {
         var (code, _, error) = await RunAsync("init", "--folder", _folder, "--node", node);
         Assert.Equal(2, code);
@@ -106,7 +106,7 @@ public sealed class InitSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_tell_what_is_wrong_before_anything_starts()
+    public async Task Check_reports_mistakes_without_starting_the_node()
     {
         string[] node = ["--name", "n1", "--data", File("n1", "data"), "--http", "0", "--http2", "0", "--pbm", "0"];
         var (code, output, _) = await RunAsync(["check", "--json", .. node]);

@@ -10,7 +10,7 @@ namespace ActorDist.Node.Tests.Telemetry;
 public sealed class ResourceSpec
 {
     [Fact]
-    public void Should_be_called_what_the_environment_says()
+    public void The_service_name_comes_from_OTEL_SERVICE_NAME()
     {
         Assert.Equal(("actordist", "n1"), Names());
         Environment.SetEnvironmentVariable("OTEL_SERVICE_NAME", "shop");
