@@ -32,7 +32,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task Cluster_show_prints_the_rows_of_the_reference()
+    public async Task Cluster_show_prints_rows_in_the_format_of_Petabridge_Cmd()
     {
         var (code, output, errors) = await Pbm("cluster", "show");
         Assert.Equal((0, ""), (code, errors));
@@ -51,7 +51,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task Json_is_one_document_with_the_same_facts()
+    public async Task Json_output_is_one_document_with_the_same_data()
     {
         var (code, output, _) = await Pbm("cluster", "show", "--json");
         Assert.Equal(0, code);
@@ -62,7 +62,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task Exit_codes_tell_what_is_known_to_those_who_ask()
+    public async Task The_outcomes_option_selects_detailed_exit_codes()
     {
         string[] refused = ["system", "config", "--path", "nope"];
         Assert.Equal(1, (await Pbm(refused)).Code);
@@ -95,7 +95,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task A_member_that_lives_is_not_declared_down_without_insisting()
+    public async Task Downing_a_reachable_member_requires_force()
     {
         foreach (var arguments in new string[][] { ["cluster", "down"], ["cluster", "down", "-a", Self] })
         {
@@ -149,7 +149,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     [InlineData("already streams", "cluster", "tail", "--watch")]
     [InlineData("0.1 to 3600, not '0'", "--watch=0", "cluster", "show")]
     [InlineData("unknown command 'cluster nope'", "--watch", "cluster", "nope")]
-    public async Task Watching_what_makes_no_sense_ends_with_2(string error, params string[] arguments)
+    public async Task An_invalid_watch_option_exits_with_2(string error, params string[] arguments)
     {
         var (code, output, errors) = await Pbm(arguments);
         Assert.Equal((2, ""), (code, output));
@@ -157,7 +157,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task A_refusal_in_json_has_its_facts()
+    public async Task A_rejection_with_json_output_has_an_error_field()
     {
         var (code, output, _) = await Pbm("cluster", "down", "-a", "127.0.0.1:1", "--json");
         Assert.Equal(1, code);
@@ -166,7 +166,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task A_number_that_is_none_names_the_byte()
+    public async Task An_invalid_number_names_the_offending_byte()
     {
         using var file = new ScratchFile("5\n"u8.ToArray());
         var (code, _, errors) = await Pbm("log", "peek", $"-n@{file.Path}");
@@ -238,7 +238,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task Settings_come_without_secrets()
+    public async Task The_config_command_masks_secrets()
     {
         var (code, output, _) = await Pbm("system", "config", "-p", "petabridge.cmd");
         Assert.Equal((0, "petabridge.cmd.token = ***\n"), (code, output));
@@ -262,7 +262,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task The_hierarchy_shows_the_session_that_asks()
+    public async Task The_hierarchy_includes_the_callers_own_session()
     {
         var (code, output, _) = await Pbm("actor", "hierarchy", "-s", "/user/petabridge.cmd", "-d", "2");
         Assert.Equal(0, code);
@@ -291,7 +291,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task A_token_counts_before_and_behind_the_command()
+    public async Task The_token_option_works_before_and_after_the_command()
     {
         await using var host = await DoorHost.StartAsync(new CommandDoorOptions { Token = "secret" });
         foreach (var line in (string[][])[["--token", "secret", host.Address, "cluster", "status"], [host.Address, "cluster", "status", "--token", "secret"]])
@@ -311,7 +311,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task Nobody_at_the_address_exits_with_3()
+    public async Task A_refused_connection_exits_with_3()
     {
         using var errors = new StringWriter { NewLine = "\n" };
         Assert.Equal(3, await PbmApp.RunAsync(["127.0.0.1:1", "cluster", "show"], TextWriter.Null, errors, Cancel));

@@ -12,7 +12,7 @@ public sealed class ColumnsTests
     [InlineData("a | b", "a | b")]
     [InlineData("one\n\ntwo", "one\n\ntwo")]
     [InlineData("", "")]
-    public void Rows_of_a_table_stand_below_each_other(string rows, string aligned) => Assert.Equal(aligned, Columns.Align(rows));
+    public void The_columns_of_a_table_are_aligned(string rows, string aligned) => Assert.Equal(aligned, Columns.Align(rows));
 
     [Fact]
     public void A_long_value_moves_only_its_own_row()

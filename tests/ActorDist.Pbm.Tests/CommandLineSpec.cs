@@ -4,13 +4,13 @@ using Xunit;
 
 namespace ActorDist.Pbm.Tests;
 
-/// <summary>What a person types, as the command on the node gets it.</summary>
+/// <summary>How a typed command line reaches the command on the node.</summary>
 public sealed class CommandLineSpec
 {
     private static readonly CommandParser Node = new(OfferedPalettes.Node);
 
     [Fact]
-    public void Every_switch_of_every_command_arrives_whatever_its_value_looks_like()
+    public void Every_switch_reaches_its_command_even_if_its_value_looks_like_an_option()
     {
         string[] values = ["--json", "--version", "--token", "--", "-5", "a=b", "@x", ""];
         var count = 0;
@@ -48,7 +48,7 @@ public sealed class CommandLineSpec
     }
 
     [Fact]
-    public void Every_example_of_the_help_is_a_line_that_the_node_takes()
+    public void The_node_accepts_every_example_in_the_help()
     {
         foreach (var palette in OfferedPalettes.Client)
         {
@@ -71,7 +71,7 @@ public sealed class CommandLineSpec
     [InlineData("recipe lock release -k L -s S --token 99", "--token", "99")]
     [InlineData("--token secret recipe lock release -k L -s S --token=99", "--token", "99")]
     [InlineData("quorum get -k a/b --timeout 500ms", "--timeout", "500ms")]
-    public void A_switch_is_first_of_all_the_commands(string line, string name, string value) =>
+    public void A_commands_own_switch_takes_precedence_over_pbm_options(string line, string name, string value) =>
         Assert.Contains((name, value), Sent(line.Split(' ')).Arguments);
 
     [Fact]
@@ -89,7 +89,7 @@ public sealed class CommandLineSpec
     [InlineData("cluster show -- --json", "unknown switch '--json'")]
     [InlineData("register put -k a -v", "needs a value")]
     [InlineData("register put -k a -v x --nope=1", "unknown switch '--nope=1'")]
-    public void A_switch_that_cannot_arrive_is_an_error(string line, string error)
+    public void An_unknown_switch_or_a_missing_value_is_an_error(string line, string error)
     {
         var words = Invocation.Parse(line.Split(' ')).For(OfferedPalettes.Client).Words;
         Assert.False(Node.TryParse(words, out _, out _, out var said));
@@ -106,7 +106,7 @@ public sealed class CommandLineSpec
     [InlineData(new byte[] { (byte)'5', (byte)'\n' }, "5\n")]
     [InlineData(new byte[] { 0xef, 0xbb, 0xbf, 0xc3, 0xa4 }, "ä")]
     [InlineData(new byte[] { 0xff, 0xfe, 0xe4, 0x00 }, "ä")]
-    public void A_value_is_the_text_of_a_file(byte[] content, string value)
+    public void A_value_can_be_read_from_a_file(byte[] content, string value)
     {
         using var file = new ScratchFile(content);
         Assert.Contains(("-v", value), Sent(["register", "put", "-k", "a", $"-v@{file.Path}"]).Arguments);
@@ -116,7 +116,7 @@ public sealed class CommandLineSpec
     [Theory]
     [InlineData(new byte[] { (byte)'a', 0xe4, (byte)'b' }, "not UTF-8: it contains the byte 0xE4")]
     [InlineData(new byte[] { (byte)'5', 0 }, "UTF-16 without a byte-order mark")]
-    public void A_file_that_is_no_text_is_refused_with_the_reason(byte[] content, string reason)
+    public void A_file_that_is_not_valid_text_is_rejected_with_a_reason(byte[] content, string reason)
     {
         using var file = new ScratchFile(content);
         Assert.Contains(reason, Assert.Throws<UsageException>(() => Sent(["register", "put", "-k", "a", $"-v@{file.Path}"])).Message, StringComparison.Ordinal);

@@ -31,7 +31,7 @@ public sealed class InteractiveSpec
     [InlineData("cluster leave -A x:1 -", "--all --help --json --outcomes --timeout --wait --watch")]
     [InlineData("nope ", "")]
     [InlineData("cluster nope -", "")]
-    public void Tab_offers_what_may_stand_there(string line, string expected) =>
+    public void Tab_completes_the_words_that_are_valid_at_the_cursor(string line, string expected) =>
         Assert.Equal(expected, string.Join(' ', Completion.Complete(line).Candidates));
 
     [Theory]
@@ -62,7 +62,7 @@ public sealed class InteractiveSpec
     [InlineData("cluster leave -a x:1 ", "[--wait]")]
     [InlineData("cluster leave", "")]
     [InlineData("cluster ", "")]
-    public void The_hint_shows_the_switches_still_open(string line, string expected) => Assert.Equal(expected, Completion.Hint(line));
+    public void The_hint_shows_the_unused_switches(string line, string expected) => Assert.Equal(expected, Completion.Hint(line));
 
     [Theory]
     [InlineData("a  b\tc", new[] { "a", "b", "c" })]
@@ -100,7 +100,7 @@ public sealed class InteractiveSpec
     }
 
     [Fact]
-    public void History_survives_in_its_file_without_tokens_and_bounded()
+    public void The_history_file_is_bounded_and_omits_tokens()
     {
         var path = Path.GetTempFileName();
         try
@@ -137,7 +137,7 @@ public sealed class InteractiveSpec
     [InlineData("h:0")]
     [InlineData("h:65536")]
     [InlineData("h:x")]
-    public void Other_words_are_no_addresses(string text) => Assert.False(NodeAddress.TryParse(text, out _));
+    public void Invalid_addresses_are_not_parsed(string text) => Assert.False(NodeAddress.TryParse(text, out _));
 
     private static void Type(EditedLine line, string text)
     {

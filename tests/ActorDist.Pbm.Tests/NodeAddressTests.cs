@@ -30,7 +30,7 @@ public sealed class NodeAddressTests
     [InlineData(":9110")]
     [InlineData("")]
     [InlineData(null)]
-    public void Should_leave_other_words_to_the_command(string? text) => Assert.False(NodeAddress.TryParse(text, out _));
+    public void A_word_that_is_not_an_address_is_left_to_the_command(string? text) => Assert.False(NodeAddress.TryParse(text, out _));
 
     [Theory]
     [InlineData("somehost cluster show", "somehost:9110")]

@@ -5,7 +5,7 @@ using ActorDist.Pbm.Protocol;
 
 namespace ActorDist.Pbm.Tests;
 
-/// <summary>Every palette that a node may offer, as the node has it and as a client gets it.</summary>
+/// <summary>Every palette that a node may offer, both as the node defines it and as a client receives it.</summary>
 internal static class OfferedPalettes
 {
     public static IReadOnlyList<CommandPalette> Node { get; } =

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Pbm.Tests;
 
-/// <summary>pbm as a process among others in a shell.</summary>
+/// <summary>Runs pbm in shell pipelines.</summary>
 [Slow]
 public sealed class PipeSpec
 {
@@ -14,9 +14,9 @@ public sealed class PipeSpec
 
     [Theory]
     [InlineData("cluster tail | head -n 1")]
-    [InlineData("log tail | true")] // a stream in which nothing happens
+    [InlineData("log tail | true")] // a stream without output
     [InlineData("--json phi tail -i 1m | head -n 1")]
-    public async Task A_stream_ends_when_nobody_reads_it(string line)
+    public async Task A_stream_ends_when_its_pipe_is_closed(string line)
     {
         await using var host = await DoorHost.StartAsync();
         var (_, output, errors) = await ShellAsync(

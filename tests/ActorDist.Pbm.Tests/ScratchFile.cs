@@ -1,6 +1,6 @@
 namespace ActorDist.Pbm.Tests;
 
-/// <summary>A file that goes with its test.</summary>
+/// <summary>A temporary file, deleted on disposal.</summary>
 internal sealed class ScratchFile : IDisposable
 {
     public ScratchFile(byte[] content) => File.WriteAllBytes(Path, content);

@@ -17,7 +17,7 @@ public sealed class TopScreenTests
         var rows = drawn.Split('\n').Where(line => line.Contains("MiB", StringComparison.Ordinal)).Select(Cells).ToArray();
         Assert.Contains("00:00:02Z, as seen by n1", drawn, StringComparison.Ordinal);
         Assert.Equal(["n1", "Up", "10", "40", "3", "100", "0.5", "", "180 MiB", "00:01:05"], rows[0]);
-        // A node that is silent has told nothing new.
+        // A silent node sends no new counters, so its rate is 0.
         Assert.Equal(["n2", "silent", "9", "0", "0", "0", "12.0", "n1", "170 MiB", "00:01:00"], rows[1]);
     }
 
