@@ -33,7 +33,7 @@ public sealed class TestedClusterSpec
     }
 
     [Fact]
-    public async Task Should_start_a_killed_node_again_in_its_place()
+    public async Task A_killed_node_restarts_at_the_same_address()
     {
         await using var cluster = await TestedCluster.StartAsync(2, Configure, Cancellation);
         var address = cluster["n2"].Address;
@@ -47,7 +47,7 @@ public sealed class TestedClusterSpec
     }
 
     [Fact]
-    public async Task Should_break_the_same_for_the_same_seed()
+    public async Task The_same_seed_gives_the_same_faults()
     {
         await using var cluster = await TestedCluster.StartAsync(3, Configure, Cancellation);
         var (one, other) = (await BreakAsync(), await BreakAsync());
@@ -60,11 +60,12 @@ public sealed class TestedClusterSpec
     }
 
     [Fact]
-    public async Task Should_say_what_a_set_up_lacks() => Assert.Contains(".AddFaults()", (await Assert.ThrowsAsync<InvalidOperationException>(() =>
-        TestedCluster.StartAsync(1, (services, node) => services.AddAkka("bare", akka => akka.WithRemoting("127.0.0.1", node.Port)), Cancellation))).Message, StringComparison.Ordinal);
+    public async Task A_setup_without_AddFaults_names_the_missing_call() =>
+        Assert.Contains(".AddFaults()", (await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            TestedCluster.StartAsync(1, (services, node) => services.AddAkka("bare", akka => akka.WithRemoting("127.0.0.1", node.Port)), Cancellation))).Message, StringComparison.Ordinal);
 
     [Fact]
-    public async Task Should_leave_an_application_alone_outside_of_a_test()
+    public async Task AddFaults_has_no_effect_outside_a_test()
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.Services.AddAkka("alone", akka => akka.WithRemoting("127.0.0.1", 0).AddFaults());
@@ -80,7 +81,7 @@ public sealed class TestedClusterSpec
         .AddFaults()
         .WithActors((system, _) => system.ActorOf(Props.Create(() => new Echo()), "echo")));
 
-    /// <summary>Whether an answer comes, within some attempts: a connection that was refused is tried again only after a while.</summary>
+    /// <summary>Whether an echo arrives within a few attempts. Akka retries a refused connection only after a delay.</summary>
     private static async Task<bool> HearsAsync(TestedCluster cluster, string from, string to)
     {
         var echo = ((HostedNode)cluster[from]).System.ActorSelection($"{cluster[to].Address}/user/echo");
@@ -92,7 +93,7 @@ public sealed class TestedClusterSpec
             }
             catch (AskTimeoutException)
             {
-                // Not yet, or not at all.
+                // No answer to this attempt, so try again.
             }
         }
 
