@@ -15,7 +15,7 @@ internal sealed class AcknowledgedLoad
     private const int Before = 150;
     private const int During = 150;
 
-    // Longer than any takeover of the lab's profile; once the takeover was seen, the rest is sent at once.
+    // Spreads the requests over more time than any failover of the lab profile takes. After the failover, the rest are sent at once.
     private static readonly TimeSpan Gap = TimeSpan.FromSeconds(20) / During;
 
     /// <summary>Tests share clusters. These seeds are far from those of their other requests.</summary>
@@ -33,7 +33,7 @@ internal sealed class AcknowledgedLoad
         _requests = [.. Workload.Audited(Interlocked.Increment(ref _seed), groups: 12).Take(Before + During)];
     }
 
-    /// <summary>Sends the first requests, so that every shard is in use, and lets the others go on.</summary>
+    /// <summary>Sends the first requests, so that every shard is in use, and sends the rest in the background.</summary>
     public static async Task<AcknowledgedLoad> StartAsync(
         RealCluster cluster, IReadOnlyList<NodeProcess> targets, CancellationToken cancellation)
     {
@@ -45,16 +45,16 @@ internal sealed class AcknowledgedLoad
         return load;
     }
 
-    /// <summary>Waits until the owner of every request known before answers some survivor; fails when the deadline passes.</summary>
+    /// <summary>Waits until every earlier request can be read through a survivor. Fails at the deadline.</summary>
     public async Task AllShardsAnswerAsync(IReadOnlyList<NodeProcess> survivors, CancellationToken cancellation) => Assert.True(
         await FailoverProbe.WaitAsync(_known, [.. survivors.Select(node => node.Client)], RealCluster.Deadline, cancellation),
         $"Not every shard answers again within {RealCluster.Deadline.TotalSeconds:0} s.");
 
-    /// <summary>How many requests were both sent and acknowledged since a time of the cluster's clock.</summary>
+    /// <summary>The number of acknowledged requests that were sent after this time on the cluster's clock.</summary>
     public int AcknowledgedSince(TimeSpan at) => _flow.Acknowledged.Values.Count(acknowledged => acknowledged.SentAt >= at);
 
     /// <summary>
-    /// Sends the rest and ends: every request was acknowledged and changed its group once, as every survivor reads it.
+    /// Sends the remaining requests. Then checks on every survivor that each request was acknowledged and changed its group once.
     /// </summary>
     public async Task HoldsOnAsync(IReadOnlyList<NodeProcess> survivors, CancellationToken cancellation)
     {

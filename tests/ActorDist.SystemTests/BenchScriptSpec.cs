@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>The benchmarks in their shortest form: that they run and report, not how fast.</summary>
+/// <summary>Runs each benchmark briefly, to check that it works and reports. Speed is not checked.</summary>
 [FullTier]
 public sealed class BenchScriptSpec : IDisposable
 {
@@ -19,7 +19,7 @@ public sealed class BenchScriptSpec : IDisposable
 
         var result = await RunAsync("registers --rounds 2 --seconds 1 --warm-up 0 --json --beside", program, "--only", "stale get");
 
-        // 4: by chance the same program is slower than itself.
+        // Exit code 4 reports a slowdown, which noise can cause even between identical programs.
         Assert.True(result.ExitCode is 0 or 4, $"{result}");
         Assert.True((double)Assert.Single(JsonNode.Parse(result.Output)!["comparison"]!.AsArray())!["ratio"]! > 0);
         Assert.Equal(
@@ -40,7 +40,7 @@ public sealed class BenchScriptSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_measure_the_quorum_store_in_turns_with_DistributedData_which_has_no_siblings()
+    public async Task Should_measure_the_quorum_store_and_DistributedData_in_alternating_turns()
     {
         var result = await RunAsync("quorum --rounds 1 --seconds 1 --warm-up 0 --json");
 
@@ -88,7 +88,7 @@ public sealed class BenchScriptSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_a_picture_that_cannot_be_written_before_it_measures()
+    public async Task Should_refuse_an_unwritable_svg_path_before_it_measures()
     {
         var result = await RunAsync("curves --svg", Path.Combine(_home, "nowhere", "curves.svg"));
 
@@ -100,7 +100,7 @@ public sealed class BenchScriptSpec : IDisposable
     [InlineData("transactions", "--seconds", "1.5")]
     [InlineData("upkeep", "--bytes", "64KiB")]
     [InlineData("takeover", "--nodes", "five")]
-    public async Task Should_name_the_option_whose_value_is_no_whole_number(string benchmark, string option, string value)
+    public async Task Should_name_the_option_whose_value_is_not_an_integer(string benchmark, string option, string value)
     {
         var result = await RunAsync(benchmark, option, value);
 

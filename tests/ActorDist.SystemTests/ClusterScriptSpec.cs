@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>cluster.sh as a person uses it: its verbs on a cluster of its own, and its answers to mistakes.</summary>
+/// <summary>Runs the commands of cluster.sh on a new cluster, and checks its errors for invalid use.</summary>
 [FullTier]
 public sealed class ClusterScriptSpec : IAsyncLifetime
 {
@@ -26,7 +26,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_start_break_mend_and_end_a_cluster()
+    public async Task Should_start_break_heal_and_stop_a_cluster()
     {
         await DoneAsync("3 nodes are up", ["up", "3", .. Options]);
         var started = Home.Nodes.Select(node => node.Identity!.Value).ToArray();
@@ -64,7 +64,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         Assert.All(last, process => Assert.False(process.IsAlive));
         await DoneAsync("No node is running", "down");
 
-        // One of three replicas can do nothing, and nobody waits a minute to hear it.
+        // One replica of three has no majority, and the script must say so at once.
         await RefusedAsync(
             "holds a cluster of 3 replicas, n1, n2, n3, and more than half of them must run; n1 would. "
             + $"Start them all: {Scripts}/cluster.sh up 3",
@@ -92,7 +92,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
     [InlineData("--rate must be 1 to 1000; it is 0", "traffic", "--rate", "0")]
     [InlineData("Name the nodes to kill", "kill")]
     [InlineData("'break'", "break")]
-    public Task Should_say_what_is_wrong(string what, params string[] arguments) => RefusedAsync(what, arguments);
+    public Task Should_reject_an_invalid_command_with_a_reason(string what, params string[] arguments) => RefusedAsync(what, arguments);
 
     [Fact]
     public async Task Should_name_the_log_of_a_node_that_does_not_start_and_leave_nothing_behind()

@@ -5,12 +5,12 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>What is no crash, or looks like none, beside one: somebody else at the port, a member that stands still.</summary>
+/// <summary>Crash detection in two misleading cases: another process takes the dead node's port, and a member is only paused.</summary>
 [FullTier]
 public sealed class EvidenceSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]
-    public async Task Should_take_over_though_a_stranger_listens_where_the_dead_node_did()
+    public async Task Should_fail_over_although_another_process_listens_on_the_dead_nodes_port()
     {
         var victim = Cluster.Others(await Cluster.OldestAsync(Cancellation))[^1];
         var survivors = Cluster.Others(victim);

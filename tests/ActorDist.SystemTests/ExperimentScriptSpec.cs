@@ -3,7 +3,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>lab.sh run on real processes: the claim holds, and the run can be judged again from what it left.</summary>
+/// <summary>
+/// Runs experiments with <c>lab.sh run</c> on real processes. Each claim must hold, and a saved run can be checked again.
+/// </summary>
 [FullTier]
 public sealed class ExperimentScriptSpec : IDisposable
 {
@@ -14,14 +16,14 @@ public sealed class ExperimentScriptSpec : IDisposable
     [Theory]
     [InlineData("left-while-joining")]
     [InlineData("welcome-lost")]
-    public async Task Should_leave_no_node_waiting_whose_joining_went_wrong(string experiment)
+    public async Task Should_leave_no_node_stuck_after_a_failed_join(string experiment)
     {
         var result = await Script.RunAsync("scripts/lab.sh", _home, "run", experiment, "--report", Path.Combine(_home, "run"), "--json");
         Assert.True(result.ExitCode == 0, result.ToString());
     }
 
     [Fact]
-    public async Task Should_lose_updates_without_compare_and_swap_only()
+    public async Task Should_lose_updates_only_without_compare_and_swap()
     {
         var run = Path.Combine(_home, "run");
         var result = await Script.RunAsync("scripts/lab.sh", _home, "run", "lost-update", "--report", run, "--json");

@@ -3,11 +3,13 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>A takeover waits for none of the rounds that are made long here.</summary>
+/// <summary>A failover does not wait for any periodic task or retry. This test makes their intervals very long.</summary>
 [FullTier]
 public sealed class HurriedTakeoverSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCrash, LongRounds))
 {
-    /// <summary>The leader has just acted when all are Up, and a region registers again after an eighth of its interval.</summary>
+    /// <summary>
+    /// The leader has just run its actions when all nodes are Up. A region registers again after an eighth of retry-interval.
+    /// </summary>
     private static readonly string[] LongRounds =
     [
         "akka.cluster.leader-actions-interval=8s",
@@ -20,7 +22,7 @@ public sealed class HurriedTakeoverSpec() : ClusterTest(RealCluster.Of(3, Downin
     private static readonly TimeSpan BeforeAnyRound = TimeSpan.FromSeconds(5);
 
     [SimulatedFact]
-    public async Task Should_answer_what_was_sent_to_the_oldest_as_it_died_without_being_asked_again()
+    public async Task Should_answer_requests_in_flight_to_the_dying_oldest_node_without_a_client_retry()
     {
         var oldest = Home.Node((await Home.Nodes[0].Client.MembersAsync(Cancellation)).OldestName!);
         var door = Home.Nodes.First(node => node != oldest).Client;
@@ -28,7 +30,7 @@ public sealed class HurriedTakeoverSpec() : ClusterTest(RealCluster.Of(3, Downin
         var before = await Task.WhenAll(requests.Select(request => door.SubmitAsync(request, RealCluster.Deadline, Cancellation)));
         Assert.Contains(oldest.Name, before.Select(reply => reply.Owner));
 
-        // What reaches a process that stands still is lost with it.
+        // Pause the node first, so that the requests that reach it are lost in the kill.
         await oldest.PauseAsync(Cancellation);
         var asked = Task.WhenAll(requests.Select(request => door.SubmitAsync(request, BeforeAnyRound, Cancellation)));
         await oldest.KillAsync(Cancellation);

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>lab.sh killmatrix with a mutant on real nodes before one experiment; the whole matrix takes too long for a test.</summary>
+/// <summary>
+/// Runs <c>lab.sh killmatrix</c> with one mutant and one experiment, on real nodes. The whole matrix takes too long for a test.
+/// </summary>
 [FullTier]
 public sealed class KillMatrixScriptSpec : IDisposable
 {
@@ -21,7 +23,7 @@ public sealed class KillMatrixScriptSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_catch_nodes_that_do_not_sync_in_every_store_and_no_others()
+    public async Task Should_catch_nodes_that_skip_syncs_in_every_store_and_pass_the_control_run()
     {
         if (DiskImage.Lack(Machine.Own) is { } lack)
             Assert.Skip(lack);
@@ -30,7 +32,7 @@ public sealed class KillMatrixScriptSpec : IDisposable
         Assert.All(["registers", "quorum objects", "elements of aw-set", "elements of op-set"], store => Assert.Contains($" {store}", reason, StringComparison.Ordinal));
     }
 
-    /// <summary>What an experiment says of a mutant that it catches.</summary>
+    /// <summary>Asserts that the experiment catches the mutant, and returns the reason.</summary>
     private async Task<string> CatchAsync(string mutant, string experiment, params string[] more)
     {
         var result = await Script.RunAsync("scripts/lab.sh", _home, ["killmatrix", "--mutant", mutant, "--experiment", experiment, "--json", .. more]);
@@ -40,7 +42,7 @@ public sealed class KillMatrixScriptSpec : IDisposable
         Assert.True(matrix.GetProperty("full").GetBoolean());
         var meeting = Assert.Single(matrix.GetProperty("meetings").EnumerateArray());
         Assert.Equal("violated", meeting.GetProperty("verdict").GetString());
-        // A try that ends as unknown keeps its logs, says so, and is repeated.
+        // An attempt with an unknown verdict keeps its logs, prints their path, and is repeated.
         Assert.All(Directory.EnumerateFileSystemEntries(_home, "actordist-lab-*"), kept => Assert.Contains(kept, result.Error, StringComparison.Ordinal));
         return meeting.GetProperty("reason").GetString()!;
     }

@@ -9,20 +9,20 @@ namespace ActorDist.SystemTests;
 public sealed class KillSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]
-    public async Task Should_take_over_from_a_plain_member()
+    public async Task Should_fail_over_from_an_ordinary_member()
     {
         var oldest = await Cluster.OldestAsync(Cancellation);
         var victim = Cluster.Others(oldest)[^1];
 
         await KillAsync(victim);
 
-        // Its page, in a tab that slept meanwhile, may go on at the others; a stranger's may not.
+        // CORS still allows the dead node's dashboard, so an open tab can continue on the others. A foreign origin is not allowed.
         Assert.True(await MayReadAsync(victim.Spec.Http, oldest));
         Assert.False(await MayReadAsync(new Uri("http://127.0.0.1:1"), oldest));
     }
 
     [Fact]
-    public async Task Should_take_over_from_the_oldest_where_the_shard_coordinator_lives()
+    public async Task Should_fail_over_from_the_oldest_node_which_runs_the_shard_coordinator()
     {
         var oldest = await Cluster.OldestAsync(Cancellation);
 
@@ -31,7 +31,7 @@ public sealed class KillSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_take_over_from_two_of_five_at_once()
+    public async Task Should_fail_over_from_two_of_five_nodes_at_once()
     {
         var oldest = await Cluster.OldestAsync(Cancellation);
 
@@ -56,7 +56,7 @@ public sealed class KillSpec(RealCluster cluster) : SystemSpec(cluster)
         await Task.WhenAll(victims.Select(victim => victim.KillAsync(Cancellation)));
         Assert.All(victims, victim => Assert.Equal(NodeState.Ended, victim.State));
 
-        // The others' shards are served while nobody knows yet that a node is gone.
+        // The survivors keep serving their own shards before the failure is detected.
         await Eventually.HoldsAsync(
             () => load.AcknowledgedSince(killedAt) > 0, () => "a request is acknowledged after the kill");
         await load.AllShardsAnswerAsync(survivors, Cancellation);

@@ -66,14 +66,16 @@ public sealed class LeaveAndJoinSpec() : ClusterTest(RealCluster.Of(5, Downing.O
         }
     }
 
-    /// <summary>Sends requests one after the other, each once: whatever is not executed is a failure that a caller would see.</summary>
+    /// <summary>
+    /// Sends requests one after another without retries, so every request that is not executed is a failure that a caller would see.
+    /// </summary>
     private async Task<IReadOnlyList<SubmitReply>> SendOnceEachAsync(NodeProcess target, CancellationToken cancellation)
     {
         var replies = new List<SubmitReply>();
         while (!cancellation.IsCancellationRequested)
         {
             var request = Cluster.NewRequests(1)[0];
-            // Not cancelled with the loop: a request that was begun is also ended.
+            // This call does not use the loop's token, so that a started request finishes.
             replies.Add(await target.Client.SubmitAsync(request, RealCluster.Deadline, Cancellation));
         }
 

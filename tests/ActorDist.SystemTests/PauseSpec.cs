@@ -3,12 +3,12 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>SIGSTOP: the node keeps its connections and says nothing, which a failure detector can only suspect.</summary>
+/// <summary>SIGSTOP leaves a node's connections open but silent, so only the failure detector's timeout can remove it.</summary>
 [FullTier]
 public sealed class PauseSpec() : ClusterTest(RealCluster.Of(5, Downing.OnCrashOrTimeout))
 {
     [SimulatedFact]
-    public async Task Should_remove_a_node_paused_for_longer_than_the_detector_allows_and_end_it_when_it_goes_on()
+    public async Task Should_remove_a_node_after_a_long_pause_and_shut_it_down_when_it_resumes()
     {
         var paused = Cluster.Others(await Cluster.OldestAsync(Cancellation))[^1];
         var others = Cluster.Others(paused);
@@ -20,7 +20,7 @@ public sealed class PauseSpec() : ClusterTest(RealCluster.Of(5, Downing.OnCrashO
         await load.AllShardsAnswerAsync(others, Cancellation);
         Assert.Equal(NodeState.Paused, paused.State);
 
-        // It wakes as the owner of shards that moved: it must find out and end, for a supervisor to start it anew.
+        // The node still believes that it owns shards that have moved. It must notice and exit, so that a supervisor can restart it.
         await paused.ResumeAsync(Cancellation);
         await Eventually.HoldsAsync(
             () => paused.State == NodeState.Ended, () => $"{paused.Name} ends after it was removed");

@@ -8,7 +8,7 @@ using Xunit;
 using Xunit.Sdk;
 using Xunit.v3;
 
-// A test's nodes need all cores: beside those of another test they are late, and some are taken for dead.
+// A test's nodes need all cores. Beside another test's nodes, they would miss heartbeats and be declared dead.
 [assembly: Parallelization(Mode = ParallelMode.None)]
 
 namespace ActorDist.SystemTests;
@@ -19,7 +19,7 @@ namespace ActorDist.SystemTests;
 /// </summary>
 public class RealCluster : IAsyncDisposable
 {
-    /// <summary>How long anything that the cluster does by itself may take on a busy machine.</summary>
+    /// <summary>The timeout for anything that the cluster does by itself, long enough for a busy machine.</summary>
     public static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
 
     private readonly ClusterSpec _spec;
@@ -37,10 +37,10 @@ public class RealCluster : IAsyncDisposable
     /// <summary>Its folder and processes.</summary>
     internal ClusterHome Home => _home ??= NewHome();
 
-    /// <summary>One clock for all times of a test.</summary>
+    /// <summary>The clock for all timestamps in a test.</summary>
     public Stopwatch Clock { get; } = Stopwatch.StartNew();
 
-    /// <summary>Starts and ends its nodes.</summary>
+    /// <summary>Starts and stops the nodes.</summary>
     internal ClusterControl Control => new(Home);
 
     /// <summary>Its nodes.</summary>
@@ -110,10 +110,10 @@ public class RealCluster : IAsyncDisposable
         return result.Output;
     }
 
-    /// <summary>The node of a name.</summary>
+    /// <summary>The node with this name.</summary>
     internal NodeProcess Node(string name) => Home.Node(name);
 
-    /// <summary>All but some.</summary>
+    /// <summary>All nodes except the given ones.</summary>
     internal IReadOnlyList<NodeProcess> Others(params NodeProcess[] without) => [.. Nodes.Where(node => !without.Contains(node))];
 
     /// <summary>Starts the nodes that are not running, and waits until every node sees all of them Up.</summary>
@@ -136,7 +136,7 @@ public class RealCluster : IAsyncDisposable
     /// <summary>Starts a node that the cluster was not started with.</summary>
     public Task JoinAsync(string name, CancellationToken cancellation) => Control.StartAsync(name, new Progress<string>(), cancellation);
 
-    /// <summary>Lets such a node leave, and forgets it.</summary>
+    /// <summary>Makes an added node leave, and removes it from the cluster's description.</summary>
     public async Task RemoveAsync(string name, CancellationToken cancellation)
     {
         await Node(name).EndAsync(ClusterControl.LeaveTimeout, cancellation);
@@ -147,11 +147,13 @@ public class RealCluster : IAsyncDisposable
     internal async Task<NodeProcess> OldestAsync(CancellationToken cancellation) =>
         Node((await Nodes[0].Client.MembersAsync(cancellation)).OldestName!);
 
-    /// <summary>Requests that no other test sends, to groups whose names no test gives its own: a name that two tenants have is refused.</summary>
+    /// <summary>
+    /// Requests with unique IDs. Their group names have a prefix that no other test uses, because an ambiguous name is rejected.
+    /// </summary>
     internal IReadOnlyList<ScalingRequest> NewRequests(int count) =>
         [.. Workload.Of(Interlocked.Increment(ref _workloads), count).Select(request => request with { GroupId = $"load-{request.GroupId}" })];
 
-    /// <summary>Where every shard lives, as all regions answer.</summary>
+    /// <summary>The node of each shard, once all regions answer.</summary>
     internal async Task<IReadOnlyDictionary<string, string>> ShardHomesAsync(NodeProcess witness, CancellationToken cancellation)
     {
         IReadOnlyDictionary<string, string>? homes = null;
@@ -161,7 +163,7 @@ public class RealCluster : IAsyncDisposable
         return homes!;
     }
 
-    /// <summary>Where every shard lives, once each of these nodes has some: one that just came back gets its share by rebalancing.</summary>
+    /// <summary>The node of each shard, once each of these nodes has some. A restarted node gets its shards by rebalancing.</summary>
     internal async Task<IReadOnlyDictionary<string, string>> ShardHomesWithAsync(
         IReadOnlyCollection<NodeProcess> nodes, CancellationToken cancellation)
     {
@@ -176,12 +178,12 @@ public class RealCluster : IAsyncDisposable
         return homes;
     }
 
-    /// <summary>Whether a node's disk is one of the registers' replicas, as another node hears.</summary>
+    /// <summary>Whether another node reports this node's disk as a register replica.</summary>
     internal async Task<bool> IsReplicaAsync(NodeProcess node, CancellationToken cancellation) =>
         (await Others(node)[0].Client.ReplicasAsync(cancellation)).Reports
             .Any(report => string.Equals(report.Node, node.Name, StringComparison.Ordinal) && report.IsMember);
 
-    /// <summary>Takes a node's new disk in, in place of the one that it had under its name.</summary>
+    /// <summary>Replaces the node's old disk with its new one in the replica set.</summary>
     internal async Task TakeInAsync(NodeProcess node, CancellationToken cancellation)
     {
         var refused = "";
@@ -221,7 +223,9 @@ public class RealCluster : IAsyncDisposable
             () => $"{Names.Of(members.Select(member => member.Name))} are the members; seen: {seen}");
     }
 
-    /// <summary>Waits until some survivor tells that a start of a node was downed because a majority of all members found its port refused.</summary>
+    /// <summary>
+    /// Waits until a survivor reports that this incarnation was downed because a majority of the members found its port closed.
+    /// </summary>
     internal async Task DownedOnEvidenceAsync(
         NodeProcess victim, string uid, IReadOnlyList<NodeProcess> survivors, CancellationToken cancellation)
     {

@@ -2,7 +2,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>A node that died comes back as itself: the same name, ports and disk, another incarnation.</summary>
+/// <summary>A killed node restarts with the same name, ports and disk, as a new incarnation.</summary>
 [FullTier]
 public sealed class RestartSpec(RealCluster cluster) : SystemSpec(cluster)
 {
@@ -14,7 +14,7 @@ public sealed class RestartSpec(RealCluster cluster) : SystemSpec(cluster)
         var load = await AcknowledgedLoad.StartAsync(Cluster, others, Cancellation);
         var before = (await others[0].Client.MembersAsync(Cancellation)).Member(node.Name)!;
 
-        // At once, while the others still believe in the old incarnation.
+        // Restart at once, while the old incarnation is still a member.
         await node.KillAsync(Cancellation);
         await Cluster.Control.StartAsync(node.Name, new Progress<string>(), Cancellation);
         await Cluster.MembersBecomeAsync(Cluster.Nodes, Cluster.Nodes, Cancellation);

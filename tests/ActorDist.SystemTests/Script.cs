@@ -27,7 +27,7 @@ internal sealed class Script : IDisposable
         _error = process.StandardError.ReadToEndAsync();
     }
 
-    /// <summary>The process: the script, then what it became.</summary>
+    /// <summary>The script's process, which may since have executed another program.</summary>
     public ProcessIdentity Identity => ProcessIdentity.Of(_process.Id) ?? throw new InvalidOperationException("The script has ended.");
 
     /// <summary>Whether it has ended.</summary>
@@ -35,17 +35,17 @@ internal sealed class Script : IDisposable
 
     public string OutputSoFar => string.Concat(_printed);
 
-    /// <summary>Starts it.</summary>
+    /// <summary>Starts a script.</summary>
     /// <param name="name">Its path in the repository.</param>
-    /// <param name="home">The folder for its cluster and for what it leaves behind.</param>
-    /// <param name="arguments">What it is asked.</param>
+    /// <param name="home">The folder for its cluster and its output files.</param>
+    /// <param name="arguments">Its arguments.</param>
     public static Script Start(string name, string home, params string[] arguments) => Start(name, home, Nothing, arguments);
 
-    /// <summary>Starts it in a changed environment.</summary>
+    /// <summary>Starts a script with additional environment variables.</summary>
     /// <param name="name">Its path in the repository.</param>
-    /// <param name="home">The folder for its cluster and for what it leaves behind.</param>
-    /// <param name="environment">Variables besides those of this process.</param>
-    /// <param name="arguments">What it is asked.</param>
+    /// <param name="home">The folder for its cluster and its output files.</param>
+    /// <param name="environment">Variables in addition to those of this process.</param>
+    /// <param name="arguments">Its arguments.</param>
     public static Script Start(string name, string home, IReadOnlyDictionary<string, string?> environment, params string[] arguments)
     {
         var start = new ProcessStartInfo(ProgramFor(name), arguments)
@@ -60,10 +60,10 @@ internal sealed class Script : IDisposable
         return new Script(Process.Start(start)!);
     }
 
-    /// <summary>Runs it to its end.</summary>
+    /// <summary>Runs a script to completion.</summary>
     public static Task<Result> RunAsync(string name, string home, params string[] arguments) => RunAsync(name, home, Nothing, arguments);
 
-    /// <summary>Runs it to its end in a changed environment.</summary>
+    /// <summary>Runs a script to completion, with additional environment variables.</summary>
     public static async Task<Result> RunAsync(
         string name, string home, IReadOnlyDictionary<string, string?> environment, params string[] arguments)
     {
@@ -71,8 +71,8 @@ internal sealed class Script : IDisposable
         return await script.EndAsync();
     }
 
-    /// <summary>Waits for its end.</summary>
-    /// <param name="within">How long it may take; three minutes where it is not given.</param>
+    /// <summary>Waits until the script exits.</summary>
+    /// <param name="within">The timeout. The default is three minutes.</param>
     public async Task<Result> EndAsync(TimeSpan? within = null)
     {
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
@@ -86,7 +86,8 @@ internal sealed class Script : IDisposable
     /// <inheritdoc />
     public void Dispose()
     {
-        // Only where the test gave up on it: its own process, not the nodes, which the test ends through their home.
+        // The script is still running only if the test gave up on it. Kill just this process: the test stops the nodes through their
+        // home folder.
         if (!_process.HasExited)
         {
             _process.Kill();
@@ -113,7 +114,7 @@ internal sealed class Script : IDisposable
         return Path.GetExtension(path) is ".exe" ? path : Posix.Program(path);
     }
 
-    /// <summary>What it said.</summary>
+    /// <summary>A script's exit code and output.</summary>
     public sealed record Result(int ExitCode, string Output, string Error)
     {
         /// <summary>The last line of its output.</summary>

@@ -3,7 +3,10 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>lab.sh soak for one short round: it must find what a node that acknowledges too early loses, and leave a page that shows it.</summary>
+/// <summary>
+/// One short round of <c>lab.sh soak</c>. It must detect the losses of a node that acknowledges too early, and write a report that
+/// shows them.
+/// </summary>
 [FullTier]
 public sealed class SoakScriptSpec : IDisposable
 {
@@ -12,7 +15,7 @@ public sealed class SoakScriptSpec : IDisposable
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Fact]
-    public async Task Should_be_violated_where_a_request_is_acknowledged_by_its_owner_alone()
+    public async Task Should_report_a_violation_if_only_the_owner_stores_a_request_before_acknowledging_it()
     {
         var report = Path.Combine(_home, "report");
         var result = await Script.RunAsync(

@@ -9,7 +9,7 @@ using Verdict = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>A soak that somebody stops does not wait for copies to meet, and so knows nothing of whether they would have.</summary>
+/// <summary>A stopped soak does not wait for the replicas to converge, so it cannot know whether they would have.</summary>
 public sealed class StoppedWorkloadSpec : IDisposable
 {
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-stopped-").FullName);
@@ -21,9 +21,9 @@ public sealed class StoppedWorkloadSpec : IDisposable
     [InlineData("aw-set")]
     [InlineData("quorum-set")]
     [InlineData("streams")]
-    public async Task Should_call_nothing_violated_that_it_did_not_wait_for(string name)
+    public async Task Should_report_no_violation_if_it_was_stopped_before_convergence(string name)
     {
-        // Two nodes that never show the same, and a soak that is stopped at its second look at them.
+        // Two nodes never show the same value. The soak is stopped during its second poll of them.
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         await using var server = LoopbackServer.Create().Build();
         var looks = 0;

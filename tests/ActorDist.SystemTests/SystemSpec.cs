@@ -6,7 +6,7 @@ namespace ActorDist.SystemTests;
 [Collection(RealClusterCollection.Name)]
 public abstract class SystemSpec(RealCluster cluster) : ClusterTest(cluster);
 
-/// <summary>The tests on one cluster; it ends with the last of them.</summary>
+/// <summary>The tests that share one cluster, which stops after the last of them.</summary>
 [CollectionDefinition(Name)]
 public sealed class RealClusterCollection : ICollectionFixture<RealCluster>
 {

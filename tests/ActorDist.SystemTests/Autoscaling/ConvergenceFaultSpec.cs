@@ -9,8 +9,8 @@ using Xunit;
 namespace ActorDist.SystemTests.Autoscaling;
 
 /// <summary>
-/// Three real nodes, and the real cloud with its ledger as the witness: the owner of a group is killed or stopped while it converges, and
-/// servers are created and deleted exactly as asked.
+/// Kills or pauses a group's owner while it converges, on three real nodes. The simulated cloud's ledger must show exactly the
+/// requested creations and deletions.
 /// </summary>
 [FullTier]
 public sealed class ConvergenceFaultSpec() : ClusterTest(
@@ -19,13 +19,13 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
     private CloudClient Cloud => Home.Cloud!.Client;
 
     [Fact]
-    public async Task Should_do_exactly_what_was_asked_when_owners_die_or_stand_still_in_the_middle()
+    public async Task Should_create_and_delete_exactly_as_requested_if_owners_are_killed_or_paused()
     {
         var group = await PbmAsync("autoscale", "create", "-t", "acme", "-n", "web", "--max", "50", "-k", "create").GroupAsync();
         await PbmAsync("autoscale", "policy", "-g", group, "-n", "up", "-c", "10");
         await PbmAsync("autoscale", "policy", "-g", group, "-n", "down", "-c", "-8");
 
-        // Up by ten; the owner dies by SIGKILL while its calls are under way.
+        // Scale up by ten, and kill the owner while its cloud calls are in flight.
         await Cloud.AddFaultAsync(new CloudFault("slow", "create", Delay: "300ms"), Cancellation);
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "up", "-k", "ten");
         await Eventually.HoldsAsync(async () => Count(await Cloud.LedgerAsync(group, Cancellation), "created") > 0, "the first server is created");
@@ -37,8 +37,8 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
         Assert.Equal((10, 0), await LedgerAsync(group));
         await Cluster.Control.StartAsync(dead.Name, new Progress<string>(), Cancellation);
 
-        // Down by eight, asked for three times under one key. The owner has five deletions at the cloud and three to go when it stands still;
-        // it is replaced, and goes on with an epoch that is over.
+        // Scale down by eight, three times with one key. The owner is paused with five deletions in flight and three to go. It is
+        // replaced, and later resumes with a stale epoch.
         await Cloud.AddFaultAsync(new CloudFault("slow", "delete", Times: 5, Delay: "2s"), Cancellation);
         var still = await OwnerAsync(group);
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "down", "-k", "eight");
@@ -47,8 +47,8 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "down", "-k", "eight");
         await ConvergedAsync(group, 2);
         await still.ResumeAsync(Cancellation);
-        // It may have stood still before its first call or in the middle of them: either a late call is refused, or there is none left to make
-        // before it finds out that it is no member any more, and ends.
+        // The pause may have come before or during its calls. So either the cloud rejects a late call, or the node learns of its
+        // removal first and shuts down.
         await Eventually.HoldsAsync(
             async () => still.State == NodeState.Ended || (await Cloud.LedgerAsync(group, Cancellation)).Any(entry => entry.Action is "refused"),
             "a call of the owner that was replaced is refused, or it has ended");
@@ -63,15 +63,15 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
     }
 
     [Fact]
-    public async Task Should_do_exactly_what_was_asked_when_a_decision_outlives_its_owner_and_when_a_partition_hands_over()
+    public async Task Should_converge_after_a_decisions_owner_dies_and_after_a_partition()
     {
-        // Decided and acknowledged, nothing converged yet: the owner dies.
+        // The owner dies after a decision is acknowledged, but before any server is created.
         var group = await PbmAsync("autoscale", "create", "-t", "acme", "-n", "web", "--max", "50", "-k", "create").GroupAsync();
         await PbmAsync("autoscale", "policy", "-g", group, "-n", "up", "-c", "10");
         await PbmAsync("autoscale", "policy", "-g", group, "-n", "down", "-c", "-4");
         await Cloud.AddFaultAsync(new CloudFault("fail-before", "create"), Cancellation);
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "up", "-k", "ten");
-        // B33: its schedules fall due while nobody is there to fire them, and all fire, once each, when somebody is.
+        // The schedules fall due while the group has no owner. The new owner must fire each one once.
         var dead = await OwnerAsync(group);
         await AddSchedulesAsync(group, count: 3, DateTimeOffset.UtcNow.AddSeconds(1));
         await dead.KillAsync(Cancellation);
@@ -80,7 +80,7 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
         Assert.Equal((13, 0), await LedgerAsync(group));
         await Cluster.Control.StartAsync(dead.Name, new Progress<string>(), Cancellation);
 
-        // The owner is cut off from the others in the middle of its deletions, and still reaches the cloud; the others take over meanwhile.
+        // The owner is partitioned from the others during its deletions, but still reaches the cloud. The others take over meanwhile.
         await Cloud.AddFaultAsync(new CloudFault("slow", "delete", Times: 3, Delay: "3s"), Cancellation);
         var cut = await OwnerAsync(group);
         var links = new FaultSwitchLinks(() => Home.Running);
@@ -136,7 +136,7 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
 
     private Asked PbmAsync(params string[] words) => new(Home, words);
 
-    /// <summary>A command of pbm, asked of one running node after the other until it is answered.</summary>
+    /// <summary>Sends a pbm command to each running node in turn, until one answers.</summary>
     private sealed class Asked(ClusterHome home, string[] words)
     {
         public System.Runtime.CompilerServices.TaskAwaiter GetAwaiter() => ((Task)AskAsync()).GetAwaiter();

@@ -2,7 +2,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Autoscaling;
 
-/// <summary>Behaviours of Otter, from its own tests, over HTTP against real nodes and the simulated cloud.</summary>
+/// <summary>
+/// Checks the behaviours that the tests of Otter, Rackspace's autoscaler, specify. Uses HTTP, real nodes and the simulated cloud.
+/// </summary>
 [FullTier]
 public sealed class OtterBehaviourSpec(OtterBehaviours behaviours) : IClassFixture<OtterBehaviours>
 {

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Autoscaling;
 
-/// <summary>What the cloud does wrong.</summary>
+/// <summary>The behaviours under cloud faults.</summary>
 public sealed partial class OtterBehaviours
 {
     private async Task BuildErrorAsync()

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Autoscaling;
 
-/// <summary>What becomes of groups and their servers.</summary>
+/// <summary>The behaviours of groups and their servers during convergence.</summary>
 public sealed partial class OtterBehaviours
 {
     private async Task PausedAsync()
@@ -19,7 +19,7 @@ public sealed partial class OtterBehaviours
         await RefusedAsync("POST", group.Path + "/converge", HttpStatusCode.Forbidden, "GroupPausedError");
         await PolicyAsync(group, $"\"change\":2,\"args\":{{\"at\":\"{Soon(3)}\"}}", type: "schedule");
         await VanishAsync(group, 1);
-        // Longer than it takes to heal, and past the schedule.
+        // Wait for longer than the reconciliation interval, and until the schedule is due.
         await Task.Delay(TimeSpan.FromSeconds(5), Cancel);
         Assert.Single(await Cloud.ServersAsync(group.Name, Cancel));
         var explained = (await SendAsync("GET", group.Path + "/explain")).Body;
@@ -65,7 +65,7 @@ public sealed partial class OtterBehaviours
 
         var last = (await ServerIdsAsync(group))[0];
         await RefusedAsync("DELETE", $"{group.Path}/servers/{last}?replace=false", HttpStatusCode.Forbidden, "CannotDeleteServerBelowMinError");
-        // Not in the group and at the minimum: not found wins.
+        // The server is not in the group, and the group is at its minimum. "Not found" takes precedence.
         await RefusedAsync("DELETE", $"{group.Path}/servers/{taken}?replace=false", HttpStatusCode.NotFound, "ServerNotFoundError");
     }
 
@@ -171,7 +171,7 @@ public sealed partial class OtterBehaviours
         await Cloud.PutNodeByOperatorAsync(balancer, oldest, 80, connections: 3, Cancel);
         await ExecuteAsync(await PolicyAsync(group, "\"change\":-1"));
         await Eventually.HoldsAsync(async () => await ConditionAsync(balancer, oldest) is "DRAINING", "it gets no new connections");
-        // A person looks at it several times; the three connections keep it.
+        // Several convergence rounds pass. The server's three open connections prevent its deletion.
         await Task.Delay(TimeSpan.FromSeconds(2), Cancel);
         Assert.Equal((2, 0), await LedgerAsync(group));
         Assert.Equal(1, (int)(await StateAsync(group))["desiredCapacity"]!);
@@ -196,7 +196,7 @@ public sealed partial class OtterBehaviours
         await Eventually.HoldsAsync(async () => (await Cloud.NodesAsync(balancer, Cancel)).Count(node => node.Condition is "ENABLED") == 4, "the disowned one is replaced");
         Assert.Equal("ENABLED", await ConditionAsync(balancer, disowned));
 
-        // One that vanished leaves a node behind, which goes.
+        // A vanished server leaves a load balancer node behind, which must be removed.
         await Cloud.DeleteByOperatorAsync(removed, Cancel);
         await Eventually.HoldsAsync(async () => await ConditionAsync(balancer, removed) is null, "the node of a server that vanished goes");
         await HasAsync(group, 2);
@@ -211,19 +211,19 @@ public sealed partial class OtterBehaviours
         Assert.True((await members.JoinAsync("b")).IsOk);
         Assert.Equal([2, 3], (await members.SettleAsync()).Values.Order());
 
-        // Expansion, to more members than items, all of them while others join.
+        // Members join concurrently, until there are more members than items.
         Assert.All(
             await Task.WhenAll(((string[])["c", "d", "e", "f"]).Select(name => members.JoinAsync(name)).Append(members.JoinAsync("silent", TimeSpan.FromSeconds(2)))),
             joined => Assert.True(joined.IsOk));
         Assert.Equal([1, 1, 1, 1, 1], (await members.SettleAsync()).Values);
 
-        // A second of the same name, another set, and somebody who would take what is another's.
+        // Rejected: a duplicate member name, a different item set, and a release of items by another session.
         Assert.False((await members.JoinAsync("a")).IsOk);
         Assert.False((await members.JoinAsync("other", null, "1", "2")).IsOk);
         Assert.False((await members.ReleaseAsync("a", await members.StrangerAsync(), "1", "2", "3", "4", "5")).IsOk);
         Assert.Equal([1, 1, 1, 1, 1], (await members.SettleAsync()).Values);
 
-        // Sessions that end, and one that just falls silent.
+        // Three members close their sessions, and one lets its session expire.
         members.Forget("silent");
         foreach (var name in (string[])["a", "b", "c"])
             Assert.True(await members.EndAsync(name));

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Autoscaling;
 
-/// <summary>What policies and requests ask for, and the limits of what may be asked.</summary>
+/// <summary>The behaviours of policies and scaling requests, and their limits.</summary>
 public sealed partial class OtterBehaviours
 {
     private async Task UnknownAsync()
@@ -144,7 +144,7 @@ public sealed partial class OtterBehaviours
         Assert.Empty((await SendAsync("GET", group.Path + "/policies")).Body["policies"]!.AsArray());
     }
 
-    /// <summary>"Get rid of two of my servers" never removes four.</summary>
+    /// <summary>A retried request to remove two servers never removes four.</summary>
     private async Task ScaledOnceAsync()
     {
         var group = await GroupAsync(0, 9);

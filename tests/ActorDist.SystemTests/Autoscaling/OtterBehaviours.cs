@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Autoscaling;
 
-/// <summary>Three real nodes and the simulated cloud, asked over HTTP; every behaviour has groups of its own, so they run at the same time.</summary>
+/// <summary>Three real nodes and the simulated cloud, used over HTTP. Each behaviour has its own groups, so all run concurrently.</summary>
 public sealed partial class OtterBehaviours : IAsyncLifetime
 {
     private const string Tenant = "acme";
@@ -73,7 +73,7 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
-    /// <summary>What became of a behaviour; the first who asks starts them all.</summary>
+    /// <summary>The result of one behaviour. The first call starts all of them.</summary>
     public Task OfAsync(string behaviour)
     {
         lock (_running)
@@ -107,7 +107,7 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
         return new Group($"{Tenant}/{body["group"]!["id"]}", $"/v1.0/{Tenant}/groups/{body["group"]!["id"]}");
     }
 
-    /// <summary>Adds a policy; returns where it is executed.</summary>
+    /// <summary>Adds a policy, and returns the path that executes it.</summary>
     private async Task<string> PolicyAsync(Group group, string what, double cooldown = 0, string type = "webhook")
     {
         var (status, body) = await SendAsync(
@@ -137,7 +137,7 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
         return answer["group"]!;
     }
 
-    /// <summary>Waits until the group has so many servers, by its own word and by the cloud's.</summary>
+    /// <summary>Waits until both the group's state and the cloud show this many servers.</summary>
     private async Task HasAsync(Group group, int servers)
     {
         var state = "";
@@ -190,8 +190,8 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
         return (response.StatusCode, text.Length == 0 ? new JsonObject() : JsonNode.Parse(text)!);
     }
 
-    /// <summary>A group.</summary>
-    /// <param name="Name">How the cloud calls it.</param>
-    /// <param name="Path">Where it is at a node.</param>
+    /// <summary>A scaling group.</summary>
+    /// <param name="Name">The group's name in the cloud.</param>
+    /// <param name="Path">The group's URL path on a node.</param>
     private sealed record Group(string Name, string Path);
 }

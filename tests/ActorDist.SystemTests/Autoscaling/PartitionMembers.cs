@@ -5,7 +5,10 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Autoscaling;
 
-/// <summary>Members of a partition of five items at real nodes, each with a session of its own, that release what is to move when they are told to look.</summary>
+/// <summary>
+/// Members that share five items through the partition recipe, on real nodes. Each has its own session, and releases its moving items
+/// only when the test asks.
+/// </summary>
 internal sealed class PartitionMembers(IReadOnlyList<NodeProcess> nodes, CancellationToken cancellation)
 {
     private static readonly string[] Items = ["1", "2", "3", "4", "5"];
@@ -36,13 +39,16 @@ internal sealed class PartitionMembers(IReadOnlyList<NodeProcess> nodes, Cancell
         return ClientOf(name).CloseAsync(session!, cancellation);
     }
 
-    /// <summary>It says no more: its session ends by itself.</summary>
+    /// <summary>Stops using a member's session, so that it expires.</summary>
     public void Forget(string name) => _sessions.Remove(name);
 
-    /// <summary>A session that is nobody's.</summary>
+    /// <summary>Opens a session that belongs to no member.</summary>
     public Task<string> StrangerAsync() => ClientOf("stranger").OpenAsync(TimeSpan.FromMinutes(1), cancellation);
 
-    /// <summary>Releases what moves until all have their shares; every look must find one owner an item, under an epoch that rises with every owner.</summary>
+    /// <summary>
+    /// Releases moving items until every member has its share. At each poll, an item must have one owner, and its epoch must rise with
+    /// each new owner.
+    /// </summary>
     public async Task<IReadOnlyDictionary<string, int>> SettleAsync()
     {
         JsonElement state = default;

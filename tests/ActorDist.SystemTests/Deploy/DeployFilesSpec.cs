@@ -5,7 +5,10 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Deploy;
 
-/// <summary>The container files against linter and schema; what alerts and dashboard ask for, against the metrics of a node that runs.</summary>
+/// <summary>
+/// Validates the container files with a linter and a schema. Checks the queries of the alerts and the dashboard against a running
+/// node's metrics.
+/// </summary>
 [FullTier]
 public sealed class DeployFilesSpec : IAsyncLifetime
 {
@@ -31,10 +34,10 @@ public sealed class DeployFilesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Container_files_are_what_their_readers_take() => Assert.Equal("", await CheckAsync("files"));
+    public async Task Container_files_pass_their_linter_and_schema() => Assert.Equal("", await CheckAsync("files"));
 
     [Fact]
-    public async Task Alerts_and_dashboard_ask_for_what_a_node_tells()
+    public async Task Alerts_and_dashboard_query_only_metrics_that_a_node_exports()
     {
         var metrics = await MetricsAsync();
         var queries = JsonSerializer.Deserialize<List<Query>>(await CheckAsync("queries"), JsonSerializerOptions.Web)!;
@@ -54,18 +57,18 @@ public sealed class DeployFilesSpec : IAsyncLifetime
         Assert.Empty(wrong);
     }
 
-    /// <summary>The labels of a metric; null where there is none of that name. Prometheus makes "up" itself.</summary>
+    /// <summary>The labels of a metric, or null if it does not exist. Prometheus generates "up" itself.</summary>
     private static HashSet<string>? LabelsOf(PrometheusText metrics, string name) => name is "up" ? []
         : metrics.Samples.Where(sample => string.Equals(sample.Name, name, StringComparison.Ordinal)).SelectMany(sample => sample.Labels.Keys).ToHashSet(StringComparer.Ordinal) is { Count: var count } labels
             && (count > 0 || metrics.Types.ContainsKey(name)) ? labels : null;
 
-    /// <summary>What a node with certificates tells once each of its stores was used.</summary>
+    /// <summary>The metrics of a node with certificates, after each of its stores has been used.</summary>
     private async Task<PrometheusText> MetricsAsync()
     {
         var made = await Script.RunAsync(Machine.Executable, _folder.Path, "init", "--node", "n1=127.0.0.1", "--folder", Path.Combine(_folder.Path, "made"));
         Assert.True(made.ExitCode == 0, made.ToString());
         string Setting(string name, string file) => $"actordist.tls.{name}=\"{Path.Combine(_folder.Path, "made", "n1", file)}\"";
-        // Two: only a node with another suspects it.
+        // Two nodes, because failure detector metrics need a peer.
         await using var cluster = new RealCluster(
             RealCluster.Of(2, Downing.Off, [Setting("certificate", "node.pem"), Setting("certificate-key", "node.key"), Setting("authority", "authority.pem")]));
         await cluster.ResetAsync(Cancel);
@@ -85,7 +88,7 @@ public sealed class DeployFilesSpec : IAsyncLifetime
             Assert.True(answer.IsSuccessStatusCode, $"{route}: {await answer.Content.ReadAsStringAsync(Cancel)}");
         }
 
-        // What takes a moment to find out is there from the second look on.
+        // Slow metrics are collected in the background, so they appear only from the second scrape on.
         PrometheusText? metrics = null;
         await Eventually.HoldsAsync(
             async () => (metrics = PrometheusText.Parse(await node.GetStringAsync("metrics", Cancel))).Types.ContainsKey("actordist_crdt_objects")

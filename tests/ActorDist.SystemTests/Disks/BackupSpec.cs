@@ -16,7 +16,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
 
-/// <summary>A backup brings back what was lost, to a cluster that has nothing and to one that knows better.</summary>
+/// <summary>A restore brings back lost data, both into an empty cluster and into one that has newer data.</summary>
 [FullTier]
 public sealed class BackupSpec : IAsyncLifetime
 {
@@ -39,7 +39,7 @@ public sealed class BackupSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_bring_back_what_is_lost_and_leave_what_is_later()
+    public async Task Should_bring_back_lost_data_and_keep_newer_data()
     {
         var file = Path.Combine(_folder, "all.backup");
         var lost = await StartAsync(3);
@@ -57,12 +57,12 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Equal(600, made.GetProperty("objects").GetInt64());
         Assert.Equal("good", (await PbmAsync(lost[1], "check", file)).GetProperty("outcome").GetString());
 
-        // A program that does not wait for it.
+        // Over HTTP, a backup runs in the background and the client polls for it.
         await PutAsync(lost[2], "v1/backups/nightly", "");
         await Eventually.HoldsAsync(async () => (await GetAsync(lost[2], "v1/backups/nightly")).Contains("\"state\":\"written\"", StringComparison.Ordinal));
         Assert.Equal(600, (await PbmAsync(lost[2], "check", "nightly")).GetProperty("objects").GetInt64());
 
-        // Nodes that know better.
+        // Restore into the same cluster, which now has newer data.
         await PutAsync(lost[0], "v1/registers/changed", "new");
         using (var deleted = await _http.DeleteAsync(new Uri(lost[0].Spec.Http, "v1/registers/deleted"), Cancellation))
             deleted.EnsureSuccessStatusCode();
@@ -74,7 +74,7 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Equal(["later"], (await objects.GetAsync("many/1", "", Cancellation)).Values);
         Assert.Equal(5, await crdts.CountAsync("pncounter", "likes", "all", Cancellation));
 
-        // Another cluster, with nothing but a value of its own.
+        // Restore into a new cluster that has only one value of its own.
         await _clusters[0].Control.KillAllAsync();
         var found = await StartAsync(3);
         await PutAsync(found[0], "v1/registers/changed", "own");
@@ -88,7 +88,7 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Equal(5, await crdts.CountAsync("pncounter", "likes", "all", Cancellation));
         Assert.Equal(["red"], await crdts.ElementsAsync("op-set", "tags", Cancellation));
 
-        // Cut short, it is refused before anything is restored.
+        // A truncated backup is rejected before anything is restored.
         var whole = await File.ReadAllBytesAsync(file, Cancellation);
         var cut = Path.Combine(_folder, "cut.backup");
         await File.WriteAllBytesAsync(cut, whole[..^200], Cancellation);
@@ -98,7 +98,7 @@ public sealed class BackupSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_hold_the_objects_that_its_node_has_missed_and_restore_them_once()
+    public async Task Should_include_crdts_that_its_node_has_missed_and_restore_them_once()
     {
         const int Objects = 100;
         var file = Path.Combine(_folder, "late.backup");
@@ -127,7 +127,7 @@ public sealed class BackupSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_end_an_object_that_an_interrupted_restore_has_begun()
+    public async Task Should_finish_a_crdt_that_an_interrupted_restore_has_begun()
     {
         const int Elements = 3000;
         var file = BackupOfSet("short.backup", Enumerable.Range(0, Elements));
@@ -138,7 +138,7 @@ public sealed class BackupSpec : IAsyncLifetime
         var restore = Script.RunAsync("scripts/pbm", _folder, At(found[0]), "backup", "restore", "-f", endless);
         var restored = new CrdtHttpClient(found[0].Spec.Http);
 
-        // With the second element the first is on the disk.
+        // Once the second element is visible, the first is on disk.
         await Polling.UntilAsync(
             async stop => (await restored.ElementsAsync("op-set", "tags", stop)).Count > 1, RealCluster.Deadline, TimeSpan.FromMilliseconds(1), Cancellation);
         await found[0].KillAsync(Cancellation);
@@ -150,10 +150,10 @@ public sealed class BackupSpec : IAsyncLifetime
     }
 
     [SimulatedFact]
-    public Task Should_know_the_keys_and_the_versions_of_what_was_deleted() => RestoreDeletedAsync(isCollected: false);
+    public Task Should_keep_the_idempotency_keys_and_versions_of_deleted_registers() => RestoreDeletedAsync(isCollected: false);
 
     [SimulatedFact]
-    public Task Should_know_the_keys_and_the_versions_of_what_was_collected() => RestoreDeletedAsync(isCollected: true);
+    public Task Should_keep_the_idempotency_keys_and_versions_of_collected_registers() => RestoreDeletedAsync(isCollected: true);
 
     private async Task RestoreDeletedAsync(bool isCollected)
     {
@@ -175,7 +175,7 @@ public sealed class BackupSpec : IAsyncLifetime
     }
 
     [SimulatedFact]
-    public async Task Should_not_bring_back_by_a_second_restore_what_was_deleted_after_the_first()
+    public async Task Should_not_bring_back_deleted_data_in_a_second_restore()
     {
         var file = Path.Combine(_folder, "twice.backup");
         var lost = await StartAsync(1);
@@ -193,13 +193,13 @@ public sealed class BackupSpec : IAsyncLifetime
     }
 
     [SimulatedFact]
-    public async Task Should_bring_back_a_set_that_is_full_and_let_it_be_made_smaller()
+    public async Task Should_bring_back_a_full_set_and_allow_removals_from_it()
     {
         var file = Path.Combine(_folder, "full.backup");
         var lost = await StartAsync(1);
         var crdts = new CrdtHttpClient(lost[0].Spec.Http);
 
-        // Of 128 KiB: the one that passes the limit is the last.
+        // The limit is 128 KiB. The element that crosses it is the last one accepted.
         foreach (var letter in "abcd")
             Assert.Equal(OperationOutcome.Ok, await ChangeAsync("add", letter));
         await RefusedAsync('e');

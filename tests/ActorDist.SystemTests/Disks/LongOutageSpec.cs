@@ -2,7 +2,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
 
-/// <summary>Replicated objects of nodes that were away for longer than it is remembered what was pruned meanwhile.</summary>
+/// <summary>CRDTs on nodes that were away for longer than pruning markers are kept.</summary>
 [FullTier]
 public sealed class LongOutageSpec : IDisposable
 {
@@ -11,7 +11,7 @@ public sealed class LongOutageSpec : IDisposable
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Fact]
-    public async Task Should_count_once_whoever_was_away_and_for_how_long()
+    public async Task Should_count_each_update_once_however_long_a_node_was_away()
     {
         var result = await Script.RunAsync("scripts/lab.sh", _home, "run", "long-away", "--report", Path.Combine(_home, "run"), "--json");
         Assert.True(result.ExitCode == 0, result.ToString());

@@ -13,7 +13,7 @@ public sealed class OlderStoredDataSpec : StoredDataTest
     [InlineData("1d6f1c0a")]
     [InlineData("fd468a0a")]
     [InlineData("346c75ae")]
-    public async Task Should_open_whole(string release)
+    public async Task Should_open_the_data_of_every_store(string release)
     {
         await StartAsync(release);
         await AssertStoresAsync();

@@ -7,8 +7,8 @@ using Xunit;
 namespace ActorDist.SystemTests.Disks;
 
 /// <summary>
-/// A node whose disk belongs to a cluster never founds another one, whatever its seeds are. Each of the three nodes here has one seed, n1, which is what founded
-/// the cluster.
+/// A node whose disk belongs to a cluster never bootstraps another one, whatever its seeds are. The only seed of all three nodes is n1,
+/// which bootstrapped the cluster.
 /// </summary>
 [FullTier]
 public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCrashOrTimeout))
@@ -32,13 +32,13 @@ public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCr
     }
 
     [SimulatedFact]
-    public async Task Should_come_back_to_its_cluster_after_a_kill_a_cut_and_a_stop_of_all()
+    public async Task Should_come_back_to_its_cluster_after_a_kill_a_partition_and_a_full_restart()
     {
         await N1.KillAsync(Cancellation);
         Start(N1);
         await UpAsync();
 
-        // Cut off it ends itself. Whoever starts it again can't know whether the others went on.
+        // Once partitioned, n1 shuts down. After a restart it must wait, because the others may have continued without it.
         var links = new FaultSwitchLinks(() => Home.Nodes);
         await links.BreakAsync(new LinkFault.Partition(["n1"], ["n2", "n3"]), Cancellation);
         await Eventually.HoldsAsync(() => N1.State == NodeState.Ended, () => "n1 ends itself");
@@ -50,7 +50,7 @@ public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCr
         await links.HealAsync(Cancellation);
         await UpAsync();
 
-        // The one that founded the cluster comes last, and two are enough.
+        // The seed n1 starts last. The other two are a majority without it.
         await Task.WhenAll(Home.Nodes.Select(node => node.KillAsync(Cancellation)));
         Start(Home.Node("n3"), Home.Node("n2"));
         await ClusterControl.WaitUntilUpAsync([Home.Node("n3"), Home.Node("n2")], new Progress<string>(), Cancellation);
@@ -60,17 +60,17 @@ public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCr
     }
 
     [SimulatedFact]
-    public async Task Should_leave_a_cluster_that_an_empty_disk_founded_by_itself()
+    public async Task Should_leave_a_cluster_that_it_bootstrapped_alone_on_an_empty_disk()
     {
         await N1.KillAsync(Cancellation);
         N1.WipeDisk();
-        // Its own seed and nobody else's: it can't know that there is a cluster.
+        // n1 is its own only seed, so it cannot know that a cluster exists.
         Start(N1);
         await UpAsync();
     }
 
     [SimulatedFact]
-    public async Task Should_join_its_seeds_if_it_started_before_them_with_an_empty_disk_and_is_no_replica()
+    public async Task Should_join_its_seeds_if_it_started_first_with_an_empty_disk_and_is_not_a_replica()
     {
         using var removed = await _http.PostAsJsonAsync(
             new Uri(Home.Node("n2").Spec.Http, "v1/replicas"), new { Remove = (string[])["n1"] }, Cancellation);

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
 
-/// <summary>All machines are lost, and the cloud with the groups' servers is still there.</summary>
+/// <summary>All nodes are lost, but the groups' servers still run in the cloud.</summary>
 [FullTier]
 public sealed class RestoredGroupSpec : IAsyncLifetime
 {
@@ -21,7 +21,7 @@ public sealed class RestoredGroupSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _lost.DisposeAsync();
 
     [Fact]
-    public async Task Should_rule_its_servers_again_however_many_owners_it_had_after_the_backup()
+    public async Task Should_manage_its_servers_after_a_restore_although_the_clouds_fence_has_advanced()
     {
         await using var found = new RealCluster(RealCluster.Of(
             1, Downing.Off, $"actordist.autoscale.cloud.url=\"{Cloud.Spec.Http}\"", "actordist.autoscale.convergence.heal-interval=1s"));

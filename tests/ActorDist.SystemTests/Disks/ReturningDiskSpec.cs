@@ -6,12 +6,12 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
 
-/// <summary>A disk that comes back with less than it had is noticed before the node votes, and the node says what is safe to do.</summary>
+/// <summary>A disk that has lost data is detected before its node votes, and the node prints safe advice.</summary>
 [FullTier]
 public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]
-    public async Task Should_not_take_part_with_a_folder_that_was_put_back_from_a_copy()
+    public async Task Should_refuse_to_start_from_an_old_copy_of_its_data_directory()
     {
         var node = Cluster.Nodes[^1];
         var client = new QuorumHttpClient(node.Spec.Http);
@@ -26,7 +26,7 @@ public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
         Assert.Contains("is an older copy", ended.Message, StringComparison.Ordinal);
         Assert.Contains("replicas replace", ended.Message, StringComparison.Ordinal);
 
-        // What it says is what helps.
+        // Follow the advice in the error, to check that it works.
         node.WipeDisk();
         await Cluster.RestoreAsync(Cancellation);
         await SaysAsync($"{node.Name} is up on another disk", answering: 4);
@@ -48,7 +48,7 @@ public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
             Directory.GetFiles(of.DataFolder, file).SelectMany(File.ReadAllLines).Select(line => line.Split(' '));
     }
 
-    /// <summary>Any node works, and tells people and machines what is wanting.</summary>
+    /// <summary>Waits until the first node is ready and reports the expected reason and number of answering replicas.</summary>
     private async Task SaysAsync(string? reason, int answering)
     {
         var (client, seen) = (Cluster.Nodes[0].Client, "");

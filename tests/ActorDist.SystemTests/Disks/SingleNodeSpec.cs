@@ -4,12 +4,12 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
 
-/// <summary>A cluster of one replica: nobody else knows what its disk held.</summary>
+/// <summary>A cluster with one replica, so no peer can tell that its disk has lost data.</summary>
 [FullTier]
 public sealed class SingleNodeSpec() : ClusterTest(RealCluster.Of(1))
 {
     [Fact]
-    public async Task Should_not_start_without_its_logs_and_go_on_when_they_are_back()
+    public async Task Should_refuse_to_start_without_its_logs_and_start_once_they_are_back()
     {
         var node = Home.Nodes[0];
         await node.KillAsync(Cancellation);

@@ -9,7 +9,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Documents;
 
 /// <summary>
-/// One document in two real browser pages at two real nodes: written to at once, on both sides of a cut, and after the node of one has died.
+/// Edits one document in two browser pages on two real nodes: concurrently, across a partition, and after one page's node has died.
 /// </summary>
 [FullTier]
 public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCrash))
@@ -24,7 +24,7 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
     }
 
     [Fact]
-    public async Task Should_keep_what_two_write_at_once_and_on_both_sides_of_a_cut()
+    public async Task Should_keep_what_two_users_type_concurrently_and_across_a_partition()
     {
         await using var browser = await Browser.StartAsync();
         var (one, other) = (await OpenAsync(browser, "n1", ColorScheme.Light), await OpenAsync(browser, "n2", ColorScheme.Dark));
@@ -51,7 +51,7 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await FaultAsync(HttpMethod.Delete, body: null);
         await SameAsync(one, other, "apple banana cherry date ", "GRAPE LEMON MELON PEACH ");
         await Eventually.HoldsAsync(async () => string.Equals(await TextAsync("n3"), await one.InputValueAsync("#text"), StringComparison.Ordinal), "the third node has the same text");
-        // A page that was not up to date when it sent something is told so, which the browser itself notes.
+        // A stale edit gets 409, which the browser logs as an error.
         Assert.All(browser.Complaints, complaint => Assert.Contains("status of 409", complaint, StringComparison.Ordinal));
 
         await Home.Node("n1").KillAsync(Cancellation);
@@ -189,7 +189,7 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         response.EnsureSuccessStatusCode();
     }
 
-    /// <summary>Frames that a node did not send to another one.</summary>
+    /// <summary>The number of frames to another node that the sender dropped.</summary>
     private async Task<long> DroppedAsync(string from, string to)
     {
         var status = await _http.GetFromJsonAsync<JsonElement>(new Uri(Home.Node("n1").Spec.Http, "v1/faults"), Cancellation);

@@ -3,7 +3,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
 
-/// <summary>The metric that the alert about failing registers reads counts what clients are refused, and not what a node tries again by itself.</summary>
+/// <summary>
+/// The metric behind the alert for failing registers counts rejections that clients see, and not a node's internal retries.
+/// </summary>
 [FullTier]
 public sealed class CountedOutcomeSpec() : ClusterTest(RealCluster.Of(1, Downing.Off, $"actordist.idempotency.max-keys={Keys}"))
 {
@@ -21,7 +23,7 @@ public sealed class CountedOutcomeSpec() : ClusterTest(RealCluster.Of(1, Downing
             done++;
 
         Assert.InRange(done, Keys, (10 * Keys) - 1);
-        // A page of metrics is served again for a moment.
+        // The metrics response is cached for a moment.
         await Eventually.HoldsAsync(async () => await NotDoneAsync(door) > before, "the refusal is counted");
         Assert.Equal(before + 1, await NotDoneAsync(door));
     }

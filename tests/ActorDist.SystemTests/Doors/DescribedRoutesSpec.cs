@@ -6,7 +6,10 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
 
-/// <summary>What a node's OpenAPI document says, tried on the node: nonsense in each parameter is refused by its name, so each is read.</summary>
+/// <summary>
+/// Sends an invalid value for each parameter in the OpenAPI document. The error must name the parameter, which proves that the node
+/// reads it.
+/// </summary>
 [FullTier]
 public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluster)
 {
@@ -16,10 +19,10 @@ public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluste
     private const string NewGroup = $$"""{"groupConfiguration":{"name":"web","cooldown":0,"minEntities":0},"launchConfiguration":{{Launch}},"scalingPolicies":[{{Policy}}]}""";
     private static readonly string Nonsense = new('x', 300);
 
-    /// <summary>Parameters that take anything.</summary>
+    /// <summary>Parameters that accept any value.</summary>
     private static readonly string[] Free = ["marker"];
 
-    /// <summary>Bodies without which a request is refused before its parameters are looked at.</summary>
+    /// <summary>The bodies that these routes require. Without one, a request is rejected before its parameters are checked.</summary>
     private static readonly Dictionary<string, string> Bodies = new(StringComparer.Ordinal)
     {
         ["/v1/registers/{key}/cas"] = """{"expected":"a","value":"b"}""",
@@ -111,7 +114,7 @@ public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluste
     }
 
     [Fact]
-    public async Task Should_show_every_route_on_a_page_that_asks_nobody_else()
+    public async Task Should_show_every_route_on_a_page_without_external_requests()
     {
         await using var browser = await Browser.StartAsync();
         var page = await browser.OpenAsync(new Uri(Cluster.Nodes[0].Spec.Http, "api"));

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
 
-/// <summary>A node that remembers as many keys as it may.</summary>
+/// <summary>A node that has reached its limit of idempotency keys.</summary>
 [FullTier]
 public sealed class KeyBudgetSpec() : ClusterTest(RealCluster.Of(1, Downing.Off, "actordist.idempotency.max-keys=4"))
 {
@@ -33,14 +33,14 @@ public sealed class KeyBudgetSpec() : ClusterTest(RealCluster.Of(1, Downing.Off,
     }
 
     [Fact]
-    public async Task Should_refuse_new_keys_and_answer_old_ones_the_same()
+    public async Task Should_refuse_new_keys_and_replay_old_ones()
     {
         using var door = new KeyedDoor(Home.Nodes);
         await door.OnceAsync("POST", "v1/registers/hits/increment");
         await door.OnceAsync("POST", "v1/crdts/pncounter/likes", Increment);
         await door.OnceAsync("PUT", "v1/quorum/cart/alice", "milk");
 
-        // What comes again takes no room.
+        // A retry does not count against the limit.
         await door.AllAreAnsweredTheSameAsync();
         await door.OnceAsync("POST", "v1/recipes/sessions");
         Assert.Equal(200, (await door.SendAsync("POST", "v1/transactions", Transfer, "rent")).Status);
@@ -50,7 +50,7 @@ public sealed class KeyBudgetSpec() : ClusterTest(RealCluster.Of(1, Downing.Off,
         await IsRefusedAsync("POST", "v1/recipes/sessions", "{}");
         await IsRefusedAsync("POST", "v1/transactions", Transfer);
 
-        // A register has room of its own for some.
+        // A register stores some keys itself, so they do not count against the limit at first.
         var done = 1;
         while (done < 1000 && (await door.SendAsync("POST", "v1/registers/hits/increment", key: $"{done}")).Status == 200)
             done++;

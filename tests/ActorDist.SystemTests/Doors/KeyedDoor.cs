@@ -5,7 +5,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
 
-/// <summary>Sends each request to the next node, and keeps those with a key, to send them again.</summary>
+/// <summary>
+/// An HTTP client that rotates among the nodes. It records requests with idempotency keys, so that a test can resend them.
+/// </summary>
 internal sealed class KeyedDoor(IReadOnlyList<NodeProcess> nodes) : IDisposable
 {
     private readonly HttpClient _http = new(new SocketsHttpHandler { RequestHeaderEncodingSelector = static (_, _) => Encoding.Latin1 }) { Timeout = RealCluster.Deadline };
@@ -17,7 +19,7 @@ internal sealed class KeyedDoor(IReadOnlyList<NodeProcess> nodes) : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Sends a request; each character of the key is a byte.</summary>
+    /// <summary>Sends a request. The key is encoded as Latin-1, so each character is one byte.</summary>
     public async Task<Answer> SendAsync(string method, string route, string? body = null, string? key = null, string? context = null)
     {
         using var request = new HttpRequestMessage(new HttpMethod(method), new Uri(nodes[Interlocked.Increment(ref _turn) % nodes.Count].Spec.Http, route));
@@ -31,7 +33,7 @@ internal sealed class KeyedDoor(IReadOnlyList<NodeProcess> nodes) : IDisposable
         return new Answer($"{method} {route}", (int)response.StatusCode, await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
     }
 
-    /// <summary>Has a change done under a key of its own.</summary>
+    /// <summary>Sends a write with a new idempotency key, asserts success, and records it for resending.</summary>
     public async Task<Answer> OnceAsync(string method, string route, string? body = null)
     {
         var key = $"{Guid.NewGuid()}";
@@ -41,14 +43,14 @@ internal sealed class KeyedDoor(IReadOnlyList<NodeProcess> nodes) : IDisposable
         return first;
     }
 
-    /// <summary>Sends all of those again.</summary>
+    /// <summary>Resends every recorded request, and asserts that it gets its first response.</summary>
     public async Task AllAreAnsweredTheSameAsync()
     {
         foreach (var (send, first) in _sent)
             Assert.Equal(first, await send());
     }
 
-    /// <summary>What a request was answered.</summary>
+    /// <summary>A request and its response.</summary>
     public sealed record Answer(string Request, int Status, string Body)
     {
         public JsonNode Json() => JsonNode.Parse(Body)!;

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
 
-/// <summary>A key that comes again is answered the same and changes nothing, whatever has become of what it was about.</summary>
+/// <summary>
+/// A retry with the same idempotency key gets the same response and changes nothing, even if its target has changed since.
+/// </summary>
 [FullTier]
 public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
 {
@@ -16,7 +18,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     private string Groups => $"v1.0/{_name}/groups";
 
     [Fact]
-    public async Task Should_leave_alone_the_group_that_has_the_name_by_then()
+    public async Task Should_leave_a_new_group_of_the_same_name_unchanged_on_a_retry()
     {
         using var door = new KeyedDoor(Cluster.Nodes);
         await door.OnceAsync("POST", Groups, Group("web"));
@@ -36,7 +38,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_leave_alone_the_policy_and_the_webhook_that_have_the_name_by_then()
+    public async Task Should_leave_a_replaced_policy_and_webhook_unchanged_on_a_retry()
     {
         using var door = new KeyedDoor(Cluster.Nodes);
         await door.OnceAsync("POST", Groups, Group("web"));
@@ -57,7 +59,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_open_one_session_and_give_a_taker_that_waited_the_same_item()
+    public async Task Should_open_one_session_and_replay_the_item_of_a_waiting_take()
     {
         using var door = new KeyedDoor(Cluster.Nodes);
         await door.OnceAsync("POST", "v1/recipes/sessions", """{"leaseMs":60000}""");
@@ -77,7 +79,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     [Theory]
     [InlineData("false")]
     [InlineData("true")]
-    public async Task Should_tell_one_who_waited_for_a_lock_of_its_grant_after_the_release(string keepPlace)
+    public async Task Should_tell_a_retried_lock_wait_of_its_grant_even_after_the_release(string keepPlace)
     {
         using var door = new KeyedDoor(Cluster.Nodes);
         var (holder, waiter, name) = (await SessionAsync(door), await SessionAsync(door), $"v1/recipes/lock/{_name}");
@@ -92,7 +94,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_leave_alone_the_place_that_one_who_gave_up_has_by_then()
+    public async Task Should_leave_a_renewed_queue_position_unchanged_on_a_retry_of_its_old_wait()
     {
         using var door = new KeyedDoor(Cluster.Nodes);
         var (holder, waiter, name) = (await SessionAsync(door), await SessionAsync(door), $"v1/recipes/lock/{_name}");
@@ -104,7 +106,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_answer_for_a_schedule_whose_time_has_passed_since()
+    public async Task Should_answer_a_retry_for_a_schedule_whose_time_has_since_passed()
     {
         using var door = new KeyedDoor(Cluster.Nodes);
         await door.OnceAsync("POST", Groups, Group("web"));
@@ -117,7 +119,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_take_a_key_in_utf_8_and_in_latin_1_for_the_same()
+    public async Task Should_take_a_key_in_utf_8_and_in_latin_1_as_the_same_key()
     {
         using var door = new KeyedDoor(Cluster.Nodes);
         foreach (var key in (string[])["café", Encoding.Latin1.GetString("café"u8)])

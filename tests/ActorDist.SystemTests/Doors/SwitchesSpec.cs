@@ -4,16 +4,18 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
 
-/// <summary>What the help of a node shows, tried on the node: each example is a command, and each switch changes what its command says.</summary>
+/// <summary>
+/// Tries a node's pbm help on the node. Each example must be a valid command, and each switch must change its command's output.
+/// </summary>
 [FullTier]
 public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private static readonly string Nonsense = new('\u00a7', 700);
 
-    /// <summary>They end or cut the cluster that other tests need, or speak to a cloud that it has not.</summary>
+    /// <summary>Not run, because they would stop or partition the shared cluster, or need a cloud that it lacks.</summary>
     private static readonly string[] Untried = ["cluster leave", "cluster down", "fault kill", "fault pause", "cloud fault"];
 
-    /// <summary>Switches whose effect is in when, or on which node, something is done.</summary>
+    /// <summary>Switches that change only the timing or the node of an action, so the output does not show their effect.</summary>
     private static readonly string[] Unseen =
     [
         "quorum get --blocking-repair", "quorum siblings --blocking-repair", "fault cut --one-way", "fault slow --one-way", "fault mend --one-way", "fault bridge -A", "fault bridge -B",
@@ -29,7 +31,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         "crdt watch --after",
     ];
 
-    /// <summary>What a command needs before a switch of it can show anything; {K} is a fresh name.</summary>
+    /// <summary>The setup that a command needs before its switches have an effect. {K} is a fresh name.</summary>
     private static readonly Dictionary<string, string> Before = new(StringComparer.Ordinal)
     {
         ["register"] = "register put -k {K} -v 1",
@@ -45,7 +47,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         ["recipe election acquire"] = "recipe election acquire -k {K} -s {S}",
     };
 
-    /// <summary>What it is given besides.</summary>
+    /// <summary>Additional arguments for a command.</summary>
     private static readonly Dictionary<string, string> Besides = new(StringComparer.Ordinal)
     {
         ["register list"] = "-p {K}",
@@ -71,7 +73,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         ["crdt edit"] = "-t text",
     };
 
-    /// <summary>Where what a command wrote can be seen.</summary>
+    /// <summary>The command that shows what a write has stored.</summary>
     private static readonly Dictionary<string, string> Behind = new(StringComparer.Ordinal)
     {
         ["register"] = "register get -k {K}",
@@ -89,7 +91,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
     private int _names;
 
     [Fact]
-    public async Task Should_do_what_its_help_says()
+    public async Task Should_accept_every_help_example_and_honour_every_switch()
     {
         using var pbm = await PbmSocket.ConnectAsync(Cluster.Nodes[0].Spec.PbmPort, Cancellation);
         using var second = await PbmSocket.ConnectAsync(Cluster.Nodes[0].Spec.PbmPort, Cancellation);
@@ -200,7 +202,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
                 ("cloud", "kind") => "slow",
                 ("names", "kind") => "register",
                 ("fault", "skew") => "0s",
-                // Nothing is to be broken here: another refusal shows as much.
+                // Use targets that do not exist, so that nothing breaks. A different error also shows the switch's effect.
                 ("fault", _) => "n99",
                 ("cluster-sharding", "region") => "request",
                 ("cluster", "address") => "127.0.0.1:1",
@@ -216,7 +218,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
     [GeneratedRegex(@"-\S+( [^- ]\S*)?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Pair();
 
-    /// <summary>Names, numbers and times are others each time.</summary>
+    /// <summary>Matches names, numbers and times, which differ between runs.</summary>
     [GeneratedRegex(@"[0-9a-f-]{30,}|k?\d+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Varying();
 }

@@ -26,7 +26,7 @@ public sealed class FaultSwitchSpec() : ClusterTest(RealCluster.Of(5, Downing.Of
     }
 
     [Fact]
-    public async Task Should_cut_members_and_registers_in_two_and_heal_them()
+    public async Task Should_partition_membership_and_registers_and_then_heal_them()
     {
         await StartAsync(5, "stream");
         var nodes = Home.Nodes;
@@ -37,7 +37,7 @@ public sealed class FaultSwitchSpec() : ClusterTest(RealCluster.Of(5, Downing.Of
         Assert.Equal(12, made.GetProperty("links").GetArrayLength());
         Assert.Empty(made.GetProperty("notMade").EnumerateArray());
 
-        // What was promised before the cut may still answer, so the sides are asked until they have noticed.
+        // The nodes need time to notice the partition, so poll until both sides have.
         await Eventually.HoldsAsync(async () => await UnreachableAsync("n1") is "n4 n5" && await UnreachableAsync("n4") is "n1 n2 n3", "unreachable");
         Assert.Equal(HttpStatusCode.NoContent, (await PutAsync("n1", "majority")).StatusCode);
         using (var refused = await PutAsync("n5", "minority"))
@@ -47,7 +47,7 @@ public sealed class FaultSwitchSpec() : ClusterTest(RealCluster.Of(5, Downing.Of
             Assert.Contains(body.GetProperty("outcome").GetString(), (string[])["failed", "unknown"]);
         }
 
-        // From the cut-off side, since what is asked travels on another way than what is cut.
+        // Ask on the minority side. Fault commands use another channel, which the partition does not affect.
         var status = await FaultAsync("n5", "status");
         foreach (var (from, to) in Majority.SelectMany(one => Minority.SelectMany(other => ((string, string)[])[(one, other), (other, one)])))
             Assert.True(Dropped(status, "akka", from, to) > 0, $"{from} -> {to}: nothing was dropped: {status.GetRawText()}");
@@ -63,7 +63,7 @@ public sealed class FaultSwitchSpec() : ClusterTest(RealCluster.Of(5, Downing.Of
         await Eventually.HoldsAsync(async () => (await PutAsync("n5", "healed")).StatusCode == HttpStatusCode.NoContent, "n5 writes");
         Assert.Equal("healed", await _http.GetStringAsync(Url("n1", "v1/registers/side"), Cancellation));
 
-        // Processes are broken through any node, too: one stands still and goes on by itself, one ends.
+        // Any node can also inject process faults: n2 is paused and resumes by itself, and n5 is killed.
         Assert.True((await FaultAsync("n1", "pause", "-n", "n2", "--for", "2s")).GetProperty("made").GetBoolean());
         await Eventually.HoldsAsync(() => Home.Node("n2").State == NodeState.Paused, "n2 stands still");
         await Eventually.HoldsAsync(() => Home.Node("n2").State == NodeState.Running, "n2 goes on");
@@ -72,12 +72,12 @@ public sealed class FaultSwitchSpec() : ClusterTest(RealCluster.Of(5, Downing.Of
     }
 
     [Fact]
-    public async Task Should_say_which_node_could_not_be_told_and_what_is_not_made()
+    public async Task Should_report_an_unreachable_node_and_the_faults_that_were_not_applied()
     {
         await StartAsync(3, "akka");
         await Home.Node("n3").PauseAsync(Cancellation);
 
-        // One end makes a cut; what n3 sends is slowed at n3 alone.
+        // Either end can cut a link, but only n3 can slow what n3 sends.
         var cut = await FaultAsync("n1", "cut", "--from", "n1", "--to", "n3");
         Assert.Equal("unknown", Outcome(cut, "n3"));
         Assert.True(cut.GetProperty("made").GetBoolean());
@@ -85,7 +85,7 @@ public sealed class FaultSwitchSpec() : ClusterTest(RealCluster.Of(5, Downing.Of
         Assert.Equal(1, slow.ExitCode);
         Assert.Contains("slow | not made | 0 of 1 links", slow.Output, StringComparison.Ordinal);
 
-        // Asked while it stood still, and told to be whole since: it must not do late what it was asked first.
+        // n3 got the fault commands while it was paused, and is now healed. It must not apply those commands late.
         await Home.Node("n3").ResumeAsync(Cancellation);
         Assert.Equal("applied", Outcome(await FaultAsync("n1", "heal"), "n3"));
         await Eventually.HoldsAsync(async () => await UnreachableAsync("n1") is "", "reachable");

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Faults;
 
-/// <summary>A partition that the nodes have no part in: each in a network namespace of its own, packets dropped by the kernel.</summary>
+/// <summary>A partition without the nodes' cooperation: each runs in its own network namespace, and the kernel drops the packets.</summary>
 [FullTier]
 public sealed class NamespaceSpec : IDisposable
 {
@@ -12,7 +12,7 @@ public sealed class NamespaceSpec : IDisposable
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Fact]
-    public async Task Should_let_the_majority_live_on_and_the_other_side_end_first()
+    public async Task Should_keep_the_majority_running_and_stop_the_minority_first()
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "network namespaces take root");
         foreach (var tool in (string[])["/usr/sbin/ip", "/usr/sbin/iptables", "/usr/bin/unshare"])

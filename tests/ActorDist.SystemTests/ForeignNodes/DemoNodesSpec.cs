@@ -12,7 +12,7 @@ public sealed class DemoNodesSpec : IDisposable
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Fact]
-    public async Task Should_judge_the_python_nodes_as_their_author_does()
+    public async Task Should_give_the_python_nodes_their_documented_verdicts()
     {
         var demos = Find("python", "python3");
         var found = await Task.WhenAll(
@@ -23,7 +23,7 @@ public sealed class DemoNodesSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_judge_the_ruby_nodes_as_their_author_does()
+    public async Task Should_give_the_ruby_nodes_their_documented_verdicts()
     {
         var demos = Find("ruby", "ruby");
         var found = await Task.WhenAll(
@@ -32,7 +32,7 @@ public sealed class DemoNodesSpec : IDisposable
             TestAsync("-w broadcast --node-count 3 --time-limit 6 --rate 30 --nemesis isolate --nemesis-interval 2", "ruby", Path.Combine(demos, "broadcast.rb")));
 
         Assert.Equal(["held", "held"], found[..2]);
-        // It says nothing twice: what a partition took is lost.
+        // This broadcast node never resends, so it loses the messages that a partition drops.
         Assert.StartsWith("violated", found[2], StringComparison.Ordinal);
     }
 

@@ -15,7 +15,7 @@ public sealed partial class LearnSpec : IDisposable
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Fact]
-    public async Task Should_complain_where_one_begins_and_accept_the_solution()
+    public async Task Should_fail_each_starting_point_and_pass_each_solution()
     {
         var pages = Directory.GetFiles(Path.Combine(Root, "docs/learn/exercises"), "?-*.md").Order(StringComparer.Ordinal).ToArray();
         Assert.Equal(7, pages.Length);
@@ -29,7 +29,7 @@ public sealed partial class LearnSpec : IDisposable
             var command = lines.Single(line => line.StartsWith(Command, StringComparison.Ordinal));
             var expected = folder is "start" ? lines.Single(line => line.StartsWith("violated", StringComparison.Ordinal)) : "held";
 
-            // Built with the tests; what --bin does with a folder is another test's.
+            // Use the program that was built with the tests. Another test covers building from source with --bin.
             var arguments = command[Command.Length..].Replace("examples/learn/start", Path.Combine(Root, $"artifacts/bin/{program}/release/{program}"), StringComparison.Ordinal).Split(' ');
             await turns.WaitAsync(TestContext.Current.CancellationToken);
             try
@@ -44,7 +44,7 @@ public sealed partial class LearnSpec : IDisposable
         }
     }
 
-    /// <summary>One client at each node: one that changes much must not keep the others from it.</summary>
+    /// <summary>Each node has one client. A client that writes often must not starve the others.</summary>
     [Fact]
     public async Task Should_answer_at_every_node_of_the_solved_register()
     {
@@ -78,8 +78,8 @@ public sealed partial class LearnSpec : IDisposable
     }
 
     /// <summary>
-    /// Numbers differ from run to run, and so do the steps of transactions, which operation on a key is the first that cannot be, and what an object could
-    /// have held.
+    /// Masks the parts that vary between runs: numbers, transaction steps, the first impossible operation on a key, and a CRDT's
+    /// possible values.
     /// </summary>
     private static string Shape(string text) => Number().Replace(Varying().Split(text)[0], "N");
 

@@ -2,11 +2,11 @@ using Xunit;
 
 namespace ActorDist.SystemTests.ForeignNodes;
 
-/// <summary>A program that is no node yet is told why, with what it said itself.</summary>
+/// <summary>If a program breaks the node protocol, the verdict explains the mistake and quotes the program's output.</summary>
 [FullTier]
 public sealed class MistakenNodesSpec : IDisposable
 {
-    /// <summary>Hears a message and says something to whoever sent it; the first is init.</summary>
+    /// <summary>Shell functions that read a message and reply to its sender. The first message is init.</summary>
     private const string Beginning = """
         hear() { read -r line || exit 0; [[ $line =~ \"src\":\"([^\"]*)\" ]]; you=${BASH_REMATCH[1]}; [[ $line =~ \"msg_id\":([0-9]+) ]]; number=${BASH_REMATCH[1]}; }
         say() { echo "{\"src\":\"n0\",\"dest\":\"${2:-$you}\",\"body\":{\"type\":\"$1\",\"in_reply_to\":$number$more}}"; }
@@ -26,7 +26,7 @@ public sealed class MistakenNodesSpec : IDisposable
     [InlineData("say init_ok; hear; say echo_ok; sleep 9", "\"echo\" is missing")]
     [InlineData("say init_ok; hear; say echo; sleep 9", "the type must be echo_ok")]
     [InlineData("say init_ok; while hear; do say error; done", "echo requests succeeded", "error without a code")]
-    public async Task Should_say_what_a_node_does_wrong(string rest, params string[] sentences)
+    public async Task Should_report_the_protocol_mistake_of_a_node(string rest, params string[] sentences)
     {
         var found = await RunAsync(rest);
 
@@ -35,7 +35,7 @@ public sealed class MistakenNodesSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_not_blame_a_node_that_was_too_busy_for_some_and_found_another_value_for_one()
+    public async Task Should_not_blame_a_node_for_busy_and_precondition_failed_replies()
     {
         var found = await RunAsync("""say init_ok; more=',"code":22'; while hear; do say error; more=',"code":11'; done""");
 
@@ -44,7 +44,7 @@ public sealed class MistakenNodesSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_what_cannot_be_started() =>
+    public async Task Should_refuse_a_program_that_cannot_be_started() =>
         Assert.Equal((2, null), await NodeTestRun.RunAsync(_home, "--bin", "./no-such-node") is var (exit, run, _) ? (exit, run) : default);
 
     private async Task<NodeTestRun> RunAsync(string rest)

@@ -4,18 +4,18 @@ using Xunit;
 
 namespace ActorDist.SystemTests.ForeignNodes;
 
-/// <summary><c>lab node test</c>, run to its end.</summary>
-/// <param name="ExitCode">Its exit code.</param>
-/// <param name="Run">What it kept; null where nothing was started.</param>
-/// <param name="Report">The page for people.</param>
+/// <summary>The result of <c>lab node test</c>.</summary>
+/// <param name="ExitCode">The exit code.</param>
+/// <param name="Run">The saved run, or null if nothing was started.</param>
+/// <param name="Report">The human-readable report.</param>
 internal sealed record NodeTestRun(int ExitCode, RunRecord? Run, string Report)
 {
-    /// <summary>The verdict, with the reason where there is one.</summary>
+    /// <summary>The verdict, and its reason if there is one.</summary>
     public string Verdict => $"{Run?.Verdict.ToString().ToLowerInvariant() ?? "nothing"}{(Run?.Reason is { } reason ? $": {reason}" : "")}";
 
-    /// <summary>Runs it.</summary>
-    /// <param name="home">The folder for its report, which gets a folder of its own in there.</param>
-    /// <param name="arguments">The words after <c>node test</c>.</param>
+    /// <summary>Runs the command.</summary>
+    /// <param name="home">The folder in which the report's folder is created.</param>
+    /// <param name="arguments">The arguments after <c>node test</c>.</param>
     public static async Task<NodeTestRun> RunAsync(string home, params IEnumerable<string> arguments)
     {
         var folder = Path.Combine(home, Path.GetRandomFileName());

@@ -2,14 +2,14 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Machines;
 
-/// <summary>Three machines that know nothing of each other but a name, which the system's own resolver has from the machines' hosts files.</summary>
+/// <summary>Three machines discover each other through one DNS name, which the system resolver reads from their hosts files.</summary>
 [FullTier]
 public sealed class DiscoverySpec : MachinesTest
 {
     private const string Name = "nodes.example";
 
     [Fact]
-    public async Task Should_come_together_by_a_name_once_and_for_all()
+    public async Task Should_form_one_cluster_through_a_dns_name_and_never_a_second_one()
     {
         await DoAsync(MachineNetwork.Desk, ["actordist init --node n1=node1.example --node n2=node2.example --node n3=node3.example"]);
         await Network.NameAsync(Name, MachineNetwork.Names, Cancel);
@@ -24,7 +24,7 @@ public sealed class DiscoverySpec : MachinesTest
         await ReadyAsync(machines);
         await MembersAsync("n2", 3);
 
-        // All were stopped: their disks bring them back together.
+        // After a full restart, the disks bring the nodes back into the same cluster.
         await CurlAsync("n1", "/v1/registers/color", "-X", "PUT", "-d", "green");
         foreach (var machine in machines)
             await machine.KillAsync(Cancel);
@@ -33,7 +33,7 @@ public sealed class DiscoverySpec : MachinesTest
         await ReadyAsync(machines);
         Assert.Equal("green", await CurlAsync("n3", "/v1/registers/color"));
 
-        // The one that founded the cluster comes back without its disk while a firewall keeps it from the others.
+        // The node that bootstrapped the cluster returns with an empty disk, while a firewall blocks it from the others.
         await machines[0].KillAsync(Cancel);
         await MembersAsync("n2", 2);
         Directory.Delete(machines[0].DataFolder, recursive: true);

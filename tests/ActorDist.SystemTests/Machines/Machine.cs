@@ -7,23 +7,23 @@ internal sealed class Machine(string folder, string name, MachineNetwork network
 {
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>The node's program.</summary>
+    /// <summary>The path of the node's executable.</summary>
     public static string Executable { get; } = FindExecutable("ActorDist.Node", "actordist");
 
-    /// <summary>The client of its pbm port.</summary>
+    /// <summary>The path of pbm.</summary>
     public static string Pbm { get; } = FindExecutable("ActorDist.Pbm", "pbm");
 
-    /// <summary>Its settings.</summary>
+    /// <summary>The path of the node's configuration file.</summary>
     public string Settings { get; } = Path.Combine(folder, "node.conf");
 
     /// <summary>Starts the node.</summary>
-    /// <param name="more">Options beside its settings file.</param>
+    /// <param name="more">Additional command-line options.</param>
     public void Start(params string[] more) => Launch(Executable, ["--config", Settings, "--profile", "lab", .. more], [], network.On(Name));
 
     /// <summary>Starts an installed node through a command that ends by executing it.</summary>
     public void StartWith(string[] command) => Launch("/usr/bin/env", command, []);
 
-    /// <summary>Has it leave the cluster and end.</summary>
+    /// <summary>Sends SIGTERM, and waits until the node has left the cluster and exited.</summary>
     public async Task StopAsync(CancellationToken cancellation)
     {
         Running().Send(Signal.Terminate);

@@ -3,12 +3,12 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.SystemTests.Machines;
 
 /// <summary>
-/// Three machines of a test's own: network namespaces with an address and a name each, and one more for those who use them, joined by a
-/// bridge. Nothing of it is seen outside, and all of it goes with the test.
+/// A private network of test machines. Each is a network namespace with an address and a host name. A bridge joins them to one more
+/// namespace for clients. The network is invisible from outside, and is removed after the test.
 /// </summary>
 internal sealed class MachineNetwork : IAsyncDisposable
 {
-    /// <summary>Where people and programs are that use the cluster.</summary>
+    /// <summary>The namespace in which operators' commands and clients run.</summary>
     public const string Desk = "desk";
 
     private const string Net = "10.77.0.";
@@ -24,14 +24,14 @@ internal sealed class MachineNetwork : IAsyncDisposable
     /// <summary>The names of the machines.</summary>
     public static IReadOnlyList<string> Names { get; } = ["n1", "n2", "n3"];
 
-    /// <summary>One more that is there when another burns.</summary>
+    /// <summary>A spare machine, to replace one that is lost.</summary>
     public static string Spare => "n4";
 
     /// <summary>All machines, including a second spare.</summary>
     public static IReadOnlyList<string> All { get; } = [.. Names, Spare, "n5"];
 
-    /// <summary>Makes it.</summary>
-    /// <exception cref="ClusterException">There is no right to, or a command is missing.</exception>
+    /// <summary>Creates the network.</summary>
+    /// <exception cref="ClusterException">The process lacks the privileges, or a command is missing.</exception>
     public static async Task<MachineNetwork> CreateAsync(CancellationToken cancellation)
     {
         var network = new MachineNetwork();
@@ -50,7 +50,7 @@ internal sealed class MachineNetwork : IAsyncDisposable
                 await network.RunAsync(name, cancellation, "ip", "link", "set", "eth0", "up");
             }
 
-            // Whether links can be cut is found out before nodes are started.
+            // Check that iptables works before any node is started.
             await network.RunAsync(Names[0], cancellation, "iptables", "-w", "-L", "INPUT", "-n");
             return network;
         }
@@ -61,10 +61,10 @@ internal sealed class MachineNetwork : IAsyncDisposable
         }
     }
 
-    /// <summary>What the others know a machine by.</summary>
+    /// <summary>A machine's host name.</summary>
     public static string HostOf(string name) => $"node{name[1..]}.example";
 
-    /// <summary>What stands before a command that runs on a machine.</summary>
+    /// <summary>The prefix that runs a command on a machine.</summary>
     public string[] On(string name) =>
     [
         "ip", "netns", "exec", NamespaceOf(name),
@@ -75,12 +75,12 @@ internal sealed class MachineNetwork : IAsyncDisposable
     public string HostsOf(string name) => _hosts[NamespaceOf(name)];
 
     /// <summary>Runs a command on a machine.</summary>
-    /// <returns>What it printed.</returns>
-    /// <exception cref="ClusterException">It failed; the message has what it said.</exception>
+    /// <returns>The command's output.</returns>
+    /// <exception cref="ClusterException">The command failed. The message contains its output.</exception>
     public Task<string> RunAsync(string name, CancellationToken cancellation, params string[] words) =>
         Tool.RunAsync(cancellation, [.. On(name), .. words]);
 
-    /// <summary>Puts a firewall around a machine that says no: connections are refused by ICMP, whoever listens behind it.</summary>
+    /// <summary>Firewalls a machine. Its connections are rejected by ICMP, even though a process is listening.</summary>
     public async Task RejectAsync(string name, CancellationToken cancellation)
     {
         foreach (var other in All.Where(other => !string.Equals(other, name, StringComparison.Ordinal)))
@@ -90,7 +90,7 @@ internal sealed class MachineNetwork : IAsyncDisposable
         }
     }
 
-    /// <summary>Gives machines one more name that all of them have.</summary>
+    /// <summary>Adds a DNS name that resolves to all the given machines.</summary>
     public async Task NameAsync(string name, IEnumerable<string> machines, CancellationToken cancellation)
     {
         var lines = machines.Select(machine => $"{AddressOf(machine)} {name}").ToList();
@@ -98,7 +98,7 @@ internal sealed class MachineNetwork : IAsyncDisposable
             await File.AppendAllLinesAsync(_hosts[place], lines, cancellation);
     }
 
-    /// <summary>Takes all firewalls away.</summary>
+    /// <summary>Removes all firewall rules.</summary>
     public async Task HealAsync(CancellationToken cancellation)
     {
         foreach (var name in All)

@@ -4,17 +4,19 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Machines;
 
-/// <summary>What a test on several machines has: their network, the folder that <c>actordist init</c> fills, and how to ask them.</summary>
+/// <summary>
+/// The base of tests on several machines: their network, the folder that <c>actordist init</c> fills, and helpers for requests.
+/// </summary>
 public abstract class MachinesTest : IAsyncLifetime
 {
-    /// <summary>How long anything that the machines do by themselves may take.</summary>
+    /// <summary>The timeout for anything that the machines do by themselves.</summary>
     protected static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
 
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-machines-").FullName;
     private readonly List<Machine> _machines = [];
     private MachineNetwork? _network;
 
-    /// <summary>Ends with the test.</summary>
+    /// <summary>The test's cancellation token.</summary>
     protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     private protected MachineNetwork Network => _network!;
@@ -25,7 +27,7 @@ public abstract class MachinesTest : IAsyncLifetime
 
     private protected string Token => File.ReadLines(Path.Combine(Authority, "tokens")).First();
 
-    /// <summary>The working directory of the desk.</summary>
+    /// <summary>The working directory of the client machine.</summary>
     private protected string Home => _home;
 
     /// <inheritdoc/>
@@ -40,7 +42,7 @@ public abstract class MachinesTest : IAsyncLifetime
         }
         catch (ClusterException e)
         {
-            // A container may be root and still not be let.
+            // Even root may lack the privileges in a container.
             Assert.Skip(e.Message);
         }
     }
@@ -61,7 +63,7 @@ public abstract class MachinesTest : IAsyncLifetime
         NodeLogs.KeepAndDelete(_home);
     }
 
-    /// <summary>The machines of these names, as their folders have them by now.</summary>
+    /// <summary>Creates the named machines from their current folders, without starting them.</summary>
     private protected IReadOnlyList<Machine> Prepare(params IEnumerable<string> names)
     {
         Machine[] made = [.. names.Select(name => new Machine(Path.Combine(_home, "actordist-cluster", name), name, Network))];
@@ -81,7 +83,7 @@ public abstract class MachinesTest : IAsyncLifetime
         }
     }
 
-    /// <summary>Waits until a machine sees so many members.</summary>
+    /// <summary>Waits until a machine sees this many members.</summary>
     protected async Task MembersAsync(string name, int count)
     {
         var last = "";
@@ -103,7 +105,7 @@ public abstract class MachinesTest : IAsyncLifetime
     private protected static Task LoggedAsync(Machine machine, string text) => Eventually.HoldsAsync(
         () => machine.LogTail(10_000).Any(line => line.Contains(text, StringComparison.Ordinal)), $"{machine.Name} logs '{text}'");
 
-    /// <summary>Runs commands of the manual on a machine, whose folder is where the test has it and not in /etc.</summary>
+    /// <summary>Runs commands from the manual on a machine, with the test's folder in place of the one in /etc.</summary>
     protected Task<string> DoAsync(string name, string[] commands) => Network.RunAsync(name, Cancel, "/bin/bash", "-ec", $$"""
         cd '{{_home}}'
         actordist() { '{{Machine.Executable}}' "$@"; }
@@ -111,7 +113,7 @@ public abstract class MachinesTest : IAsyncLifetime
         {{string.Join('\n', commands).Replace("/etc/actordist", Path.Combine(_home, "actordist-cluster", name), StringComparison.Ordinal)}}
         """);
 
-    /// <summary>Asks a machine's HTTP from the desk.</summary>
+    /// <summary>Sends an HTTP request to a machine from the client machine.</summary>
     protected Task<string> CurlAsync(string name, string path, params string[] options) => Network.RunAsync(
         MachineNetwork.Desk,
         Cancel,
@@ -120,7 +122,7 @@ public abstract class MachinesTest : IAsyncLifetime
             .. options.Any(option => option.StartsWith("Authorization:", StringComparison.Ordinal)) ? (string[])[] : ["-H", $"Authorization: Bearer {Token}"], .. options, $"https://{MachineNetwork.HostOf(name)}:8081{path}",
         ]);
 
-    /// <summary>The same, where the answer may be that it failed.</summary>
+    /// <summary>Sends an HTTP request, and returns the error message if it fails.</summary>
     protected async Task<string> TryCurlAsync(string name, string path, params string[] options)
     {
         try

@@ -4,8 +4,8 @@ using Xunit;
 namespace ActorDist.SystemTests.Machines;
 
 /// <summary>
-/// A cluster of three machines as <c>actordist init</c> prepares it: names, TLS with an authority of its own, a token. It works, loses a
-/// machine, is cut by a firewall, heals and is restarted machine by machine while somebody counts. The commands are those of docs/operate/deploy.md.
+/// Runs the commands of docs/operate/deploy.md on three machines, with the host names, private CA and token from <c>actordist init</c>.
+/// While a client increments a counter, the cluster loses a machine, is partitioned by a firewall, heals, and has a rolling restart.
 /// </summary>
 [FullTier]
 public sealed class ThreeMachinesSpec : MachinesTest
@@ -13,7 +13,7 @@ public sealed class ThreeMachinesSpec : MachinesTest
     private int _asked;
 
     [Fact]
-    public async Task Should_do_on_three_machines_what_the_demo_does_on_one()
+    public async Task Should_survive_a_crash_a_partition_and_a_rolling_restart_on_three_machines()
     {
         var verify = Manual("Verify the cluster")[0];
         await DoAsync(MachineNetwork.Desk, ["actordist init --node n1=node1.example --node n2=node2.example --node n3=node3.example"]);
@@ -22,14 +22,14 @@ public sealed class ThreeMachinesSpec : MachinesTest
         foreach (var machine in Machines)
             Assert.Contains("Open TCP 4053, 4054 and 4055", await DoAsync(machine.Name, [check]), StringComparison.Ordinal);
 
-        // The one that founds the cluster comes last.
+        // The node that bootstraps the cluster starts last.
         foreach (var machine in Machines.AsEnumerable().Reverse())
             machine.Start();
         await ReadyAsync(Machines);
         Assert.Contains("Count: 3 nodes", await DoAsync(MachineNetwork.Desk, verify), StringComparison.Ordinal);
         await CountAsync(5);
         await using var balancer = await BalanceAsync();
-        // Certificates are renewed under the running nodes.
+        // Renew the certificates while the nodes run.
         await DoAsync(MachineNetwork.Desk, ["actordist init --renew"]);
 
         foreach (var peer in Machines.Take(2))
@@ -41,7 +41,7 @@ public sealed class ThreeMachinesSpec : MachinesTest
         Machines[2].Start();
         await ReadyAsync(Machines);
 
-        // A firewall says "connection refused" for a node that lives: it is cut off, and has not crashed.
+        // The firewall refuses connections to a live node. That must count as a partition, and not as a crash.
         var seen = (Machines[0].LogTail(10_000).Count, Machines[1].LogTail(10_000).Count);
         await Network.RejectAsync("n3", Cancel);
         await MembersAsync("n1", 2);
@@ -77,7 +77,7 @@ public sealed class ThreeMachinesSpec : MachinesTest
         Assert.Equal(_asked, int.Parse(await CurlAsync("n2", "/v1/registers/hits")));
     }
 
-    /// <summary>The manual's balancer, until it is disposed of; null where there is no such program.</summary>
+    /// <summary>Starts the manual's load balancer, which runs until it is disposed. Returns null if HAProxy is not installed.</summary>
     private async Task<Stopping?> BalanceAsync()
     {
         if (!File.Exists(Balancer.Program))
@@ -90,7 +90,7 @@ public sealed class ThreeMachinesSpec : MachinesTest
         return new Stopping(balancer);
     }
 
-    /// <summary>A second token is added on every machine, given to the clients, and then is the only one.</summary>
+    /// <summary>Rotates the token: adds a new one on every machine, switches the clients to it, and removes the old one.</summary>
     private async Task ChangeTokenAsync()
     {
         const string next = "the-next-token";
@@ -99,14 +99,14 @@ public sealed class ThreeMachinesSpec : MachinesTest
             await File.AppendAllLinesAsync(file, [next], Cancel);
         await TakenByAsync(next, Machines.Count);
         var old = Token;
-        // In one step, because the counting client reads this file.
+        // Write atomically, because the counting client reads this file.
         AtomicFile.WriteAllText(Path.Combine(Authority, "tokens"), next);
         foreach (var file in files)
             await File.WriteAllLinesAsync(file, [next], Cancel);
         await TakenByAsync(old, 0);
     }
 
-    /// <summary>Waits until so many machines take a token.</summary>
+    /// <summary>Waits until exactly this many machines accept a token.</summary>
     private async Task TakenByAsync(string token, int machines)
     {
         var answers = Array.Empty<string>();
@@ -120,7 +120,7 @@ public sealed class ThreeMachinesSpec : MachinesTest
             () => $"{machines} machines take the token {token}: {string.Join("; ", answers)}");
     }
 
-    /// <summary>A machine is gone with its disk; the manual puts another in its place.</summary>
+    /// <summary>Destroys a machine with its disk, and replaces it as the manual describes.</summary>
     private async Task BurnAsync(Machine burnt, string[] access, string[] replace)
     {
         await burnt.KillAsync(Cancel);
@@ -132,7 +132,7 @@ public sealed class ThreeMachinesSpec : MachinesTest
         Assert.Contains("done", await DoAsync(MachineNetwork.Desk, [.. access[..2], .. replace[1..]]), StringComparison.Ordinal);
     }
 
-    /// <summary>Counts up, each time under a key of its own at one node after the other, until one says that it is done.</summary>
+    /// <summary>Increments the counter. Each increment has its own key, and is retried on the next node until it is acknowledged.</summary>
     private async Task CountAsync(int times)
     {
         for (var i = 0; i < times; i++)
@@ -149,7 +149,7 @@ public sealed class ThreeMachinesSpec : MachinesTest
         public async ValueTask DisposeAsync() => await balancer.EndAsync(TimeSpan.FromSeconds(2), CancellationToken.None);
     }
 
-    /// <summary>Counts until it is stopped.</summary>
+    /// <summary>Increments the counter in the background until it is stopped.</summary>
     private sealed class Counting
     {
         private readonly CancellationTokenSource _stop = CancellationTokenSource.CreateLinkedTokenSource(Cancel);

@@ -11,7 +11,7 @@ namespace ActorDist.SystemTests.MainJob;
 public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
 {
     [Fact]
-    public async Task Registers()
+    public async Task Registers_are_shared_by_pbm_and_the_client()
     {
         using var client = Connect();
         await PbmAsync("register", "put", "-k", "town", "-v", "Köln");
@@ -23,7 +23,7 @@ public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
     }
 
     [Fact]
-    public async Task Transactions()
+    public async Task Transactions_are_shared_by_pbm_and_the_client()
     {
         using var client = Connect();
         await client.Transactions.RunAsync(new Transaction { Then = [Step.Increment("checking", 100)] }, Cancellation);
@@ -48,7 +48,7 @@ public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
     }
 
     [Fact]
-    public async Task Quorum_store()
+    public async Task Quorum_objects_are_shared_by_pbm_and_the_client()
     {
         using var client = Connect();
         await PbmAsync("quorum", "put", "-k", "carts/one", "-v", "milk");
@@ -65,7 +65,7 @@ public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
     [Theory]
     [InlineData("aw-set")]
     [InlineData("op-set")]
-    public async Task Crdts(string type)
+    public async Task Crdts_are_shared_by_pbm_and_the_client(string type)
     {
         using var client = Connect();
         var name = $"basket-{type}";
@@ -77,7 +77,7 @@ public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
     }
 
     [Fact]
-    public async Task Locks_and_queues()
+    public async Task Locks_and_queues_are_shared_by_pbm_and_the_client()
     {
         using var client = Connect();
         await using (await client.Locks.AcquireAsync("deploy", TimeSpan.FromMinutes(1), Cancellation))
@@ -96,7 +96,7 @@ public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
     }
 
     [Fact]
-    public async Task Scaling_requests()
+    public async Task Scaling_requests_are_shared_by_pbm_and_the_client()
     {
         using var client = Connect();
         await PbmAsync("autoscale", "submit", "-i", "order-1", "-g", "web", "-c", "2");

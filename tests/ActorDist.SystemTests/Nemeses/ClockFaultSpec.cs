@@ -17,7 +17,7 @@ public sealed class ClockFaultSpec() : ClusterTest(RealCluster.Of(1))
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(2);
 
     [Fact]
-    public async Task Should_be_deceived_about_the_time_and_leave_the_cores_to_the_others()
+    public async Task Should_report_the_faked_time_without_using_much_cpu()
     {
         if (KnownNemeses.Of("faketime").Lacks(Machine.Own, Worlds.Processes) is { } lack)
             Assert.Skip(lack);

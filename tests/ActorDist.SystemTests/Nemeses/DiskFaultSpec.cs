@@ -11,7 +11,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Nemeses;
 
-/// <summary>One node, so that its disk alone holds what it acknowledged: it fills up, loses its power, ends in half a record, or is damaged.</summary>
+/// <summary>Disk faults on a single node, whose disk is the only copy: a full disk, a power loss, a torn record, and damage.</summary>
 [FullTier]
 public sealed class DiskFaultSpec() : ClusterTest(RealCluster.Of(1))
 {
@@ -32,7 +32,7 @@ public sealed class DiskFaultSpec() : ClusterTest(RealCluster.Of(1))
     }
 
     [Fact]
-    public async Task Should_take_nothing_in_on_a_full_disk_and_go_on_by_itself_when_there_is_room()
+    public async Task Should_take_no_writes_on_a_full_disk_and_recover_when_space_is_freed()
     {
         if (KnownNemeses.Of("full-disk").Lacks(Machine.Own, Worlds.Processes) is { } lack)
             Assert.Skip(lack);
@@ -46,7 +46,7 @@ public sealed class DiskFaultSpec() : ClusterTest(RealCluster.Of(1))
                 writing = WriteAndReadAsync();
                 return () => writing.IsCompleted;
 
-                // Small writes until one is refused; what was there can be read all the time.
+                // Write small values until one is rejected. The earlier ones must stay readable.
                 async Task WriteAndReadAsync()
                 {
                     await WriteUntilRefusedAsync();

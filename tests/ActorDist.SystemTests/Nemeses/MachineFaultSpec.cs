@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Nemeses;
 
-/// <summary>Machines go for good and others come, in the orders in which operators do it: whatever the quorum store had is there.</summary>
+/// <summary>Replaces machines permanently, in each order that an operator might use. The quorum store must keep every object.</summary>
 [FullTier]
 public sealed class MachineFaultSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCrashOrTimeout))
 {
@@ -16,9 +16,9 @@ public sealed class MachineFaultSpec() : ClusterTest(RealCluster.Of(3, Downing.O
     private readonly RunRecorder _run = new(new DemoTimeline(silent: true));
 
     [Fact]
-    public async Task Should_lose_nothing_when_every_machine_is_replaced_before_while_or_after_it_goes()
+    public async Task Should_lose_nothing_if_each_machine_is_replaced_before_during_or_after_its_shutdown()
     {
-        // Two of three have each object, and no disk of the beginning is left in the end.
+        // Each object is written to two of three nodes, and none of the original disks is left at the end.
         var client = new QuorumHttpClient(Home.Node("n1").Spec.Http);
         for (var i = 0; i < Objects; i++)
         {

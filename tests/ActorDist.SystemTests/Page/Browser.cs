@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Page;
 
-/// <summary>Debian's Chromium without a screen, and what its pages complained about.</summary>
+/// <summary>Headless Chromium. It collects the errors that its pages log.</summary>
 internal sealed class Browser : IAsyncDisposable
 {
     private const string Chromium = "/usr/bin/chromium";
@@ -29,7 +29,7 @@ internal sealed class Browser : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts it; skips the test, saying what is missing, where it cannot be started.</summary>
+    /// <summary>Starts the browser, or skips the test if a required tool is missing.</summary>
     public static async Task<Browser> StartAsync()
     {
         Assert.SkipUnless(File.Exists(Chromium), $"{Chromium} is missing. Run ./scripts/install-test-tools.sh.");
@@ -38,7 +38,7 @@ internal sealed class Browser : IAsyncDisposable
         var browser = await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
         {
             ExecutablePath = Chromium,
-            // As root there is no sandbox; the only pages shown are ours.
+            // The sandbox does not work as root. The browser opens only our own pages.
             Args = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--enable-precise-memory-info"],
         });
         return new Browser(playwright, browser);
@@ -56,7 +56,7 @@ internal sealed class Browser : IAsyncDisposable
         page.PageError += (_, error) => Complain(error);
         page.Console += (_, message) =>
         {
-            // A server that takes no WebSocket is read by other means; the browser says so all the same.
+            // The page falls back to another transport if a WebSocket fails, but the browser still logs an error.
             if (message.Type is "error" or "warning" && !message.Text.StartsWith("WebSocket connection to", StringComparison.Ordinal))
             {
                 Complain(message.Text);
@@ -80,10 +80,10 @@ internal sealed class Browser : IAsyncDisposable
         return tabs;
     }
 
-    /// <summary>Waits until a page shows something; fails with a picture and what people read there.</summary>
+    /// <summary>Waits until a condition holds on a page. A failure includes a screenshot and the page's text.</summary>
     /// <param name="page">The page.</param>
-    /// <param name="what">What is waited for.</param>
-    /// <param name="condition">The same as a function of the page. Where it finds nothing to look at, the page does not show it yet.</param>
+    /// <param name="what">Describes the condition.</param>
+    /// <param name="condition">A JavaScript function. A missing element counts as "not yet".</param>
     public static async Task ShowsAsync(IPage page, string what, string condition)
     {
         try
@@ -107,10 +107,10 @@ internal sealed class Browser : IAsyncDisposable
         await page.Locator($"[data-view={view}]").WaitForAsync();
     }
 
-    /// <summary>What axe-core finds that is serious or worse.</summary>
+    /// <summary>The serious and critical accessibility violations that axe-core finds.</summary>
     public static async Task<IReadOnlyList<string>> AccessibilityFaultsAsync(IPage page, CancellationToken cancellation)
     {
-        // Evaluated, not added as an element: the page's own policy lets no foreign script in.
+        // Evaluate the script directly, because the page's content security policy blocks an added script element.
         await page.EvaluateAsync(await File.ReadAllTextAsync(Axe, cancellation));
         return await page.EvaluateAsync<string[]>(
             """
@@ -120,7 +120,7 @@ internal sealed class Browser : IAsyncDisposable
             """);
     }
 
-    /// <summary>Keeps a picture of the whole page as the test's artifact.</summary>
+    /// <summary>Saves a full-page screenshot as a test artifact.</summary>
     public static async Task PictureAsync(IPage page, string name)
     {
         var path = Path.Combine(Root, "artifacts/page", $"{name}.png");

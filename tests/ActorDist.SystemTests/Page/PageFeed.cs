@@ -7,8 +7,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.SystemTests.Page;
 
 /// <summary>
-/// The page's files, and a cluster that is not there: the overview and the events that so many nodes would give, the same for the same seed.
-/// Every two seconds some shards move.
+/// Serves the dashboard with a fake cluster of any size. The seed determines the overview and the events. Some shards move every two
+/// seconds.
 /// </summary>
 internal sealed class PageFeed : IAsyncDisposable
 {
@@ -36,7 +36,7 @@ internal sealed class PageFeed : IAsyncDisposable
         _serving = ServeAsync();
     }
 
-    /// <summary>Where the page is.</summary>
+    /// <summary>The dashboard's URL.</summary>
     public Uri Address { get; }
 
     /// <summary>Events sent so far.</summary>
@@ -92,7 +92,7 @@ internal sealed class PageFeed : IAsyncDisposable
         }
         catch (Exception e) when (e is HttpListenerException or ObjectDisposedException or OperationCanceledException or IOException)
         {
-            // The browser or the test has gone.
+            // The browser has disconnected, or the test has ended.
             context.Response.Abort();
         }
     }
@@ -162,7 +162,7 @@ internal sealed class PageFeed : IAsyncDisposable
         }
     }
 
-    /// <summary>One pair in a hundred is suspected a little, never the same for long.</summary>
+    /// <summary>One pair of nodes in a hundred has a raised phi. The pairs change over time.</summary>
     private bool IsUnusual(int node, int peer) => (node * 31 + peer * 17 + Sent / 1000) % 100 == 0;
 
     private HealthView Health() => new(

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Page;
 
-/// <summary>How the page bears a large cluster. Not among the tests: <c>./scripts/bench.sh page</c> runs it.</summary>
+/// <summary>Measures the dashboard with a large cluster. It is a benchmark, which only <c>./scripts/bench.sh page</c> runs.</summary>
 [FullTier]
 public sealed class PageFigures
 {
@@ -40,7 +40,7 @@ public sealed class PageFigures
         Assert.True(frames / seconds > LeastFramesPerSecond && own < MostMebibytes, text);
     }
 
-    /// <summary>Frames painted since the first question.</summary>
+    /// <summary>The number of frames painted since the first call.</summary>
     private static Task<int> FramesAsync(IPage page) => page.EvaluateAsync<int>(
         """
         () => {
@@ -52,7 +52,7 @@ public sealed class PageFigures
         }
         """);
 
-    /// <summary>Memory that only the page's process has, and all that it has in RAM: of the largest renderer that this process has started.</summary>
+    /// <summary>The private and the resident memory of the largest renderer that this process has started.</summary>
     private static (double Own, double Resident) RendererMebibytes()
     {
         return Directory.EnumerateDirectories("/proc").Select(folder => (Folder: folder, Line: Read(Path.Combine(folder, "cmdline"))))

@@ -4,15 +4,15 @@ using System.Text.RegularExpressions;
 namespace ActorDist.SystemTests.Page;
 
 /// <summary>
-/// Reads the Prometheus text format (version 0.0.4) as strictly as it is written down: a sample belongs to a family with a type, labels are
-/// quoted and escaped, and a histogram's buckets rise to +Inf, which is its count.
+/// A strict parser for the Prometheus text format, version 0.0.4. Each sample must belong to a typed family, and labels must be quoted
+/// and escaped. A histogram's buckets must rise to +Inf, which equals its count.
 /// </summary>
 internal sealed partial class PrometheusText
 {
     private readonly Dictionary<string, string> _types = new(StringComparer.Ordinal);
     private readonly List<Sample> _samples = [];
 
-    /// <summary>A value of a family under its labels.</summary>
+    /// <summary>One sample of a metric, with its labels.</summary>
     public sealed record Sample(string Name, IReadOnlyDictionary<string, string> Labels, double Value);
 
     public IReadOnlyList<Sample> Samples => _samples;

@@ -3,14 +3,14 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Page;
 
-/// <summary>Many tabs of one node under its other name, as people leave them open.</summary>
+/// <summary>Many open tabs of one node's dashboard, reached as localhost instead of by its address.</summary>
 [FullTier]
 public sealed class TabsSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Tabs = 8;
 
     [Fact]
-    public async Task Should_stay_connected_in_every_tab_and_go_on_elsewhere_by_any_name()
+    public async Task Should_keep_every_tab_connected_and_fail_over_to_another_node()
     {
         await using var browser = await Browser.StartAsync();
         var own = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
@@ -20,7 +20,7 @@ public sealed class TabsSpec(RealCluster cluster) : SystemSpec(cluster)
         foreach (var tab in documents)
             await Browser.ShowsAsync(tab, "the document can be written to", "() => !document.getElementById('text').readOnly");
 
-        // Longer than a request may take: none of them has waited for a stream of another tab.
+        // Watch for longer than the request timeout, to show that no tab is blocked by another tab's stream.
         foreach (var tab in (IReadOnlyList<IPage>)[.. pages, .. documents])
         {
             await tab.EvaluateAsync(
@@ -32,7 +32,7 @@ public sealed class TabsSpec(RealCluster cluster) : SystemSpec(cluster)
         foreach (var tab in (IReadOnlyList<IPage>)[.. pages, .. documents])
             Assert.Equal("here", await tab.EvaluateAsync<string>("() => [...window.states, document.getElementById('connection').dataset.state].filter((state, i, all) => all.indexOf(state) === i).join()"));
 
-        // For one of them the other nodes are far away.
+        // One tab gets a slow network, which delays each request by 1.5 s.
         await pages[0].EvaluateAsync("() => { const near = fetch; window.fetch = async (...asked) => { await new Promise(done => setTimeout(done, 1500)); return near(...asked); }; }");
         await own.KillAsync(Cancellation);
         foreach (var tab in (IReadOnlyList<IPage>)[.. pages, .. documents])

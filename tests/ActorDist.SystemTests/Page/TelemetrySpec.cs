@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Page;
 
-/// <summary>What programs read of a node, and what too many or odd readers do to it: nothing.</summary>
+/// <summary>Too many or misbehaving readers of a node's telemetry must not disturb the node.</summary>
 [FullTier]
 public sealed class TelemetrySpec(RealCluster cluster) : SystemSpec(cluster)
 {
@@ -19,7 +19,7 @@ public sealed class TelemetrySpec(RealCluster cluster) : SystemSpec(cluster)
     public async Task Should_keep_its_heartbeat_whatever_readers_do()
     {
         var node = Cluster.Nodes[0];
-        // While somebody reads, the node gathers thousands of events, which every later reader is told first.
+        // With a reader connected, the node gathers thousands of events. Every later reader receives those first.
         using var first = await AskAsync(node.Spec.Http, Follow);
         var requests = RequestFlow.PacedAsync(Cluster.NewRequests(Requests), Gap, Task.Delay(Timeout.Infinite, Cancellation), Cancellation);
         await new RequestFlow([.. Cluster.Nodes.Select(each => each.Client)], Cluster.Clock).SendAsync(requests, Cancellation);
@@ -58,7 +58,7 @@ public sealed class TelemetrySpec(RealCluster cluster) : SystemSpec(cluster)
         }
     }
 
-    /// <summary>How often some node was seen to be unreachable during a watch.</summary>
+    /// <summary>Counts how often any node is seen as unreachable during the observation period.</summary>
     private async Task<int> SuspicionsAsync()
     {
         var suspicions = 0;

@@ -9,7 +9,10 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Recipes;
 
-/// <summary>Recipes on real processes: holders, takers and members are killed or paused, and what they held goes on as promised.</summary>
+/// <summary>
+/// Recipes on real processes. Lock holders, queue consumers and partition members are killed or paused, and their resources must pass
+/// to others.
+/// </summary>
 [FullTier]
 public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
 {
@@ -66,7 +69,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_pass_on_a_silent_holders_lock_in_time_though_links_are_slow_and_many_sessions_have_ended()
+    public async Task Should_pass_on_an_expired_lock_in_time_despite_slow_links_and_many_closed_sessions()
     {
         var (name, client) = (NewName(), ClientOf(Cluster.Nodes[0]));
         var sessions = await Task.WhenAll(Enumerable.Range(0, 200).Select(async number =>
@@ -96,7 +99,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_cover_the_set_exactly_after_a_member_is_killed_with_its_node()
+    public async Task Should_cover_every_partition_item_once_after_a_member_is_killed_with_its_node()
     {
         var (name, victim) = (NewName(), Cluster.Nodes[^1]);
         NodeProcess[] homes = [Cluster.Nodes[0], Cluster.Nodes[1], victim];
@@ -146,7 +149,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
                 $"work-queue/{name}", "put", new { Value = $"{i}", Limit = 100 }, Cancellation)).IsOk);
         }
 
-        // It takes and never acknowledges.
+        // This consumer takes items and never acknowledges them.
         const int Silent = 5;
         var delivered = new List<string>();
         var silent = await clients[1].OpenAsync(Lease, Cancellation);
@@ -168,7 +171,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
                     return;
                 if (!taken.IsOk)
                 {
-                    // It may have taken an item without learning which: that is delivered again once the session has ended.
+                    // The take may have succeeded without a reply. Closing the session makes the queue deliver that item again.
                     await Eventually.HoldsAsync(() => client.CloseAsync(session, Cancellation), "the lock session is closed");
                     session = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
                     continue;
@@ -225,7 +228,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
 
     private static RecipeHttpClient ClientOf(NodeProcess node) => new(node.Spec.Http);
 
-    /// <summary>Every item has one owner, all of them are these, and their shares differ by at most one.</summary>
+    /// <summary>Whether exactly these members own all items, with shares that differ by at most one.</summary>
     private static bool IsCoveredBy(JsonElement partition, IReadOnlyList<NodeProcess> members)
     {
         var shares = partition.GetProperty("items").EnumerateArray().Select(item => item.GetProperty("owner").GetString()!)

@@ -7,7 +7,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Registers;
 
-/// <summary>Accounts between which clients move money in transactions, at all nodes at once: the sum stays, whoever dies in the middle.</summary>
+/// <summary>
+/// Clients on all nodes transfer money between accounts in transactions. The total must stay the same, whichever node dies.
+/// </summary>
 internal sealed class Accounts(IReadOnlyList<NodeProcess> nodes)
 {
     private const int Count = 4;
@@ -27,10 +29,10 @@ internal sealed class Accounts(IReadOnlyList<NodeProcess> nodes)
         Assert.Equal(HttpStatusCode.OK, filled?.Status);
     }
 
-    /// <summary>Moves money until it is told to stop; what has no answer is sent again under its name, to another node.</summary>
+    /// <summary>Transfers money until it is stopped. An unanswered transfer is retried on another node with the same key.</summary>
     public Task MoveAsync(CancellationToken stop) => Task.WhenAll(Enumerable.Range(0, Clients).Select(client => MoveAsync(client, stop)));
 
-    /// <summary>Whether one transaction that reads all accounts finds all money, at each of these nodes.</summary>
+    /// <summary>Asserts on each of these nodes that a transaction over all accounts reads the full total.</summary>
     public async Task AreWholeAsync(IEnumerable<NodeProcess> witnesses, CancellationToken cancellation)
     {
         foreach (var witness in witnesses)

@@ -4,7 +4,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.SystemTests.Registers;
 
-/// <summary>A replicated counter that only this test counts, and how often that was acknowledged by a majority of disks.</summary>
+/// <summary>A CRDT counter for one test, and the number of increments that a majority of disks has acknowledged.</summary>
 internal sealed class CountedObject(string type)
 {
     private static readonly CrdtAct One = new("inc");
@@ -13,7 +13,7 @@ internal sealed class CountedObject(string type)
 
     public int Acknowledged => Volatile.Read(ref _acknowledged);
 
-    /// <summary>Adds one at each of these nodes, again and again until it answers no more.</summary>
+    /// <summary>Keeps incrementing on each of these nodes until that node stops answering.</summary>
     public Task CountUntilKilledAsync(IEnumerable<NodeProcess> nodes, CancellationToken cancellation) => Task.WhenAll(nodes.Select(async node =>
     {
         var client = new CrdtHttpClient(node.Spec.Http);
@@ -21,7 +21,7 @@ internal sealed class CountedObject(string type)
             Interlocked.Increment(ref _acknowledged);
     }));
 
-    /// <summary>Waits until each of these nodes shows at least what was acknowledged, and all the same.</summary>
+    /// <summary>Waits until these nodes show the same value, which includes every acknowledged increment.</summary>
     public async Task IsWholeAsync(IReadOnlyCollection<NodeProcess> nodes, CancellationToken cancellation)
     {
         long?[] counted = [];

@@ -5,12 +5,12 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Registers;
 
-/// <summary>A replicated set that was deleted, as a majority of disks acknowledged.</summary>
+/// <summary>A CRDT set whose deletion a majority of disks has acknowledged.</summary>
 internal sealed class DeletedObject(string type)
 {
     private readonly string _name = $"{type}-{Guid.NewGuid():N}";
 
-    /// <summary>Makes it at one node and deletes it at another.</summary>
+    /// <summary>Creates the set on one node, and deletes it on another.</summary>
     public async Task MakeAsync(NodeProcess one, NodeProcess other, CancellationToken cancellation)
     {
         var (here, there) = (new CrdtHttpClient(one.Spec.Http), new CrdtHttpClient(other.Spec.Http));

@@ -6,12 +6,12 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Registers;
 
-/// <summary>An increment, and a request to a scaling group, under a name that a client gave them: however often they come again, they happen once.</summary>
+/// <summary>An increment and a scaling request with an idempotency key. Each must apply once, however often it is retried.</summary>
 internal sealed class NamedChange(IReadOnlyList<NodeProcess> nodes)
 {
     private const string Name = "Order no. 1 (retry) – ä";
 
-    /// <summary>More than a register remembers, and more than a group did.</summary>
+    /// <summary>More keys than a register stores itself, and more than a group stored in older releases.</summary>
     private const int Others = 150;
 
     private const int AtOnce = 16;
@@ -19,7 +19,7 @@ internal sealed class NamedChange(IReadOnlyList<NodeProcess> nodes)
     private string _group = "";
     private string _answer = "";
 
-    /// <summary>Does both, and then many others under names of their own.</summary>
+    /// <summary>Sends both operations, and then many others with different keys.</summary>
     public async Task MakeAsync(CancellationToken cancellation)
     {
         var created = await new GroupClient(nodes[0].Spec.Http, "named").CreateAsync($"named-{Guid.NewGuid():N}", 1000, [1], Guid.NewGuid().ToString(), cancellation);
@@ -29,7 +29,7 @@ internal sealed class NamedChange(IReadOnlyList<NodeProcess> nodes)
             await AnswerAsync(i, $"other {i}", stop));
     }
 
-    /// <summary>Does both again, at every node: each is answered as the first time, and nothing has changed.</summary>
+    /// <summary>Retries both on every node. Each must get its first response and change nothing.</summary>
     public async Task HappenedOnceAsync(CancellationToken cancellation)
     {
         for (var i = 0; i < nodes.Count; i++)

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Registers;
 
-/// <summary>What <c>bench.sh registers --down</c> measures.</summary>
+/// <summary>The setup that <c>bench.sh registers --down</c> measures: three nodes, of which one is dead.</summary>
 [FullTier]
 public sealed class OneDownSpec
 {

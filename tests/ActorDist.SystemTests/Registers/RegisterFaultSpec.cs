@@ -5,14 +5,14 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Registers;
 
-/// <summary>Registers on real processes under faults: clients go on meanwhile, and everything that they were told is linearizable.</summary>
+/// <summary>Injects faults into real nodes while clients use registers. The clients' history must be linearizable.</summary>
 [FullTier]
 public sealed class RegisterFaultSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Clients = 8;
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(1);
 
-    /// <summary>Long enough that others propose in its place, too short for it to be downed.</summary>
+    /// <summary>Long enough for other nodes to propose instead of the paused one, but too short for it to be downed.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     private static int Workloads;
@@ -82,7 +82,7 @@ public sealed class RegisterFaultSpec(RealCluster cluster) : SystemSpec(cluster)
             await Cluster.TakeInAsync(wiped, Cancellation);
             await answeredSince();
         });
-        // The new disk, too, is given the operations that only others have kept.
+        // The new disk also receives the CRDT operations that only the other nodes have kept.
         await counter.IsWholeAsync(Cluster.Nodes, Cancellation);
     }
 
@@ -101,9 +101,9 @@ public sealed class RegisterFaultSpec(RealCluster cluster) : SystemSpec(cluster)
         });
     }
 
-    /// <summary>Breaks something while clients work, and judges what they were told.</summary>
-    /// <param name="doors">Nodes that the clients go to.</param>
-    /// <param name="breakAsync">Gets a way to wait until some more operations were answered, which a fault must not prevent.</param>
+    /// <summary>Injects a fault while clients run, and checks their history.</summary>
+    /// <param name="doors">The nodes that the clients use.</param>
+    /// <param name="breakAsync">Injects the fault. Its argument waits until more operations have been answered.</param>
     private async Task JudgeAsync(IReadOnlyList<NodeProcess> doors, Func<Func<Task>, Task> breakAsync)
     {
         var number = Interlocked.Increment(ref Workloads);

@@ -17,7 +17,7 @@ public sealed class RemovalGuardSpec() : ClusterTest(RealCluster.Of(7))
     private QuorumHttpClient Quorum => new(Home.Node("n1").Spec.Http);
 
     [SimulatedFact]
-    public async Task Should_need_force_and_name_the_disks_that_bring_the_objects_back()
+    public async Task Should_require_force_and_name_the_disks_that_hold_the_missing_objects()
     {
         for (var i = 0; i < Objects; i++)
             Assert.True((await Quorum.PutAsync($"cart/{i}", "milk", "w=3&pw=3", context: null, Cancellation)).IsDone);

@@ -6,7 +6,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Registers;
 
-/// <summary>A change of the replicas is done when every store has what the old ones kept: the next machine may go at once.</summary>
+/// <summary>
+/// A replica change completes only after every store has copied the old replicas' data, so the next machine can be removed at once.
+/// </summary>
 [FullTier]
 public sealed class ReplicaChangeSpec(RealCluster cluster) : SystemSpec(cluster)
 {
@@ -36,7 +38,7 @@ public sealed class ReplicaChangeSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_bring_what_only_a_replica_has_to_the_others_before_it_is_removed()
+    public async Task Should_bring_a_replicas_unreplicated_data_to_the_others_before_it_is_removed()
     {
         var leaving = Cluster.Nodes[^1];
         var others = Cluster.Others(leaving);
@@ -81,7 +83,7 @@ public sealed class ReplicaChangeSpec(RealCluster cluster) : SystemSpec(cluster)
             var client = new QuorumHttpClient(node.Spec.Http);
             for (var i = 0; i < Objects; i++)
             {
-                // A put that a busy machine holds up comes in twice, as two siblings.
+                // On a busy machine, a delayed put can be stored twice, as two siblings.
                 var read = await client.GetAsync($"{bucket}/{i}", "", Cancellation);
                 Assert.Equal([$"v{i}"], read.Values.Distinct(StringComparer.Ordinal));
             }

@@ -15,7 +15,7 @@ public sealed class SimulatorSpec : SimulationTest
     [InlineData("Deadlock", "Deadlock: every thread is blocked")]
     [InlineData("EndlessLoop", "Step 1 on scenario did not end within 1 s")]
     [InlineData("Crash", "Unhandled exception on scenario: System.InvalidOperationException: broken")]
-    public async Task A_probe_observes(string probe, string expected)
+    public async Task A_probe_prints_its_expected_observation(string probe, string expected)
     {
         var output = await RunAsync(probe, seed: 1);
         Assert.True(output.StartsWith(expected, StringComparison.Ordinal), output);

@@ -60,7 +60,7 @@ public sealed class TraceSpec : IAsyncLifetime
             Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         }
 
-        // A webhook's URL is a secret, whether there is one or not.
+        // A webhook's URL is a secret, even if no such webhook exists.
         var secret = new string('5', 64);
         using (var hook = new HttpRequestMessage(HttpMethod.Post, $"v1.0/execute/1/{secret}"))
         {
@@ -76,7 +76,7 @@ public sealed class TraceSpec : IAsyncLifetime
             () => Named("execute request").DistinctBy(span => span.Span.ParentSpanId).Count() == Requests,
             () => $"{Requests} executions are exported; spans seen: {string.Join(", ", _spans.Select(span => $"{span.Node} {span.Span.Name}").Distinct())}");
         var (served, submitted, executed) = (Named("PUT /v1/requests/{requestId}").ToArray(), Named("submit request").ToArray(), Named("execute request").ToArray());
-        // The way in: caller, route, submission, execution; each the parent of the next, the last on whichever node owns the request.
+        // The spans form a chain: caller, route, submission, execution. The last one is on the node that owns the request.
         Assert.All(served, span => Assert.Equal((node.Name, Caller), (span.Node, Hex(span.Span.ParentSpanId))));
         Assert.All(submitted, span => Assert.Contains(Hex(span.Span.ParentSpanId), served.Select(parent => Hex(parent.Span.SpanId)), StringComparer.Ordinal));
         Assert.All(executed, span => Assert.Contains(Hex(span.Span.ParentSpanId), submitted.Select(parent => Hex(parent.Span.SpanId)), StringComparer.Ordinal));

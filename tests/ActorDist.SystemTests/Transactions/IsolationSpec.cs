@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Transactions;
 
-/// <summary>Isolation levels on real nodes: what each lets through.</summary>
+/// <summary>The anomalies that each isolation level allows, on real nodes.</summary>
 [FullTier]
 public sealed class IsolationSpec : IDisposable
 {
@@ -12,7 +12,7 @@ public sealed class IsolationSpec : IDisposable
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Fact]
-    public async Task Should_let_through_what_a_level_allows_and_nothing_else()
+    public async Task Should_let_through_exactly_the_anomalies_that_each_level_allows()
     {
         var result = await Script.RunAsync("scripts/lab.sh", _home, "run", "isolation-levels", "--report", Path.Combine(_home, "run"), "--json");
         Assert.True(result.ExitCode == 0, result.ToString());
