@@ -6,7 +6,7 @@ namespace ActorDist.Corpora;
 /// <summary>Finds the corpora beside the repository.</summary>
 internal static class CorpusFolder
 {
-    /// <summary>A folder of the corpora; skips the test where it is absent.</summary>
+    /// <summary>Returns a corpus folder, or skips the test if it is missing.</summary>
     public static string Find(params string[] names)
     {
         var folder = Path.GetFullPath(Path.Combine([RepositoryRoot(), "..", "shared", "corpora", .. names]));

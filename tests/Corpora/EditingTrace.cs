@@ -3,14 +3,16 @@ using System.Text.Json;
 
 namespace ActorDist.Corpora;
 
-/// <summary>An editing session and the text at its end, from josephg/editing-traces or the conformance cases of the eg-walker paper.</summary>
-/// <param name="Start">The text before.</param>
-/// <param name="End">The text after.</param>
-/// <param name="Transactions">What happened, each after its parents.</param>
-/// <param name="IsConcurrent">Whether several agents edit copies of their own.</param>
+/// <summary>
+/// A recorded editing session and its final text, from josephg/editing-traces or the conformance cases of the eg-walker paper.
+/// </summary>
+/// <param name="Start">The initial text.</param>
+/// <param name="End">The final text.</param>
+/// <param name="Transactions">The edits, each listed after its parents.</param>
+/// <param name="IsConcurrent">Whether several agents edit their own copies.</param>
 public sealed record EditingTrace(string Start, string End, TraceTransaction[] Transactions, bool IsConcurrent)
 {
-    /// <summary>A trace of josephg/editing-traces: sequential ones have one agent, whose transactions follow each other.</summary>
+    /// <summary>Reads a trace of josephg/editing-traces. A sequential trace has a single agent.</summary>
     public static EditingTrace Read(string path)
     {
         using var json = Open(path);
@@ -25,9 +27,9 @@ public sealed record EditingTrace(string Start, string End, TraceTransaction[] T
     }
 
     /// <summary>
-    /// The conformance cases of the eg-walker paper. There an agent may be concurrent with itself, as no replica can be; so each line of
-    /// its transactions is an agent here. Ties go by agent and number there, and a line's numbers follow each other, so lines in the
-    /// order of agent and first number break ties alike.
+    /// Reads the conformance cases of the eg-walker paper. Their agents can be concurrent with themselves, which a replica cannot, so
+    /// each sequential chain of an agent's transactions becomes its own agent here. The paper breaks ties by agent and sequence number.
+    /// A chain's numbers are consecutive, so ordering the chains by agent and first number breaks ties in the same way.
     /// </summary>
     public static IEnumerable<EditingTrace> ReadConformance(string path)
     {
@@ -42,7 +44,7 @@ public sealed record EditingTrace(string Start, string End, TraceTransaction[] T
         List<(int Line, int[] Parents, TextPatch[] Patches, HashSet<int> Seen, int End)> transactions = [];
         foreach (var transaction in history.GetProperty("txns").EnumerateArray())
         {
-            // Parents name an operation; what is before it in its transaction is its past too.
+            // A parent is an operation number. The earlier operations of its transaction are ancestors too.
             HashSet<int> seen = [];
             List<int> parents = [];
             foreach (var operation in Numbers(transaction.GetProperty("parents")))
@@ -87,11 +89,11 @@ public sealed record EditingTrace(string Start, string End, TraceTransaction[] T
         [.. array.EnumerateArray().Select(patch => new TextPatch(patch[0].GetInt32(), patch[1].GetInt32(), patch[2].GetString()!))];
 }
 
-/// <summary>A change of a text: at a position so many characters go, and others come.</summary>
+/// <summary>Deletes a number of characters at a position, and inserts a text there.</summary>
 public readonly record struct TextPatch(int Position, int Deleted, string Inserted);
 
-/// <summary>Patches that one agent made one after the other, having seen the transactions before and those of its parents.</summary>
-/// <param name="Agent">Who, from 0.</param>
-/// <param name="Parents">Indexes of the transactions that it had seen last.</param>
-/// <param name="Patches">What it changed.</param>
+/// <summary>Consecutive patches by one agent, made after it had seen the parent transactions and their ancestors.</summary>
+/// <param name="Agent">The agent's number, from 0.</param>
+/// <param name="Parents">The indexes of the latest transactions that the agent had seen.</param>
+/// <param name="Patches">The edits.</param>
 public sealed record TraceTransaction(int Agent, int[] Parents, TextPatch[] Patches);

@@ -5,8 +5,8 @@ using ActorDist.Core.Crdts.Text;
 namespace ActorDist.Corpora;
 
 /// <summary>
-/// Replays a concurrent trace as it happened: each agent edits its own document, which takes what the transaction's parents had seen
-/// right before, as encoded operations.
+/// Replays a concurrent trace. Each agent edits its own document. Before each transaction, that document receives the encoded
+/// operations of the transaction's ancestors.
 /// </summary>
 public sealed class TraceReplay
 {
@@ -25,10 +25,10 @@ public sealed class TraceReplay
         Updates = new byte[trace.Transactions.Length][];
     }
 
-    /// <summary>What each transaction did, encoded.</summary>
+    /// <summary>The encoded operations of each transaction.</summary>
     public byte[][] Updates { get; }
 
-    /// <summary>Who an agent is; the order of agents is the order of origins.</summary>
+    /// <summary>The origin of an agent's operations. Origins sort in the same order as agents.</summary>
     public static Origin OriginOf(int agent) => new(new ReplicaId(1, (ulong)agent), 1);
 
     /// <summary>Replays a trace.</summary>

@@ -3,19 +3,21 @@ using Xunit;
 
 namespace ActorDist.Testing;
 
-/// <summary>Waits for what comes by itself, and fails with a sentence where it does not.</summary>
+/// <summary>Polls a condition, and fails the test with a description if the condition never holds.</summary>
 internal static class Eventually
 {
-    /// <summary>How long at most where a test says nothing else: a busy machine takes long, and who waits in vain fails anyway.</summary>
+    /// <summary>The default timeout. It is generous, because a busy machine is slow and only a failing test waits this long.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Looks until a condition holds, often at first and a few times a second later. A server that is not there yet is one more reason to look again.</summary>
-    /// <param name="condition">What is waited for.</param>
-    /// <param name="what">Says what did not come, and what there was instead; asked only then.</param>
-    /// <param name="patience">How long at most; null for <see cref="Patience"/>.</param>
+    /// <summary>
+    /// Polls until a condition holds, quickly at first and later a few times a second. A failed HTTP request counts as "not yet".
+    /// </summary>
+    /// <param name="condition">The condition to wait for.</param>
+    /// <param name="what">Describes the expected and the actual state. Called only on a timeout.</param>
+    /// <param name="patience">The timeout, or null for <see cref="Patience"/>.</param>
     public static async Task HoldsAsync(Func<Task<bool>> condition, Func<string> what, TimeSpan? patience = null)
     {
         var longest = patience ?? Patience;
@@ -45,10 +47,10 @@ internal static class Eventually
     public static Task HoldsAsync(Func<bool> condition, Func<string> what, TimeSpan? patience = null) =>
         HoldsAsync(() => Task.FromResult(condition()), what, patience);
 
-    /// <summary>Looks until a condition holds.</summary>
-    /// <param name="condition">What is waited for.</param>
-    /// <param name="what">What did not come; left out, the condition as it is written.</param>
-    /// <param name="patience">How long at most; null for <see cref="Patience"/>.</param>
+    /// <summary>Polls until a condition holds.</summary>
+    /// <param name="condition">The condition to wait for.</param>
+    /// <param name="what">The description for a timeout. Defaults to the condition's source text.</param>
+    /// <param name="patience">The timeout, or null for <see cref="Patience"/>.</param>
     public static Task HoldsAsync(Func<Task<bool>> condition, [CallerArgumentExpression(nameof(condition))] string what = "", TimeSpan? patience = null) =>
         HoldsAsync(condition, () => what, patience);
 

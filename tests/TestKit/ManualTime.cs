@@ -1,6 +1,6 @@
 namespace ActorDist.Testing;
 
-/// <summary>A clock that stands still from its making on, until it is moved, backwards too. Its timers are the machine's.</summary>
+/// <summary>A clock that moves only when the test moves it, forwards or backwards. Its timers still run in real time.</summary>
 internal sealed class ManualTime : TimeProvider
 {
     private readonly DateTimeOffset _made = DateTimeOffset.UtcNow;

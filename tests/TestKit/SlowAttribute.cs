@@ -2,7 +2,7 @@ using Xunit.v3;
 
 namespace ActorDist.Testing;
 
-/// <summary>Starts a process or an actor system: <c>test.sh --fast</c> leaves it out.</summary>
+/// <summary>Marks a test that starts a process or an actor system. <c>test.sh --fast</c> skips it.</summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 internal sealed class SlowAttribute : Attribute, ITraitAttribute
 {

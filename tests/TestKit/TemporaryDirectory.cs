@@ -1,6 +1,6 @@
 namespace ActorDist.Testing;
 
-/// <summary>A directory of a test's own; gone with the test.</summary>
+/// <summary>A temporary directory, deleted on disposal.</summary>
 internal sealed class TemporaryDirectory : IDisposable
 {
     public string Path { get; } = Directory.CreateTempSubdirectory("actordist-test-").FullName;

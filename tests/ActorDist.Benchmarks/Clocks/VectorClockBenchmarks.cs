@@ -31,7 +31,7 @@ public class VectorClockBenchmarks
     [Benchmark]
     public Causality CompareBefore() => _clock.Compare(_later);
 
-    /// <summary>Concurrent in the first and the last entry, so that all are looked at.</summary>
+    /// <summary>The clocks differ in the first and the last entry, so the comparison reads every entry.</summary>
     [Benchmark]
     public Causality CompareConcurrent() => _clock.Compare(_concurrent);
 

@@ -7,8 +7,8 @@ using BenchmarkDotNet.Toolchains.InProcess.Emit;
 namespace ActorDist.Benchmarks.Faults;
 
 /// <summary>
-/// What the fault switch costs while nothing is broken: request and reply between two members over Akka.Remote, with the table of faults
-/// under their links, beside Akka's own transport (the baseline).
+/// The overhead of fault injection while no fault is active. Two members exchange requests and replies over Akka.Remote, with the fault
+/// transport and with Akka's own (the baseline).
 /// </summary>
 [Config(typeof(Config))]
 [MemoryDiagnoser]
@@ -31,7 +31,7 @@ public class FaultTransportBenchmarks
         _asking = await FaultyNode.StartAsync("n1", seed: null, port: 0, patience.Token, IsEnabled);
         _answering = await FaultyNode.StartAsync("n2", _asking.Cluster.SelfAddress, port: 0, patience.Token, IsEnabled);
         using var timer = new PeriodicTimer(LookInterval);
-        // A link counts once each end knows the other's name; before that the table is not asked.
+        // Fault rules apply to a link only once each end knows the other's name, so wait for that.
         while (_asking.Up < 2 || IsEnabled && !(IsCounted(_asking) && IsCounted(_answering)))
             await timer.WaitForNextTickAsync(patience.Token);
         _echo = await _asking.EchoOf(_answering).ResolveOne(Patience);
@@ -66,7 +66,7 @@ public class FaultTransportBenchmarks
             .WithUnrollFactor(1));
     }
 
-    /// <summary>Keeps a window of questions under way until all are answered.</summary>
+    /// <summary>Keeps a fixed number of requests in flight until all are answered.</summary>
     private sealed class Pump : ReceiveActor
     {
         private const int Window = 100;

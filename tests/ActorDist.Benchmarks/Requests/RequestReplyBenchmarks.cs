@@ -7,9 +7,9 @@ using BenchmarkDotNet.Toolchains.InProcess.Emit;
 namespace ActorDist.Benchmarks.Requests;
 
 /// <summary>
-/// What our entity costs over Cluster.Sharding itself: the same message through the same kind of region to an entity that answers with a
-/// constant (the baseline), and to a scaling request that was executed. Two nodes in this process; "near" entities live on the asking
-/// node, "far" ones on the other, behind Akka.Remote.
+/// The overhead of the scaling request entity over Cluster.Sharding. The same message goes to an executed scaling request, and to an
+/// entity that replies with a constant (the baseline). Two nodes run in this process. "Near" entities live on the sending node, and
+/// "far" ones on the other node, behind Akka.Remote.
 /// </summary>
 [Config(typeof(Config))]
 [MemoryDiagnoser]
@@ -56,7 +56,7 @@ public class RequestReplyBenchmarks
             .WithUnrollFactor(1));
     }
 
-    /// <summary>Keeps a window of questions under way until all are answered.</summary>
+    /// <summary>Keeps a fixed number of requests in flight until all are answered.</summary>
     private sealed class Pump : ReceiveActor
     {
         private const int Window = 100;

@@ -58,7 +58,7 @@ internal sealed class TwoNodes
         return nodes;
     }
 
-    /// <summary>Executes requests until so many live on the wanted side in both regions, and returns their IDs.</summary>
+    /// <summary>Executes requests until enough of their entities live on the chosen node in both regions, and returns their IDs.</summary>
     public async Task<string[]> ExecutedIdsAsync(bool near, int count)
     {
         var ids = new List<string>();
@@ -90,7 +90,7 @@ internal sealed class TwoNodes
         Directory.Delete(_directory, recursive: true);
     }
 
-    /// <summary>Asks again where the message was lost with a shard that moved just then, as it does after a join.</summary>
+    /// <summary>Retries after a timeout, because a message can be lost while its shard moves after a join.</summary>
     private static async Task<Reply> AskAsync(IActorRef region, IToScalingRequest message)
     {
         for (var waited = TimeSpan.Zero; waited < Patience; waited += RetryAfter)
@@ -110,7 +110,7 @@ internal sealed class TwoNodes
 
     private static ActorSystem SystemOf(IHost host) => host.Services.GetRequiredService<ActorSystem>();
 
-    /// <summary>Requests cannot be executed before.</summary>
+    /// <summary>Waits until the registers are bootstrapped. Requests fail until then.</summary>
     private async Task FoundedAsync()
     {
         using var patience = new CancellationTokenSource(Patience);
@@ -163,7 +163,7 @@ internal sealed class TwoNodes
         return cluster.SelfAddress;
     }
 
-    /// <summary>The least that an entity can do: one message in, one constant out.</summary>
+    /// <summary>The simplest possible entity, which replies with a constant.</summary>
     private sealed class BareEntity : UntypedActor
     {
         private readonly Reply _reply;

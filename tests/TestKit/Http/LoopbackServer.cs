@@ -8,14 +8,14 @@ using Xunit;
 
 namespace ActorDist.Testing.Http;
 
-/// <summary>A web server of a test's own, on free ports of this machine.</summary>
+/// <summary>A web server for one test, on free loopback ports.</summary>
 internal static class LoopbackServer
 {
-    /// <summary>A port that is free when the server takes it.</summary>
+    /// <summary>Port 0, so that the operating system picks a free port.</summary>
     public static IPEndPoint Free { get; } = new(IPAddress.Loopback, 0);
 
     /// <summary>A server with routing and nothing else.</summary>
-    /// <param name="listen">Where it listens; null for one free port.</param>
+    /// <param name="listen">Configures the listeners, or null for one free port.</param>
     public static WebApplicationBuilder Create(Action<KestrelServerOptions>? listen = null)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
@@ -25,7 +25,7 @@ internal static class LoopbackServer
         return builder;
     }
 
-    /// <summary>Starts the server and makes a client of its first port.</summary>
+    /// <summary>Starts the server, and returns a client for its first port.</summary>
     public static async Task<HttpClient> StartWithClientAsync(this WebApplication server)
     {
         await server.StartAsync(TestContext.Current.CancellationToken);

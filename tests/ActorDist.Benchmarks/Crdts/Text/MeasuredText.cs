@@ -8,20 +8,20 @@ using ActorDist.Corpora;
 namespace ActorDist.Benchmarks.Crdts.Text;
 
 /// <summary>
-/// What one library did with one trace, in a process of its own. A sequential trace is edited from the empty document; of a concurrent
-/// one each transaction's operations are merged into an empty document, which were encoded before. Times are milliseconds, sizes bytes.
-/// The peers' measure.mjs gives the same.
+/// The results of one library on one trace, measured in a separate process. A sequential trace is typed into an empty document. For a
+/// concurrent trace, the encoded operations of each transaction are merged into an empty document. Times are in milliseconds and sizes
+/// in bytes. measure.mjs reports the same fields for the other libraries.
 /// </summary>
 /// <param name="Name">The library.</param>
-/// <param name="First">The first run of the process, compiling included.</param>
-/// <param name="Median">The median of the runs after it.</param>
-/// <param name="Runs">How many these were.</param>
+/// <param name="First">The time of the first run, including JIT compilation.</param>
+/// <param name="Median">The median time of the later runs.</param>
+/// <param name="Runs">The number of later runs.</param>
 /// <param name="Before">Resident memory before the first run: the runtime and the trace.</param>
-/// <param name="Peak">The most resident memory during the first run.</param>
-/// <param name="Size">The document encoded with its history.</param>
-/// <param name="Encode">Encoding it, once.</param>
-/// <param name="Load">Decoding it and reading its text, median.</param>
-/// <param name="Updates">What was merged, encoded transaction by transaction; 0 for a sequential trace.</param>
+/// <param name="Peak">The peak resident memory during the first run.</param>
+/// <param name="Size">The size of the encoded document, with its history.</param>
+/// <param name="Encode">The time to encode the document once.</param>
+/// <param name="Load">The median time to decode the document and read its text.</param>
+/// <param name="Updates">The total size of the merged updates, or 0 for a sequential trace.</param>
 internal sealed record MeasuredText(
     string Name, double First, double Median, int Runs, long Before, long Peak, long Size, double Encode, double Load, long Updates)
 {
@@ -73,7 +73,7 @@ internal sealed record MeasuredText(
     private static (double First, double Median, int Runs, long Before, long Peak, TextDocument Document) Series(
         EditingTrace trace, double seconds, Func<TextDocument> work)
     {
-        // Gives back what reading the trace has left.
+        // Frees the garbage from reading the trace, so that it does not count as the library's memory.
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
         File.WriteAllText("/proc/self/clear_refs", "5");
         var before = Memory("VmRSS");

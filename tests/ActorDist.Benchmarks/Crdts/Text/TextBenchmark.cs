@@ -4,8 +4,8 @@ using System.Globalization;
 namespace ActorDist.Benchmarks.Crdts.Text;
 
 /// <summary>
-/// The text sequence beside other libraries on recorded editing sessions: local edits, merging, peak memory, encoded size. Each is
-/// measured in a process of its own, one after the other.
+/// Compares the text CRDT with other libraries on recorded editing sessions: local edits, merging, peak memory and encoded size. The
+/// libraries run one after another, each in its own process.
 /// </summary>
 internal static class TextBenchmark
 {
