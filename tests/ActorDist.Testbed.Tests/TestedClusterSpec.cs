@@ -62,7 +62,8 @@ public sealed class TestedClusterSpec
     [Fact]
     public async Task A_setup_without_AddFaults_names_the_missing_call() =>
         Assert.Contains(".AddFaults()", (await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            TestedCluster.StartAsync(1, (services, node) => services.AddAkka("bare", akka => akka.WithRemoting("127.0.0.1", node.Port)), Cancellation))).Message, StringComparison.Ordinal);
+            TestedCluster.StartAsync(1, (services, node) => services.AddAkka("bare", akka => akka.WithRemoting("127.0.0.1", node.Port)),
+                Cancellation))).Message, StringComparison.Ordinal);
 
     [Fact]
     public async Task AddFaults_has_no_effect_outside_a_test()
