@@ -18,11 +18,8 @@ namespace ActorDist.Dashboard;
 public static class ClusterDashboardHosting
 {
     /// <summary>Makes this member report to the dashboard and accept pbm clients. It needs no web server.</summary>
-    public static AkkaConfigurationBuilder AddClusterDashboard(this AkkaConfigurationBuilder akka, ClusterDashboardOptions? options = null)
-    {
-        ArgumentNullException.ThrowIfNull(akka);
-        return akka.AddStartup(async (system, _) => await ClusterDashboard.StartAsync(system, options));
-    }
+    public static AkkaConfigurationBuilder AddClusterDashboard(
+        this AkkaConfigurationBuilder akka, ClusterDashboardOptions? options = null) => akka.AddClusterReporter(options);
 
     /// <summary>Serves the read-only dashboard of the <see cref="ActorSystem"/> in the application's services.</summary>
     /// <param name="routes">The application or a route group.</param>

@@ -24,6 +24,9 @@ internal sealed record Assessment(
 
     private bool IsMember => Members.Any(member => IsSelf(member.Name));
 
+    /// <summary>If not, the missing members explain why messages pile up, and the summary names only them.</summary>
+    private bool IsWhole => !Missing.Any() && !Members.Any(member => member.IsSuspected || member.State is SeenNode.Unreachable);
+
     private IEnumerable<Member> Missing => Replicas.Members.Where(replica => !Nodes.Any(node => node.Answers && node.Disk == replica.Id));
 
     private IEnumerable<HealthFinding> StalledShards => Findings.Where(finding => finding.Check is "sharding");
@@ -136,6 +139,7 @@ internal sealed record Assessment(
     private IEnumerable<HealthFinding> OtherProblems() => Probe is null ? [] : Findings.Where(finding => finding.Status != HealthStatus.Ok
         && (finding.Check is NodeChecks.Disk or "certificates" or "budgets" or "restore" or "access" or NodeChecks.ReplicaChange
                 or PartitionHealth.Name or "cloud-calls"
+            || (ProblemHealth.IsCheck(finding.Check) && IsWhole)
             || (finding.Check is "clocks" && Nodes.Any(node => node.Report is not null))));
 
     private IEnumerable<string> Commands(SeenNode[] seen)

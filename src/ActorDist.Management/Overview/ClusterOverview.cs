@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Cluster.Problems;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -37,6 +38,7 @@ public sealed class ClusterOverview(IReadOnlyDictionary<string, int> shardCounts
         // Load the extension here and not later in an actor. Loading rebuilds the system's configuration, which must not race with the
         // application's start-up.
         Akka.Cluster.Sharding.ClusterSharding.Get(system);
+        ProblemWatch.Of(system);
         system.ActorOf(NodeReporter.Props(nameOf, extend), NodeReporter.Name);
         system.ActorOf(ReportGatherer.Props(this, nameOf), "report-gatherer");
         system.ActorOf(GossipLog.Props(nameOf), GossipLog.Name);

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ActorDist.Cluster.Problems;
 
 namespace ActorDist.Cluster.Overview;
 
@@ -44,6 +45,9 @@ public sealed record NodeReport(
     /// Its peers and metrics are unknown, and left empty or 0.
     /// </summary>
     public bool IsIndirect { get; init; }
+
+    /// <summary>Null if the member does not search for problems.</summary>
+    internal IReadOnlyList<Problem>? Problems { get; init; }
 
     internal static NodeReport Empty(string name, Akka.Cluster.Member member) =>
         new(name, member.Address.ToString(), member.Status.ToString(), member.UniqueAddress.Uid, 0, "", 0, 0, 0, 0, 0, [], [], []);

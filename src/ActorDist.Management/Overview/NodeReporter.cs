@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Problems;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
@@ -79,6 +80,7 @@ internal sealed class NodeReporter : ReceiveActor
             Regions = [.. regions],
             Shards = [.. regions.SelectMany(type => _shards.GetValueOrDefault(type, []))],
             Singletons = _singletons.Read(),
+            Problems = ProblemWatch.Of(Context.System).Problems,
         };
     }
 }

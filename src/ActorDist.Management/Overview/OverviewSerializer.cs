@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Cluster.Problems;
 using ActorDist.Cluster.Serialization;
 using Akka.Actor;
 
@@ -41,6 +42,8 @@ public sealed class OverviewSerializer : ProtobufSerializer
         schema.Singletons.AddRange(report.Singletons.Select(each => new Schema.SingletonReport { Path = each.Path, Running = each.IsRunning }));
         schema.Shards.AddRange(report.Shards.Select(
             shard => new Schema.ShardReport { Type = shard.Type, Shard = shard.Shard, Entities = shard.Entities }));
+        if (report.Problems is { } problems)
+            schema.Problems = new Schema.ProblemList { Problems = { problems.Select(EncodeProblem) } };
         foreach (var peer in report.Peers)
         {
             var row = new Schema.PeerReport
@@ -88,5 +91,22 @@ public sealed class OverviewSerializer : ProtobufSerializer
     {
         Regions = [.. report.Regions],
         Singletons = [.. report.Singletons.Select(each => new SingletonReport(each.Path, each.Running))],
+        Problems = report.Problems?.Problems.Select(DecodeProblem).ToArray(),
     };
+
+    private static Schema.Problem EncodeProblem(Problem problem) => new()
+    {
+        Check = problem.Check,
+        Actor = problem.Actor,
+        SinceUnixMs = problem.Since.ToUnixTimeMilliseconds(),
+        Message = problem.Message,
+        Remedy = problem.Remedy,
+        Exception = problem.Exception ?? "",
+    };
+
+    private static Problem DecodeProblem(Schema.Problem problem) =>
+        new(problem.Check, problem.Actor, DateTimeOffset.FromUnixTimeMilliseconds(problem.SinceUnixMs), problem.Message, problem.Remedy)
+        {
+            Exception = problem.Exception.Length == 0 ? null : problem.Exception,
+        };
 }

@@ -22,7 +22,8 @@ internal sealed class ClusterCommands : CommandHandlerActor
         Change("down", (_, arguments) => Down(Target(arguments), arguments.Has("force")));
         Change("down-unreachable", (_, _) => DownUnreachable());
         Process("tail", _ => Context.ActorOf(ClusterTail.Props(Sender)));
-        Process("doctor", _ => (diagnose ?? throw new CommandRefusedException("cluster doctor requires a full ActorDist node"))(Sender));
+        Process("doctor", _ =>
+            (diagnose ?? throw new CommandRefusedException("cluster doctor requires an ActorDist node, or AddClusterDashboard"))(Sender));
         Process("finalize-upgrade", _ =>
             (finalizeUpgrade ?? throw new CommandRefusedException("cluster finalize-upgrade requires a full ActorDist node"))(Sender));
 

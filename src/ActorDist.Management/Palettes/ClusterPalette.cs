@@ -27,7 +27,7 @@ public sealed class ClusterPalette() : CommandPaletteHandler(Definition)
         new CommandDefinitionBuilder().WithName("tail").WithDescription("membership events as they happen, until Ctrl+C")
             .IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("doctor")
-            .WithDescription("checks fault tolerance, clocks, versions, certificates, disks and limits; exits with 1 on any problem")
+            .WithDescription("checks actors, shards, fault tolerance, clocks, certificates and disks; exits with 1 on any problem")
             .Build(),
         new CommandDefinitionBuilder().WithName("finalize-upgrade")
             .WithDescription("turn on this version's stored formats once every node runs it; you cannot roll back afterwards").Build(),

@@ -19,12 +19,17 @@ internal static class GossipRows
         var silent = nodes.Where((_, index) => answers[index] is null).Select(MemberNames.Of).ToArray();
         var rows = reports.Select(report => string.Join(" | ", Cells(report))).Concat(silent.Select(node => $"{node} | no answer"));
         var decider = Array.Find(reports, IsLeader) ?? reports[0];
-        return new CommandResponse(string.Join('\n', rows), data: new { Nodes = reports, Silent = silent })
+        var explanation = $"Seen from {decider.Node}: {decider.Views[^1].Explanation}";
+
+        // If a node is stuck, piped output gets the explanation too, as a note. A terminal shows notes as well.
+        var isStuck = Array.Exists(reports, IsWaitingToJoin);
+        return CommandResponse.Rows(rows, note: isStuck ? explanation : null, data: new { Nodes = reports, Silent = silent })
             .OnTerminal(() => TextTable.Lines(
-                TextTable.Of(reports, Headers, Cells),
-                TextTable.NoAnswerFrom(silent),
-                $"Seen from {decider.Node}: {decider.Views[^1].Explanation}"));
+                TextTable.Of(reports, Headers, Cells), TextTable.NoAnswerFrom(silent), isStuck ? null : explanation));
     }
+
+    private static bool IsWaitingToJoin(GossipReport report) =>
+        report.Views[^1].Members is var members && (members.Count == 0 || members.Any(member => member.Status is "Joining" or "WeaklyUp"));
 
     private static bool IsLeader(GossipReport report) => string.Equals(report.Node, report.Views[^1].Leader, StringComparison.Ordinal);
 

@@ -3,9 +3,12 @@ using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Hosting;
 using ActorDist.Node.Tests.Commands;
+using Akka.Actor;
+using Akka.Hosting;
 using Xunit;
 
 namespace ActorDist.Node.Tests.Capabilities;
@@ -65,6 +68,38 @@ public sealed class CapabilitySpec : IDisposable
         }
     }
 
+    [Fact]
+    [FullTier]
+    public async Task A_capability_whose_actor_keeps_failing_shows_in_the_doctor_and_the_summary()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        using var leave = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        var web = FreePort();
+        var options = new NodeOptions { Name = "n1", Data = _folder.Path, Port = FreePort(), Http = web, Http2 = 0, Pbm = 0, Replicas = 1 };
+        var node = NodeProcess.RunAsync(options, [new FailingCapability()], leave.Token);
+        try
+        {
+            await Eventually.HoldsAsync(() => File.Exists(_folder["endpoints.json"]) || node.IsCompleted, "the node listens");
+            using var http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{web}") };
+            await ShowsAsync(http, "/v1/doctor", "\"check\":\"restarts\",\"status\":\"warning\",\"message\":\"/user/failing: ");
+            await ShowsAsync(http, "/v1/health", "n1: /user/failing: The actor keeps failing");
+        }
+        finally
+        {
+            await leave.CancelAsync();
+            Assert.Equal(0, await node);
+        }
+
+        async Task ShowsAsync(HttpClient http, string route, string text)
+        {
+            var body = "";
+            await Eventually.HoldsAsync(
+                async () => (body = await (await http.GetAsync(route, cancel)).Content.ReadAsStringAsync(cancel))
+                    .Contains(text, StringComparison.Ordinal),
+                () => body);
+        }
+    }
+
     public void Dispose() => _folder.Dispose();
 
     private static async Task<TallyBody?> CountAsync(HttpClient http)
@@ -85,5 +120,20 @@ public sealed class CapabilitySpec : IDisposable
         using var probe = new TcpListener(IPAddress.Loopback, 0);
         probe.Start();
         return ((IPEndPoint)probe.LocalEndpoint).Port;
+    }
+
+    private sealed class FailingCapability : Capability
+    {
+        public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services) =>
+            akka.WithActors((system, _) => system.ActorOf(Props.Create<FailingActor>(), "failing"));
+    }
+
+    private sealed class FailingActor : UntypedActor, IWithTimers
+    {
+        public ITimerScheduler Timers { get; set; } = null!;
+
+        protected override void PreStart() => Timers.StartSingleTimer("work", "work", TimeSpan.FromMilliseconds(200));
+
+        protected override void OnReceive(object message) => throw new IOException("offline");
     }
 }

@@ -20,6 +20,9 @@ internal sealed class ShopMember(WebApplication app) : IAsyncDisposable
 {
     public const int ShardsPerRegion = 6;
 
+    /// <summary>The contents of the messages on which <see cref="StartRestartLoop"/> fails.</summary>
+    public const string Secret = "card 4111";
+
     public static readonly string[] Regions = ["cart", "order line"];
 
     private static readonly string Settings = $$"""
@@ -93,6 +96,9 @@ internal sealed class ShopMember(WebApplication app) : IAsyncDisposable
         }
     }
 
+    /// <summary>Starts /user/job, which fails five times a second until it is stopped.</summary>
+    public IActorRef StartRestartLoop() => System.ActorOf(Props.Create<FailingJob>(), "job");
+
     /// <summary>Collects warnings, errors and dead letters from now on.</summary>
     public ConcurrentQueue<string> RecordComplaints()
     {
@@ -113,6 +119,15 @@ internal sealed class ShopMember(WebApplication app) : IAsyncDisposable
     private sealed class Echo : UntypedActor
     {
         protected override void OnReceive(object message) => Sender.Tell(message);
+    }
+
+    private sealed class FailingJob : UntypedActor, IWithTimers
+    {
+        public ITimerScheduler Timers { get; set; } = null!;
+
+        protected override void PreStart() => Timers.StartSingleTimer(Secret, Secret, TimeSpan.FromMilliseconds(200));
+
+        protected override void OnReceive(object message) => throw new IOException("The database is <b>offline</b>.");
     }
 
     private sealed class Recorder(ConcurrentQueue<string> messages) : UntypedActor

@@ -18,7 +18,7 @@ internal static class Convergence
         var duty = duties.Count == 0 ? "move a member to Up or remove one" : string.Join(" and ", duties);
 
         if (members.Count == 0)
-            return Waiting("Not in a cluster: no seed node has accepted this node, or it was removed.");
+            return Waiting("Not in a cluster.");
         if (unreachable.Length > 0)
             return Waiting($"Not converged: gossip cannot reach {unreachable}. The leader cannot {duty} until each is back or downed.");
         if (unseen.Length > 0)

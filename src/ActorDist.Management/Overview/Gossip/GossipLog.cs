@@ -27,6 +27,7 @@ internal sealed class GossipLog : ReceiveActor
     private readonly List<GossipView> _views = [];
     private readonly Func<Member, string> _nameOf;
     private bool _isAwaitingState;
+    private bool _hasJoined;
 
     public GossipLog(Func<Member, string> nameOf)
     {
@@ -60,6 +61,7 @@ internal sealed class GossipLog : ReceiveActor
     private void Record(CurrentClusterState state)
     {
         _isAwaitingState = false;
+        _hasJoined |= !state.Members.IsEmpty;
         var members = state.Members
             .Select(member => new GossipMember(
                 _nameOf(member), member.Status.ToString(), !state.Unreachable.Contains(member), state.SeenBy.Contains(member.Address)))
@@ -91,6 +93,13 @@ internal sealed class GossipLog : ReceiveActor
             if (views.Count > 0 && (view.At <= after || bytes > MaxReportBytes))
                 break;
             views.Insert(0, view);
+        }
+
+        // Explain this only now, because Cluster Bootstrap may add its settings after the view was recorded.
+        if (views[^1].Members.Count == 0)
+        {
+            var reason = _hasJoined ? "Not in a cluster: this node was removed." : JoinAdvice.Of(Context.System).ToString();
+            views[^1] = views[^1] with { Explanation = reason };
         }
 
         return new GossipReport(_nameOf(_cluster.SelfMember), Now, views, _phi.Threshold, [.. Heartbeats()]);

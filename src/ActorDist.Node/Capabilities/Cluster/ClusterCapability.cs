@@ -55,7 +55,9 @@ internal sealed class ClusterCapability(Config config) : Capability
             .AddTakeover(directory, _takeover, services.GetRequiredService<ILinkFaults>().IsConnectable)
             .WithCustomSerializer("health", [typeof(HealthReporter.IMessage)], system => new HealthSerializer(system))
             .WithActors((system, _) => system.ActorOf(
-                HealthReporter.Props(services.GetRequiredService<NodeClock>(), () => HealthRoutes.FindingsAsync(services)),
+                HealthReporter.Props(
+                    services.GetRequiredService<NodeClock>(),
+                    async () => [.. await HealthRoutes.FindingsAsync(services), .. ProblemHealth.Check(system)]),
                 HealthReporter.Name));
     }
 

@@ -7,12 +7,12 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Overview;
+using ActorDist.Cluster.Problems;
 using ActorDist.Node.Commands;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
 using Akka.Event;
-using Microsoft.Extensions.Logging.Abstractions;
 using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Dashboard;
@@ -22,6 +22,9 @@ public sealed class ClusterDashboard : IExtension
 {
     /// <summary>In a larger cluster, the other members' reports list only their suspected peers.</summary>
     private const int MaxMembersWithAllPeers = 40;
+
+    /// <summary>The problems in an older report may have cleared. The page names its member as silent instead.</summary>
+    private static readonly TimeSpan MaxProblemAge = TimeSpan.FromSeconds(5);
 
     private readonly ClusterOverview _overview = new(ImmutableDictionary<string, int>.Empty, TimeProvider.System);
     private readonly AkkaCluster _cluster;
@@ -35,13 +38,24 @@ public sealed class ClusterDashboard : IExtension
     /// <summary>Returns the dashboard of an actor system, or null if it was not started.</summary>
     public static ClusterDashboard? Find(ActorSystem system) => system.TryGetExtension<ClusterDashboard>(out var found) ? found : null;
 
-    /// <summary>Starts it without Akka.Hosting. Otherwise, use <see cref="ClusterDashboardHosting.AddClusterDashboard"/>.</summary>
+    /// <summary>Starts it without Akka.Hosting. Otherwise, use <c>AddClusterDashboard</c> or <c>AddClusterReporter</c>.</summary>
     /// <exception cref="ConfigurationException">The system does not use Akka.Cluster, the port is in use, or the token is blank.</exception>
     /// <exception cref="InvalidOperationException">It was already started.</exception>
-    public static async Task<ClusterDashboard> StartAsync(ActorSystem system, ClusterDashboardOptions? options = null)
+    public static Task<ClusterDashboard> StartAsync(ActorSystem system, ClusterDashboardOptions? options = null)
+    {
+        try
+        {
+            return Task.FromResult(Start(system, options ?? new ClusterDashboardOptions()));
+        }
+        catch (Exception e)
+        {
+            return Task.FromException<ClusterDashboard>(e);
+        }
+    }
+
+    internal static ClusterDashboard Start(ActorSystem system, ClusterDashboardOptions options)
     {
         ArgumentNullException.ThrowIfNull(system);
-        options ??= new ClusterDashboardOptions();
         if (!system.Settings.HasCluster)
             throw new ConfigurationException("The dashboard needs Akka.Cluster. Call WithClustering, or set akka.actor.provider = cluster.");
         if (options.PbmToken?.Trim() is "")
@@ -56,7 +70,7 @@ public sealed class ClusterDashboard : IExtension
             """);
         dashboard._overview.Start(system, NameOf, report => report);
         if (options.PbmEnabled)
-            await dashboard.StartPbmAsync(system, options);
+            dashboard.StartPbm(system, options);
         return dashboard;
     }
 
@@ -65,6 +79,12 @@ public sealed class ClusterDashboard : IExtension
     {
         var (state, self) = (_cluster.State, NameOf(_cluster.SelfMember));
         var names = state.Members.Select(NameOf).ToHashSet(StringComparer.Ordinal);
+        var reports = _overview.Look().Where(entry => names.Contains(entry.Report.Node)).ToList();
+
+        // This member's own problems are known without a report, and even if it has not joined.
+        var own = NodeReport.Empty(self, _cluster.SelfMember) with { Problems = ProblemWatch.Of(_cluster.System).Problems };
+        var recent = reports.Where(entry => entry.Age < MaxProblemAge).Select(entry => entry.Report);
+        var problems = ProblemList.Of([.. recent.Prepend(own).DistinctBy(report => report.Node, StringComparer.Ordinal)]);
         return new
         {
             System = _cluster.System.Name,
@@ -80,7 +100,9 @@ public sealed class ClusterDashboard : IExtension
                 IsReachable = !state.Unreachable.Contains(member),
                 IsLeader = member.Address.Equals(state.Leader),
             }),
-            Nodes = _overview.Look().Where(entry => names.Contains(entry.Report.Node)).Select(entry => new
+            problems.Problems,
+            problems.Unchecked,
+            Nodes = reports.Select(entry => new
             {
                 AgeMs = Math.Round(entry.Age.TotalMilliseconds),
                 Report = names.Count <= MaxMembersWithAllPeers || string.Equals(entry.Report.Node, self, StringComparison.Ordinal)
@@ -92,10 +114,10 @@ public sealed class ClusterDashboard : IExtension
 
     private static string NameOf(Member member) => MemberNames.FromAddress(member.Address);
 
-    private async Task StartPbmAsync(ActorSystem system, ClusterDashboardOptions options)
+    private void StartPbm(ActorSystem system, ClusterDashboardOptions options)
     {
         // The log and system palettes are left out: an application's log and settings may hold secrets.
-        var cluster = new ClusterPalette { IsReadOnly = !options.AllowChanges };
+        var cluster = new ClusterPalette { IsReadOnly = !options.AllowChanges, Diagnose = new ApplicationDoctor(system, NameOf).Diagnose };
         var host = CommandHosting.Start(
             system, "actordist-pbm", [new ActorPalette(), cluster, new ShardingPalette(), new PhiPalette(), .. options.Palettes]);
         var token = options.PbmToken is null ? null : Encoding.UTF8.GetBytes(options.PbmToken);
@@ -105,10 +127,9 @@ public sealed class ClusterDashboard : IExtension
         };
         var version = typeof(ClusterDashboard).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
         var identity = new CommandDoorIdentity(NameOf(_cluster.SelfMember), version.Split('+')[0], PbmNodes);
-        var listener = await LoopbackListener.BindAsync(options.PbmPort);
-        PbmEndPoint = (IPEndPoint)listener.EndPoint;
-        var handler = new CommandDoor(settings, identity, _ => Task.FromResult(host), NullLogger<CommandDoor>.Instance);
-        _ = LoopbackListener.RunAsync(listener, handler, system);
+        var listener = LoopbackListener.Bind(options.PbmPort);
+        PbmEndPoint = (IPEndPoint)listener.LocalEndPoint!;
+        _ = LoopbackListener.RunAsync(listener, new CommandServer(settings, identity, _ => Task.FromResult(host)), system);
         system.Log.Info("pbm is listening. Try: pbm {0} cluster show", PbmEndPoint);
     }
 

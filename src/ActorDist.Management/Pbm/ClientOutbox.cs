@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Threading.Channels;
 using ActorDist.Cluster.Commands;
-using Microsoft.AspNetCore.Connections;
 using static ActorDist.Node.Commands.CommandFrames;
 
 namespace ActorDist.Node.Commands;
@@ -10,7 +9,7 @@ namespace ActorDist.Node.Commands;
 /// The outgoing frame queue of one client. It never blocks an actor: a client that exceeds the byte limit is disconnected. Progress frames
 /// are skipped while the queue is more than half full.
 /// </summary>
-internal sealed class ClientOutbox(ConnectionContext connection, ListenerSettings options, Func<string?> outage) : ICommandSink
+internal sealed class ClientOutbox(ClientConnection connection, ListenerSettings options, Func<string?> outage) : ICommandSink
 {
     private static readonly JsonSerializerOptions DataOptions = new(JsonSerializerDefaults.Web);
     private readonly Channel<byte[]> _lines = Channel.CreateUnbounded<byte[]>(new UnboundedChannelOptions { SingleReader = true });
@@ -68,7 +67,7 @@ internal sealed class ClientOutbox(ConnectionContext connection, ListenerSetting
     /// <summary>Writes queued frames until <see cref="Complete"/> or until the client must be dropped.</summary>
     public async Task RunAsync()
     {
-        var output = connection.Transport.Output;
+        var output = connection.Output;
         await foreach (var line in _lines.Reader.ReadAllAsync())
         {
             using var slow = new CancellationTokenSource(options.WriteTimeout);
@@ -104,7 +103,7 @@ internal sealed class ClientOutbox(ConnectionContext connection, ListenerSetting
     {
         Failure ??= why;
         _lines.Writer.TryComplete();
-        connection.Abort(new ConnectionAbortedException(why));
+        connection.Abort(why);
         _ended.Cancel();
     }
 

@@ -1,20 +1,18 @@
+using System.Net.Sockets;
 using System.Text.Json;
 using ActorDist.Cluster.Commands;
 using Akka.Actor;
-using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Connections.Features;
 using static ActorDist.Node.Commands.CommandFrames;
 
 namespace ActorDist.Node.Commands;
 
 /// <summary>Handles one pbm connection, from handshake to disconnect.</summary>
-internal sealed class ClientConversation(
-    ConnectionContext connection, string client, ListenerSettings options, CommandDoorIdentity identity)
+internal sealed class ClientConversation(ClientConnection connection, ListenerSettings options, CommandDoorIdentity identity)
 {
     private const string Revoked = "the token was revoked; reconnect with a current token";
     private const string Left = "the client left";
 
-    private readonly LineReader _reader = new(connection.Transport.Input, options.MaxLineBytes);
+    private readonly LineReader _reader = new(connection.Input, options.MaxLineBytes);
     private readonly ClientOutbox _outbox = new(connection, options, identity.Outage);
     private string? _token;
 
@@ -22,11 +20,9 @@ internal sealed class ClientConversation(
     /// <returns>Why it ended, for the log.</returns>
     public async Task<string> RunAsync(Func<Task<IActorRef>> host)
     {
-        // Kestrel asks connections to end when the node stops; a raw connection must listen for that itself.
-        var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? CancellationToken.None;
         using var revoked = new CancellationTokenSource();
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(
-            connection.ConnectionClosed, stopping, _outbox.Ended, revoked.Token);
+            connection.Closed, connection.Stopping, _outbox.Ended, revoked.Token);
         var writing = _outbox.RunAsync();
         IActorRef? session = null;
         string reason;
@@ -36,7 +32,7 @@ internal sealed class ClientConversation(
             if (reason.Length == 0)
             {
                 var opened = await (await host()).Ask<CommandHostProtocol.Connected>(
-                    new CommandHostProtocol.Connect(client, _outbox), options.HelloTimeout, ending.Token);
+                    new CommandHostProtocol.Connect(connection.Client, _outbox), options.HelloTimeout, ending.Token);
                 session = opened.Session;
                 _outbox.Send(Hello(opened.Palettes));
                 await using var watch = options.OnRevoked(_token, revoked.Cancel);
@@ -50,10 +46,10 @@ internal sealed class ClientConversation(
         catch (OperationCanceledException) when (ending.IsCancellationRequested)
         {
             // Treat a closed connection as the client leaving. Kestrel may signal it before the reader sees the end of the input.
-            reason = stopping.IsCancellationRequested ? "the node is stopping"
-                : connection.ConnectionClosed.IsCancellationRequested ? Left : "the connection was closed";
+            reason = connection.Stopping.IsCancellationRequested ? "the node is stopping"
+                : connection.Closed.IsCancellationRequested ? Left : "the connection was closed";
         }
-        catch (ConnectionResetException)
+        catch (IOException reset) when (reset.InnerException is SocketException)
         {
             reason = Left;
         }

@@ -1,0 +1,88 @@
+using Akka.Actor;
+using Akka.Dispatch.SysMsg;
+using Akka.Event;
+
+namespace ActorDist.Cluster.AkkaBindings;
+
+/// <summary>
+/// Reads failures and dead letters from the event stream. It has no mailbox, so a flood of them costs no memory. Akka.Persistence
+/// publishes no failure events, so its failures are recognized by the templates of its log messages.
+/// </summary>
+internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) : MinimalActorRef
+{
+    private static readonly string[] RecoveryTemplates = ["Persistence failure when replaying", "Exception in ReceiveRecover"];
+    private static readonly string[] PersistTemplates = ["Failed to persist event", "Rejected to persist event"];
+    private static readonly string[] Guardians = ["/user/", "/system/"];
+
+    /// <summary>Akka.Remote's actors fail and drop messages whenever a peer goes away. Membership reports that.</summary>
+    private static readonly string[] RemotingPaths = ["/system/endpointManager", "/system/transports"];
+
+    public override ActorPath Path { get; } = new RootActorPath(Address.AllSystems, "/actordist-problems");
+
+    public override IActorRefProvider Provider => system.Provider;
+
+    public void Subscribe()
+    {
+        system.EventStream.Subscribe(this, typeof(Error));
+        system.EventStream.Subscribe(this, typeof(Warning));
+        system.EventStream.Subscribe(this, typeof(DeadLetter));
+    }
+
+    protected override void TellInternal(object message, IActorRef sender)
+    {
+        if (message is DeadLetter letter)
+            Read(letter);
+        else if (message is LogEvent { Cause: not null } logged)
+            Read(logged);
+    }
+
+    /// <summary>Finds the path in a source such as <c>[akka.tcp://shop@host:4053/user/cart#17]</c>.</summary>
+    private static string? ActorOf(string? logSource)
+    {
+        var scheme = logSource?.IndexOf("://", StringComparison.Ordinal) ?? -1;
+        var start = scheme < 0 ? -1 : logSource!.IndexOf('/', scheme + "://".Length);
+        return start < 0 ? null : logSource![start..].Split('#', ']', ' ')[0];
+    }
+
+    private static bool StartsWithAny(string text, string[] starts) =>
+        starts.Any(start => text.StartsWith(start, StringComparison.Ordinal));
+
+    private void Read(DeadLetter letter)
+    {
+        // A remote recipient's own node reports it. A reply to a message that had no sender is addressed to /deadLetters.
+        if (letter is not { Recipient: IActorRefScope { IsLocal: true }, Message: not (null or ISystemMessage) })
+            return;
+        var recipient = letter.Recipient.Path.ToStringWithoutAddress();
+        if (StartsWithAny(recipient, Guardians) && !StartsWithAny(recipient, RemotingPaths))
+            sink.Undelivered(recipient, letter.Message.GetType());
+    }
+
+    private void Read(LogEvent logged)
+    {
+        if (ActorOf(logged.LogSource) is not { } actor || StartsWithAny(actor, RemotingPaths))
+            return;
+        var template = (logged.Message as LogMessage)?.Format ?? "";
+        if (StartsWithAny(template, RecoveryTemplates))
+            sink.FailedToRecover(actor, logged.Cause);
+        else if (StartsWithAny(template, PersistTemplates))
+            sink.FailedToPersist(actor, logged.Cause);
+        else if (logged is Error && typeof(SupervisorStrategy).IsAssignableFrom(logged.LogClass))
+            sink.Crashed(actor, logged.Cause);
+        else
+            sink.Logged(actor, logged.Cause);
+    }
+}
+
+/// <summary>Gets each failure on the thread that publishes it. Actors are given as paths without an address.</summary>
+internal interface IFailureSink
+{
+    void FailedToRecover(string actor, Exception cause);
+
+    void FailedToPersist(string actor, Exception cause);
+
+    void Crashed(string actor, Exception cause);
+
+    void Logged(string actor, Exception cause);
+
+    void Undelivered(string recipient, Type messageType);
+}

@@ -1,0 +1,36 @@
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Problems;
+
+/// <summary>Visits all local actors over and over, a bounded number at a time.</summary>
+internal sealed class ActorWalk(ExtendedActorSystem system)
+{
+    public const int ActorsPerStep = 5000;
+
+    private readonly Queue<ActorRefWithCell> _unvisited = new();
+
+    /// <summary>Continues the current pass, parents first, or starts the next one.</summary>
+    public IEnumerable<ActorRefWithCell> Step()
+    {
+        if (_unvisited.Count == 0)
+        {
+            AddChildren((ActorRefWithCell)system.Guardian);
+            AddChildren((ActorRefWithCell)system.SystemGuardian);
+        }
+
+        for (var visited = 0; visited < ActorsPerStep && _unvisited.TryDequeue(out var actor); visited++)
+        {
+            AddChildren(actor);
+            yield return actor;
+        }
+    }
+
+    private void AddChildren(ActorRefWithCell parent)
+    {
+        // Underlying is null for an actor that is still being created.
+        if (parent.Underlying is null)
+            return;
+        foreach (var child in parent.Children.OfType<ActorRefWithCell>())
+            _unvisited.Enqueue(child);
+    }
+}

@@ -1,0 +1,32 @@
+using System.Reflection;
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Problems;
+
+/// <summary>Summarizes an exception in one short line.</summary>
+internal static class ExceptionText
+{
+    private const int MaxLength = 200;
+
+    /// <summary>The exception that the application or its library threw, followed by its root cause if it has one.</summary>
+    public static string Of(Exception exception)
+    {
+        while (IsWrapper(exception) && exception.InnerException is { } inner)
+            exception = inner;
+        var root = exception.GetBaseException();
+        return ReferenceEquals(root, exception) ? Line(exception) : $"{Line(exception)} ({Line(root)})";
+    }
+
+    /// <summary>Akka's wrappers describe the message that was being processed, or list the arguments of the actor's constructor.</summary>
+    private static bool IsWrapper(Exception exception) => exception
+        is ActorInitializationException or PreRestartException or TypeLoadException or AggregateException or TargetInvocationException;
+
+    private static string Line(Exception exception)
+    {
+        var text = exception.Message.AsSpan();
+        if (text.IndexOfAny('\r', '\n') is >= 0 and var end)
+            text = text[..end];
+        var type = exception.GetType().Name;
+        return text.Length > MaxLength ? $"{type}: {text[..MaxLength]}..." : $"{type}: {text}";
+    }
+}

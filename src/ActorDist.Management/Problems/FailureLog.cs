@@ -1,0 +1,164 @@
+namespace ActorDist.Cluster.Problems;
+
+/// <summary>Turns one node's failures and dead letters into problems. It has no clock, is bounded in memory, and is thread-safe.</summary>
+internal sealed class FailureLog
+{
+    private const int MinFailuresInLoop = 3;
+    private const int MinLastingDeadLetters = 100;
+    private const int MinBurstOfDeadLetters = 1000;
+
+    private static readonly TimeSpan MaxFailureGap = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan RestartQuiet = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PersistenceQuiet = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan DeadLetterQuiet = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MinDeadLetterSpan = TimeSpan.FromSeconds(5);
+
+    private readonly Lock _lock = new();
+    private readonly StreakTable _exceptions = new(MaxFailureGap);
+    private readonly StreakTable _crashes = new(MaxFailureGap);
+    private readonly StreakTable _recoveries = new(MaxFailureGap);
+    private readonly StreakTable _persists = new(MaxFailureGap);
+
+    // Counted by exact recipient, because late replies to many short-lived actors are normal.
+    private readonly StreakTable _deadLetters = new(DeadLetterQuiet);
+
+    public void AddFailure(FailureKind kind, string actor, string exception, DateTimeOffset now)
+    {
+        var family = FamilyOf(actor);
+        lock (_lock)
+        {
+            _exceptions.Add(family, actor, exception, now);
+            switch (kind)
+            {
+                case FailureKind.Crash:
+                    _crashes.Add(actor, actor, exception, now);
+                    break;
+                case FailureKind.Recovery:
+                    _recoveries.Add(family, actor, exception, now);
+                    break;
+                case FailureKind.Persist:
+                    _persists.Add(family, actor, exception, now);
+                    break;
+            }
+        }
+    }
+
+    public void AddDeadLetter(string recipient, string messageType, DateTimeOffset now)
+    {
+        lock (_lock)
+            _deadLetters.Add(recipient, recipient, messageType, now);
+    }
+
+    /// <param name="now">The current time.</param>
+    /// <param name="staysStopped">Whether an actor has stopped for good. Its last failure then stays listed.</param>
+    public List<Problem> Problems(DateTimeOffset now, Func<string, bool> staysStopped)
+    {
+        Streak[] crashes, recoveries, persists, deadLetters;
+        lock (_lock)
+        {
+            _exceptions.Read(now);
+            crashes = _crashes.Read(now);
+            recoveries = _recoveries.Read(now, streak => staysStopped(streak.Actor));
+            persists = _persists.Read(now, streak => staysStopped(streak.Actor));
+            deadLetters = _deadLetters.Read(now);
+        }
+
+        var loops = crashes.Where(streak => streak.Count >= MinFailuresInLoop && streak.IsOngoing(now, RestartQuiet));
+        return
+        [
+            .. recoveries.Where(IsCurrent).Select(FailedRecovery),
+            .. persists.Where(IsCurrent).Select(FailedPersist),
+            .. ByFamily(loops).Select(RestartLoop),
+            .. ByFamily(deadLetters.Where(IsSurge)).Select(DeadLetterSurge),
+        ];
+
+        bool IsCurrent(Streak streak) => streak.IsOngoing(now, PersistenceQuiet) || staysStopped(streak.Actor);
+    }
+
+    /// <summary>The last exception that one of these actors or their descendants has logged within a minute, or null.</summary>
+    public string? LastException(DateTimeOffset now, params string[] actors)
+    {
+        lock (_lock)
+        {
+            return _exceptions.Read(now)
+                .Where(streak => actors.Any(actor => $"{streak.Actor}/".StartsWith($"{actor}/", StringComparison.Ordinal)))
+                .OrderBy(streak => streak.Last).Select(streak => streak.Detail).LastOrDefault();
+        }
+    }
+
+    /// <summary>Actors that share a line in the list: the entities of a region, or the children of another actor.</summary>
+    private static string FamilyOf(string actor)
+    {
+        var names = actor.Split('/', StringSplitOptions.RemoveEmptyEntries);
+        return names switch
+        {
+            ["system", var guardian, var region, _, ..] => $"{guardian}/{region}",
+            [_, _, _, ..] => actor[..(actor.LastIndexOf('/') + 1)],
+            _ => actor,
+        };
+    }
+
+    /// <summary>A hand-off drops a mailbox at once, so a moderate number of dead letters counts only if they keep coming.</summary>
+    private static bool IsSurge(Streak streak) =>
+        streak.Count >= MinBurstOfDeadLetters || (streak.Count >= MinLastingDeadLetters && streak.Last - streak.First >= MinDeadLetterSpan);
+
+    /// <summary>Each family's streaks, the longest first.</summary>
+    private static IEnumerable<Streak[]> ByFamily(IEnumerable<Streak> streaks) => streaks
+        .OrderByDescending(streak => streak.Count).ThenBy(streak => streak.Actor, StringComparer.Ordinal)
+        .GroupBy(streak => FamilyOf(streak.Actor), StringComparer.Ordinal).Select(family => family.ToArray());
+
+    private static Problem FailedRecovery(Streak streak) => new(
+        ProblemChecks.Recovery,
+        streak.Actor,
+        streak.First,
+        $"The actor failed to recover, and was stopped.{Recurrence(streak)}",
+        "Check that the journal and the snapshot store are reachable, and that the actor can read its stored events and snapshot.")
+    {
+        Exception = streak.Detail,
+    };
+
+    private static Problem FailedPersist(Streak streak) => new(
+        ProblemChecks.Persist,
+        streak.Actor,
+        streak.First,
+        $"The actor failed to persist an event.{Recurrence(streak)}",
+        "Check that the journal accepts writes, that the event can be serialized, and that no other actor has the same persistence ID.")
+    {
+        Exception = streak.Detail,
+    };
+
+    private static Problem RestartLoop(Streak[] family) => new(
+        ProblemChecks.Restarts,
+        family[0].Actor,
+        family.Min(streak => streak.First),
+        $"The actor keeps failing: {family[0].Count} times so far.{Others(family)}",
+        "Fix the cause of the exception. The node's log has its stack trace.")
+    {
+        Exception = family[0].Detail,
+    };
+
+    private static Problem DeadLetterSurge(Streak[] family) => new(
+        ProblemChecks.DeadLetters,
+        family[0].Actor,
+        family.Min(streak => streak.First),
+        $"{family[0].Count} messages were not delivered. The last had the type {family[0].Detail}.{Others(family)}",
+        "Check why the actor has stopped or was never started, whether senders use an old reference, and whether its mailbox is full.");
+
+    private static string Recurrence(Streak streak) => streak.Count == 1 ? "" : $" It and its siblings have failed {streak.Count} times.";
+
+    private static string Others(Streak[] family) =>
+        family.Length == 1 ? "" : $" Siblings with this problem: at least {family.Length - 1}.";
+}
+
+internal enum FailureKind
+{
+    /// <summary>An actor logged an exception. That alone is no problem, but it may explain one.</summary>
+    Logged,
+
+    /// <summary>A supervisor restarted or stopped the actor.</summary>
+    Crash,
+
+    Recovery,
+
+    Persist,
+}

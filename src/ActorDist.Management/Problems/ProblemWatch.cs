@@ -1,0 +1,144 @@
+using System.Diagnostics;
+using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Sharding;
+using Akka.Actor;
+using Akka.Event;
+
+namespace ActorDist.Cluster.Problems;
+
+/// <summary>Keeps the list of one actor system's problems. The dashboard, the doctor and the testbed all read it.</summary>
+internal sealed class ProblemWatch : IExtension, IFailureSink
+{
+    /// <summary>Keeps the list short enough to fit in one frame, beside the rest of the node's report.</summary>
+    public const int MaxProblemsPerCheck = 5;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+
+    private readonly ExtendedActorSystem _system;
+    private readonly FailureLog _failures = new();
+    private readonly MailboxWatch _mailboxes = new();
+    private readonly ActorWalk _walk;
+    private readonly ClusterWatch _cluster;
+    private readonly long _startTimestamp = Stopwatch.GetTimestamp();
+    private volatile IReadOnlyList<Problem> _problems = [];
+
+    private ProblemWatch(ExtendedActorSystem system)
+    {
+        _system = system;
+        _walk = new ActorWalk(system);
+        _cluster = new ClusterWatch(system);
+        new FailureTap(system, this).Subscribe();
+        _ = RunAsync();
+    }
+
+    public DateTimeOffset StartedAt { get; } = DateTimeOffset.UtcNow;
+
+    /// <summary>The result of the last check, which is a few seconds old at most.</summary>
+    public IReadOnlyList<Problem> Problems => _problems;
+
+    /// <summary>Monotonic, so that a step of the wall clock neither raises nor clears a problem.</summary>
+    private DateTimeOffset Now => StartedAt + Stopwatch.GetElapsedTime(_startTimestamp);
+
+    /// <summary>Returns the system's watch. The first call starts it, and may come while the system is still being created.</summary>
+    public static ProblemWatch Of(ActorSystem system) => system.WithExtension<ProblemWatch, Provider>();
+
+    /// <summary>Starts the watch, and returns a function that lists each problem on a line. ActorDist.Faults calls it by name.</summary>
+    public static Func<string[]> Lines(ActorSystem system)
+    {
+        var watch = Of(system);
+        return () => [.. watch.Problems.Select(problem => $"{problem.Describe()} {problem.Remedy}")];
+    }
+
+    /// <summary>Keeps the oldest problems of each check, and counts the rest in the last one that is kept.</summary>
+    public static IEnumerable<Problem> Limit(IEnumerable<Problem> problems)
+    {
+        foreach (var check in problems.GroupBy(problem => problem.Check, StringComparer.Ordinal))
+        {
+            var kept = check.OrderBy(problem => problem.Since).Take(MaxProblemsPerCheck).ToArray();
+            if (check.Count() - kept.Length is > 0 and var omitted)
+                kept[^1] = kept[^1] with { Message = $"{kept[^1].Message} Problems of this kind that are not listed: {omitted}." };
+            foreach (var problem in kept)
+                yield return problem;
+        }
+    }
+
+    void IFailureSink.FailedToRecover(string actor, Exception cause) => Add(FailureKind.Recovery, actor, cause);
+
+    void IFailureSink.FailedToPersist(string actor, Exception cause) => Add(FailureKind.Persist, actor, cause);
+
+    void IFailureSink.Crashed(string actor, Exception cause) => Add(FailureKind.Crash, actor, cause);
+
+    void IFailureSink.Logged(string actor, Exception cause) => Add(FailureKind.Logged, actor, cause);
+
+    void IFailureSink.Undelivered(string recipient, Type messageType) => _failures.AddDeadLetter(recipient, messageType.Name, Now);
+
+    private void Add(FailureKind kind, string actor, Exception cause) => _failures.AddFailure(kind, actor, ExceptionText.Of(cause), Now);
+
+    private async Task RunAsync()
+    {
+        await Task.Delay(Interval).ConfigureAwait(false);
+        while (!_system.WhenTerminated.IsCompleted)
+        {
+            try
+            {
+                var problems = await CheckAsync(Now);
+                _problems = IsStopping() ? [] : problems;
+            }
+            catch (Exception e)
+            {
+                _problems = [FailureToCheck(e)];
+            }
+
+            await Task.Delay(Interval);
+        }
+    }
+
+    /// <summary>A node that shuts down stops actors that still get messages. That is no problem.</summary>
+    private bool IsStopping() => _system.TryGetExtension<CoordinatedShutdown>(out var shutdown) && shutdown.ShutdownReason is not null;
+
+    private async Task<Problem[]> CheckAsync(DateTimeOffset now)
+    {
+        if (IsStopping())
+            return [];
+        foreach (var actor in _walk.Step())
+        {
+            _mailboxes.Visit(actor, now);
+            _cluster.Visit(actor);
+        }
+
+        Problem[] problems = [.. _failures.Problems(now, StaysStopped), .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
+        return [.. ProblemChecks.Sorted(Limit(problems).Select(problem => WithException(problem, now)))];
+    }
+
+    /// <summary>The guardian never starts a top-level actor again. One with a generated name was not meant to last.</summary>
+    private bool StaysStopped(string actor) =>
+        actor.Split('/') is ["", "user", [not '$', ..] name] && _system.Guardian.GetChild([name]).IsNobody();
+
+    private Problem WithException(Problem problem, DateTimeOffset now)
+    {
+        if (problem.Exception is not null || problem.Actor.Length == 0)
+            return problem;
+
+        // A problem can outlast the memory of the exception that caused it.
+        var logged = _failures.LastException(now, problem.Actor, problem.Actor + LocalRegions.CoordinatorSuffix);
+        var earlier = _problems.FirstOrDefault(each => (each.Check, each.Actor) == (problem.Check, problem.Actor));
+        return problem with { Exception = logged ?? earlier?.Exception };
+    }
+
+    private Problem FailureToCheck(Exception cause)
+    {
+        var earlier = _problems.FirstOrDefault(problem => problem.Check is ProblemChecks.Monitoring);
+        if (earlier is null)
+            _system.Log.Warning(cause, "The search for problems failed");
+        const string Remedy = "Check that ActorDist supports this version of Akka.NET. The node's log has the stack trace.";
+        return new Problem(ProblemChecks.Monitoring, Actor: "", earlier?.Since ?? Now, "The search for problems fails.", Remedy)
+        {
+            Exception = ExceptionText.Of(cause),
+        };
+    }
+
+    internal sealed class Provider : ExtensionIdProvider<ProblemWatch>
+    {
+        public override ProblemWatch CreateExtension(ExtendedActorSystem system) => new(system);
+    }
+}

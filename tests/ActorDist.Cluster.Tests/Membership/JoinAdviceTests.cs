@@ -1,0 +1,21 @@
+using ActorDist.Cluster.Membership;
+using Akka.Configuration;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Membership;
+
+public sealed class JoinAdviceTests
+{
+    private const string Seeds = "akka.cluster.seed-nodes = [\"akka.tcp://shop@a:1\", \"akka.tcp://shop@b:2\"]\n";
+    private const string Discovery = "akka.management.cluster.bootstrap.contact-point-discovery";
+
+    [Theory]
+    [InlineData(Seeds, "The seeds are akka.tcp://shop@a:1, akka.tcp://shop@b:2.")]
+    [InlineData(Seeds + Discovery + ".required-contact-point-nr = 3", "The seeds are")]
+    [InlineData(Discovery + " { required-contact-point-nr = 3, service-name = shop }", "discovered 3 contact points of the service 'shop'")]
+    [InlineData(Discovery + ".service-name = \"<service-name>\"", "discovered 2 contact points (")]
+    [InlineData("akka.management.cluster.bootstrap.new-cluster-enabled = off", "never forms one")]
+    [InlineData("akka.cluster.seed-nodes = []", "neither seed nodes nor Cluster Bootstrap")]
+    public void The_advice_follows_the_way_that_the_node_joins(string settings, string expected) =>
+        Assert.Contains(expected, JoinAdvice.Of(ConfigurationFactory.ParseString(settings)).Reason, StringComparison.Ordinal);
+}

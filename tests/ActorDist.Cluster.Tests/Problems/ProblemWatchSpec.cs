@@ -1,0 +1,61 @@
+using ActorDist.Cluster.Health;
+using ActorDist.Cluster.Problems;
+using Akka.Actor;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Problems;
+
+[Slow]
+public sealed class ProblemWatchSpec : IAsyncDisposable
+{
+    private readonly ActorSystem _system = ActorSystem.Create("watched", "akka { loglevel = off, stdout-loglevel = off }");
+
+    public async ValueTask DisposeAsync() => await _system.Terminate();
+
+    [Fact]
+    public async Task A_walk_reaches_100000_entities_in_bounded_steps()
+    {
+        const int Shards = 100;
+        const int EntitiesPerShard = 1000;
+        var shards = Enumerable.Range(0, Shards).Select(_ => _system.ActorOf(Props.Create(() => new Parent(EntitiesPerShard)))).ToList();
+        await Task.WhenAll(shards.Select(shard =>
+            shard.Ask<ActorIdentity>(new Identify(0), Eventually.Patience, TestContext.Current.CancellationToken)));
+        var walk = new ActorWalk((ExtendedActorSystem)_system);
+
+        var steps = Enumerable.Range(0, 21).Select(_ => walk.Step().ToList()).ToList();
+
+        Assert.All(steps, step => Assert.InRange(step.Count, 1, 5000));
+        Assert.Equal(Shards * EntitiesPerShard, steps.SelectMany(step => step).Distinct().Count(actor => actor.Path.Name.StartsWith('e')));
+    }
+
+    [Fact]
+    public async Task A_restart_loop_becomes_a_finding_of_the_doctor_even_with_logging_off()
+    {
+        ProblemWatch.Of(_system);
+        var job = _system.ActorOf(Props.Create(() => new Failing()), "job");
+
+        await Eventually.HoldsAsync(() =>
+        {
+            job.Tell("secret");
+            return ProblemHealth.Check(_system).Any();
+        });
+
+        var finding = Assert.Single(ProblemHealth.Check(_system));
+        Assert.Equal(("restarts", HealthStatus.Warning), (finding.Check, finding.Status));
+        Assert.Matches(@"^/user/job: .* Since 2.* Last exception: IOException: offline \(TimeoutException: slow\)\.$", finding.Message);
+    }
+
+    private sealed class Parent : ReceiveActor
+    {
+        public Parent(int children)
+        {
+            for (var i = 0; i < children; i++)
+                Context.ActorOf(Props.Empty, $"e{i}");
+        }
+    }
+
+    private sealed class Failing : UntypedActor
+    {
+        protected override void OnReceive(object message) => throw new IOException("offline\nsecond line", new TimeoutException("slow"));
+    }
+}
