@@ -86,7 +86,11 @@ public static class ActorDistHosting
         // A node with existing data must not bootstrap a new cluster. It finds the other replicas and joins them instead.
         var isBound = services.GetRequiredService<NodeFolder>().Directory.Identity.ClusterId is not null;
         if (isBound)
-            akka.AddHocon("akka.cluster.seed-nodes = []", HoconAddMode.Prepend);
+        {
+            akka.AddHocon("akka.cluster.seed-nodes = []", HoconAddMode.Prepend)
+                .WithActors((system, _) => JoinAdvice.OfReplica(seeds).UseFor(system));
+        }
+
         return akka
             .AddHocon(Frames, HoconAddMode.Append)
             .AddHocon($"akka.cluster.roles = [{string.Join(", ", roles)}]", HoconAddMode.Prepend)

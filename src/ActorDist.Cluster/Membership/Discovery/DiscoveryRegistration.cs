@@ -17,5 +17,6 @@ public static class DiscoveryRegistration
         .WithClustering(new ClusterOptions { Roles = roles })
         // Joining is retried long before this timeout, so the first seed never bootstraps a cluster just because the others are silent.
         .AddHocon("akka.cluster { seed-nodes = [], seed-node-timeout = 10m }", HoconAddMode.Prepend)
+        .WithActors((system, _) => JoinAdvice.OfDiscovery.UseFor(system))
         .WithActors((system, _) => system.ActorOf(GatheringActor.Props(search, joins), GatheringActor.Name));
 }

@@ -46,5 +46,6 @@ public static class JoinRegistration
         this AkkaConfigurationBuilder builder, IReadOnlyList<Address> peers, params string[] roles) => builder
         .WithClustering(new ClusterOptions { Roles = roles })
         .AddHocon(ConfigurationFactory.ParseString("akka.cluster.seed-nodes = []"), HoconAddMode.Prepend)
+        .WithActors((system, _) => JoinAdvice.OfReplica(peers).UseFor(system))
         .WithActors((system, _) => system.ActorOf(JoinActor.Props(peers, JoinActor.LongestPause, asks: false), JoinActor.Name));
 }
