@@ -63,6 +63,34 @@ public sealed class ApplicationDashboardSpec
             Browser.ShowsAsync(page, text, $"() => document.querySelector('{selector}').textContent.includes('{text}')");
     }
 
+    [Fact]
+    public async Task A_problem_heads_the_page_and_nothing_is_green_until_it_clears()
+    {
+        await using var browser = await Browser.StartAsync();
+        await using var web = await ShopMember.StartAsync(
+            "worker", seed: null, new() { PbmEnabled = false }, app => app.MapClusterDashboard("/"));
+        var page = await browser.OpenAsync(web.Url);
+        await page.Locator("#problems[data-look=good]").WaitForAsync();
+        var status = page.Locator("#story p:has-text('1 of 1 members are up')");
+        var green = await ColourAsync();
+
+        var job = web.StartRestartLoop();
+
+        var problem = await page.Locator("#problems [data-check=restarts]").InnerTextAsync();
+        Assert.Contains($"/user/job on {web.Name} since ", problem, StringComparison.Ordinal);
+        Assert.Contains("IOException: The database is <b>offline</b>.", problem, StringComparison.Ordinal);
+        Assert.NotEqual(green, await ColourAsync(), StringComparer.Ordinal);
+        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, TestContext.Current.CancellationToken));
+
+        web.System.Stop(job);
+
+        await page.Locator("#problems[data-look=good]").WaitForAsync();
+        Assert.Equal(green, await ColourAsync());
+        Assert.Empty(browser.Complaints);
+
+        Task<string> ColourAsync() => status.EvaluateAsync<string>("line => getComputedStyle(line).borderLeftColor");
+    }
+
     /// <summary>A real phi may reach its threshold between two samples, so this replaces the members' reports from now on.</summary>
     private static async Task CheckRisingPhiAsync(IPage page, string node)
     {

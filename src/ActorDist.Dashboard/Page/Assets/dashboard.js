@@ -5,6 +5,7 @@ import { LayerTabs, nodesToAsk, showNewest } from './layers.js';
 import { drawMembership } from './membership.js';
 import { byName, Model } from './model.js';
 import { drawMoment } from './moment.js';
+import { drawProblems } from './problems.js';
 import { find, h, render } from './render.js';
 import { clockOf, Rewind } from './rewind.js';
 import { drawLegend } from './ring.js';
@@ -88,6 +89,7 @@ function draw(overview) {
   histories.of(shownRegion);
   for (const [region, history] of histories) history.observe(model, region);
   drawPicture();
+  drawProblems(overview, silent);
   drawSummary(overview.members, silent, reports);
   drawMembers(overview.members, reports);
   drawSingletons(reports);
