@@ -48,6 +48,10 @@ internal sealed class RocksDbDatabase : SafeHandle
 
     private static RocksDbDatabase Open(string path, string settings, bool isReadOnly)
     {
+        // RocksDB remembers by path which folders this process has locked. A simulator runs many processes in one, so it gives each
+        // its own spelling of the path.
+        if (AppContext.GetData("ActorDist.Storage.NativePath") is Func<string, string> respell)
+            path = respell(path);
         var options = ParseOptions(settings);
         try
         {
