@@ -11,6 +11,7 @@ namespace ActorDist.Simulation;
 internal sealed class Machine(string name)
 {
     private SimulatedProcess? _process;
+    private TimeSpan _endedAt;
 
     /// <summary>An unhandled exception has ended the process.</summary>
     public Action<Exception> Crashed { get; init; } = e => Simulator.Stop($"Unhandled exception on {name}: {e}");
@@ -52,6 +53,15 @@ internal sealed class Machine(string name)
     /// <summary>How often the wall clock was read.</summary>
     public long ClockReads { get; set; }
 
+    /// <summary>How many processes it has started.</summary>
+    public int Starts { get; private set; }
+
+    /// <summary>The total time between the end of a process and the start of the next.</summary>
+    public TimeSpan Downtime { get; private set; }
+
+    /// <summary>The process has ended by itself.</summary>
+    public Action<Machine>? Exited { get; set; }
+
     public bool IsRunning => _process is { HasEnded: false };
 
     public bool IsPaused => _process is { HasEnded: false, Pauses: > 0 };
@@ -63,6 +73,8 @@ internal sealed class Machine(string name)
     {
         if (IsRunning)
             throw new InvalidOperationException($"{name} is already running a process.");
+        if (Starts++ > 0)
+            Downtime += Scheduler.Now - _endedAt;
         Disk.Remount();
         HasPower = true;
         Network.Retransmit();
@@ -105,10 +117,14 @@ internal sealed class Machine(string name)
     {
         if (!IsRunning)
             return;
+        var isOwnExit = Scheduler.Current == _process;
+        _endedAt = Scheduler.Now;
         Scheduler.End(_process!);
         Network.CloseSockets(_process!);
         SqliteHandles.Close(_process!);
         Ended?.Invoke();
+        if (isOwnExit)
+            Exited?.Invoke(this);
     }
 
     /// <summary>Ends the process and drops or tears unsynced writes. Peers hear nothing until the next start.</summary>

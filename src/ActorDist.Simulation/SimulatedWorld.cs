@@ -27,7 +27,7 @@ public static class SimulatedWorld
     /// <summary>Injects one fault after another on random machines. All faults have ended when the task completes.</summary>
     /// <param name="time">The virtual time to go on for.</param>
     /// <param name="interval">The mean duration of a fault, and of the pause between two.</param>
-    /// <param name="machines">The machines to choose from. One whose program has exited is restarted first.</param>
+    /// <param name="machines">The machines to choose from. One whose program exits meanwhile is restarted after 2 s.</param>
     /// <param name="faults">The default is <see cref="MachineFault.Kill"/>, power loss, pause and partition.</param>
     public static async Task BreakAtRandomAsync(TimeSpan time, TimeSpan interval, IReadOnlyList<SimulatedMachine> machines, params MachineFault[] faults)
     {
@@ -37,13 +37,16 @@ public static class SimulatedWorld
         ArgumentOutOfRangeException.ThrowIfLessThan(time, 2 * interval);
         faults = faults is [] ? [MachineFault.Kill, MachineFault.PowerLoss, MachineFault.Pause, MachineFault.Partition] : faults;
         var (random, deadline) = (new Random(Random.Shared.Next()), Scheduler.Now + time);
+        using var supervisor = new MachineSupervisor(machines);
         while (await WaitAsync())
         {
             var (machine, fault, own) = (machines[random.Next(machines.Count)], faults[random.Next(faults.Length)], new Random(random.Next()));
             machine.Restart();
+            supervisor.Hold(machine);
             var end = RandomFaults.MayInject() ? await fault.BeginAsync(machine, own) : null;
             await WaitAsync();
             end?.Invoke();
+            supervisor.Release(machine);
         }
 
         async Task<bool> WaitAsync()

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Problems;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
 using Akka.Actor;
@@ -13,6 +14,11 @@ internal static class ActorSystems
     /// <summary>Sees each actor system before its first actor runs.</summary>
     public static Action<ActorSystem>? Created { get; set; }
 
+    /// <summary>The machines whose actor systems search for problems from their start.</summary>
+    public static HashSet<Machine> Watched { get; } = [];
+
+    public static IEnumerable<ActorSystem> All => Owners.Keys;
+
     public static SimulatedProcess? OwnerOf(object work)
     {
         if (work is not Mailbox mailbox || AkkaFields.CellOf(mailbox) is not { } cell)
@@ -20,7 +26,12 @@ internal static class ActorSystems
         // The first process to schedule one of a system's mailboxes is its creator, because a system schedules its guardians during
         // creation.
         if (Owners.TryAdd(cell.System, Scheduler.Current))
+        {
             Created?.Invoke(cell.System);
+            if (Watched.Contains(Machine.Current))
+                ProblemWatch.Of(cell.System);
+        }
+
         return Owners[cell.System];
     }
 

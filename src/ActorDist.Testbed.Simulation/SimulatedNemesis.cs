@@ -9,8 +9,8 @@ public static class SimulatedNemesis
     /// <summary>Like <see cref="Nemesis.Kill"/>, but unsynced writes are lost or torn.</summary>
     public static Nemesis PowerLoss { get; } = new("power loss", async (cluster, random) =>
     {
-        var node = cluster.Names[random.Next(cluster.Names.Count)];
         await RandomFaults.AimAsync();
+        var node = cluster.DrawTarget(random).Name;
         await cluster.LosePowerAsync(node);
         return new BegunFault($"{node} lost power", () => cluster.StartAsync(node));
     });
@@ -27,7 +27,7 @@ public static class SimulatedNemesis
     /// <summary>A fault on one node, which has taken effect only if a counter rose while it lasted.</summary>
     internal static Nemesis Of(string name, MachineFault fault, Func<Machine, long> effects, string whyIneffective) => new(name, async (cluster, random) =>
     {
-        var machine = cluster.Nodes[random.Next(cluster.Nodes.Count)].Machine();
+        var machine = cluster.DrawTarget(random).Machine();
         var before = effects(machine.Inner);
         var end = await fault.BeginAsync(machine, random);
         return new BegunFault($"{name} on {machine}", () =>

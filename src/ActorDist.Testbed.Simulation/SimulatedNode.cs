@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.ExceptionServices;
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Cluster.Problems;
 using ActorDist.Faults;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Running;
@@ -34,6 +35,7 @@ internal sealed class SimulatedNode : HostedNode
     {
         (_program, _files) = (program, folder);
         _machine = new Machine(name) { HasOwnStatics = hasOwnStatics, Crashed = OnCrashed, Ended = OnEnded };
+        ActorSystems.Watched.Add(_machine);
         Computer = new SimulatedMachine(_machine);
         DiagnosticListener.AllListeners.Subscribe(new HostObserver(OnHostBuilt));
     }
@@ -51,6 +53,8 @@ internal sealed class SimulatedNode : HostedNode
     public override bool IsThere => _machine.IsRunning && FindSystem() is not { WhenTerminated.IsCompleted: true };
 
     internal override IEnumerable<LineSeen> Seen => _links.Values.Select(link => link.Seen);
+
+    internal override bool IsPaused => _pause is not null;
 
     public static SimulatedNode OfServices(
         TestedCluster cluster, string name, string folder, Action<IServiceCollection, HostedNode> configure, bool hasOwnStatics)
@@ -115,6 +119,14 @@ internal sealed class SimulatedNode : HostedNode
     }
 
     internal override Task<MemberView?> MembersAsync() => Task.FromResult(_pause is null && FindSystem() is { } system ? MemberView.Of(system) : null);
+
+    internal override Task<IReadOnlyList<string>?> ProblemsAsync()
+    {
+        if (IsPaused)
+            return Task.FromResult<IReadOnlyList<string>?>(null);
+        var isWatched = FindSystem() is { } found && found.HasExtension<ProblemWatch>();
+        return isWatched ? base.ProblemsAsync() : Task.FromResult<IReadOnlyList<string>?>([]);
+    }
 
     internal override Task KillAsync()
     {

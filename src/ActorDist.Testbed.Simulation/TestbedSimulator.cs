@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorDist.Simulation;
 using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
@@ -21,6 +22,7 @@ internal sealed class TestbedSimulator : ISimulator
                 operation.Text.Length > 80 ? $"{operation.Text[..80]}..." : operation.Text));
         // Sync through .NET, because the disk model cannot see an embedded replica's direct calls to libc.
         AppContext.SetSwitch("ActorDist.Storage.PortableSync", isEnabled: true);
+        AppContext.SetData("ActorDist.Storage.NativePath", new Func<string, string>(RespellForProcess));
     }
 
     public HostedNode CreateNode(TestedCluster cluster, string name, string folder, Action<IServiceCollection, HostedNode> configure) =>
@@ -31,4 +33,9 @@ internal sealed class TestbedSimulator : ISimulator
     public Task AimCrashAsync() => RandomFaults.AimAsync();
 
     public void Replied() => RandomFaults.Replied();
+
+    public void Report(string text) => ScenarioRun.Notes.Add(text);
+
+    /// <summary>The same folder, by a path that no killed process of this machine has locked in RocksDB.</summary>
+    private static string RespellForProcess(string path) => path + string.Concat(Enumerable.Repeat("/.", Machine.Current.Starts - 1));
 }

@@ -8,16 +8,16 @@ namespace ActorDist.Testbed;
 public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<BegunFault>> Begin)
 {
     /// <summary>Partitions a random minority from the other nodes.</summary>
-    public static Nemesis Partition { get; } = OfLinks("partition", (names, random) =>
+    public static Nemesis Partition { get; } = OfLinks("partition", (cluster, random) =>
     {
-        var (few, many) = Halves(names, random);
+        var (few, many) = Halves(cluster, random);
         return (new FaultShape.Partition(few, many), $"partition {string.Join(", ", few)} / {string.Join(", ", many)}");
     });
 
     /// <summary>Drops messages in one direction between two random nodes.</summary>
-    public static Nemesis OneWay { get; } = OfLinks("one way", (names, random) =>
+    public static Nemesis OneWay { get; } = OfLinks("one way", (cluster, random) =>
     {
-        var drawn = Drawn(names, random);
+        var drawn = Drawn(cluster, random);
         return (new FaultShape.Cut(drawn[0], drawn[1], OneWay: true), $"messages from {drawn[0]} to {drawn[1]} are dropped");
     });
 
@@ -28,8 +28,8 @@ public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<Begun
     /// <summary>A node is killed, and started again later. In a simulation, two of three kills come just after a reply.</summary>
     public static Nemesis Kill { get; } = new("kill", async (cluster, random) =>
     {
-        var node = cluster.Names[random.Next(cluster.Names.Count)];
         await (TestedCluster.Simulator?.AimCrashAsync() ?? Task.CompletedTask);
+        var node = cluster.DrawTarget(random).Name;
         await cluster.KillAsync(node);
         return new BegunFault($"{node} was killed", () => cluster.StartAsync(node));
     });
@@ -37,30 +37,32 @@ public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<Begun
     /// <summary>Pauses a random node until the fault ends.</summary>
     public static Nemesis Pause { get; } = new("pause", async (cluster, random) =>
     {
-        var node = cluster.Names[random.Next(cluster.Names.Count)];
+        var node = cluster.DrawTarget(random).Name;
         await cluster.PauseAsync(node);
         return new BegunFault($"{node} was paused", () => cluster.ResumeAsync(node));
     });
 
-    private static Nemesis OfLinks(string name, Func<IReadOnlyList<string>, Random, (FaultShape Shape, string What)> draw) => new(name, async (cluster, random) =>
-    {
-        var (shape, what) = draw(cluster.Names, random);
-        await cluster.BreakAsync(shape);
-        return new BegunFault(what, cluster.HealAsync);
-    });
+    private static Nemesis OfLinks(string name, Func<TestedCluster, Random, (FaultShape Shape, string What)> draw) =>
+        new(name, async (cluster, random) =>
+        {
+            var (shape, what) = draw(cluster, random);
+            await cluster.BreakAsync(shape);
+            return new BegunFault(what, cluster.HealAsync);
+        });
 
-    private static (string[] Few, string[] Many) Halves(IReadOnlyList<string> names, Random random)
+    private static (string[] Few, string[] Many) Halves(TestedCluster cluster, Random random)
     {
-        var drawn = Drawn(names, random);
+        var drawn = Drawn(cluster, random);
         var few = Math.Max(1, (drawn.Length - 1) / 2);
         return ([.. drawn[..few].Order(StringComparer.Ordinal)], [.. drawn[few..].Order(StringComparer.Ordinal)]);
     }
 
-    private static string[] Drawn(IReadOnlyList<string> names, Random random)
+    /// <summary>The running nodes in random order, followed by the others.</summary>
+    private static string[] Drawn(TestedCluster cluster, Random random)
     {
-        string[] drawn = [.. names];
+        string[] drawn = [.. cluster.Targets().Select(node => node.Name)];
         random.Shuffle(drawn);
-        return drawn;
+        return [.. drawn.Union(cluster.Names, StringComparer.Ordinal)];
     }
 }
 

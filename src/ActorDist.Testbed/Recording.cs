@@ -82,9 +82,14 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
                 key, _lastProcess++, input, default!, Stopwatch.GetTimestamp(), Operation<TInput, TOutput>.Never, OperationOutcome.Unknown));
         }
 
+        var runs = (Cluster ?? TestedCluster.Current)?.RandomRuns.ToArray() ?? [];
+        foreach (var (start, traffic) in runs)
+            traffic.Sent(Stopwatch.GetElapsedTime(start));
         try
         {
             var output = await ask();
+            foreach (var (start, traffic) in runs)
+                traffic.Answered(Stopwatch.GetElapsedTime(start));
             End(operation => operation with { Output = output, Return = Stopwatch.GetTimestamp(), Outcome = OperationOutcome.Ok });
             TestedCluster.Simulator?.Replied();
             return true;
@@ -130,6 +135,8 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
     public Judgement Judge<TState>(TState initial, Func<TState, TInput, (TState Next, TOutput Output)> step) =>
         Judge(new FunctionModel<TState, TInput, TOutput>(initial, step));
 
+    private bool Overlaps((long Start, FaultTraffic Traffic) run) => Stopwatch.GetElapsedTime(run.Start, _created) < run.Traffic.Duration;
+
     private RunCoverage CoverageOf(IReadOnlyList<Operation<TInput, TOutput>> operations)
     {
         var answered = operations.Where(each => each.Outcome == OperationOutcome.Ok).ToArray();
@@ -139,6 +146,8 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
         cluster.RefreshCounts();
         foreach (var (fault, why) in cluster.Faults.Since(_created))
             coverage = coverage.Fault(fault, tookEffect: why is null, why);
+        foreach (var gap in cluster.RandomRuns.Where(Overlaps).Select(run => run.Traffic.Gap).OfType<string>())
+            coverage = coverage.Require(met: false, gap);
         var healed = Cluster is null
             ? cluster.Faults.Recoveries.Where(time => time < operations[^1].Call).DefaultIfEmpty().Max()
             : cluster.Faults.LastChange;

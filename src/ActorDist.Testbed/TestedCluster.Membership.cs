@@ -13,7 +13,7 @@ public sealed partial class TestedCluster
     public async Task<TestedNode> AddNodeAsync(CancellationToken cancellation = default)
     {
         var node = CreateNode();
-        await node.StartAsync(cancellation);
+        await (node.Starting = node.StartAsync(cancellation));
         Faults.Recovered();
         return node;
     }
@@ -31,9 +31,19 @@ public sealed partial class TestedCluster
 
         async Task StopNodeAsync()
         {
-            await target.StopAsync(cancellation);
-            await target.KillAsync();
-            target.WasKilled = true;
+            // Set this first, so that the supervisor of random faults does not take the stop for an exit.
+            target.IsStopping = true;
+            try
+            {
+                await target.StopAsync(cancellation);
+                await target.KillAsync();
+                target.WasKilled = true;
+            }
+            finally
+            {
+                target.IsStopping = false;
+            }
+
             Faults.Add($"stop {node}", whyIneffective: null);
         }
     }

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults;
 using Microsoft.Extensions.DependencyInjection;
@@ -20,6 +18,7 @@ public sealed partial class TestedCluster : IAsyncDisposable
     private readonly Func<TestedCluster, string, string, TestedNode> _create;
     private IReadOnlyList<TestedNode> _nodes = [];
     private TestLine? _line;
+    private bool _hasStarted;
     private bool _isDisposed;
 
     private TestedCluster(Func<TestedCluster, string, string, TestedNode> create) => _create = create;
@@ -51,9 +50,6 @@ public sealed partial class TestedCluster : IAsyncDisposable
     internal bool IsDisposed => _isDisposed;
 
     internal FaultLog Faults { get; } = new();
-
-    /// <summary>The nemeses that were requested, and whether each has run.</summary>
-    internal ConcurrentDictionary<string, bool> Nemeses { get; } = new(StringComparer.Ordinal);
 
     /// <summary>A node by its name.</summary>
     public TestedNode this[string name] => _nodes.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal))
@@ -161,12 +157,22 @@ public sealed partial class TestedCluster : IAsyncDisposable
             : $"{node} ran the shutdown code of {string.Join(", ", target.ShutdownCode)}, which a crash would skip; use StartProcessesAsync";
         Use(this).Faults.Add($"kill {node}", target.IsThere ? gracefully : $"{node} was not running");
         target.WasKilled = true;
+        target.WasRestartedBySupervisor = false;
         return target.KillAsync();
     }
 
     /// <summary>Restarts a node that was killed or shut itself down, with the same port and folder.</summary>
-    public Task StartAsync(string node, CancellationToken cancellation = default) =>
-        this[node].IsThere ? throw new InvalidOperationException($"{node} is already running.") : RestartAsync(this[node], cancellation);
+    public Task StartAsync(string node, CancellationToken cancellation = default)
+    {
+        var target = this[node];
+
+        // A nemesis may make a node exit, and start it when its fault ends. The supervisor of random faults may then have done so already.
+        var wasRestarted = target.WasRestartedBySupervisor;
+        target.WasRestartedBySupervisor = false;
+        if (!target.IsThere)
+            return RestartAsync(target, cancellation);
+        return wasRestarted ? target.Starting : throw new InvalidOperationException($"{node} is already running.");
+    }
 
     /// <summary>Pauses a node's process with its connections open, like a long garbage collection.</summary>
     /// <exception cref="NotSupportedException">The node is not a separate process.</exception>
@@ -180,69 +186,24 @@ public sealed partial class TestedCluster : IAsyncDisposable
     /// <summary>Resumes a paused node.</summary>
     public Task ResumeAsync(string node) => this[node].ResumeAsync();
 
-    /// <summary>Injects and heals random faults, one at a time. The same seed gives the same sequence.</summary>
-    /// <param name="seed">The random seed.</param>
-    /// <param name="time">The total duration.</param>
-    /// <param name="interval">The mean duration of a fault, and of the gap between faults.</param>
-    /// <param name="nemeses">The kinds of fault, such as <see cref="Nemesis.Partition"/>.</param>
-    /// <returns>Descriptions of the injected faults, for a failure message.</returns>
-    public Task<IReadOnlyList<string>> BreakAtRandomAsync(int seed, TimeSpan time, TimeSpan interval, params Nemesis[] nemeses) =>
-        Use(this).RunNemesesAsync(seed, time, interval, nemeses);
-
-    private async Task<IReadOnlyList<string>> RunNemesesAsync(int seed, TimeSpan time, TimeSpan interval, Nemesis[] nemeses)
-    {
-        ArgumentOutOfRangeException.ThrowIfZero(nemeses?.Length ?? 0, nameof(nemeses));
-        foreach (var nemesis in nemeses!)
-            Nemeses.TryAdd(nemesis.Name, false);
-        var (random, done, clock) = (new Random(seed), new List<string>(), Stopwatch.StartNew());
-        var (unused, began) = (nemeses.ToList(), Simulator?.StartTimestamp ?? Stopwatch.GetTimestamp());
-        while (await PassedAsync())
-        {
-            // In a simulation, draw unused nemeses first. Otherwise some seed in a sweep would never draw one, and its verdict would be
-            // unknown.
-            var choice = Simulator is not null && unused.Count > 0 ? unused : [.. nemeses];
-            var nemesis = choice[random.Next(choice.Count)];
-            unused.Remove(nemesis);
-            // In a simulation, give each fault its own random source, so that leaving one out does not change the later ones.
-            var own = Simulator is null ? random : new Random(random.Next());
-            if (Simulator?.MayInjectFault() is false)
-            {
-                await PassedAsync();
-                continue;
-            }
-
-            var fault = await Faults.RunAsync(nemesis.Name, () => nemesis.Begin(this, own));
-            Nemeses[nemesis.Name] = true;
-            done.Add(FormattableString.Invariant($"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s: {fault.What}"));
-            await PassedAsync();
-            await fault.EndAsync();
-            Faults.Recovered();
-        }
-
-        return done;
-
-        async Task<bool> PassedAsync()
-        {
-            var wait = 2 * random.NextDouble() * interval;
-            var left = time - clock.Elapsed;
-            if (left > TimeSpan.Zero)
-                await Task.Delay(wait < left ? wait : left);
-            // Check the wait as well as the clock. A delay is rounded down to milliseconds, so the clock may stop just short of the
-            // deadline.
-            return wait < left && clock.Elapsed < time;
-        }
-    }
-
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        _isDisposed = true;
-        foreach (var node in _nodes)
-            await node.ResumeAsync();
-        await Task.WhenAll(_nodes.Select(node => node.KillAsync()));
-        _line?.Dispose();
-        if (!KeepFiles && Directory.Exists(_home))
-            Directory.Delete(_home, recursive: true);
+        try
+        {
+            if (_hasStarted && !_isDisposed)
+                await PrintRemainingProblemsAsync();
+        }
+        finally
+        {
+            _isDisposed = true;
+            foreach (var node in _nodes)
+                await node.ResumeAsync();
+            await Task.WhenAll(_nodes.Select(node => node.KillAsync()));
+            _line?.Dispose();
+            if (!KeepFiles && Directory.Exists(_home))
+                Directory.Delete(_home, recursive: true);
+        }
     }
 
     /// <summary>Starts nodes of any kind. The factory gets the cluster, a node's name and its folder.</summary>
@@ -276,9 +237,20 @@ public sealed partial class TestedCluster : IAsyncDisposable
             Task.Run(ApplyAsync).GetAwaiter().GetResult();
     }
 
+    /// <summary>Starts a node again, or joins the start that is under way.</summary>
+    internal Task RestartAsync(TestedNode node, CancellationToken cancellation)
+    {
+        lock (node.StartLock)
+        {
+            if (node.Starting.IsCompleted)
+                node.Starting = StartAgainAsync(node, cancellation);
+            return node.Starting;
+        }
+    }
+
     private static TestedCluster Use(TestedCluster cluster) => InUse.Value = cluster;
 
-    private async Task RestartAsync(TestedNode node, CancellationToken cancellation)
+    private async Task StartAgainAsync(TestedNode node, CancellationToken cancellation)
     {
         // Kill it first, to release the services of a node that shut itself down.
         await node.KillAsync();
@@ -295,6 +267,7 @@ public sealed partial class TestedCluster : IAsyncDisposable
             while (_nodes.Count < count)
                 CreateNode();
             await StartAllAsync(_nodes, (node, token) => node.StartAsync(token), cancellation);
+            _hasStarted = true;
             return this;
         }
         catch

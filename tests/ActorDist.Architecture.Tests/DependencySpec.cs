@@ -4,7 +4,10 @@ using Xunit;
 
 namespace ActorDist.Architecture.Tests;
 
-/// <summary>Arrows point one way: Node to Autoscale to Cluster to Faults to Core; Lab to Bench to Testbed to Client, Verification and Faults; Pbm and Client to nobody. Nobody sees the mutants.</summary>
+/// <summary>
+/// Arrows point one way: Node to Autoscale to Cluster to Faults to Core; Lab to Bench to Testbed to Client, Verification, Faults and
+/// Management; Pbm and Client to nobody. Nobody sees the mutants.
+/// </summary>
 public sealed class DependencySpec
 {
     private const string Core = "ActorDist.Core";
@@ -28,7 +31,7 @@ public sealed class DependencySpec
         { Verification, [] },
         { Client, [] },
         { Faults, [Core] },
-        { Testbed, [Client, Verification, Faults, Core] },
+        { Testbed, [Client, Verification, Faults, Management, Core] },
         { Bench, [Testbed, Client, Verification, Core] },
         { Management, [Core] },
         { Dashboard, [Management, Core] },

@@ -20,8 +20,10 @@ public sealed class ProcessNodesSpec : IDisposable
         await using var cluster = await StartAsync(node => node.Name is "n4" ? ["--HoconOnly=true"] : []);
         Assert.Equal("n4", (await cluster.AddNodeAsync()).Name);
         await cluster.WaitUntilUpAsync();
+        await Eventually.HoldsAsync(async () => await cluster.ProblemsAsync() is []);
 
         await cluster.PauseAsync("n2");
+        Assert.Contains("n2: The node is paused, or does not answer.", await cluster.ProblemsAsync(), StringComparer.Ordinal);
         var waiting = await Assert.ThrowsAsync<TimeoutException>(() => cluster.WaitUntilUpAsync(TimeSpan.Zero));
         Assert.Contains("n2 is paused", waiting.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<InvalidOperationException>(() => cluster.StopAsync("n2"));
@@ -35,6 +37,8 @@ public sealed class ProcessNodesSpec : IDisposable
             await cluster.IsolateAsync("n4");
             return cluster["n4"].Lost > 0;
         });
+        await Eventually.HoldsAsync(async () =>
+            (await cluster.ProblemsAsync()).Any(line => line.StartsWith("n4: Unreachable members", StringComparison.Ordinal)));
 
         await cluster.DisposeAsync();
         Assert.False(Directory.Exists(cluster.First.Folder));

@@ -20,7 +20,7 @@ public sealed class SimulatedGuestBookTests
             .WithActors((system, _) => system.ActorOf(Props.Create(() => new GuestBook(node.Name, thanksFirst: false)), "book"))));
         var history = cluster.Record<SetInput, ValueSequence>();
 
-        var faults = cluster.BreakAtRandomAsync(SimulatedCluster.Seed, TimeSpan.FromMinutes(5), TimeSpan.FromSeconds(10), Nemesis.Kill);
+        var faults = cluster.BreakAtRandomAsync(SimulatedCluster.Seed, TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(45), Nemesis.Kill);
         for (var entry = 0; !faults.IsCompleted; entry++, await Task.Delay(500))
         {
             await history.TryAsync("book", SetInput.Add(entry), async () =>
@@ -31,6 +31,8 @@ public sealed class SimulatedGuestBookTests
         }
 
         await faults;
+        await cluster.RecoverAsync();
+        await cluster.MustHaveNoProblemsAsync();
         await history.TryAsync("book", SetInput.Read(), async () =>
         {
             var books = await Task.WhenAll(cluster.Nodes.Select(node => AskAsync<int[]>(node, new GuestBook.Read())));

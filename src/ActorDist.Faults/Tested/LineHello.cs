@@ -10,7 +10,7 @@ internal sealed record LineHello(string Secret, string Node, int Pid);
 /// <summary>A command from the test, with the node addresses and the rules for this node's links.</summary>
 internal sealed record LineOrder(long Number, IReadOnlyDictionary<string, string> Names, IReadOnlyList<LineLink> Links)
 {
-    /// <summary>Whether the report must include the node's view of the cluster.</summary>
+    /// <summary>Whether the report must include the node's view of the cluster, and its problems.</summary>
     public bool AsksForMembers { get; init; }
 }
 
@@ -24,6 +24,8 @@ internal sealed record LineReport(string? Address, long? Done, IReadOnlyList<Lin
     public bool IsStarting { get; init; }
 
     public MemberView? Members { get; init; }
+
+    public IReadOnlyList<string>? Problems { get; init; }
 }
 
 /// <summary>A link and its rule.</summary>

@@ -9,8 +9,8 @@ namespace ActorDist.Faults;
 /// <summary>Identifies the running code as one node of a test cluster.</summary>
 /// <param name="name">The node's name.</param>
 /// <param name="names">The addresses of all nodes.</param>
-/// <param name="listens">Receives the node's address, and whether its start-up code has finished.</param>
-internal sealed class TestedIdentity(string name, TestedNames names, Action<string, bool> listens) : Setup
+/// <param name="listens">Receives the node's actor system and address, and whether its start-up code has finished.</param>
+internal sealed class TestedIdentity(string name, TestedNames names, Action<ActorSystem, string, bool> listens) : Setup
 {
     private const long MostWaiting = 8 * 1024 * 1024;
 
@@ -49,6 +49,6 @@ internal sealed class TestedIdentity(string name, TestedNames names, Action<stri
     {
         System = system;
         names.Put(name, address.ToString());
-        listens(address.ToString(), hasStarted);
+        listens(system, address.ToString(), hasStarted);
     }
 }

@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
+using Akka.Actor;
 
 namespace ActorDist.Faults;
 
@@ -24,10 +25,16 @@ internal static class TestedProcess
         socket.Connect(IPEndPoint.Parse(address));
         var (reader, writer) = (new StreamReader(socket.GetStream(), Encoding.UTF8), new StreamWriter(socket.GetStream()) { AutoFlush = true, NewLine = "\n" });
         Say(new LineHello(secret, name, Environment.ProcessId));
-        var identity = new TestedIdentity(
-            name, new TestedNames(), (listening, hasStarted) => Say(new LineReport(listening, Done: null, []) { IsStarting = !hasStarted }));
+        Func<string[]>? problems = null;
+        var identity = new TestedIdentity(name, new TestedNames(), OnListening);
         new Thread(Hear) { IsBackground = true, Name = "testbed" }.Start();
         return identity;
+
+        void OnListening(ActorSystem system, string listening, bool hasStarted)
+        {
+            problems = ProblemSource.Start(system);
+            Say(new LineReport(listening, Done: null, []) { IsStarting = !hasStarted });
+        }
 
         void Say<T>(T message)
         {
@@ -48,6 +55,7 @@ internal static class TestedProcess
                     Say(new LineReport(Address: null, order.Number, [.. identity.Faults.Observe().Select(LineSeen.Of)])
                     {
                         Members = order.AsksForMembers && identity.System is { } system ? MemberView.Of(system) : null,
+                        Problems = order.AsksForMembers ? problems?.Invoke() : null,
                     });
                 }
             }

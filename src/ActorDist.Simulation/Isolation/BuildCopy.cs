@@ -66,6 +66,7 @@ internal static class BuildCopy
             else
                 Rewrite(file, target);
         });
+        InterceptionRewriter.RewriteAll(output, copy);
     }
 
     private static bool HasOwnStatics(string file, List<string> projects)

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
@@ -18,19 +17,8 @@ internal static class StaticsRewriter
     /// <returns>The source file of its Main method, if the symbols name one.</returns>
     public static string? Rewrite(string from, string to)
     {
-        using var resolver = new DefaultAssemblyResolver();
-        var frameworks = Directory.GetDirectories(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../.."))
-            .SelectMany(framework => Directory.GetDirectories(framework, $"{Environment.Version.Major}.*"));
-        foreach (var folder in frameworks.Prepend(Path.GetDirectoryName(from)))
-            resolver.AddSearchDirectory(folder);
-        using var module = ModuleDefinition.ReadModule(from, new ReaderParameters
-        {
-            AssemblyResolver = resolver,
-            InMemory = true,
-            SymbolReaderProvider = new DefaultSymbolReaderProvider(throwIfNoSymbol: false),
-            ThrowIfSymbolsAreNotMatching = false,
-        });
-        (module.Attributes, module.Architecture) = (ModuleAttributes.ILOnly, TargetArchitecture.I386);
+        using var resolver = ModuleReader.ResolverFor(from);
+        using var module = ModuleReader.Read(from, resolver);
         var enter = module.ImportReference(typeof(Statics).GetMethod(nameof(Statics.Enter)));
         var enterByReference = module.ImportReference(typeof(Statics).GetMethod(nameof(Statics.EnterByReference)));
         foreach (var type in module.GetTypes().ToList())

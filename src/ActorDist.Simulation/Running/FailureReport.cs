@@ -13,7 +13,7 @@ internal sealed class FailureReport(SeedRequest request, SeedOutcome outcome, st
     public string Page => Path.Combine(folder, "report.html");
 
     public string Details => string.Join('\n', [
-        .. outcome.Hints, .. Surroundings ?? LastFaults(),
+        .. outcome.Notes, .. outcome.Hints, .. Surroundings ?? LastFaults(),
         $"Log: {Path.Combine(folder, MachineLog.FileName)}", $"Report: {Page}", $"Replay: {replay}",
     ]);
 
@@ -32,7 +32,7 @@ internal sealed class FailureReport(SeedRequest request, SeedOutcome outcome, st
         </style></head><body>
         <h1>Seed {{request.Seed}} failed</h1>
         <p>{{Escape(request.Name)}}: {{Escape(outcome)}}</p>
-        <pre>{{Escape(string.Join('\n', outcome.Hints.Concat(Surroundings ?? []).Prepend(outcome.Failure)))}}</pre>
+        <pre>{{Escape(string.Join('\n', outcome.Notes.Concat(outcome.Hints).Concat(Surroundings ?? []).Prepend(outcome.Failure)))}}</pre>
         <h2>Timeline</h2>
         <p>A triangle is a start. A circle is the beginning or end of a fault. The <a href="{{MachineLog.FileName}}">log</a> uses the same clock.</p>
         {{Draw()}}

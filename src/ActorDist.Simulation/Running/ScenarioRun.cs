@@ -21,6 +21,9 @@ internal static class ScenarioRun
     /// <summary>The operations that an exception names as its counterexample. The testbed sets it for its checkers.</summary>
     public static Func<Exception, IEnumerable<TimelineEvent>> CounterexampleOf { get; set; } = _ => [];
 
+    /// <summary>Text for the seed's output, whether it passes or fails.</summary>
+    public static List<string> Notes { get; } = [];
+
     public static void RunAndExit(string folder)
     {
         var request = JsonSerializer.Deserialize<SeedRequest>(File.ReadAllText(Path.Combine(folder, SeedRequest.FileName)))!;
@@ -30,6 +33,7 @@ internal static class ScenarioRun
         var outcome = new SeedOutcome(failure, Scheduler.Now.TotalSeconds, Environment.CpuUsage.TotalTime.TotalSeconds, Trace.Hash, Trace.StepHash)
         {
             FaultsDrawn = RandomFaults.Drawn,
+            Notes = [.. Notes],
             Events = [.. Timeline.Events],
             AroundCounterexample = Counterexample.Surroundings(RejectedOperations, Timeline.Events, Errors.Events),
             Hints =

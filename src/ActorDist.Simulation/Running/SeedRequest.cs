@@ -25,6 +25,9 @@ internal sealed record SeedOutcome(string? Failure, double SimulatedSeconds, dou
 
     public IReadOnlyList<TimelineEvent> AroundCounterexample { get; init; } = [];
 
+    /// <inheritdoc cref="ScenarioRun.Notes"/>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     /// <summary>Facts that may explain a failure.</summary>
     public IReadOnlyList<string> Hints { get; init; } = [];
 

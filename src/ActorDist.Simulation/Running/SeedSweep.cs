@@ -82,6 +82,8 @@ internal sealed class SeedSweep(Assembly tests, string name, ScenarioCall call, 
                     return null;
                 var outcome = await next.Run;
                 options.Output($"seed {next.Request.Seed}: {outcome}");
+                foreach (var line in outcome.Notes.SelectMany(note => note.Split('\n')))
+                    options.Output($"  {line}");
                 if (outcome.Failure is not null)
                     return (next.Request, outcome);
             }

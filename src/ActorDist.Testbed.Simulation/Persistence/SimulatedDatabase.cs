@@ -1,4 +1,5 @@
 using ActorDist.Simulation;
+using ActorDist.Simulation.Isolation;
 using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
 using Akka.Actor;
@@ -11,6 +12,9 @@ namespace ActorDist.Testbed;
 /// </summary>
 public sealed class SimulatedDatabase
 {
+    /// <summary>The setting that marks an actor system whose plugins were replaced.</summary>
+    internal const string Marker = "actordist.simulated-database";
+
     private const double NemesisFailureRate = 0.3;
 
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
@@ -48,23 +52,28 @@ public sealed class SimulatedDatabase
     public long FailedRequests { get; private set; }
 
     /// <summary>The number of events that were stored, including deleted ones.</summary>
-    public long StoredEvents { get; internal set; }
+    public long StoredEvents => Events.Count;
 
     internal static SimulatedDatabase? Current { get; private set; }
 
     internal Dictionary<(string Plugin, string Id), SimulatedJournal.Table> Journals { get; } = [];
 
+    /// <summary>The events of all journals, in the order in which they were stored. An event's position is its offset in queries.</summary>
+    internal List<StoredEvent> Events { get; } = [];
+
     internal Dictionary<(string Plugin, string Id), List<SimulatedSnapshotStore.Row>> Snapshots { get; } = [];
 
     /// <summary>
     /// Replaces the journals and snapshot stores of all actor systems that start from now on, whichever plugins they configure. Their
-    /// serializers and event adapters stay in use. Persistence queries are not supported.
+    /// serializers and event adapters stay in use. The queries of Akka.Persistence.Sql read from this database too. Any other read
+    /// journal fails the test.
     /// </summary>
     /// <exception cref="InvalidOperationException">The test is not simulated.</exception>
     public static SimulatedDatabase Install()
     {
         SimulatedWorld.RequireActive();
         ActorSystems.Created = ReplacePlugins;
+        Interception.Handler = ReadJournals.Intercept;
         return Current = new SimulatedDatabase();
     }
 
@@ -100,7 +109,7 @@ public sealed class SimulatedDatabase
         var classes = ConfigurationFactory.ParseString(
             Replace<SimulatedJournal>("akka.persistence.journal", "inmem") + Replace<SimulatedSnapshotStore>("akka.persistence.snapshot-store", "local"));
         AkkaFields.Override(system.Settings, classes);
-        system.Settings.InjectTopLevelFallback("actordist.simulated-database = on");
+        system.Settings.InjectTopLevelFallback($"{Marker} = on");
 
         string Replace<TPlugin>(string section, string standard)
         {

@@ -33,12 +33,12 @@ internal sealed class SimulatedJournal : AsyncWriteJournal
 
     protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
     {
-        var (rows, rejections) = (new List<IPersistentRepresentation>(), ImmutableList.CreateBuilder<Exception>());
+        var (rows, rejections) = (new List<StoredEvent>(), ImmutableList.CreateBuilder<Exception>());
         foreach (var write in messages)
         {
             try
             {
-                rows.AddRange(((IEnumerable<IPersistentRepresentation>)write.Payload).Select(ToRow).ToList());
+                rows.AddRange(((IEnumerable<IPersistentRepresentation>)write.Payload).Select(ToEvent).ToList());
                 rejections.Add(null!);
             }
             catch (Exception e)
@@ -47,7 +47,7 @@ internal sealed class SimulatedJournal : AsyncWriteJournal
             }
         }
 
-        await Task.WhenAll(rows.GroupBy(row => row.PersistenceId, StringComparer.Ordinal)
+        await Task.WhenAll(rows.GroupBy(row => row.Row.PersistenceId, StringComparer.Ordinal)
             .Select(batch => _lastWrites[batch.Key] = InsertAsync(batch.Key, [.. batch])));
         return rejections.ToImmutable();
     }
@@ -63,26 +63,31 @@ internal sealed class SimulatedJournal : AsyncWriteJournal
     /// </summary>
     private Task<Task> EarlierWritesAsync(string id) => Task.WhenAny(_lastWrites.GetValueOrDefault(id, Task.CompletedTask));
 
-    private async Task InsertAsync(string id, List<IPersistentRepresentation> rows)
+    private async Task InsertAsync(string id, List<StoredEvent> events)
     {
         var table = TableOf(id);
         await EarlierWritesAsync(id);
         if (!await _database.RequestAsync(TryInsert))
-            throw new InvalidOperationException($"Another writer has already stored event {rows[0].SequenceNr} of '{id}'.");
+            throw new InvalidOperationException($"Another writer has already stored event {events[0].Row.SequenceNr} of '{id}'.");
 
         bool TryInsert()
         {
-            if (rows.Exists(row => table.Rows.ContainsKey(row.SequenceNr)))
+            if (events.Exists(stored => table.Rows.ContainsKey(stored.Row.SequenceNr)))
                 return false;
-            rows.ForEach(row => table.Rows[row.SequenceNr] = row);
-            _database.StoredEvents += rows.Count;
+            events.ForEach(stored => table.Rows[stored.Row.SequenceNr] = stored.Row);
+            _database.Events.AddRange(events);
             return true;
         }
     }
 
-    private IPersistentRepresentation ToRow(IPersistentRepresentation message) => new Persistent(
-        StoredPayload.Of(message.Payload is Tagged tagged ? tagged.Payload : message.Payload, _system), message.SequenceNr,
-        message.PersistenceId, message.Manifest, writerGuid: message.WriterGuid, timestamp: DateTime.UtcNow.Ticks);
+    private StoredEvent ToEvent(IPersistentRepresentation message)
+    {
+        var tagged = message.Payload is Tagged wrapper ? wrapper : new Tagged(message.Payload, Array.Empty<string>());
+        var row = new Persistent(
+            StoredPayload.Of(tagged.Payload, _system), message.SequenceNr, message.PersistenceId, message.Manifest,
+            writerGuid: message.WriterGuid, timestamp: DateTime.UtcNow.Ticks);
+        return new StoredEvent(_plugin, TableOf(message.PersistenceId), row, [.. tagged.Tags.Order(StringComparer.Ordinal)]);
+    }
 
     private Table TableOf(string id) =>
         _database.Journals.TryGetValue((_plugin, id), out var table) ? table : _database.Journals[(_plugin, id)] = new Table();

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Cluster.Problems;
 using ActorDist.Faults;
 using Akka.Actor;
 using Akka.Hosting;
@@ -56,7 +57,7 @@ public class HostedNode : TestedNode
     internal override async Task StartAsync(CancellationToken cancellation)
     {
         KilledActor.CheckAkka();
-        var identity = new TestedIdentity(Name, _names, (address, _) => Address = address) { IsInTest = true };
+        var identity = new TestedIdentity(Name, _names, OnListening) { IsInTest = true };
         identity.Faults.Apply(Cluster.LinksOf(Name));
         (TestedIdentity.Current, _identity) = (identity, identity);
         TestedIdentity.Starting[Port] = identity;
@@ -127,6 +128,8 @@ public class HostedNode : TestedNode
 
     internal override Task<MemberView?> MembersAsync() => Task.FromResult(MemberView.Of(System));
 
+    internal override Task<IReadOnlyList<string>?> ProblemsAsync() => Task.FromResult<IReadOnlyList<string>?>(ProblemWatch.Lines(System)());
+
     internal override Task PauseAsync() => throw new NotSupportedException(
         $"{Name} runs inside the test process and cannot be paused. Start the cluster with StartProcessesAsync.");
 
@@ -137,6 +140,13 @@ public class HostedNode : TestedNode
         if (IsThere)
             _identity?.Faults.Apply(links);
         return Task.CompletedTask;
+    }
+
+    /// <summary>Starts the search for problems before the application's actors, so that it sees their first failures.</summary>
+    private void OnListening(ActorSystem system, string address, bool hasStarted)
+    {
+        Address = address;
+        ProblemWatch.Of(system);
     }
 
     /// <summary>Stops the hosted services when the actor system terminates, as the exit of a real process would.</summary>

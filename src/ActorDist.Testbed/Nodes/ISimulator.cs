@@ -18,4 +18,7 @@ internal interface ISimulator
 
     /// <summary>A recorded operation has succeeded.</summary>
     void Replied();
+
+    /// <summary>Adds text to the seed's output.</summary>
+    void Report(string text);
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Cluster.Problems;
 using ActorDist.Faults;
 using ActorDist.Testbed.Processes;
 
@@ -36,6 +37,8 @@ public sealed class ProcessNode : TestedNode
     public override long Lost => Seen.Sum(seen => seen.Dropped);
 
     internal override IEnumerable<LineSeen> Seen => _line.SeenBy(Name);
+
+    internal override bool IsPaused => _isPaused;
 
     internal override async Task StartAsync(CancellationToken cancellation)
     {
@@ -79,7 +82,19 @@ public sealed class ProcessNode : TestedNode
             throw new TimeoutException($"{Name} did not shut down within {Patience.TotalSeconds:0} s. Its log is {LogFile}.");
     }
 
-    internal override Task<MemberView?> MembersAsync() => _line.OrderAsync(Name, [], isAwaited: !_isPaused, asksForMembers: true);
+    internal override async Task<MemberView?> MembersAsync() => (await StatusAsync())?.Members;
+
+    internal override async Task<IReadOnlyList<string>?> ProblemsAsync()
+    {
+        try
+        {
+            return (await StatusAsync())?.Problems;
+        }
+        catch (TimeoutException)
+        {
+            return null;
+        }
+    }
 
     internal override async Task PauseAsync()
     {
@@ -104,6 +119,8 @@ public sealed class ProcessNode : TestedNode
     /// <summary>A paused node applies the rules when it resumes, so this does not wait for it.</summary>
     internal override Task ApplyAsync(IReadOnlyList<LinkFault> links) => IsThere ? _line.OrderAsync(Name, links, isAwaited: !_isPaused) : Task.CompletedTask;
 
+    private Task<LineReport?> StatusAsync() => _line.OrderAsync(Name, [], isAwaited: !_isPaused, asksForMembers: true);
+
     private ProcessStartInfo Prepare()
     {
         var program = _options.Program;
@@ -117,6 +134,7 @@ public sealed class ProcessNode : TestedNode
         var start = new ProcessStartInfo(words[0], words[1..]) { UseShellExecute = false, WorkingDirectory = Folder };
         _options.Environment?.Invoke(this, start.Environment);
         start.Environment[TestedProcess.Variable] = _line.Invite(Name);
+        start.Environment[ProblemSource.Variable] = typeof(ProblemWatch).Assembly.Location;
         Directory.CreateDirectory(Path.GetDirectoryName(LogFile)!);
         return start;
     }

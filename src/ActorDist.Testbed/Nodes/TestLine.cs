@@ -19,7 +19,7 @@ internal sealed class TestLine : IDisposable
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _awaited = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _addresses = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<(string Node, Caller Caller)> _allCallers = [];
-    private readonly ConcurrentDictionary<long, TaskCompletionSource<MemberView?>> _orders = new();
+    private readonly ConcurrentDictionary<long, TaskCompletionSource<LineReport?>> _orders = new();
     private readonly TestedCluster _cluster;
     private long _number;
 
@@ -48,13 +48,13 @@ internal sealed class TestLine : IDisposable
             caller.Dispose();
     }
 
-    /// <summary>Sends a node its link rules. Optionally waits until they are applied and returns the node's view of the cluster.</summary>
-    public async Task<MemberView?> OrderAsync(string node, IReadOnlyList<LinkFault> links, bool isAwaited, bool asksForMembers = false)
+    /// <summary>Sends a node its link rules. Optionally waits until they are applied and returns the node's report.</summary>
+    public async Task<LineReport?> OrderAsync(string node, IReadOnlyList<LinkFault> links, bool isAwaited, bool asksForMembers = false)
     {
         if (!_callers.TryGetValue(node, out var caller))
             return null;
         var number = Interlocked.Increment(ref _number);
-        var done = _orders[number] = new TaskCompletionSource<MemberView?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var done = _orders[number] = new TaskCompletionSource<LineReport?>(TaskCreationOptions.RunContinuationsAsynchronously);
         caller.Say(new LineOrder(number, _addresses, [.. links.Select(LineLink.Of)]) { AsksForMembers = asksForMembers });
         if (isAwaited && await Task.WhenAny(done.Task, caller.Ended, Task.Delay(Patience)) is var first && first != done.Task && first != caller.Ended)
             throw new TimeoutException($"{node} did not answer the testbed within {Patience.TotalSeconds:0} s.");
@@ -97,7 +97,7 @@ internal sealed class TestLine : IDisposable
                 {
                     caller.Seen = report.Seen;
                     if (_orders.TryRemove(number, out var order))
-                        order.TrySetResult(report.Members);
+                        order.TrySetResult(report);
                 }
 
                 if (report.Address is { } address)

@@ -45,6 +45,22 @@ public abstract class TestedNode
     /// <summary>Whether the test killed or stopped it since its last start.</summary>
     internal bool WasKilled { get; set; }
 
+    /// <summary>Whether the test is shutting it down gracefully.</summary>
+    internal bool IsStopping { get; set; }
+
+    /// <summary>Whether the supervisor of random faults started it, and the test has neither started nor killed it since.</summary>
+    internal bool WasRestartedBySupervisor { get; set; }
+
+    /// <summary>Its last start after the cluster's own, which may be under way.</summary>
+    internal Task Starting { get; set; } = Task.CompletedTask;
+
+    internal Lock StartLock { get; } = new();
+
+    /// <summary>Whether it has finished starting, and has not ended since.</summary>
+    internal bool IsRunning => IsThere && Starting.IsCompleted;
+
+    internal virtual bool IsPaused => false;
+
     /// <summary>The application's services whose shutdown code a kill cannot skip.</summary>
     internal virtual IReadOnlyList<string> ShutdownCode => [];
 
@@ -68,6 +84,9 @@ public abstract class TestedNode
 
     /// <summary>Its view of the cluster, or null if it cannot answer now.</summary>
     internal abstract Task<MemberView?> MembersAsync();
+
+    /// <summary>One line for each of its problems, or null if it cannot answer now.</summary>
+    internal abstract Task<IReadOnlyList<string>?> ProblemsAsync();
 
     internal abstract Task PauseAsync();
 

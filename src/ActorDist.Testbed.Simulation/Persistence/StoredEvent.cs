@@ -1,0 +1,9 @@
+using Akka.Persistence;
+
+namespace ActorDist.Testbed;
+
+/// <summary>An event as queries see it. The row's payload is a <see cref="StoredPayload"/>.</summary>
+internal sealed record StoredEvent(string Plugin, SimulatedJournal.Table Table, IPersistentRepresentation Row, string[] Tags)
+{
+    public bool IsDeleted => Row.SequenceNr <= Table.DeletedTo;
+}
