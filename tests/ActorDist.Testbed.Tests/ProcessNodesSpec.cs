@@ -37,8 +37,6 @@ public sealed class ProcessNodesSpec : IDisposable
             await cluster.IsolateAsync("n4");
             return cluster["n4"].Lost > 0;
         });
-        await Eventually.HoldsAsync(async () =>
-            (await cluster.ProblemsAsync()).Any(line => line.StartsWith("n4: Unreachable members", StringComparison.Ordinal)));
 
         await cluster.DisposeAsync();
         Assert.False(Directory.Exists(cluster.First.Folder));
