@@ -8,12 +8,23 @@ namespace ActorDist.Cluster.Events.Watching;
 
 /// <summary>
 /// Wraps Akka's default shard allocation and records its decisions at the coordinator. A new coordinator knows the previous owners only for
-/// live nodes, so it reports a dead node's shards as allocated instead of recovered.
+/// live nodes, so it reports a dead node's shards as allocated instead of recovered. A rebalance moves only the shards that an even spread
+/// requires.
 /// </summary>
 public sealed class RecordedAllocation(string type, NodeEventLog log) : IActorSystemDependentAllocationStrategy
 {
+    /// <summary>A region ends soon after its last hand-off. One that is still listed later was only missing for a moment.</summary>
+    private const int LeavingRounds = 3;
+
     /// <summary>Each shard's last owner. The name is cached because it cannot be looked up after the member is removed.</summary>
     private readonly Dictionary<string, (Address Address, string Name)> _homes = new(StringComparer.Ordinal);
+
+    /// <summary>The regions of the last rebalance round.</summary>
+    private IActorRef[] _regions = [];
+
+    /// <summary>Regions that are shutting down. Akka omits them when it allocates, but lists them as empty when it rebalances.</summary>
+    private IActorRef[] _leaving = [];
+    private int _roundsSinceAllocation;
     private IShardAllocationStrategy _decides = null!;
     private AkkaCluster _cluster = null!;
 
@@ -29,6 +40,12 @@ public sealed class RecordedAllocation(string type, NodeEventLog log) : IActorSy
     public async Task<IActorRef> AllocateShard(
         IActorRef requester, string shardId, IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations)
     {
+        lock (_homes)
+        {
+            _leaving = [.. _regions.Except(currentShardAllocations.Keys)];
+            _roundsSinceAllocation = 0;
+        }
+
         var region = await _decides.AllocateShard(requester, shardId, currentShardAllocations);
         Remember(currentShardAllocations);
         lock (_homes)
@@ -46,11 +63,26 @@ public sealed class RecordedAllocation(string type, NodeEventLog log) : IActorSy
     }
 
     /// <inheritdoc />
-    public Task<IImmutableSet<string>> Rebalance(
+    public async Task<IImmutableSet<string>> Rebalance(
         IImmutableDictionary<IActorRef, IImmutableList<string>> currentShardAllocations, IImmutableSet<string> rebalanceInProgress)
     {
         Remember(currentShardAllocations);
-        return _decides.Rebalance(currentShardAllocations, rebalanceInProgress);
+        IImmutableDictionary<IActorRef, IImmutableList<string>> staying;
+        int total;
+        lock (_homes)
+        {
+            _regions = [.. currentShardAllocations.Keys];
+            if (_leaving.Length > 0 && ++_roundsSinceAllocation > LeavingRounds)
+                _leaving = [];
+            staying = currentShardAllocations.RemoveRange(_leaving);
+            total = _homes.Count;
+        }
+
+        if (staying.Count == 0)
+            return ImmutableHashSet<string>.Empty;
+        var proposed = await _decides.Rebalance(staying, rebalanceInProgress);
+        return NeededMoves.Among(proposed.ToHashSet(StringComparer.Ordinal), [.. staying.Values], total)
+            .ToImmutableHashSet(StringComparer.Ordinal);
     }
 
     private void Remember(IImmutableDictionary<IActorRef, IImmutableList<string>> allocations)
