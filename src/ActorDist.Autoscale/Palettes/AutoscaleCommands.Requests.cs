@@ -51,6 +51,7 @@ internal sealed partial class AutoscaleCommands
         Process("load", (_, arguments) => Context.ActorOf(RequestLoad.Props(
             Sender,
             requests,
+            effects is null ? null : new LoadGroups(_groups.Names),
             admit,
             Checked(arguments.ArgumentValue("prefix") ?? $"load-{Guid.NewGuid():N}"[..13]),
             arguments.Integer("count", 1, RequestLoad.MaxCount),

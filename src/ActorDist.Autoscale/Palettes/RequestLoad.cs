@@ -21,6 +21,7 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
 
     private readonly IActorRef _client;
     private readonly IScalingRequests _requests;
+    private readonly LoadGroups? _groups;
     private readonly Admit? _admit;
     private readonly string _prefix;
     private readonly int _count;
@@ -33,8 +34,10 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
     private string _firstError = "";
     private int _submitted;
 
-    public RequestLoad(IActorRef client, IScalingRequests requests, Admit? admit, string prefix, int count, int concurrency)
+    public RequestLoad(
+        IActorRef client, IScalingRequests requests, LoadGroups? groups, Admit? admit, string prefix, int count, int concurrency)
     {
+        _groups = groups;
         (_client, _requests, _admit, _prefix, _count, _concurrency) = (client, requests, admit, prefix, count, concurrency);
         _started = _time.GetTimestamp();
     }
@@ -46,8 +49,10 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
 
     private int Ended => _outcomes.Sum();
 
-    public static Props Props(IActorRef client, IScalingRequests requests, Admit? admit, string prefix, int count, int concurrency) =>
-        Akka.Actor.Props.Create(() => new RequestLoad(client, requests, admit, prefix, count, concurrency)).WithDeploy(Deploy.Local);
+    public static Props Props(
+        IActorRef client, IScalingRequests requests, LoadGroups? groups, Admit? admit, string prefix, int count, int concurrency) =>
+        Akka.Actor.Props.Create(() => new RequestLoad(client, requests, groups, admit, prefix, count, concurrency))
+            .WithDeploy(Deploy.Local);
 
     protected override void PreStart()
     {
@@ -98,6 +103,9 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
 
     private async Task<Reply> SendAsync(ScalingRequest request, CancellationToken cancellation)
     {
+        if (_groups is not null && await _groups.PrepareAsync(request.GroupId) is { } error)
+            return new Reply(request.RequestId, Outcome.Failed, Cause: FailureCause.Unavailable, Error: error);
+
         for (var pauseMs = FirstPauseMs; ; pauseMs = Math.Min(2 * pauseMs, LongestPauseMs))
         {
             using var permit = _admit is null ? null : await _admit(cancellation);

@@ -11,7 +11,9 @@ namespace ActorDist.Lab.Cloud;
 /// </summary>
 internal sealed partial class CloudLedger(CloudOptions options, TimeProvider time) : IDisposable
 {
-    private const string Columns = "number, grp, name, token, label, epoch, created, ready, outcome, deleted, launch <> '{}'";
+    private const string Columns =
+        "number, grp, name, token, label, epoch, created, ready, outcome, deleted, launch <> '{}', " + WantsProcess;
+
     private const string Living = "deleted IS NULL AND disowned IS NULL";
 
     /// <summary>The token suffix of a duplicate server. Listings strip it, so both servers show the same token.</summary>
@@ -90,7 +92,7 @@ internal sealed partial class CloudLedger(CloudOptions options, TimeProvider tim
             return CloudReply.Error(StatusCodes.Status403Forbidden, "OverQuotaError", $"Group {group} has {quota} servers, which is its quota.");
         }
 
-        if (OverLimit() is { } full)
+        if (OverLimit(order) is { } full)
         {
             return full;
         }
@@ -324,7 +326,8 @@ internal sealed partial class CloudLedger(CloudOptions options, TimeProvider tim
                 Epoch: reader.GetInt64(5),
                 Created: Time(reader.GetInt64(6)),
                 Label: reader.GetString(4));
-            servers.Add(Fleet?.Describe(server, hasLaunchConfiguration: reader.GetBoolean(10)) ?? server);
+            var fleet = reader.GetBoolean(11) ? Fleet : null;
+            servers.Add(fleet?.Describe(server, hasLaunchConfiguration: reader.GetBoolean(10)) ?? server);
         }
 
         return servers;

@@ -41,6 +41,9 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, Fault
         app.MapGet("/v1/ledger", ReadAsync);
         app.MapGet("/v1/totals", context => ExecuteAsync(context, ledger => ledger.Totals(Volatile.Read(ref _calls))));
         app.MapGet("/v1/operator/servers", context => ExecuteAsync(context, ledger => ledger.Inventory(marker: "", CloudLimits.Page)));
+        app.MapGet("/v1/operator/real-servers", context => ExecuteAsync(context, ledger => ledger.RealServers()));
+        app.MapGet("/v1/operator/group-servers", context => ExecuteAsync(context, ledger =>
+            new CloudReply(StatusCodes.Status200OK, ledger.List(Query(context, "group"), marker: null, CloudLimits.Page))));
         app.MapPost("/v1/operator/finish-builds", context => ExecuteAsync(context, ledger => ledger.FinishBuilds()));
         app.MapDelete("/v1/operator/servers/{id}", context => ExecuteAsync(context, ledger => ledger.DeleteByOperator(Id(context))));
         app.MapPut("/v1/operator/servers/{id}/status", SetStatusAsync);

@@ -5,7 +5,7 @@ namespace ActorDist.Lab.Cloud;
 /// <summary>The ledger's SQLite file. A commit is fsynced, so it survives a power failure. Not thread-safe.</summary>
 internal sealed class LedgerDatabase : IDisposable
 {
-    private const string Schema = """
+    private const string Schema = $"""
         PRAGMA journal_mode = WAL;
         PRAGMA synchronous = FULL;
         CREATE TABLE IF NOT EXISTS servers (
@@ -14,6 +14,7 @@ internal sealed class LedgerDatabase : IDisposable
             disowned INTEGER);
         CREATE UNIQUE INDEX IF NOT EXISTS server_tokens ON servers (grp, token);
         CREATE INDEX IF NOT EXISTS living_servers ON servers (grp, number) WHERE deleted IS NULL AND disowned IS NULL;
+        CREATE INDEX IF NOT EXISTS real_servers ON servers (number) WHERE deleted IS NULL AND {CloudLedger.WantsProcess};
         CREATE TABLE IF NOT EXISTS nodes (
             balancer TEXT NOT NULL, server TEXT NOT NULL, number INTEGER NOT NULL, port INTEGER NOT NULL, condition TEXT NOT NULL,
             changed INTEGER NOT NULL, connections INTEGER NOT NULL, PRIMARY KEY (balancer, server));

@@ -1,3 +1,5 @@
+using ActorDist.Lab.Cloud;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.LocalDashboard;
@@ -5,6 +7,8 @@ namespace ActorDist.Lab.LocalDashboard;
 /// <summary>The cluster's real servers, as <c>servers.js</c> reads them.</summary>
 internal static class ServerPanel
 {
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+
     public static async Task<object> ReadAsync(ClusterHome home, CancellationToken cancellation)
     {
         if (home.Cloud is not { Spec.Servers: { } real } cloud)
@@ -14,7 +18,8 @@ internal static class ServerPanel
 
         try
         {
-            return new { real.Balancer, real.Limit, Servers = await cloud.Client.AllServersAsync(cancellation) };
+            var page = await NodeHttp.GetAsync<ServerPage>(new Uri(cloud.Spec.Http, "v1/operator/real-servers"), Timeout, cancellation);
+            return new { real.Balancer, real.Limit, page.Servers };
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
         {

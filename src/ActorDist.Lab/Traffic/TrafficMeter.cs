@@ -87,7 +87,7 @@ internal sealed class TrafficMeter
         {
             _latencies.Sort();
             var (median, max) = _latencies.Count == 0 ? default((double?, double?)) : (_latencies[_latencies.Count / 2], _latencies[^1]);
-            var sample = new TrafficSample(now, _sent, _latencies.Count, _open.Count + _queued, _retries, median, max, _skipped);
+            var sample = new TrafficSample(now, _sent, _latencies.Count, _open.Count + _queued, _retries, median, max, _skipped, _queued);
             Keep(_samples, sample, KeptSamples);
             BeginSecond();
         }

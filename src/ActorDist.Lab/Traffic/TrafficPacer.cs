@@ -26,19 +26,17 @@ internal sealed class TrafficPacer(string run, TrafficOptions options, TrafficGr
     private static readonly TimeSpan WarmUpTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Stopwatch _clock = new();
-    private int _capacity;
     private int _names;
     private long _sent;
     private long _skipped;
 
     /// <summary>Enough groups for the rate if a request and the read after it take half a second.</summary>
-    private int UsualGroups => Math.Min(Math.Clamp(options.Rate / 2, 4, 64), _capacity);
+    private int UsualGroups => Math.Clamp(options.Rate / 2, 4, 64);
 
-    /// <summary>Creates the first groups. The run never has more than <paramref name="capacity"/>.</summary>
+    /// <summary>Creates the first groups.</summary>
     /// <exception cref="ClusterException">No group could be created.</exception>
-    public async Task PrepareAsync(int capacity, CancellationToken cancellation)
+    public async Task PrepareAsync(CancellationToken cancellation)
     {
-        _capacity = capacity;
         var preparing = Stopwatch.StartNew();
         while (groups.Count < UsualGroups && preparing.Elapsed < PreparationTimeout)
         {
@@ -51,7 +49,7 @@ internal sealed class TrafficPacer(string run, TrafficOptions options, TrafficGr
     }
 
     /// <summary>Sends a few requests before the schedule begins. At a high rate, a cold start would leave a long backlog.</summary>
-    public async Task WarmUpAsync(Action<ScalingRequest, DateTimeOffset> start, CancellationToken enough)
+    public async Task WarmUpAsync(Action<ScalingRequest> start, CancellationToken enough)
     {
         if (options.Rate <= MaxColdRate)
             return;
@@ -61,15 +59,15 @@ internal sealed class TrafficPacer(string run, TrafficOptions options, TrafficGr
         while ((left > 0 || !groups.AreAllIdle) && warming.Elapsed < WarmUpTimeout && !enough.IsCancellationRequested)
         {
             for (; left > 0 && groups.Next(TimeSpan.Zero) is { } request; left--)
-                start(request, DateTimeOffset.UtcNow);
+                start(request);
             await Task.Delay(Tick, CancellationToken.None);
         }
 
         meter.BeginSecond();
     }
 
-    /// <summary>Calls <paramref name="start"/> with each request and the time at which it was due.</summary>
-    public async Task RunAsync(Action<ScalingRequest, DateTimeOffset> start, CancellationToken enough)
+    /// <summary>Calls <paramref name="start"/> with each request once it is due and has an idle group.</summary>
+    public async Task RunAsync(Action<ScalingRequest> start, CancellationToken enough)
     {
         var total = options.Duration is { } duration ? (long)(duration.TotalSeconds * options.Rate) : long.MaxValue;
         using var ended = new CancellationTokenSource();
@@ -82,7 +80,7 @@ internal sealed class TrafficPacer(string run, TrafficOptions options, TrafficGr
 
             // Replace stalled groups one at a time, so that requests for a dead node's shards do not hold up all the others.
             var needsGroup = groups.Usable(_clock.Elapsed) * 2 <= UsualGroups;
-            if (needsGroup && growing.IsCompletedSuccessfully && groups.Count < _capacity)
+            if (needsGroup && growing.IsCompletedSuccessfully && groups.Count < TrafficGroups.MaxGroups)
                 growing = AddGroupAsync(ended.Token);
         }
 
@@ -101,13 +99,10 @@ internal sealed class TrafficPacer(string run, TrafficOptions options, TrafficGr
         if (_skipped == 0 && _sent >= (seconds - 1) * options.Rate)
             return null;
 
-        var text = $"The rate of {options.Rate} requests/s was not reached: {_sent} were sent in {seconds:0.0} s, and {_skipped} skipped.";
-        if (groups.Count == _capacity && _capacity < TrafficGroups.MaxGroups)
-            text += $" The cloud's free servers allowed only {_capacity} at a time. Raise --max-servers for more.";
-        return text;
+        return $"The rate of {options.Rate} requests/s was not reached: {_sent} were sent in {seconds:0.0} s, and {_skipped} skipped.";
     }
 
-    private void StartDueRequests(long total, Action<ScalingRequest, DateTimeOffset> start)
+    private void StartDueRequests(long total, Action<ScalingRequest> start)
     {
         // Requests are due in the middle of their intervals, so that they do not fall on the boundaries of the one-second samples.
         var now = _clock.Elapsed;
@@ -123,7 +118,7 @@ internal sealed class TrafficPacer(string run, TrafficOptions options, TrafficGr
             else if (groups.Next(now) is { } request)
             {
                 _sent++;
-                start(request, DateTimeOffset.UtcNow - queued);
+                start(request);
             }
             else
             {

@@ -66,7 +66,7 @@ internal sealed class TrafficRun
     /// <summary>Sends until the duration is over, a stop is requested or the audit fails. Returns the final audit in each case.</summary>
     /// <param name="report">Called each second, and once more when the final audit begins.</param>
     /// <param name="stop">Ends the sending.</param>
-    /// <exception cref="ClusterException">No node is ready, the cloud is full, or traffic is already running.</exception>
+    /// <exception cref="ClusterException">No node is ready, or traffic is already running.</exception>
     public async Task<TrafficStatus> RunAsync(Action<TrafficStatus>? report, CancellationToken stop)
     {
         _ = _home.Spec;
@@ -75,12 +75,12 @@ internal sealed class TrafficRun
             throw new ClusterException("No node is ready for requests. Start the nodes with: cluster.sh up");
         await Console.Error.WriteLineAsync($"Preparing the groups of the tenant {TrafficTenant.Name} ...");
         await _tenant.DeleteGroupsAsync(stop);
-        await _pacer.PrepareAsync(await TrafficTenant.CapacityAsync(_home.Cloud, stop), stop);
+        await _pacer.PrepareAsync(stop);
         Publish("running");
 
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(stop);
         using var abandon = new CancellationTokenSource();
-        await _pacer.WarmUpAsync((request, dueAt) => Start(request, dueAt, abandon.Token), stop);
+        await _pacer.WarmUpAsync(request => Start(request, abandon.Token), stop);
         var sending = SendAsync(abandon, enough.Token);
         var balancing = Task.CompletedTask;
         using var seconds = new PeriodicTimer(Second);
@@ -101,7 +101,7 @@ internal sealed class TrafficRun
         Report("auditing");
         var judged = await AuditAsync();
 
-        // Real servers are scarce. Simulated ones, and the evidence of a violation, stay for inspection until the next run.
+        // A cloud with real servers gets tidied up. Otherwise the groups stay for inspection, as does the evidence of a violation.
         var areServersSimulated = _home.Cloud is { Spec.Servers: null };
         if (Violation is null && !areServersSimulated)
             await _tenant.DeleteGroupsAsync(CancellationToken.None);
@@ -136,15 +136,15 @@ internal sealed class TrafficRun
     /// <summary>An open loop: a request that waits for its shard does not delay the next one.</summary>
     private async Task SendAsync(CancellationTokenSource abandon, CancellationToken enough)
     {
-        await _pacer.RunAsync((request, dueAt) => Start(request, dueAt, abandon.Token), enough);
+        await _pacer.RunAsync(request => Start(request, abandon.Token), enough);
         abandon.CancelAfter(DrainTimeout);
         await Task.WhenAll(_open);
     }
 
-    private void Start(ScalingRequest request, DateTimeOffset dueAt, CancellationToken abandon)
+    private void Start(ScalingRequest request, CancellationToken abandon)
     {
         _open.RemoveAll(task => task.IsCompletedSuccessfully);
-        _meter.Sent(request, dueAt);
+        _meter.Sent(request, DateTimeOffset.UtcNow);
         _open.Add(SendAsync(request, abandon));
     }
 

@@ -15,9 +15,13 @@ internal sealed record TrafficStatus(
     IReadOnlyList<TrafficSample> Samples,
     IReadOnlyList<TrafficRequest> Requests);
 
-/// <summary>The second that ends at <c>At</c>. A latency runs from the time a request was due to its acknowledgement.</summary>
+/// <summary>
+/// The second that ends at <c>At</c>. A latency runs from a request's first attempt to its acknowledgement. <c>Queued</c> counts those of
+/// the waiting requests that the generator has not sent yet.
+/// </summary>
 internal sealed record TrafficSample(
-    DateTimeOffset At, int Sent, int Acknowledged, int Waiting, int Retries, double? MedianMs, double? MaxMs, int Skipped = 0);
+    DateTimeOffset At, int Sent, int Acknowledged, int Waiting, int Retries, double? MedianMs, double? MaxMs, int Skipped = 0,
+    int Queued = 0);
 
 /// <summary>The auditor's result.</summary>
 /// <param name="Verdict">held, violated or unknown.</param>

@@ -1,5 +1,5 @@
+using ActorDist.Lab.Cloud;
 using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Traffic;
@@ -13,45 +13,27 @@ internal sealed class TrafficTenant(Func<NodeClient> nextNode)
     private static readonly TimeSpan DeletionTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
+    private static readonly object Launch = new
+    {
+        Server = new
+        {
+            FlavorRef = "small",
+            ImageRef = "base",
+            Metadata = new Dictionary<string, string>(StringComparer.Ordinal) { [CloudLedger.LedgerOnlyKey] = "true" },
+        },
+    };
+
     /// <summary>Why the latest failed call failed.</summary>
     public string? LastError { get; private set; }
 
     private GroupClient Groups => new(nextNode().Address, Name);
 
-    /// <summary>The most groups that fit into the cloud beside its other servers.</summary>
-    /// <exception cref="ClusterException">Not even one fits, or the cloud does not answer.</exception>
-    public static async Task<int> CapacityAsync(CloudProcess? cloud, CancellationToken cancellation)
-    {
-        if (cloud?.Spec.Servers is not { Limit: var limit })
-            return TrafficGroups.MaxGroups;
-
-        int free;
-        try
-        {
-            var totals = await cloud.Client.TotalsAsync(cancellation);
-            free = (int)Math.Max(0, limit - totals.Servers);
-        }
-        catch (HttpRequestException e)
-        {
-            throw new ClusterException("The cloud does not answer, so its free capacity is unknown. Start it with: cluster.sh up", e);
-        }
-
-        if (free < TrafficGroups.MaxSize)
-        {
-            throw new ClusterException(
-                $"Traffic needs {TrafficGroups.MaxSize} free servers, but the limit of {limit} real servers leaves {free}. "
-                + "Remove some servers, or restart the cluster with a higher --max-servers.");
-        }
-
-        return Math.Min(free / TrafficGroups.MaxSize, TrafficGroups.MaxGroups);
-    }
-
-    /// <summary>Creates an empty group whose servers join no load balancer. Returns its TENANT/NAME, or null after a failure.</summary>
+    /// <summary>Creates an empty group whose servers get no process. Returns its TENANT/NAME, or null after a failure.</summary>
     public async Task<string?> TryCreateAsync(string name, CancellationToken cancellation)
     {
         try
         {
-            await Groups.CreateAsync(name, ScalingAudit.MaxGroupSize, changes: [], key: name, cancellation);
+            await Groups.CreateAsync(name, ScalingAudit.MaxGroupSize, changes: [], key: name, Launch, cancellation);
             return $"{Name}/{name}";
         }
         catch (HttpRequestException e)

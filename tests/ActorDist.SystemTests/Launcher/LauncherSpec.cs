@@ -55,7 +55,7 @@ public sealed class LauncherSpec : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Simulated_servers_become_serving_processes_and_traffic_gives_back_what_it_borrows()
+    public async Task Simulated_servers_become_serving_processes_and_generated_load_takes_none()
     {
         await _user.TypeAsync(Presenter.Up("1"));
         await _user.TypeAsync("pbm autoscale submit -i order-1 -g web -c 3");
@@ -63,15 +63,20 @@ public sealed class LauncherSpec : IAsyncDisposable
         await _user.TypeAsync("cluster.sh down");
         await _user.TypeAsync(Presenter.Up("1 --real-servers --max-servers 5"));
         var servers = await _user.ServingAsync(3);
-        Assert.Contains("Traffic needs 4 free", (await _user.TryAsync("cluster.sh traffic --seconds 1")).Error, StringComparison.Ordinal);
+        var cloud = _user.Home.Cloud!.Client;
 
-        await _user.TypeAsync("pbm autoscale submit -i order-2 -g web -c -2");
-        await Eventually.HoldsAsync(() => servers.Count(server => server.IsAlive) == 1);
+        // The load asks for 60 servers.
+        await _user.TypeAsync("pbm autoscale load -n 20");
+        await Eventually.HoldsAsync(async () => (await cloud.AllServersAsync(Cancellation)).Count(each => each.Status is "ACTIVE") == 63);
+        await _user.TypeAsync("pbm autoscale submit -i order-2 -g web -c 2");
+        Assert.Empty(servers.Except(await _user.ServingAsync(5)));
 
+        // No real server is free now.
         var verdict = await _user.TypeAsync("cluster.sh traffic --seconds 2 --rate 1000");
         Assert.Contains("was not reached", verdict, StringComparison.Ordinal);
-        await Eventually.HoldsAsync(async () => (await _user.Home.Cloud!.Client.TotalsAsync(Cancellation)).Servers == 1);
-        Assert.Contains(Assert.Single(await _user.ServingAsync(1)), servers);
+        await Eventually.HoldsAsync(async () => (await cloud.TotalsAsync(Cancellation)).Servers == 65);
+        await _user.TypeAsync("pbm autoscale submit -i order-3 -g web -c -2");
+        await Eventually.HoldsAsync(() => servers.Count(server => server.IsAlive) == 1);
     }
 
     private async Task AssertRejectedAsync(string line)

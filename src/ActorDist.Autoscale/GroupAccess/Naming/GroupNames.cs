@@ -66,6 +66,16 @@ public sealed class GroupNames
         }
     }
 
+    /// <summary>Creates a group in the default tenant with a launch configuration, unless one has or had that name.</summary>
+    /// <returns>The error, or null if the group exists.</returns>
+    internal async Task<string?> CreateIfMissingAsync(string name, byte[] launch)
+    {
+        if (await _finder.LookUpAsync(name) is not { Group: null, Renamed: null })
+            return null;
+        var made = await CreateAsync(UsualTenant, name, "launched", launch);
+        return made.Kind == OutcomeKind.Done ? null : made.Error;
+    }
+
     /// <summary>
     /// Resolves a name from the cache or index, or returns null. The result may be seconds old, so the group must verify its name.
     /// </summary>
@@ -86,15 +96,18 @@ public sealed class GroupNames
     /// Uses the name as the idempotency key, so that concurrent nodes create only one group. If the key belongs to a group that has since
     /// been deleted or renamed, derives a new key and tries again.
     /// </summary>
-    private async Task<GroupAnswer> CreateAsync(string tenant, string name)
+    private Task<GroupAnswer> CreateAsync(string tenant, string name) => CreateAsync(tenant, name, "named", "{}"u8.ToArray());
+
+    /// <summary>A key cannot be used again with another launch configuration, so each has its own <paramref name="keyPrefix"/>.</summary>
+    private async Task<GroupAnswer> CreateAsync(string tenant, string name, string keyPrefix, byte[] launch)
     {
         var configuration = new GroupConfiguration(name, 0, 0, GroupLimits.MaxEntities, DeletionOrder.OldestFirst, []);
-        for (var key = $"named {name}"; ;)
+        for (var key = $"{keyPrefix} {name}"; ;)
         {
-            var made = await _creator.CreateAsync(tenant, key, configuration, "{}"u8.ToArray(), []);
+            var made = await _creator.CreateAsync(tenant, key, configuration, launch, []);
             if (made.Listed is not TenantOutcome.RepeatedAndGone && (made.Kind != OutcomeKind.Done || await _finder.HasNameAsync(made.Group, name)))
                 return made;
-            key = $"named {name} after {made.Group}";
+            key = $"{keyPrefix} {name} after {made.Group}";
         }
     }
 
