@@ -34,9 +34,18 @@ public sealed class DemoScriptSpec : IDisposable
         Assert.InRange(downed, 0, report.GetProperty("takeoverSeconds").GetDouble() + LateLook);
         // Far below what the failure detector and the resolver need together, on a busy machine too.
         Assert.InRange(report.GetProperty("evidenceSeconds").GetDouble(), 0, 5);
+        var recording = report.GetProperty("recording").GetString()!;
+        Assert.Contains($"a replay for the browser: {recording}", result.Output, StringComparison.Ordinal);
         Assert.Contains("; vetoed by none; downed by n", result.Output);
         Assert.All((string[])["started", "up", "spread", "killed", "evidence", "downed", "moved", "answering"], what =>
             Assert.Contains(what, result.Output));
+
+        await using var browser = await Page.Browser.StartAsync();
+        var page = await browser.OpenAsync(new Uri(recording));
+        await page.FillAsync(".scrubber input", "1000");
+        await page.Locator(".card[data-node=n1][data-state=dead]").WaitForAsync();
+        Assert.StartsWith("Held: ", await page.TextContentAsync("#caption"), StringComparison.Ordinal);
+        Assert.Empty(browser.Complaints);
     }
 
     [Fact]

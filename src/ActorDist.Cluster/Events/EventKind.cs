@@ -123,6 +123,12 @@ public enum EventKind
 
     /// <summary>This node merged remote updates into a CRDT (sampled). Subject: type/name; from: the writers.</summary>
     CrdtMerged,
+
+    /// <summary>
+    /// A fault command took effect. Each node that took part records the same text. Subject: partition, cut, slow, mend, heal, clock, kill
+    /// or pause; to: the node, for the last three; detail: the links, the skew or the length of the pause.
+    /// </summary>
+    InjectedFault,
 }
 
 /// <summary>The names of the kinds.</summary>

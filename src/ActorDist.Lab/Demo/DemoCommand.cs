@@ -76,6 +76,7 @@ internal static class DemoCommand
                 parsed.GetRequiredValue(settings))
             {
                 Mutant = parsed.GetValue(mutant),
+                IsRecorded = true,
             },
             parsed.GetValue(keep),
             parsed.GetValue(json),

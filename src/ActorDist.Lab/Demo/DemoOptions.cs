@@ -24,4 +24,7 @@ internal sealed record DemoOptions(int Nodes, int Requests, string? Kill, int Se
 
     /// <summary>The deliberately broken node to run instead of the real one.</summary>
     public string? Mutant { get; init; }
+
+    /// <summary>Whether to save a replay of the run.</summary>
+    public bool IsRecorded { get; init; }
 }

@@ -62,6 +62,10 @@ internal sealed record DemoReport(
     /// <inheritdoc cref="DemoEvidence.Interrupted"/>
     public int? Interrupted { get; init; }
 
+    /// <summary>The path of the HTML file that replays the run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Recording { get; init; }
+
     /// <summary>Creates the report of an aborted run.</summary>
     public static DemoReport Aborted(DemoOptions options, string reason) =>
         new(options.Nodes, options.Requests, null, null, null, null, null, null, null, null, Verdict.Unknown, reason, null, null, options.Groups, null, null, null);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorDist.Lab.Demo.Groups;
+using ActorDist.Lab.Timelines;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
@@ -63,6 +64,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
     {
         var started = await StartAsync(cancellation);
         var requests = Workload.Audited(options.Seed, AuditedGroups).Take(options.Requests).ToList();
+        await using var recording = options.IsRecorded ? await DemoRecording.StartAsync(home, requests[0].GroupId, cancellation) : null;
         var auditor = new Auditor();
         var flow = new RequestFlow([.. home.Nodes.Select(node => node.Client)], Clock) { Auditor = auditor };
         var before = (int)(requests.Count * ShareBeforeKill);
@@ -76,6 +78,9 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         ShowSpread(homesBefore, flow);
         if (groups is not null)
             await ShowGroupsAsync(survivors[0], victim, cancellation);
+
+        if (recording is not null)
+            await recording.KeepViewsAsync(victim, cancellation);
 
         var uid = (await survivors[0].Client.MembersAsync(cancellation)).Member(victim.Name)!.NodeUid;
         var extra = new RequestFlow([.. survivors.Select(node => node.Client)], Clock) { Auditor = auditor };
@@ -123,7 +128,8 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
             Groups = ledgers,
         });
         timeline.Event("resent", $"{repeated} acknowledged requests");
-        timeline.Event("audited", $"{audit.Totals}; {AtLeast(judged.Lost)} lost, {AtLeast(audit.Repeated)} executed twice");
+        var audited = $"{audit.Totals}; {AtLeast(judged.Lost)} lost, {AtLeast(audit.Repeated)} executed twice";
+        timeline.Event("audited", audited);
         var (scalings, created, deleted) = (
             scaled.Sum(group => group.Steps.Count(step => step.IsAcknowledged)), ledgers.Sum(group => group.Created), ledgers.Sum(group => group.Deleted));
         if (groups is not null)
@@ -133,6 +139,9 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
                 + $"deleted{(ledgers.All(group => group is { Violation: null, Gap: null }) ? ", as requested for each group" : "")}");
         }
 
+        var saved = recording is null ? null : await recording.SaveAsync(judged.Verdict, audited, cancellation);
+        if (saved is not null)
+            timeline.Event("saved", $"a replay for the browser: {saved}");
         timeline.Verdict(judged.Verdict, judged.Reason);
 
         return new DemoReport(
@@ -159,6 +168,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
             ServersInGroups = audit.Actual,
             ServersInCloud = audit.InCloud,
             Interrupted = interrupted,
+            Recording = saved,
         };
 
         static string AtLeast(int count) => count == 0 ? "0" : $"at least {count}";
@@ -216,6 +226,8 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
     {
         var probes = flow.Acknowledged.Keys.ToArray();
         var process = victim.Identity;
+        using (await home.LockAsync(cancellation))
+            FaultLog.Append(home, "kill", victim.Name);
         var killedAt = Clock.Elapsed;
         await victim.KillAsync(cancellation);
         timeline.Event(killedAt, "killed", $"{victim.Name} (pid {process?.Pid}) by SIGKILL, gone {(Clock.Elapsed - killedAt).TotalMilliseconds:0} ms later");

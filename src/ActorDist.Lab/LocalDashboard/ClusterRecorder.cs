@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using ActorDist.Client;
 using ActorDist.Lab.Stage;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
@@ -15,15 +16,37 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
 
     private const int KeptFrames = 1000, KeptSeconds = 3600, SentSteps = 200, MaxMoveLagMs = 3000;
     private static readonly TimeSpan RecordInterval = TimeSpan.FromMilliseconds(150);
+    private static readonly TimeSpan GroupInterval = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>The latest answer of each node. Keyed by process, so that a restarted node does not inherit one.</summary>
     private readonly ConcurrentDictionary<ProcessIdentity, Answer> _answers = [];
+    private readonly ConcurrentDictionary<ProcessIdentity, EventPosition> _positions = [];
     private volatile ImmutableList<ClusterFrame> _frames = [];
     private volatile ImmutableList<Second> _seconds = [];
     private volatile TrafficStatus? _traffic;
+    private volatile int _shardCount;
 
     public Scene Scene { get; } = new(new ClusterHome(folder), Environment.ProcessId);
+
+    public RequestLog Requests { get; } = new();
+
+    public GroupWatch Groups { get; } = new();
+
+    /// <summary>For each request that was a retry with a new ID, the ID of the first one. The cluster cannot know that.</summary>
+    public ConcurrentDictionary<string, string> Originals { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The group that is drawn until there is a single request.</summary>
+    public string FirstGroup { get; init; } = "web";
+
+    /// <summary>The group that is drawn.</summary>
+    public string Group => Requests.Attempts.LastOrDefault(attempt => !attempt.IsCutShort)?.Group ?? FirstGroup;
+
+    /// <summary>The running nodes that most others reach.</summary>
+    public IReadOnlyList<NodeProcess> UpNodes => [.. Scene.Running.Where(node => _frames[^1].States.GetValueOrDefault(node.Name) is "up")];
+
+    /// <summary>The number of request shards, or 0 until a node has reported it.</summary>
+    public int ShardCount => _shardCount;
 
     private static long Now => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
 
@@ -31,6 +54,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     public async Task RunAsync(CancellationToken cancellation)
     {
         var polling = Task.CompletedTask;
+        var reading = Task.CompletedTask;
         while (File.Exists(Scene.Home.SpecFile))
         {
             if (polling.IsCompleted)
@@ -40,18 +64,38 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
                 polling = Task.WhenAll(PollAsync(cancellation), Task.Delay(PollInterval, cancellation));
             }
 
+            if (reading.IsCompleted)
+            {
+                await reading;
+                reading = Task.WhenAll(PollGroupAsync(cancellation), Task.Delay(GroupInterval, cancellation));
+            }
+
             Record();
             await Task.Delay(RecordInterval, cancellation);
         }
     }
 
-    /// <summary>The frames and the seconds of traffic after two Unix times in milliseconds, with the current steps and audit.</summary>
-    public object After(long frame, long second) => new
+    /// <summary>The frames, traffic and servers after three Unix times in milliseconds, with all steps, requests and the audit.</summary>
+    public object After(long frame, long second, long group) => new
     {
         Frames = _frames.Where(each => each.At > frame),
         Seconds = _seconds.Where(each => each.At > second),
-        Steps = watch.Steps.TakeLast(SentSteps)
-            .Select(step => new { At = step.At.ToUnixTimeMilliseconds(), step.Kind, step.Node, step.Text, step.IsFault }),
+        Groups = Groups.Frames.Where(each => each.At > group),
+        Steps = watch.Steps.Concat(Requests.Steps).Concat(Groups.Steps).OrderBy(step => step.At).TakeLast(SentSteps)
+            .Select(step => new { At = step.At.ToUnixTimeMilliseconds(), step.Kind, step.Node, step.By, step.Text, step.IsFault }),
+        Attempts = Requests.Attempts.Select(attempt => new
+        {
+            At = attempt.At.ToUnixTimeMilliseconds(),
+            EndedAt = attempt.EndedAt?.ToUnixTimeMilliseconds(),
+            attempt.Id,
+            attempt.Group,
+            attempt.Change,
+            attempt.Via,
+            attempt.Owner,
+            attempt.Outcome,
+            Shard = attempt.IsCutShort ? null : ShardOf(attempt.Id),
+            Original = Originals.GetValueOrDefault(attempt.Id),
+        }),
         Traffic = _traffic is { } traffic ? new { traffic.State, traffic.Rate, traffic.Audit, traffic.Requests } : null,
         Now,
     };
@@ -61,8 +105,21 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         var home = Scene.Home = new ClusterHome(folder);
         foreach (var ended in _answers.Keys.Where(process => !process.IsAlive))
             _answers.TryRemove(ended, out _);
+        foreach (var (ended, position) in _positions.Where(each => !each.Key.IsAlive))
+        {
+            _positions.TryRemove(ended, out _);
+            Requests.EndAttemptsOf(position.Process, DateTimeOffset.UtcNow);
+        }
+
+        Requests.EndOverdueAttempts(DateTimeOffset.UtcNow);
         return Task.WhenAll(home.Running.Select(node => AskAsync(node, cancellation)));
     }
+
+    public Task PollGroupAsync(CancellationToken cancellation) =>
+        Groups.PollAsync(Scene, Group, Requests.Attempts is [.., var latest] ? latest : null, cancellation);
+
+    /// <summary>The node that ran a request's shard a moment ago, if it is known.</summary>
+    public string? LastOwnerOf(string id) => watch.Shards.GetValueOrDefault(ShardOf(id) ?? "");
 
     /// <summary>Adds a frame if anything has changed.</summary>
     public void Record()
@@ -94,6 +151,8 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         one.Unreachable.Count == 0 && other is { Unreachable.Count: 0, Members.Count: > 0 } && one.Members.Count == other.Members.Count
         && one.Members.All(member => member.IsUp && other.Member(member.Name) is { IsUp: true });
 
+    private string? ShardOf(string id) => _shardCount > 0 ? $"{RequestShard.Of(id, _shardCount)}" : null;
+
     private void Add(ClusterFrame frame)
     {
         if (_frames is [.., var last])
@@ -118,6 +177,13 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             return;
         try
         {
+            await ReadEventsAsync(node, process, cancellation);
+            if (_shardCount == 0)
+            {
+                var overview = await NodeHttp.GetAsync<Overview>(new Uri(node.Spec.Http, "cluster/overview"), ReadTimeout, cancellation);
+                _shardCount = overview.ShardCounts.GetValueOrDefault("request");
+            }
+
             // Gossip shows every change to the watch, so the other nodes need not be asked while all is well.
             var view = _answers.GetValueOrDefault(process)?.View is { } last && AgreeThatAllAreUp(last, watch.Members)
                 ? last
@@ -134,6 +200,28 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         }
     }
 
+    /// <summary>Each node is asked for its own events, because a partition would hold back those of the other side.</summary>
+    private async Task ReadEventsAsync(NodeProcess node, ProcessIdentity process, CancellationToken cancellation)
+    {
+        var known = _positions.GetValueOrDefault(process) ?? new EventPosition(0, "");
+        var route = $"cluster/local-events?kinds={RequestLog.EventKinds},{FaultCommands.EventKind}&after={known.Last}";
+        var at = new Uri(node.Spec.Http, route);
+        var reply = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
+
+        // A node of an older release has no such route.
+        if (reply.Status == 404)
+            return;
+        var (last, events) = reply.Read<LocalEvents>(at);
+        _positions[process] = new EventPosition(last, events is [var any, ..] ? any.Process! : known.Process);
+        foreach (var line in events)
+        {
+            if (line.Kind is FaultCommands.EventKind)
+                watch.Add(line);
+            else
+                Requests.Add(line);
+        }
+    }
+
     private void RecordTraffic()
     {
         var last = _seconds.IsEmpty ? _frames[0].At : _seconds[^1].At;
@@ -145,16 +233,23 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         }
 
         var seconds = _seconds.AddRange(traffic.Samples.Where(sample => sample.At.ToUnixTimeMilliseconds() > last).Select(sample => new Second(
-            sample.At.ToUnixTimeMilliseconds(), sample.Acknowledged, sample.Waiting, sample.MedianMs, sample.MaxMs, traffic.Audit)));
+            sample.At.ToUnixTimeMilliseconds(), sample.Acknowledged, sample.Waiting, sample.Queued, sample.MedianMs, sample.MaxMs,
+            traffic.Audit)));
         _seconds = seconds.RemoveRange(0, Math.Max(0, seconds.Count - KeptSeconds));
         _traffic = traffic;
     }
 
     private sealed record Answer(MembersView View, IReadOnlyList<LinkRule> Rules);
 
+    private sealed record EventPosition(long Last, string Process);
+
+    private sealed record LocalEvents(long Last, IReadOnlyList<EventLine> Events);
+
+    private sealed record Overview(IReadOnlyDictionary<string, int> ShardCounts);
+
     private sealed record NodeFaults(IReadOnlyList<LinkRule> Rules);
 
     private sealed record LinkRule(string From, string To, string Rule);
 
-    private sealed record Second(long At, int Acknowledged, int Waiting, double? MedianMs, double? MaxMs, TrafficAudit Audit);
+    private sealed record Second(long At, int Acknowledged, int Waiting, int Queued, double? MedianMs, double? MaxMs, TrafficAudit Audit);
 }

@@ -29,6 +29,7 @@ internal static class DashboardCommand
         using var recorder = new ClusterRecorder(home.Folder, watch);
         await recorder.PollAsync(stop.Token);
         recorder.Record();
+        await recorder.PollGroupAsync(stop.Token);
         await using var host = DashboardHost.Create(port, recorder, new ClusterButtons(home.Folder, stop.Token));
         await host.StartAsync(stop.Token);
 

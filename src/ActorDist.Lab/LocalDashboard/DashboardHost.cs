@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorDist.Dashboard.Page;
 using ActorDist.Lab.Stage;
+using ActorDist.Node.Page;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
@@ -18,6 +19,8 @@ internal static class DashboardHost
         var assets = new DashboardAssets(typeof(DashboardHost).Assembly);
         foreach (var (path, name) in assets.Names.Select(name => ($"/{name}", name)).Append(("/", "index.html")))
             app.MapGet(path, http => assets.ServeAsync(http, name, $" ws://{http.Request.Host}"));
+        var savedRun = new SavedRunPage(typeof(DashboardHost).Assembly);
+        app.MapGet(SavedRunPage.Route, http => Results.Content(savedRun.Of(), SavedRunPage.ContentType).ExecuteAsync(http));
 
         app.MapGet("/cluster/overview", async http =>
         {
@@ -27,7 +30,11 @@ internal static class DashboardHost
             overview["doors"] = new JsonArray();
             await StageJson.WriteAsync(http, overview);
         });
-        app.MapGet("/lab/history", http => StageJson.WriteAsync(http, recorder.After(Time(http, "frames"), Time(http, "seconds"))));
+        app.MapGet("/lab/history", http => StageJson.WriteAsync(
+            http, recorder.After(Time(http, "frames"), Time(http, "seconds"), Time(http, "groups"))));
+        var story = new StoryButtons(recorder, buttons, app.Lifetime.ApplicationStopping);
+        app.MapPost("/lab/story/{button}", http => StageJson.DoAsync(
+            http, () => story.PressAsync($"{http.Request.RouteValues["button"]}")));
         app.MapPost("/lab/nodes", http => StageJson.DoAsync(http, () => buttons.AddNodeAsync(Waits(http))));
         app.MapPost("/lab/nodes/{name}/{verb}", http => StageJson.DoAsync(
             http,

@@ -41,7 +41,7 @@ internal sealed class ClusterRepair(ClusterHome home, int? count)
     /// <exception cref="ClusterException">A running process did not confirm that.</exception>
     public async Task HealAsync(CancellationToken cancellation)
     {
-        // No heal is logged, because there may be nothing to heal. The timeline shows when the last link fault is gone.
+        // No heal is logged, because there may be nothing to heal. A node that had a fault records its removal.
         using (await home.LockAsync(cancellation))
             await SideProcesses.StartCloudAsync(home, cancellation);
 

@@ -20,8 +20,8 @@ internal static class PlayerPage
     /// </summary>
     private static readonly string[] Modules =
     [
-        "render.js", "ring.js", "transport.js", "recording.js", "picture.js", "sequence.js", "models.js", "evidence.js", "player.js",
-        "slides.js", "standalone.js",
+        "render.js", "islands.js", "ring.js", "transport.js", "recording.js", "picture.js", "sequence.js", "models.js", "evidence.js",
+        "player.js", "slides.js", "standalone.js",
     ];
 
     private static readonly string Script = string.Join(

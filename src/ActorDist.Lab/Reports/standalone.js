@@ -8,7 +8,9 @@ import { Slides } from '../../ActorDist.Node/Page/Assets/slides.js';
 
 const embedded = JSON.parse(find('#data').textContent);
 if (embedded.steps) {
-  new Slides(find('#tour'), embedded.steps, embedded.takes);
+  const slides = new Slides(find('#tour'), embedded.steps, embedded.takes);
+  // The talk ends with the story that everything leads to. A visitor should see it first.
+  if (!location.hash) slides.play(embedded.takes['remove-two'] ? 'remove-two' : Object.keys(embedded.takes)[0]);
 } else {
   const player = new Player(find('#player'));
   const recording = new Recording(embedded);

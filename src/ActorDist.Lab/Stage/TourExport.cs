@@ -8,6 +8,12 @@ internal static class TourExport
 {
     private const int ExitUnknown = 3;
 
+    private const string Body = """
+        <header class="recorded"><h1>ActorDist</h1>
+        <p>A recording of a real Akka.NET cluster that you can run, break and watch yourself.</p></header>
+        <main id="tour" class="exported"></main>
+        """;
+
     /// <summary>How long a recording stays at each point where a speaker would talk.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(3);
 
@@ -16,7 +22,7 @@ internal static class TourExport
     {
         var takes = TourStep.All.Select(step => director.Step(step.Name)?.Take(0)).OfType<TakeBody>().Where(take => take.Verdict is not null)
             .ToDictionary(take => take.Step, take => take with { Report = null }, StringComparer.Ordinal);
-        return PlayerPage.Of("ActorDist tour", """<main id="tour" class="exported"></main>""", new { Steps = TourStep.All, Takes = takes });
+        return PlayerPage.Of("ActorDist tour, recorded", Body, new { Steps = TourStep.All, Takes = takes });
     }
 
     /// <summary>Runs every step and returns the exit code. The file is rewritten after each step, so an interrupted export keeps its steps.</summary>

@@ -38,9 +38,9 @@ internal sealed record TourStep(string Title, string Claim, string Watch, string
             "phi rise to its threshold while a node is paused.", "Pause a node", "phi")
         { Live = NetworkSteps.PhiAsync },
         new(
-            "Gossip", "An update reaches every node as long as some path leads there.",
-            "one update travel from neighbour to neighbour.", "Spread an update", "set-merge")
-        { Name = "gossip", Live = CrdtSteps.GossipAsync },
+            "Gossip", "No node has the master list of members. News of a join spreads from peer to peer until all agree.",
+            "each node learn that another has joined.", "Remove a node", "welcome-lost")
+        { Name = "gossip", Live = GossipSteps.JoinAsync },
         new(
             "Queues and back-pressure", "Unbounded queues turn one dead server into a dead system. Rejecting some work saves the rest.",
             "the queues fill, first without a bound and then with one.", "Crash a server", "cascade")

@@ -74,6 +74,13 @@ internal sealed class TimelineWatch : IAsyncDisposable
             _timeline.Add(step);
     }
 
+    /// <summary>Adds a fault command. The followed node does not hear of those on the other side of a partition.</summary>
+    public void Add(EventLine command)
+    {
+        lock (_gate)
+            _timeline.Add(command);
+    }
+
     /// <summary>Waits until <see cref="Steps"/> covers the present moment.</summary>
     public Task CatchUpAsync(CancellationToken cancellation) => _following.IsFaulted ? _following : Task.Delay(Lag, cancellation);
 

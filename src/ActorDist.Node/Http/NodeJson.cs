@@ -197,6 +197,7 @@ public static class NodeJson
 [JsonSerializable(typeof(WatchJson.GossipBody))]
 [JsonSerializable(typeof(WatchJson.CopyBody))]
 [JsonSerializable(typeof(WatchJson.TimelineBody))]
+[JsonSerializable(typeof(WatchJson.LocalEventsBody))]
 [JsonSerializable(typeof(NodeJson.MemberChangeBody))]
 [JsonSerializable(typeof(NodeJson.MemberBody))]
 [JsonSerializable(typeof(NodeJson.LostBody))]

@@ -11,6 +11,7 @@ public static class PageRoutes
     private const string Api = "api.html";
 
     private static readonly DashboardAssets Assets = new(typeof(DashboardAssets).Assembly, typeof(PageRoutes).Assembly);
+    private static readonly SavedRunPage SavedRun = new(typeof(DashboardAssets).Assembly, typeof(PageRoutes).Assembly);
 
     /// <summary>Maps /, /document, /api and the pages' files.</summary>
     public static void MapPage(this IEndpointRouteBuilder routes)
@@ -18,6 +19,8 @@ public static class PageRoutes
         routes.MapGet("/", http => ServeAsync(http, Start)).ExcludeFromDescription();
         routes.MapGet("/document", http => ServeAsync(http, Document)).ExcludeFromDescription();
         routes.MapGet("/api", http => ServeAsync(http, Api)).ExcludeFromDescription();
+        routes.MapGet(SavedRunPage.Route, http => Results.Content(SavedRun.Of(), SavedRunPage.ContentType).ExecuteAsync(http))
+            .ExcludeFromDescription();
         foreach (var name in Assets.Names)
         {
             routes.MapGet("/" + name, http => ServeAsync(http, name)).ExcludeFromDescription();

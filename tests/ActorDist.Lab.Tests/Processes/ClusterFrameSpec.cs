@@ -25,10 +25,8 @@ public sealed class ClusterFrameSpec
     [InlineData("dead", "", "kill", 1, "")]
     [InlineData("dead", "", "kill", 60, "ended")]
     [InlineData("dead", "", "resume", 1, "ended")]
-    [InlineData("up", "n1>n2", "partition", 1, "")]
-    [InlineData("up", "n1>n2", "partition", 60, "link fault")]
-    [InlineData("up", "n1>n2", "heal", 1, "link fault")]
-    public void A_fault_gets_a_step_unless_it_was_logged(string state, string cut, string logged, int secondsAgo, string expected)
+    [InlineData("up", "n1>n2", "partition", 60, "")]
+    public void Only_an_unlogged_end_is_inferred_from_frames(string state, string cut, string logged, int secondsAgo, string expected)
     {
         FaultRecord[] log = [new(DateTimeOffset.UnixEpoch.AddSeconds(-secondsAgo), logged, ["n1"])];
         Assert.Equal(expected, string.Concat(UnloggedFaults.Between(Frame("up", ""), Frame(state, cut), log).Select(step => step.Kind)));

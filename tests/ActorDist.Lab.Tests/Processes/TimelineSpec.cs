@@ -129,6 +129,28 @@ public sealed class TimelineSpec
         AssertSteps("0 unreachable: n1 marked n3 unreachable: its heartbeats stopped and phi passed the threshold");
     }
 
+    [Fact]
+    public void Each_fault_command_is_one_step_however_many_nodes_record_it()
+    {
+        _timeline.Add(new FaultRecord(At(5), "partition", ["n3"]));
+        foreach (var (node, delay) in new[] { ("n1", 0), ("n3", 1), ("n2", 2) })
+        {
+            _timeline.Add(new EventLine(At(10 + delay), node, "injected-fault", "partition", Detail: "n3 is cut off from n1, n2"));
+            _timeline.Add(new EventLine(At(20 + delay), node, "injected-fault", "heal"));
+            _timeline.Add(new EventLine(At(30 + delay), node, "injected-fault", "partition", Detail: "n3 is cut off from n1, n2"));
+            _timeline.Add(new EventLine(At(40 + delay), node, "injected-fault", "kill", To: "n2"));
+        }
+
+        _timeline.Add(new TimelineStep(At(200), "ended", "n2", By: null, "the process of n2 has ended", []));
+
+        AssertSteps("""
+            10 partitioned: n3 is cut off from n1, n2
+            20 healed: the link faults are removed
+            30 partitioned: n3 is cut off from n1, n2
+            40 killed: n2 is dead (SIGKILL), with 1 shards
+            """);
+    }
+
     private static DateTimeOffset At(int ms) => DateTimeOffset.FromUnixTimeMilliseconds(ms);
 
     private void Suspect(int ms, string observer, string member)

@@ -56,7 +56,10 @@ public sealed class FaultRoutesSpec
         Assert.Equal(
             "fault-made n1 -> n2 cut; fault-made clock -5s; fault-made n1 -> n2 cut, n1 -> n3 slow delay 100ms rate 64KiB; "
             + "fault-made n1 -> n3 slow delay 100ms rate 64KiB; fault-healed links; fault-healed clock",
-            string.Join("; ", host.Events().Select(row => $"{row.Kind} {row.Detail}")));
+            string.Join("; ", host.Events().Where(row => row.Kind is not "injected-fault").Select(row => $"{row.Kind} {row.Detail}")));
+        Assert.Equal(
+            "cut clock slow mend heal clock",
+            string.Join(' ', host.Events().Where(row => row.Kind is "injected-fault").Select(row => row.Subject)));
     }
 
     [Theory]

@@ -24,10 +24,8 @@ public sealed class ScriptedWalkSpec() : HealthWalk(3, Downing.OnCrash, CloudSpe
         await using var browser = await Browser.StartAsync();
         _page = await browser.OpenAsync(Home.Nodes[0].Spec.Http);
         await _page.EmulateMediaAsync(new PageEmulateMediaOptions { ReducedMotion = ReducedMotion.Reduce });
-        await Browser.ViewAsync(_page, "shards");
         await Browser.ShowsAsync(_page, "one label per region", "() => [...document.querySelectorAll('#shards h3')].map(title => title.textContent).join().startsWith('request: 50 shards,converger: 50 shards')");
         await Browser.PictureAsync(_page, "walk-shards");
-        await Browser.ViewAsync(_page, "cluster");
 
         // All eight actions take about four minutes, so they run only on request.
         await (int.TryParse(Environment.GetEnvironmentVariable("ACTORDIST_WALK_SEED"), out var seed)

@@ -39,11 +39,13 @@ public sealed class LayersSpec : IAsyncDisposable
         await ShowsAsync(".card[data-node=n3][data-state=unreachable]");
 
         await CompareShardsAsync();
+        Assert.Equal(["n1 n2", "n3"], await AttributesAsync("#ring .island", "nodes"));
         Assert.All(requests, url => Assert.DoesNotMatch("/cluster/(gossip|local-copy)", url));
         await _page.PressAsync("#layers :text-is('Membership')", "Enter");
         await CompareViewsAsync(isConverged: false);
         await ShowsAsync("#layer-caption:has-text('gossip cannot reach n3'):has-text('gossip cannot reach n1, n2')");
         await ShowsAsync(".card[data-node=n3] .phi[data-phi='8']");
+        await ShowsAsync("#phi-curves[data-node=n3] polyline");
         await CheckLookAsync("layer-membership");
         await WriteOnBothSidesAsync();
         await HealAndResolveAsync();
@@ -106,6 +108,15 @@ public sealed class LayersSpec : IAsyncDisposable
         await ShowsAsync("#agreement:has-text('n1, n2 ≠ n3')");
         Assert.Equal(0, await _page.Locator("#minority-warning").CountAsync());
 
+        await ShowsAsync($"#steps [data-kind=write][data-result=done]:has-text('basket via n3, add {Markup}')");
+
+        await ChooseAsync("lww-register");
+        await WriteAsync("n1", "value", "first");
+        await WriteAsync("n3", "value", "second");
+        await ShowsAsync(".card[data-node=n1]:has(.holds:text-is('first')) .version:text-matches('^n1 at [0-9:.]{12}$')");
+        await ShowsAsync(".card[data-node=n3] .holds:text-is('second')");
+        Assert.Equal(0, await _page.Locator("#lost-write").CountAsync());
+
         await ChooseAsync("register");
         await WriteAsync("n1", "value", "blue");
         await WriteAsync("n3", "value", "red", "refused|unknown");
@@ -140,6 +151,9 @@ public sealed class LayersSpec : IAsyncDisposable
         await WriteAsync("n3", "value", "both", "refused");
         await _page.ClickAsync("#key-resolve");
         await CompareObjectAsync("n1", "both", siblings: 1);
+
+        await ChooseAsync("lww-register");
+        await ShowsAsync("#lost-write b:has-text('“first” (n1 at')");
 
         await ChooseAsync("aw-set");
         foreach (var node in Home.Nodes)

@@ -146,7 +146,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
     /// <summary>Ends on the Events view.</summary>
     private static async Task CheckViewsAsync(IPage page, string picture)
     {
-        foreach (var view in (string[])["cluster", "shards", "data", "autoscaling", "tour", "events"])
+        foreach (var view in (string[])["cluster", "data", "autoscaling", "tour", "events"])
         {
             await Browser.ViewAsync(page, view);
             Assert.Equal(($"#{view}", 1), (new Uri(page.Url).Fragment, await page.Locator("[data-view]:visible").CountAsync()));

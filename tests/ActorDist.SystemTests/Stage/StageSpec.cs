@@ -26,6 +26,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     private static readonly Dictionary<string, string[]> LastFrames = new(StringComparer.Ordinal)
     {
         ["remove-two"] = [".card:has-text('owner of ID 42')", ".sequence:has-text('executes: 8'):has-text('already done: 8') .trouble"],
+        ["gossip"] = [".card:has-text('n3: Up'):has-text('converged')"],
         ["reorder"] = [".edge[data-look=healed]", ".card:has-text('X, then Y')", ".card:has-text('Y, then X')"],
         ["lww-loss"] = [".card:not([data-state=up]):has-text('stamped')", ".sequence:has-text('\"final\" at')"],
         ["serializable-read"] = [CutLinks, "figure:has-text('A serial order') li:nth-child(2):has-text('read')"],

@@ -48,6 +48,8 @@ public sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirecto
     public async Task<FaultReport> BreakAsync(string node, ProcessFault fault, CancellationToken cancellation)
     {
         var outcomes = await AskAsync([Node(node)], () => self.Break(fault), (to, ending) => peers.BreakAsync(to, fault, ending), cancellation);
+        if (outcomes[0].Outcome is FaultOutcome.Applied && !string.Equals(node, self.Node, StringComparison.Ordinal))
+            self.Record(node, fault);
         return new FaultReport(fault.Name, outcomes, [], []);
     }
 

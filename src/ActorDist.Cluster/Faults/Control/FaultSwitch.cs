@@ -23,11 +23,17 @@ public sealed partial class FaultSwitch(
     public void Apply(IReadOnlyList<LinkFault> faults)
     {
         Applied(Told(() => links.Apply(faults)));
+        if (faults.Count == 0)
+            return;
+        var (verb, text) = LinkCommand.Describe(faults);
+        events.Record(EventKind.InjectedFault, verb, detail: text);
     }
 
     /// <summary>Removes all faults from this node's links.</summary>
     public void Heal()
     {
+        if (links.Rules().Count > 0)
+            events.Record(EventKind.InjectedFault, "heal");
         Told(links.Heal);
         Healed();
     }
@@ -37,6 +43,8 @@ public sealed partial class FaultSwitch(
     public void Skew(TimeSpan skew)
     {
         CheckSkew(skew);
+        if (skew != clock.Skew)
+            events.Record(EventKind.InjectedFault, "clock", to: Node, detail: DurationText.Format(skew));
         clock.Skew = skew;
         if (skew == TimeSpan.Zero)
             events.Record(EventKind.FaultHealed, Node, detail: "clock");
@@ -50,6 +58,7 @@ public sealed partial class FaultSwitch(
     {
         OwnProcess.Check(fault);
         events.Record(EventKind.FaultMade, Node, detail: $"{fault}");
+        Record(Node, fault);
         Broken(fault);
         process.Begin(fault);
     }
@@ -60,6 +69,10 @@ public sealed partial class FaultSwitch(
         DurationText.Format(clock.Skew),
         [.. links.Rules().Select(LinkRuleText.Of)],
         links.Observe());
+
+    /// <summary>The node that took the command records it too, because the other may end before its events are read.</summary>
+    internal void Record(string node, ProcessFault fault) => events.Record(
+        EventKind.InjectedFault, fault.Name, to: node, detail: fault is ProcessFault.Pause pause ? DurationText.Format(pause.Time) : null);
 
     /// <summary>Changes the links and records an event, unless they were healthy both before and after.</summary>
     /// <returns>The rules in force.</returns>

@@ -36,6 +36,9 @@ export class GossipRecord {
     this.#poller.poll(nodes, isRising ? risingInterval : calmInterval, node => this.#ask(node));
   }
 
+  /** Asks each node once. @param {string[]} nodes */
+  refresh(nodes) { return Promise.all(nodes.map(node => this.#ask(node))); }
+
   /** The last changes of all nodes' views, in order. @param {number} since @param {number} count @returns {ViewChange[]} */
   changes(since, count) {
     const pairs = [...this.views.spans].flatMap(([node, spans]) =>
@@ -56,6 +59,11 @@ export class GossipRecord {
 
     // The node answered between the request and the reply. If its clock disagrees, its times are shifted.
     const now = Math.min(Math.max(report.now, sentAt), Date.now());
+    this.take(node, report, now);
+  }
+
+  /** @param {string} node @param {GossipReport} report @param {number} now the time of the report on the page's clock */
+  take(node, report, now) {
     const shift = now - report.now;
     report.views.forEach((view, i) => this.views.add(node, view, view.at + shift, (report.views[i + 1]?.at ?? report.now) + shift));
     const suspicions = report.heartbeats.map(heartbeat => suspicionOf(node, heartbeat, report.phiThreshold));

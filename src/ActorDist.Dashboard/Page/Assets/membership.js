@@ -3,6 +3,7 @@ import { drawMatrix } from './matrix.js';
 import { byName } from './model.js';
 import { cardWidth, drawBadge } from './moment.js';
 import { drawPhi, worstSuspicion } from './phi.js';
+import { drawPhiCurves } from './phicurve.js';
 import { h } from './render.js';
 import { clockOf } from './rewind.js';
 
@@ -53,6 +54,7 @@ export function drawMembership(record, states, { time, start, selected, show }) 
       h('span', {}, '✓ has seen this gossip')),
     caption: drawVerdicts(fresh),
     panel: [
+      drawPhiCurves(record.detectors, time, selected),
       drawMatrix(selected, views.get(selected), ownSuspicions),
       h('h2', { id: 'gossip-heading' }, 'Gossip, node by node'),
       h('ol', { id: 'gossip', class: 'steps', tabindex: 0, 'aria-labelledby': 'gossip-heading' }, drawChanges(changes, time, show)),

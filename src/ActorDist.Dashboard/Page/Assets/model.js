@@ -85,7 +85,7 @@ export class Model {
     let place = this.events.length;
     while (place > 0 && this.events[place - 1].at > event.at) place--;
     this.events.splice(place, 0, event);
-    if (/^(member|shard|crash|phi)-/.test(event.kind)) this.changes++;
+    if (/^(member|shard|crash|phi|injected)-/.test(event.kind)) this.changes++;
     if (this.events.length > keptEvents + 500) {
       for (const old of this.events.splice(0, 500)) this.#ids.delete(old.id);
     }

@@ -1,3 +1,4 @@
+import { islandsOf, ringOrder } from './islands.js';
 import { byName } from './model.js';
 import { h } from './render.js';
 import { drawRing, isAbsent, linkOf, ringLayout } from './ring.js';
@@ -16,10 +17,10 @@ export const replicaIcon = 'M-7-5a7 3 0 0 1 14 0v10a7 3 0 0 1-14 0zM-7-5a7 3 0 0
 /**
  * @param {import('./history.js').Moment} moment
  * @param {{ selected?: string, select?: (node: string) => void, followed?: string, notes?: Map<string, string>, replicas?: string[],
- *   cards?: Card[] }} options
+ *   cards?: Card[], overlay?: (layout: import('./ring.js').Layout) => import('./render.js').Child[] }} options
  * `followed` is a shard. `notes` are shown under the nodes. `cards` are those of another layer, and replace the shards.
  */
-export function drawMoment(moment, { selected, select, followed, notes, replicas = [], cards: layerCards } = {}) {
+export function drawMoment(moment, { selected, select, followed, notes, replicas = [], cards: layerCards, overlay } = {}) {
   const { links } = moment;
   const sorted = (layerCards ?? shardCards(moment, notes)).toSorted((a, b) => byName(a.name, b.name));
   const names = sorted.map(card => card.name);
@@ -32,14 +33,18 @@ export function drawMoment(moment, { selected, select, followed, notes, replicas
     remark: labels[i].length < 8 ? card.remark : '',
     content: [replicas.includes(card.name) && drawReplicaMark(), ...card.content ?? []],
   }));
-  return drawRing(isRing ? ringLayout(names, cardWidth, cardHeight) : gridLayout(names), {
-    cards, selected, select,
+  const islands = isRing ? islandsOf(names.filter(name => !isAbsent(states[name])), (a, b) => links[`${a}>${b}`] === 'cut') : [];
+  const layout = isRing ? ringLayout(ringOrder(names, islands), cardWidth, cardHeight) : gridLayout(names);
+  // The larger side calls the nodes of a smaller island unreachable, but their own links work.
+  const works = (/** @type {string} */ name) => states[name] === 'up' || (islands.length > 0 && states[name] === 'unreachable');
+  return drawRing(layout, {
+    cards, selected, select, islands, overlay: overlay?.(layout),
     shards: layerCards ? [] : moment.shards.map(shard => ({ ...shard, isFollowed: shard.id === followed })),
     link: (a, b) => {
       const link = linkOf(a, b, links[`${a}>${b}`], links[`${b}>${a}`]);
       if (link.look !== 'whole') return link;
       if (!isRing || isAbsent(states[a]) || isAbsent(states[b])) return null;
-      return states[a] === 'up' && states[b] === 'up' ? link : { look: 'doubt' };
+      return works(a) && works(b) ? link : { look: 'doubt' };
     },
   });
 }
@@ -69,7 +74,7 @@ const countOf = shards => `${shards} shard${shards === 1 ? '' : 's'}`;
 
 /** @param {string} kind @param {string} text @param {number} y */
 export function drawBadge(kind, text, y) {
-  const length = text.length * 7.4 + 18;
+  const length = text.length * 8.2 + 18;
   return h('g', { class: `badge ${kind}`, transform: `translate(${cardWidth / 2} ${y})` },
     h('rect', { x: -length / 2, y: -11, width: length, height: 22, rx: 11 }), h('text', { y: 5 }, text));
 }

@@ -1,3 +1,4 @@
+import { drawIslands } from './islands.js';
 import { h } from './render.js';
 
 // The drawing of a cluster that the dashboards, the tour and the reports share. Red and green show health only.
@@ -34,20 +35,24 @@ export function linkOf(a, b, there, back) {
 
 /**
  * @param {Layout} layout
- * @param {{ cards: Card[], shards: Shard[], link: (a: string, b: string) => Link | null, overlay?: Child[], selected?: string,
- *   select?: (node: string) => void }} scene The shards must keep their order between calls, so that a move is animated.
+ * @param {{ cards: Card[], shards: Shard[], link: (a: string, b: string) => Link | null, islands?: string[][], overlay?: Child[],
+ *   selected?: string, select?: (node: string) => void }} scene
+ * The shards must keep their order between calls, so that a move is animated.
  */
-export function drawRing(layout, { cards, shards, link, overlay = [], selected, select }) {
+export function drawRing(layout, { cards, shards, link, islands = [], overlay = [], selected, select }) {
   const { places, width, height } = layout;
   const centres = [...places.values()];
   const [right, bottom] = [Math.max(260, ...centres.map(({ x }) => Math.abs(x))), Math.max(390, ...centres.map(({ y }) => y))];
-  const viewBox = `${-right - width / 2 - 8} ${-height / 2 - 16} ${2 * right + width + 16} ${bottom + height + 32}`;
+  const viewBox = `${-right - width / 2 - 11} ${-height / 2 - 16} ${2 * right + width + 22} ${bottom + height + 32}`;
+  const islandOf = (/** @type {string} */ name) => islands.find(island => island.includes(name));
   const edges = [...places].flatMap(([from, a], i, all) => all.slice(i + 1).flatMap(([to, b]) => {
     const edge = link(from, to);
-    return !edge ? [] : h('g', { class: 'edge', 'data-look': edge.look },
+    const isAcross = islandOf(from) !== islandOf(to);
+    return !edge ? [] : h('g', { class: isAcross ? 'edge across' : 'edge', 'data-look': edge.look },
       h('line', { x1: a.x, y1: a.y, x2: b.x, y2: b.y }), h('text', { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 + 6 }, edge.label));
   }));
   return h('svg', { viewBox, role: 'group', 'aria-label': 'Nodes and links' },
+    h('g', {}, drawIslands(layout, islands)),
     h('g', {}, edges),
     h('g', {}, cards.map(card => drawCard(layout, card, card.name === selected, select))),
     h('g', { class: shards.length <= mostAnimated && 'animated' }, drawTiles(layout, shards)),
@@ -88,8 +93,11 @@ function drawCard({ places, width, height }, { name, state, label = name, remark
     content);
 }
 
-/** Tiles shrink until the fullest card holds all of its own. @param {Layout} layout @param {Shard[]} shards */
-function drawTiles({ places, width, height }, shards) {
+/**
+ * The size of the tiles, and the top left corner of each. Tiles shrink until the fullest card holds all of its own.
+ * @param {Layout} layout @param {Shard[]} shards
+ */
+export function tileLayout({ places, width, height }, shards) {
   const [slots, counts] = [new Map(), new Map()];
   for (const { id, node } of shards.toSorted((a, b) => (a.since ?? 0) - (b.since ?? 0))) {
     slots.set(id, counts.get(node) ?? 0);
@@ -99,17 +107,26 @@ function drawTiles({ places, width, height }, shards) {
   let columns = 7;
   while (columns * Math.floor((height - 40) * columns / (width - 20)) < most) columns++;
   const pitch = (width - 20) / columns;
-  const size = pitch * 0.87;
-  return shards.map(shard => {
+  const corners = shards.map(shard => {
     const [place, slot] = [places.get(shard.node), slots.get(shard.id)];
-    if (!place) return null;
-    const [x, y] = [place.x - width / 2 + 12 + slot % columns * pitch, place.y - height / 2 + 36 + Math.floor(slot / columns) * pitch];
-    const isNumbered = size > 16 && shard.id.length < 3 && places.size < 10;
+    const [column, row] = [slot % columns, Math.floor(slot / columns)];
+    return place && { x: place.x - width / 2 + 12 + column * pitch, y: place.y - height / 2 + 36 + row * pitch };
+  });
+  return { size: pitch * 0.87, corners };
+}
+
+/** @param {Layout} layout @param {Shard[]} shards */
+function drawTiles(layout, shards) {
+  const { size, corners } = tileLayout(layout, shards);
+  return shards.map((shard, i) => {
+    if (!corners[i]) return null;
+    const { x, y } = corners[i];
+    const isNumbered = size > 16 && shard.id.length < 3 && layout.places.size < 10;
     return h('g', {
       class: `shard ${shard.look}${shard.isFollowed ? ' followed' : ''}`, 'data-shard': shard.id, 'data-owner': shard.node,
       style: `transform: translate(${x}px, ${y}px)`,
     },
     h('rect', { width: size, height: size, rx: size / (shard.look === 'moved' ? 2 : 6) }),
-    isNumbered && h('text', { x: size / 2, y: size * 0.7, 'font-size': size * 0.56 }, shard.id));
+    isNumbered && h('text', { class: size < 24 && 'small', x: size / 2, y: size * 0.7, 'font-size': size * 0.56 }, shard.id));
   });
 }

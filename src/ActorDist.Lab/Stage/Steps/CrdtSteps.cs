@@ -1,52 +1,14 @@
 using ActorDist.Lab.Experiments;
-using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Stage.Steps;
 
-/// <summary>Tour steps on an add-wins set.</summary>
+/// <summary>The tour step on an add-wins set.</summary>
 internal static class CrdtSteps
 {
     private const string Type = "aw-set";
-
-    public static async Task<Finding> GossipAsync(StepCluster cluster)
-    {
-        const string Chart = "Seconds until the update arrived";
-        var (timeline, nodes) = (cluster.Timeline, cluster.Nodes);
-        LinkFault[] chain = [.. nodes[..^2].Select((node, i) => new LinkFault.Partition([node], nodes[(i + 2)..]))];
-        await cluster.Lab.Faults.BeginAsync(new BrokenLinks(chain, "Each node reaches only its neighbours in a chain"), cluster.Stop);
-        timeline.Caption($"Only a chain of links is left. {nodes[0]} gets an update, and nodes gossip with random peers.");
-        if (await cluster.ReachesAsync(nodes[0], r: "3"))
-            return Finding.Unknown($"{nodes[0]} still reaches more than its neighbour, so the update would need no relay.");
-        timeline.Pace(0.3);
-        var began = timeline.Now;
-        await ChangeAsync(cluster, nodes[0], "add", "news");
-        var previous = began;
-        foreach (var (hop, node) in nodes.Index())
-        {
-            var hasArrived = await Polling.UntilAsync(
-                async _ => await ReadAsync(cluster, node) is "news", ExperimentCluster.Patience, StepCluster.SampleInterval, cluster.Stop);
-            if (!hasArrived)
-                return Finding.Violated($"The update did not reach {node} within {ExperimentCluster.Patience.TotalSeconds:0} s.");
-            // Draw the message from the previous node, which is the only possible sender in a chain.
-            if (hop > 0)
-                timeline.Add(new Mark(Math.Max(previous, timeline.Now - 0.6), MarkKind.Message, nodes[hop - 1], node, "news", Until: timeline.Now));
-            previous = timeline.Now;
-            timeline.Holds(node, "news", hop == 0 ? "written here" : $"from {nodes[hop - 1]}");
-            timeline.Bar(Chart, node, Math.Round(previous - began, 1));
-        }
-
-        timeline.Pace(1);
-        await cluster.FreezeAsync($"{nodes[^1]} has the update without ever hearing from {nodes[0]}. The hops are inferred from the arrival times.");
-        return Finding.Held() with
-        {
-            Summary = $"The update reached all {nodes.Length} nodes in {previous - began:0.0} s, over {nodes.Length - 1} hops and without a coordinator.",
-        };
-    }
 
     public static async Task<Finding> CartAsync(StepCluster cluster)
     {

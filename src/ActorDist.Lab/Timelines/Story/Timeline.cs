@@ -6,7 +6,7 @@ namespace ActorDist.Lab.Timelines;
 /// </summary>
 internal sealed class Timeline
 {
-    /// <summary>The families of events that it reads.</summary>
+    /// <summary>The families of events that it reads, apart from <see cref="FaultCommands.EventKind"/>.</summary>
     public const string EventKinds = "member,crash,phi,shard";
 
     private const string Region = "request/";
@@ -22,6 +22,7 @@ internal sealed class Timeline
     private readonly List<TimelineStep> _steps = [];
     private readonly Dictionary<string, string> _shards = new(StringComparer.Ordinal);
     private readonly MembershipStory _members = new();
+    private readonly FaultCommands _commands = new();
     private string? _coordinator;
     private bool _isCoordinatorTold;
 
@@ -48,7 +49,13 @@ internal sealed class Timeline
             _shards[shard] = node;
     }
 
-    public void Add(EventLine line) => Enqueue(line.Time, line);
+    public void Add(EventLine line)
+    {
+        if (line.Kind is not FaultCommands.EventKind)
+            Enqueue(line.Time, line);
+        else if (_commands.IsNews(line))
+            Enqueue(line.Time, line.Subject is "kill" or "pause" ? ProcessFaultOf(line) : FaultCommands.StepOf(line));
+    }
 
     public void Add(FaultRecord fault) => Enqueue(fault.At, fault);
 
@@ -77,12 +84,19 @@ internal sealed class Timeline
     private static bool IsAllocation(object input) =>
         input is EventLine { To: not null } line && line.Subject.StartsWith(Region, StringComparison.Ordinal);
 
+    private static FaultRecord ProcessFaultOf(EventLine line) => new(line.Time, line.Subject, [line.To!]);
+
     private void Enqueue(DateTimeOffset at, object input) =>
         _pending.Insert(_pending.FindLastIndex(earlier => earlier.At <= at) + 1, (at, input));
 
     private void Apply(FaultRecord fault)
     {
         _members.Apply(fault);
+
+        // The nodes record these themselves, whoever gave the command.
+        if (fault.Action is "partition" or "heal")
+            return;
+
         var names = string.Join(", ", fault.Nodes);
         var verb = fault.Nodes.Count == 1 ? "is" : "are";
         var shards = _shards.Values.Count(fault.Nodes.Contains);
@@ -95,8 +109,6 @@ internal sealed class Timeline
             "pause" => ("paused", $"{names} {verb} paused (SIGSTOP){load}"),
             "resume" => ("resumed", $"{names} {verb} running again (SIGCONT)"),
             "start" => ("started", $"{names} {verb} starting"),
-            "partition" => ("partitioned", $"{names} {verb} cut off from the others{load}"),
-            "heal" => ("healed", "all links work again"),
             _ => (fault.Action, names),
         };
         Tell(new TimelineStep(fault.At, kind, fault.Nodes is [var first, ..] ? first : "", By: null, text, []));
@@ -161,6 +173,11 @@ internal sealed class Timeline
 
     private void Tell(TimelineStep step)
     {
+        // A process that is seen to end is no news if a kill explains it.
+        var lastFault = _steps.FindLast(earlier => earlier.IsFault && string.Equals(earlier.Node, step.Node, StringComparison.Ordinal));
+        if (step.Kind is "ended" && lastFault?.Kind is "killed" && step.At - lastFault.At < FailoverTime)
+            return;
+
         _steps.Insert(_steps.FindLastIndex(earlier => earlier.At <= step.At) + 1, step);
         if (_steps.Count > MaxSteps)
             _steps.RemoveAt(0);

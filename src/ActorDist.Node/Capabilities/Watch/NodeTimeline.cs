@@ -10,7 +10,7 @@ namespace ActorDist.Node.Capabilities;
 internal sealed class NodeTimeline(GatheredEvents gathered)
 {
     private const int KeptEvents = 3000;
-    private static readonly IReadOnlySet<EventKind> Kinds = EventKinds.Parse(Timeline.EventKinds);
+    private static readonly IReadOnlySet<EventKind> Kinds = EventKinds.Parse($"{Timeline.EventKinds},{FaultCommands.EventKind}");
 
     private readonly Lock _gate = new();
 
@@ -31,7 +31,8 @@ internal sealed class NodeTimeline(GatheredEvents gathered)
         step.Kind,
         step.Node,
         step.Text,
-        [.. step.Moves.Select(move => new MovedShardBody(move.Shard, move.From, move.To))]);
+        [.. step.Moves.Select(move => new MovedShardBody(move.Shard, move.From, move.To))],
+        step.By);
 
     private async Task<List<NodeEvent>> GatherAsync(CancellationToken cancellation)
     {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Overview.Gossip;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
@@ -11,6 +12,7 @@ namespace ActorDist.Node.Capabilities;
 internal sealed class WatchCapability(Config config) : Capability
 {
     private const int MaxNameLength = 255;
+    private const int MaxEvents = 4096;
 
     private readonly bool _stopsMinority = config.GetBoolean("actordist.takeover.early-minority.enabled")
         || !string.IsNullOrEmpty(config.GetString("akka.cluster.downing-provider-class"));
@@ -35,6 +37,11 @@ internal sealed class WatchCapability(Config config) : Capability
             "/cluster/timeline",
             (http, timeline) => timeline.ReadAsync(http.RequestAborted),
             new RouteDescription("cluster", "Condenses the events that this node has gathered into membership changes and shard moves."));
+        Map<NodeEventLog, WatchJson.LocalEventsBody>(routes, "/cluster/local-events", ReadEventsAsync, new RouteDescription(
+            "cluster",
+            "Returns the recent events that this node has recorded itself. It contacts no other node.",
+            RouteInput.Query("kinds", "Comma-separated event kinds or families to include."),
+            RouteInput.Whole("after", "Omits the events up to this sequence number, which restarts with the node's process.")));
         Map<LocalCopies, WatchJson.CopyBody>(routes, "/cluster/local-copy", ReadCopyAsync, new RouteDescription(
             "cluster",
             "Returns this node's own copy of a key, for display. It contacts no other node and repairs nothing.",
@@ -59,11 +66,28 @@ internal sealed class WatchCapability(Config config) : Capability
     private static Task<WatchJson.CopyBody> ReadCopyAsync(HttpContext http, LocalCopies copies) =>
         copies.ReadAsync($"{http.Request.Query["type"]}", $"{http.Request.Query["key"]}", http.RequestAborted);
 
-    private static async Task<WatchJson.GossipBody> ReadGossipAsync(HttpContext http, GossipSurvey survey)
+    private static Task<WatchJson.LocalEventsBody> ReadEventsAsync(HttpContext http, NodeEventLog log)
+    {
+        var kinds = EventKinds.Parse($"{http.Request.Query["kinds"]}");
+        var after = Math.Min(After(http, "a sequence number"), log.Recorded);
+        var buffer = new NodeEvent[Math.Min(log.Recorded - after, MaxEvents)];
+        var events = buffer[..log.Read(after, buffer)];
+        var last = events.Length > 0 ? events[^1].Id.Sequence : after;
+        var rows = events.Where(e => kinds.Contains(e.Kind)).Select(e => EventRow.Of(e));
+        return Task.FromResult(new WatchJson.LocalEventsBody(last, [.. rows]));
+    }
+
+    private static long After(HttpContext http, string meaning)
     {
         var text = (string?)http.Request.Query["after"] ?? "0";
         if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var after))
-            throw RefusedRequestException.BadRequest($"after must be a time in Unix milliseconds; it is '{text}'.");
+            throw RefusedRequestException.BadRequest($"after must be {meaning}; it is '{text}'.");
+        return after;
+    }
+
+    private static async Task<WatchJson.GossipBody> ReadGossipAsync(HttpContext http, GossipSurvey survey)
+    {
+        var after = After(http, "a time in Unix milliseconds");
 
         // An unknown name is no error, because the page also asks for members that have just been removed.
         var node = $"{http.Request.Query["node"]}";

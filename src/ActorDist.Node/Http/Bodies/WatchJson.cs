@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Overview.Gossip;
 
 namespace ActorDist.Node.Http;
@@ -32,8 +33,11 @@ internal static class WatchJson
 
     public sealed record TimelineBody(IReadOnlyList<TimelineStepBody> Steps);
 
-    /// <summary>One line of the timeline. The time is in Unix milliseconds.</summary>
-    public sealed record TimelineStepBody(long At, string Kind, string Node, string Text, IReadOnlyList<MovedShardBody> Moves);
+    /// <summary>One line of the timeline. The time is in Unix milliseconds. <c>By</c> is null for an injected fault.</summary>
+    public sealed record TimelineStepBody(long At, string Kind, string Node, string Text, IReadOnlyList<MovedShardBody> Moves, string? By);
+
+    /// <summary>One node's own events. To get the later ones, pass <c>Last</c> as <c>after</c>.</summary>
+    public sealed record LocalEventsBody(long Last, IReadOnlyList<EventRow> Events);
 
     public sealed record MovedShardBody(string Shard, string From, string To);
 }

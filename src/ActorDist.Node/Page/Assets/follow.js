@@ -5,7 +5,7 @@ import { whileShown } from './views.js';
 
 // Follows one request ID from owner to owner. The URL holds the ID, as in `#cluster/order-1`.
 
-/** @typedef {import('./source.js').TrafficRequest} TrafficRequest */
+/** @typedef {import('./run.js').TrafficRequest} TrafficRequest */
 
 const shownOwners = 5;
 /** The traffic lists no more attempts of one request. */
@@ -46,7 +46,7 @@ export class Follower {
     find('#follow-slowest').hidden = requests.length === 0;
     const owners = this.shard ? this.#owners(this.shard, time) : [];
     const hasAnswer = time === Infinity && owners.at(-1) !== 'orphaned';
-    render(find('#followed'), !this.id ? [h('p', { class: 'quiet' }, 'Each request ID belongs to one shard, which runs on one node.')] : [
+    render(find('#followed'), !this.id ? [] : [
       this.shard && h('p', { id: 'owners' }, h('b', {}, `Shard ${this.shard}: `), owners.join(' → ')),
       h('p', {}, this.#sent && describeAttempts(this.#sent, time), hasAnswer && this.#answer),
     ]);

@@ -1,5 +1,5 @@
 import { request } from './access.js';
-import { drawAgreement, drawCopies, drawWholeCopy } from './keycards.js';
+import { drawAgreement, drawCopies, drawLostWrites, drawWholeCopy } from './keycards.js';
 import { KeyClient } from './keyclient.js';
 import { KeyForm } from './keyform.js';
 import { byName } from './model.js';
@@ -10,7 +10,7 @@ import { baseOf } from './story.js';
 // The Key layer: one CRDT, quorum object or register on every node. The URL names it, as in `#key/aw-set/basket`.
 
 /** @typedef {import('./keycards.js').Copy} Copy */
-/** @typedef {{ type: string, name: string, typedName: string, copies: Observations<Copy>, form: KeyForm }} WatchedKey */
+/** @typedef {{ type: string, name: string, typedName: string, keepers: string[], copies: Observations<Copy>, form: KeyForm }} WatchedKey */
 
 const pollInterval = 600;
 const keptKeys = 10;
@@ -30,7 +30,10 @@ export class KeyLayer {
   #connection;
   #onAction;
 
-  /** @param {import('./model.js').Model} model @param {import('./connection.js').Connection} connection @param {() => void} onAction */
+  /**
+   * @param {import('./model.js').Model} model @param {import('./connection.js').Connection} connection
+   * @param {import('./keyform.js').OnAction} onAction
+   */
   constructor(model, connection, onAction) {
     this.#model = model;
     this.#connection = connection;
@@ -39,6 +42,12 @@ export class KeyLayer {
 
   /** The times of all changes. */
   get times() { return this.#key.copies.times; }
+
+  /** The keys of which a copy has been seen. @returns {import('./save.js').SavedKey[]} */
+  get recorded() {
+    return [...this.#keys.values()].map(({ type, name, keepers, copies }) => ({ type, name, keepers, copies: [...copies.spans] }))
+      .filter(({ copies }) => copies.some(([, spans]) => spans.some(span => span.value.values.length > 0)));
+  }
 
   get #key() {
     const [, type = 'aw-set', encoded = ''] = /^#key\/([a-z0-9-]+)\/?(.*)/.exec(location.hash) ?? [];
@@ -49,7 +58,7 @@ export class KeyLayer {
     const known = this.#keys.get(fragment);
     if (known) return known;
     /** @type {WatchedKey} */
-    const key = { type, name, typedName: name, copies: new Observations(), form: new KeyForm(type, this.#onAction) };
+    const key = { type, name, typedName: name, keepers: [], copies: new Observations(), form: new KeyForm(type, name, this.#onAction) };
     this.#keys = new Map([...this.#keys].slice(1 - keptKeys)).set(fragment, key);
     return key;
   }
@@ -71,7 +80,7 @@ export class KeyLayer {
     const crdt = this.#crdtTypes.find(({ name }) => name === key.type);
     const primaries = shown.find(copy => copy.primaries)?.primaries;
     const isOnEveryNode = crdt && crdt.family !== 'operation';
-    const keepers = isOnEveryNode ? names : primaries ?? replicas;
+    key.keepers = isOnEveryNode ? names : primaries ?? replicas;
 
     // A node accepts writes only from its own page or through the lab.
     const base = this.#baseOf(selected);
@@ -80,9 +89,13 @@ export class KeyLayer {
     const onchange = (/** @type {Event} */ event) => select(valueOf(event));
     const nodeChoice = h('select', { id: 'key-node', value: selected, onchange }, names.map(name => h('option', {}, name)));
     return {
-      cards: drawCopies(copies, states, time),
+      cards: drawCopies(copies, states, time, key.type),
       legend: h('p', { class: 'legend' }, h('span', {}, 'Each card shows that node’s own copy. Equal copies share a colour.')),
-      caption: [drawAgreement(copies, key.type, keepers), silent.length > 0 && h('p', {}, `No current report from ${silent.join(', ')}.`)],
+      caption: [
+        drawAgreement(copies, key.type, key.keepers),
+        drawLostWrites(key.copies, key.type, time),
+        silent.length > 0 && h('p', { class: 'quiet' }, `No current report from ${silent.join(', ')}.`),
+      ],
       panel: [
         this.#drawChooser(key),
         h('form', { id: 'key-actions', 'data-type': key.type },
@@ -93,7 +106,7 @@ export class KeyLayer {
           isOtherSite && h('p', {}, h('a', { href: `${base}/${location.hash}` }, `Open the dashboard of ${selected} to write through it`)),
           key.form.drawResults(time),
           crdt && h('p', { class: 'quiet' }, `${crdt.name} is ${crdt.description}.`)),
-        drawWholeCopy(selected, copies.get(selected), time),
+        drawWholeCopy(selected, copies.get(selected), time, key.type),
       ],
     };
   }

@@ -2,6 +2,7 @@ import { describeStale, drawLine, drawNote, shorten } from './layers.js';
 import { byName } from './model.js';
 import { drawBadge } from './moment.js';
 import { h } from './render.js';
+import { clockOf } from './rewind.js';
 
 // Draws each node's own copy of a key. As in the tour, nodes with the same copy share a tint.
 
@@ -18,8 +19,8 @@ const remedies = {
   quorum: 'Once they can reach each other, a read, hinted hand-off or anti-entropy merges them.',
 };
 
-/** @param {Map<string, SeenCopy>} copies @param {Record<string, string>} states @param {number} time */
-export function drawCopies(copies, states, time) {
+/** @param {Map<string, SeenCopy>} copies @param {Record<string, string>} states @param {number} time @param {string} type */
+export function drawCopies(copies, states, time, type) {
   const groups = groupsOf(copies);
   return Object.entries(states).map(([name, state]) => {
     const copy = copies.get(name);
@@ -28,7 +29,7 @@ export function drawCopies(copies, states, time) {
     const content = [
       h('g', { class: 'observed', 'data-stale': copy.isStale },
         drawValues(copy.value),
-        drawLine(copy.isStale ? describeStale(copy, time) : describeVersion(copy.value), 94, 17, 'version')),
+        drawLine(copy.isStale ? describeStale(copy, time) : describeVersion(copy.value, type), 94, 17, 'version')),
       primaries?.includes(name) && drawBadge('primary', 'primary', -4),
       hintsFor.length > 0 && drawBadge('hinted', shorten(`hint for ${hintsFor.join(', ')}`, 18), -4),
       values.length > 1 && drawNote(`${values.length} siblings`),
@@ -60,13 +61,39 @@ export function drawAgreement(copies, type, keepers) {
   return line('held', `The same copy is on ${sides[0]}`, hasSiblings ? advice : '');
 }
 
-/** One node's copy without abbreviations. @param {string} name @param {SeenCopy | undefined} copy @param {number} time */
-export function drawWholeCopy(name, copy, time) {
-  const { values = [], clock = [], version, ballot, error } = copy?.value ?? {};
+/**
+ * Names the latest write that a last-write-wins merge discarded.
+ * A write is lost if the node whose write replaced it had never held it.
+ * @param {import('./observations.js').Observations<Copy>} copies @param {string} type @param {number} time
+ */
+export function drawLostWrites(copies, type, time) {
+  /** @param {import('./observations.js').Span<Copy>} span */
+  const writeOf = ({ at, value }) => {
+    const stamp = stampOf(value.clock, type);
+    return stamp && at <= time ? [{ ...stamp, at, text: value.values[0]?.text ?? '' }] : [];
+  };
+  const stamped = new Map([...copies.spans].map(([node, spans]) => [node, spans.flatMap(writeOf)]));
+  const losses = [...stamped].flatMap(([node, held]) => held.slice(1).map((winner, i) => ({ node, lost: held[i], winner })))
+    .filter(({ node, lost, winner }) => lost.writer === node && winner.writer !== node
+      && stamped.get(winner.writer)?.every(seen => seen.writer !== node || seen.time !== lost.time));
+  const latest = losses.sort((a, b) => a.winner.at - b.winner.at).at(-1);
+  if (!latest) return null;
+  const quote = (/** @type {typeof latest.lost} */ write) => `“${shorten(write.text, 30)}” (${describeStamp(write)})`;
+  return h('p', { id: 'lost-write' }, h('b', { class: 'violated' }, `${quote(latest.lost)} is lost. `),
+    `${quote(latest.winner)} has the later timestamp, so the merge kept only that.`);
+}
+
+/**
+ * One node's copy without abbreviations.
+ * @param {string} name @param {SeenCopy | undefined} copy @param {number} time @param {string} type
+ */
+export function drawWholeCopy(name, copy, time, type) {
+  const { values = [], clock = [], version, error } = copy?.value ?? {};
+  const stamp = stampOf(clock, type);
   const facts = [
     copy?.isStale && describeStale(copy, time),
-    clock.length > 0 && `clock {${clock.join(', ')}}`,
-    version && `version ${version}, accepted in ballot ${ballot}`,
+    stamp ? `written by ${describeStamp(stamp)}` : clock.length > 0 && `clock {${clock.join(', ')}}`,
+    version && `version ${version}`,
   ];
   const absence = copy ? 'It has no copy.' : 'It has not reported.';
   return h('div', { id: 'key-copy', tabindex: 0, role: 'region', 'aria-label': 'Copy on the selected node' },
@@ -95,8 +122,19 @@ function drawValues({ values, error }) {
   return [drawLine(texts[0], 50, 19, 'holds'), drawLine(texts.slice(1).join(' | '), 71, 19, 'holds')];
 }
 
-/** A prime marks an earlier process of a node. @param {Copy} copy */
-function describeVersion({ version, clock }) {
+/** A last-write-wins register has one writer and one timestamp, not a vector clock. @param {string[]} clock @param {string} type */
+function stampOf(clock, type) {
+  const [, writer, time] = (type === 'lww-register' && /^(.*):(\d+)$/.exec(clock[0] ?? '')) || [];
+  return time ? { writer: writer.replace(/#-?\d+/, '′'), time: Number(time) } : undefined;
+}
+
+/** @param {{ writer: string, time: number }} stamp */
+const describeStamp = ({ writer, time }) => `${writer} at ${clockOf(time)}.${String(time % 1000).padStart(3, '0')}`;
+
+/** A prime marks an earlier process of a node. @param {Copy} copy @param {string} type */
+function describeVersion({ version, clock }, type) {
   if (version) return `version ${version}`;
+  const stamp = stampOf(clock, type);
+  if (stamp) return describeStamp(stamp);
   return clock.length > 0 ? `{${clock.map(entry => entry.replace(/#-?\d+/, '′')).join(', ')}}` : '';
 }

@@ -7,6 +7,7 @@ import { h } from './render.js';
 /** @typedef {import('./render.js').Child} Child */
 /** @typedef {import('./keyclient.js').KeyClient} KeyClient */
 /** @typedef {{ node: string, client: KeyClient | null, acts: string[], copies: import('./keycards.js').Copy[] }} Target */
+/** @typedef {(write?: import('./steps.js').Step) => void} OnAction A write's step is updated when its outcome is known. */
 
 const keptResults = 20;
 /** The arguments of each CRDT operation. @type {Record<string, string[]>} */
@@ -29,11 +30,13 @@ export class KeyForm {
   /** Newest first. @type {{ at: number, title: string, outcome: string, text: string }[]} */
   #results = [];
   #type;
+  #name;
   #onAction;
 
-  /** @param {string} type @param {() => void} onAction */
-  constructor(type, onAction) {
+  /** @param {string} type @param {string} name @param {OnAction} onAction */
+  constructor(type, name, onAction) {
     this.#type = type;
+    this.#name = name;
     this.#onAction = onAction;
   }
 
@@ -44,9 +47,9 @@ export class KeyForm {
     return this.#crdtControls(target);
   }
 
-  /** @param {number} time */
+  /** The latest result. The timeline has the earlier writes. @param {number} time */
   drawResults(time) {
-    const lines = this.#results.filter(({ at }) => at <= time).map(({ title, outcome, text }) =>
+    const lines = this.#results.filter(({ at }) => at <= time).slice(0, 1).map(({ title, outcome, text }) =>
       h('p', { 'data-outcome': outcome }, h('b', {}, `${title}: `), headlines[outcome], shorten(text, 400)));
     return [...lines, h('p', { class: 'quiet' }, hints[this.#type] ?? 'A node with a copy accepts updates, even if it is cut off.')];
   }
@@ -130,8 +133,13 @@ export class KeyForm {
       if (!client || !/** @type {HTMLButtonElement} */ (event.target).form?.reportValidity()) return;
       const entry = { at: Date.now(), title: `${node}, ${shorten(describe(), 60)}`, outcome: 'pending', text: 'waiting …' };
       this.#results = [entry, ...this.#results].slice(0, keptResults);
-      this.#onAction();
+      const subject = `${shorten(this.#name, 40)} via ${entry.title}`;
+      const step = { at: entry.at, kind: 'write', node, text: subject, isFault: false, outcome: entry.outcome };
+      this.#onAction(label === 'Read' ? undefined : step);
       Object.assign(entry, await resultOf(run(client)));
+      // An error's text may name local files, which a saved run must not contain.
+      const result = entry.outcome === 'done' ? shorten(entry.text.split(', without')[0], 100) : entry.outcome;
+      Object.assign(step, { outcome: entry.outcome, text: `${subject}: ${result}` });
     };
     return h('button', { id: `key-${label.toLowerCase()}`, type: 'submit', disabled: !client, onclick }, label);
   }

@@ -97,13 +97,12 @@ function offerTour() {
   if (!isStage) return;
   isDirected = true;
   byId('experiments-link').hidden = false;
+  byId('experiments-link').before(document.querySelector("footer a[href='#tour']"));
   if (!location.hash) location.replace('#tour');
   startTour(model, stores);
 }
 
-/** For the last row of a room: larger, and only what people are to see. */
 function startLook() {
-  byId('projector').onclick = () => byId('projector').setAttribute('aria-pressed', String(document.body.classList.toggle('projector')));
   byId('theme').onclick = () => {
     const isDark = (document.documentElement.dataset.theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
     document.documentElement.dataset.theme = isDark ? 'light' : 'dark';

@@ -1,3 +1,4 @@
+import { islandsOf } from './islands.js';
 import { h } from './render.js';
 import { sortedNames } from './recording.js';
 import { drawLegend, drawRing, linkOf, ringLayout } from './ring.js';
@@ -20,10 +21,12 @@ export function drawPicture(recording, time, selected, select) {
   const layout = ringLayout(recording.nodes, cardWidth, cardHeight);
   const observer = recording.all('sees').length > 0 ? selected : '';
   const shards = shardsAt(recording, time);
+  const running = recording.nodes.filter(node => recording.state(node, time) !== 'dead');
   return [
     drawRing(layout, {
       cards: recording.nodes.map(node => cardAt(recording, time, node, recording.state(node, time, observer))),
       link: (from, to) => linkAt(recording, time, from, to),
+      islands: islandsOf(running, (from, to) => recording.effect(`${from}>${to}`, time) === 'cut'),
       overlay: drawMessages(recording, time, layout.places),
       shards, selected, select,
     }),

@@ -3,7 +3,7 @@ import { drawShards } from './shards.js';
 
 /** @type {Record<string, string>} */
 const purposes = {
-  request: 'Each shard owns a share of the request IDs. The Cluster view draws these shards.',
+  request: 'Each shard owns a share of the request IDs. The drawing above shows these shards.',
   converger: 'Each shard owns a share of the scaling groups, and reconciles them with the cloud.',
 };
 
@@ -16,7 +16,7 @@ export function drawRegions(source) {
   render(find('#shards'), [...source.histories].map(([region, history]) => {
     const moment = history === source.history ? source.at(Infinity) : history.at();
     const size = region in counts ? `${counts[region]} shards` : `${moment.shards.length} shards reported`;
-    return h('details', { open: history === source.history },
+    return h('details', { open: location.hash === '#shards' && history === source.history },
       h('summary', {}, h('h3', {}, `${region}: ${size}`)),
       h('p', { class: 'hint' }, purposes[region]),
       drawShards(region, moment, counts[region]));

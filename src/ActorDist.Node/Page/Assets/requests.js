@@ -6,7 +6,7 @@ import { isRepair } from './steps.js';
 
 // Throughput and latency, with the faults marked.
 
-/** @typedef {import('./source.js').Second} Second */
+/** @typedef {import('./run.js').Second} Second */
 /** @typedef {'acknowledged' | 'waiting' | 'medianMs' | 'maxMs'} Field */
 
 const [shortestSpan, longestSpan, lead] = [40_000, 300_000, 15_000];
@@ -18,7 +18,7 @@ const charts = new Map();
 /** @param {Second[]} seconds @param {number} time */
 export const secondAt = (seconds, time) => seconds.findLast(({ at }) => at <= time && time - at < longestGap);
 
-/** @param {import('./source.js').Source} source @param {number} time */
+/** @param {import('./run.js').Run} run @param {number} time */
 export function drawRequests({ seconds, steps, now, isLab }, time) {
   const faults = steps.filter(step => step.isFault);
   // The time axis moves in whole seconds, because each move redraws both charts.
@@ -31,9 +31,10 @@ export function drawRequests({ seconds, steps, now, isLab }, time) {
     time < now && h('i', { style: `left: ${left(time)}%` }),
   ];
   const samples = seconds.filter(({ at }) => at >= range[0] && at <= range[1]);
-  const { acknowledged, waiting, medianMs, maxMs } = secondAt(seconds, Math.min(time, now)) ?? {};
+  const { acknowledged, waiting, queued, medianMs, maxMs } = secondAt(seconds, Math.min(time, now)) ?? {};
   find('#latency').hidden = !isLab;
-  drawCaption('#throughput', 'Requests', `${acknowledged?.toFixed(0) ?? '–'} answered/s`, `${waiting ?? '–'} waiting`);
+  const unsent = queued ? `, ${queued} of them unsent` : '';
+  drawCaption('#throughput', 'Requests', `${acknowledged?.toFixed(0) ?? '–'} answered/s`, `${waiting ?? '–'} waiting${unsent}`);
   drawChart(find('#throughput div'), samples, ['acknowledged', 'waiting'], range, marks, String);
   drawCaption('#latency', 'Latency', `median ${durationOf(medianMs)}`, `slowest ${durationOf(maxMs)}`);
   drawChart(find('#latency div'), samples, ['medianMs', 'maxMs'], range, marks, durationOf);
@@ -43,7 +44,7 @@ export function drawRequests({ seconds, steps, now, isLab }, time) {
 export const durationOf = ms => (typeof ms !== 'number' ? '–' : ms < 1000 ? `${ms.toFixed(0)} ms` : `${+(ms / 1000).toFixed(1)} s`);
 
 /** A fault on several nodes names them at the start of its text. @param {import('./steps.js').Step} step */
-const labelOf = ({ node, kind, text }) => `${text.startsWith(`${node}, `) ? text.split(' are ')[0] : node} ${kind}`;
+const labelOf = ({ node, kind, text }) => `${/^(.+?) (is|are) (dead|cut off|starting)/.exec(text)?.[1] ?? node} ${kind}`;
 
 /** Widens to keep the last fault in view. @param {number} faultAt @param {number} time @param {number} now */
 function rangeOf(faultAt, time, now) {

@@ -51,6 +51,12 @@ export class Slides {
   /** @returns {Take | undefined} */
   get take() { return this.#takes[this.step.name]; }
 
+  /** Shows a step and plays its recording. @param {string} [name] */
+  play(name) {
+    this.#go(this.#steps.findIndex(step => step.name === name));
+    this.#player.play();
+  }
+
   /** Takes the newest state of a run. @param {Take} take */
   update(take) {
     const isNew = this.#takes[take.step]?.id !== take.id;
@@ -118,6 +124,7 @@ export class Slides {
   #draw() {
     const { step, take } = this;
     const isRunning = Boolean(take && !take.verdict);
+    const isLast = step === this.#steps.at(-1);
     const isWaiting = this.#isBusy || (isRunning && !take?.prompt);
     const verdict = take && (this.#watched.has(take.id) || take.verdict !== 'held') ? take.verdict : undefined;
     render(find('.slide-head', this.#root), [
@@ -137,7 +144,8 @@ export class Slides {
         : take && `Watch ${step.watch}`)),
       isRunning && h('button', { id: 'tour-stop', type: 'button', onclick: () => this.#stage?.stop() }, 'Stop'),
       h('button', { id: 'tour-back', type: 'button', disabled: this.#index === 0, onclick: () => this.#go(this.#index - 1) }, 'Back'),
-      h('button', { id: 'tour-next', type: 'button', disabled: step === this.#steps.at(-1), onclick: () => this.#go(this.#index + 1) }, 'Next'),
+      h('button', { id: 'tour-next', type: 'button', onclick: () => this.#go(isLast ? 0 : this.#index + 1) },
+        isLast ? 'To the start' : 'Next'),
     ]);
   }
 }

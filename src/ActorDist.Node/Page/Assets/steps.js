@@ -1,13 +1,36 @@
+import { byName } from './model.js';
 import { h } from './render.js';
 import { clockOf } from './rewind.js';
 
-// The list of membership changes. The lab or the node supplies the steps, from the code that cluster.sh uses.
+// The timeline. The lab or the node supplies the membership steps, from the code that cluster.sh uses.
 
-/** @typedef {{ at: number, kind: string, node: string, text: string, isFault: boolean, moves?: import('./history.js').Move[] }} Step */
+/**
+ * @typedef {{ at: number, kind: string, node: string, text: string, isFault: boolean, by?: string | null, outcome?: string,
+ *   moves?: import('./history.js').Move[] }} Step
+ */
 
 const shownSteps = 200;
 /** A later step is not timed from the fault before it. */
 const episodeMs = 90_000;
+/** Steps that are further apart are not merged. */
+const mergeMs = 3000;
+/** How long an injected fault may take to be noticed. */
+const explainedMs = 10_000;
+const injectedKinds = ['killed', 'paused', 'partitioned', 'cut', 'slowed', 'healed', 'clock'];
+
+/** The sentences for several nodes. @type {Record<string, (nodes: string, by: string, texts: string[]) => string>} */
+const plurals = {
+  noticed: (nodes, by) => `the connections from ${by} to ${nodes} closed`,
+  unreachable: (nodes, by, texts) => (texts.every(text => text.includes('phi'))
+    ? `${by} marked ${nodes} unreachable: their heartbeats stopped and phi passed the threshold` : `${nodes} are unreachable for ${by}`),
+  reachable: (nodes, by) => `${nodes} are reachable again for ${by}`,
+  downed: (nodes, by, texts) => (texts.every(text => text.includes('crash evidence'))
+    ? `${by} downed ${nodes} on crash evidence, not phi` : `${nodes} are Down, first seen by ${by}`),
+  removed: nodes => `${nodes} are no longer members`,
+  joined: (nodes, by) => `${nodes} are Up, first seen by ${by}`,
+  leaving: nodes => `${nodes} announced their departure by gossip`,
+  ended: nodes => `the processes of ${nodes} have ended`,
+};
 
 /** The moves from before the page knew a shard's owner. @param {Step[]} steps @param {import('./history.js').ShardHistory} history */
 export function earlierMoves(steps, history) {
@@ -20,11 +43,44 @@ export function earlierMoves(steps, history) {
   });
 }
 
-/** A node does not know the user's faults, so its steps are timed from the first sign of each change. @param {Step[]} steps */
+/** A node knows only injected faults. Other changes are timed from their first sign. @param {Step[]} steps */
 export function markFirstSigns(steps) {
   return steps.map((step, i) => {
     const isNoticed = steps[i - 1]?.kind === 'noticed' && steps[i - 1].node === step.node;
-    return { ...step, isFault: !isNoticed && ['joined', 'leaving', 'noticed', 'unreachable'].includes(step.kind) };
+    const cause = steps.slice(0, i).findLast(({ kind }) => injectedKinds.includes(kind));
+    const isExplained = isNoticed || (cause !== undefined && step.at - cause.at < explainedMs);
+    const isFirstSign = !isExplained && ['joined', 'leaving', 'noticed', 'unreachable'].includes(step.kind);
+    return { ...step, isFault: isFirstSign || injectedKinds.includes(step.kind) };
+  });
+}
+
+/**
+ * Makes one step of those that differ only by node. The two sides of a partition say the same about each other, and stay apart.
+ * @param {Step[]} steps in order of time
+ */
+export function mergeSteps(steps) {
+  /** @type {Step[][]} */
+  const groups = [];
+  /** @type {Step[][]} */
+  let open = [];
+  for (const step of steps) {
+    const canMerge = Object.hasOwn(plurals, step.kind);
+    const fits = (/** @type {Step} */ other) => other.kind === step.kind && other.node !== step.node
+      && (step.kind === 'removed' || (other.node !== step.by && other.by !== step.node));
+    const group = open.find(each => canMerge && step.at - each[0].at < mergeMs && each.every(fits));
+    if (group) {
+      group.push(step);
+      continue;
+    }
+    groups.push([step]);
+    const isCommand = step.isFault && !canMerge;
+    open = isCommand ? [] : [...open.filter(each => step.at - each[0].at < mergeMs), groups[groups.length - 1]];
+  }
+  return groups.map(group => {
+    const namesOf = (/** @type {'node' | 'by'} */ field) => [...new Set(group.flatMap(step => step[field] || []))].sort(byName).join(', ');
+    const [first] = group;
+    if (group.length === 1) return first;
+    return { ...first, text: plurals[first.kind](namesOf('node'), namesOf('by'), group.map(step => step.text)) };
   });
 }
 
@@ -35,9 +91,13 @@ export const isRepair = ({ kind }) => ['started', 'resumed', 'healed', 'joined']
 export function drawSteps(steps, time, start, show) {
   let faultAt = -Infinity;
   return steps.slice(-shownSteps).map(step => {
-    if (step.isFault) faultAt = step.at;
-    const when = step.isFault || step.at - faultAt > episodeMs ? clockOf(step.at) : `+${((step.at - faultAt) / 1000).toFixed(1)} s`;
-    return h('li', { 'data-kind': step.kind, class: step.isFault && (isRepair(step) ? 'repair' : 'fault'), 'data-future': step.at > time },
+    // Requests and writes have an outcome.
+    const isAction = step.isFault || step.outcome !== undefined;
+    if (isAction) faultAt = step.at;
+    const when = isAction || step.at - faultAt > episodeMs ? clockOf(step.at) : `+${((step.at - faultAt) / 1000).toFixed(1)} s`;
+    const faultLook = isRepair(step) ? 'repair' : 'fault';
+    const look = step.isFault ? faultLook : isAction && 'action';
+    return h('li', { 'data-kind': step.kind, 'data-result': step.outcome, class: look, 'data-future': step.at > time },
       h('button', { type: 'button', disabled: step.at < start, title: step.at >= start && 'Rewind to here', onclick: () => show(step) },
         h('time', {}, when), h('b', {}, step.kind), h('span', {}, step.text)));
   });

@@ -1,0 +1,159 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using ActorDist.Lab.Cloud;
+using ActorDist.Lab.Stage;
+using ActorDist.Lab.Timelines;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Cloud;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.LocalDashboard;
+
+/// <summary>Records the servers of one group at a time. They come from the cloud. A node only translates the group's name.</summary>
+internal sealed class GroupWatch
+{
+    private const int KeptFrames = 300, KeptEntries = 2000, ShownDeleted = 50;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan NameLifetime = TimeSpan.FromSeconds(5);
+
+    /// <summary>Changes that are closer together than this share a step.</summary>
+    private static readonly TimeSpan StepGap = TimeSpan.FromSeconds(1);
+
+    private readonly DateTimeOffset _startedAt = DateTimeOffset.UtcNow;
+
+    /// <summary>How far the ledger of each group has been read.</summary>
+    private readonly Dictionary<string, long> _positions = new(StringComparer.Ordinal);
+
+    private volatile ImmutableList<GroupFrame> _frames = [];
+    private volatile ImmutableList<(string Group, LedgerEntry Entry)> _entries = [];
+    private (string Name, RequestAttempt? Cause, long At, string? Key)? _lookup;
+
+    public IReadOnlyList<GroupFrame> Frames => _frames;
+
+    /// <summary>The creations and deletions in the cloud's ledger.</summary>
+    public IEnumerable<TimelineStep> Steps
+    {
+        get
+        {
+            List<(string Group, List<LedgerEntry> Entries)> runs = [];
+            foreach (var (group, entry) in _entries.Where(each => each.Entry.At >= _startedAt))
+            {
+                var last = runs.Count > 0 ? runs[^1].Entries[^1] : null;
+                if (last is null || (last.Group, last.Action) != (entry.Group, entry.Action) || entry.At - last.At > StepGap)
+                    runs.Add((group, []));
+                runs[^1].Entries.Add(entry);
+            }
+
+            return runs.Select(run => StepOf(run.Group, run.Entries));
+        }
+    }
+
+    /// <summary>A name without a tenant belongs to the default tenant.</summary>
+    public static string Qualified(string group) => group.Contains('/', StringComparison.Ordinal) ? group : $"default/{group}";
+
+    /// <summary>Adds a frame if anything has changed. Calls must not overlap.</summary>
+    /// <param name="scene">The cluster.</param>
+    /// <param name="name">The group to read.</param>
+    /// <param name="latest">The latest request, which may have created the group.</param>
+    /// <param name="cancellation">Ends the reads.</param>
+    public async Task PollAsync(Scene scene, string name, RequestAttempt? latest, CancellationToken cancellation)
+    {
+        var frame = new GroupFrame(0, name, scene.Home.Cloud?.Spec.Servers is not null, [], [], Problem: null);
+        if (scene.Home.Cloud is not { } cloud)
+        {
+            Add(frame with { Problem = "Only the servers of the local cloud can be drawn." });
+            return;
+        }
+
+        var key = await KeyOfAsync(scene.Running, name, latest, cancellation);
+        try
+        {
+            Add(key is null ? frame : await ReadAsync(cloud, key, frame, cancellation));
+        }
+        catch (HttpRequestException)
+        {
+            var known = _frames.LastOrDefault(earlier => string.Equals(earlier.Name, name, StringComparison.Ordinal)) ?? frame;
+            Add(known with { Problem = "The cloud does not answer, so this may be out of date." });
+        }
+    }
+
+    private static TimelineStep StepOf(string group, List<LedgerEntry> entries)
+    {
+        var count = $"{entries.Count} server{(entries.Count == 1 ? "" : "s")}";
+        return new TimelineStep(entries[^1].At, "cloud", "", By: "", $"{entries[0].Action} {count} of {group}", []);
+    }
+
+    private static DrawnServer Drawn(CloudServer server)
+    {
+        var isDraining = server.Status is "ACTIVE" && server.Nodes.Any(node => node.Condition is "DRAINING");
+        return new DrawnServer(server.Id, isDraining ? "DRAINING" : server.Status, server.Pid);
+    }
+
+    /// <summary>The group's name in the cloud. Null if there is no such group.</summary>
+    private async Task<string?> KeyOfAsync(
+        IReadOnlyList<NodeProcess> nodes, string name, RequestAttempt? latest, CancellationToken cancellation)
+    {
+        var known = _lookup is { } last && string.Equals(last.Name, name, StringComparison.Ordinal) ? _lookup : null;
+        var isFresh = known is { } fresh && fresh.Cause == latest && Stopwatch.GetElapsedTime(fresh.At) < NameLifetime;
+        if (isFresh || nodes.Count == 0)
+            return known?.Key;
+
+        try
+        {
+            var key = (await nodes[0].Client.GroupAsync(Qualified(name), cancellation))?.Key;
+            _lookup = (name, latest, Stopwatch.GetTimestamp(), key);
+            return key;
+        }
+        catch (HttpRequestException)
+        {
+            // The cloud can still be read while the nodes have no majority.
+            _lookup = (name, latest, Stopwatch.GetTimestamp(), known?.Key);
+            return known?.Key;
+        }
+    }
+
+    /// <summary>Uses the routes that injected cloud faults do not affect, so that watching does not use up a fault.</summary>
+    private async Task<GroupFrame> ReadAsync(CloudProcess cloud, string key, GroupFrame frame, CancellationToken cancellation)
+    {
+        var query = $"group={Uri.EscapeDataString(key)}";
+        var listed = await GetAsync<ServerPage>($"v1/operator/group-servers?{query}");
+        var news = (await GetAsync<LedgerPage>($"v1/ledger?{query}&after={_positions.GetValueOrDefault(key)}")).Entries;
+        if (news.Count > 0)
+        {
+            _positions[key] = news[^1].Seq;
+            var changes = news.Where(entry => entry.Action is "created" or "deleted").Select(entry => (frame.Name, entry));
+            _entries = [.. _entries.Concat(changes).TakeLast(KeptEntries)];
+        }
+
+        var deleted = _entries.Select(each => each.Entry)
+            .Where(entry => entry.Action is "deleted" && string.Equals(entry.Group, key, StringComparison.Ordinal))
+            .TakeLast(ShownDeleted).Select(entry => new DeletedServer(entry.Server, entry.At.ToUnixTimeMilliseconds())).ToList();
+        var living = listed.Servers.Where(server => server.Status is not "DELETED")
+            .ExceptBy(deleted.Select(server => server.Id), server => server.Id, StringComparer.Ordinal);
+        return frame with { Servers = [.. living.Select(Drawn)], Deleted = deleted };
+
+        Task<T> GetAsync<T>(string route) => NodeHttp.GetAsync<T>(new Uri(cloud.Spec.Http, route), Timeout, cancellation);
+    }
+
+    private void Add(GroupFrame frame)
+    {
+        var last = _frames.LastOrDefault();
+        var isSame = last is not null && (last.Name, last.Problem) == (frame.Name, frame.Problem)
+            && last.Servers.SequenceEqual(frame.Servers) && last.Deleted.SequenceEqual(frame.Deleted);
+        if (isSame)
+            return;
+        var at = Math.Max(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), (last?.At ?? 0) + 1);
+        _frames = [.. _frames.TakeLast(KeptFrames - 1), frame with { At = at }];
+    }
+
+    private sealed record LedgerPage(IReadOnlyList<LedgerEntry> Entries);
+}
+
+/// <summary>A group's servers at one moment, as <c>fleet.js</c> reads them. Times are Unix milliseconds.</summary>
+internal sealed record GroupFrame(
+    long At, string Name, bool HasRealServers, IReadOnlyList<DrawnServer> Servers, IReadOnlyList<DeletedServer> Deleted, string? Problem);
+
+internal sealed record DrawnServer(string Id, string Status, int? Pid);
+
+internal sealed record DeletedServer(string Id, long At);

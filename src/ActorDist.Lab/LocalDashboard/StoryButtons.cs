@@ -1,0 +1,166 @@
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Links;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.LocalDashboard;
+
+/// <summary>
+/// The four buttons of "remove two servers". They send ordinary requests, and the page learns the outcome from the nodes' events. The
+/// last three act on the latest single request, which may also have come from pbm or HTTP.
+/// </summary>
+internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons buttons, CancellationToken shutdown)
+{
+    private const int Removed = 2, FullSize = 6;
+
+    /// <summary>The delay of the owner's messages, which keeps it between the change and its answer for long enough to kill it.</summary>
+    private const string Delay = "700ms";
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(40);
+
+    /// <summary>Lets the user see the new servers before two of them go.</summary>
+    private static readonly TimeSpan LookTime = TimeSpan.FromSeconds(1.5);
+
+    private RequestAttempt Latest => recorder.Requests.Attempts switch
+    {
+        [] => throw new ClusterException("There is no request yet. Press Remove two."),
+        [.., { IsCutShort: true }] => throw new ClusterException("The last request's ID or group is too long for the page. Use pbm."),
+        [.., var last] => last,
+    };
+
+    /// <summary>Runs the button with this name.</summary>
+    /// <exception cref="ClusterException">The cluster's state does not allow it.</exception>
+    public async Task PressAsync(string button)
+    {
+        try
+        {
+            await (button switch
+            {
+                "remove" => RemoveAsync(killsOwner: false),
+                "remove-and-kill" => RemoveAsync(killsOwner: true),
+                "kill" => KillOwnerAsync(),
+                "retry" => SendAsync(RequestOf(Latest)),
+                "new-id" => RetryWithNewIdAsync(),
+                _ => throw new ClusterException($"There is no button '{button}'. Use remove, remove-and-kill, kill, retry or new-id."),
+            });
+        }
+        catch (HttpRequestException e)
+        {
+            throw new ClusterException($"A node could not do its part. If nodes are missing, press Repair. {e.Message}", e);
+        }
+    }
+
+    private static ScalingRequest RequestOf(RequestAttempt attempt) => new(attempt.Id, attempt.Group, attempt.Change);
+
+    private async Task RemoveAsync(bool killsOwner)
+    {
+        if (killsOwner && recorder.UpNodes.Count < 3)
+            throw new ClusterException("A kill before the answer requires three running nodes. Press Repair, or add nodes.");
+
+        var group = recorder.Group;
+        var size = await SizeAsync(AnyNode(), group);
+        if (size < 2 * Removed)
+        {
+            await SendAsync(new ScalingRequest(await NewIdAsync("add-"), group, FullSize - size));
+
+            // A cloud that is slow, full or unknown does not prevent the removal.
+            await UntilAsync(() => recorder.Groups.Frames[^1] is var frame
+                && (frame.Problem is not null || frame.Servers.Count(server => server.Status is "ACTIVE") >= FullSize));
+            await Task.Delay(LookTime, shutdown);
+        }
+
+        var request = new ScalingRequest(await NewIdAsync("remove-"), group, -Removed);
+        await (killsOwner ? InterruptAsync(request) : SendAsync(request));
+    }
+
+    private async Task KillOwnerAsync() => await buttons.ChangeNodeAsync((await OwnerAsync(Latest.Id)).Name, "kill", waits: true);
+
+    private async Task RetryWithNewIdAsync()
+    {
+        var original = Latest;
+        var id = await NewIdAsync(original.Change < 0 ? "remove-" : "add-");
+        recorder.Originals[id] = recorder.Originals.GetValueOrDefault(original.Id, original.Id);
+        await SendAsync(RequestOf(original) with { RequestId = id });
+    }
+
+    /// <summary>Prefers a node that has to forward the request, and another one than last time, as a load balancer might.</summary>
+    private async Task SendAsync(ScalingRequest request)
+    {
+        var owner = recorder.LastOwnerOf(request.RequestId);
+        var previous = recorder.Requests.Attempts is [.., var last] ? last.Via : null;
+        var node = recorder.UpNodes.OrderBy(each => each.Name.Equals(owner, StringComparison.Ordinal))
+            .ThenBy(each => each.Name.Equals(previous, StringComparison.Ordinal))
+            .FirstOrDefault() ?? AnyNode();
+        var sentAt = DateTimeOffset.UtcNow;
+        var reply = await node.Client.SubmitAsync(request, Timeout, shutdown);
+        if (reply.Outcome != SubmitOutcome.Executed)
+            throw new ClusterException($"{request.RequestId}: {reply.Error}");
+        await UntilRecordedAsync(request, sentAt);
+    }
+
+    /// <summary>Kills the owner once the group has changed. It gets the request directly, because another node would bypass it.</summary>
+    private async Task InterruptAsync(ScalingRequest request)
+    {
+        var owner = await OwnerAsync(request.RequestId);
+        var others = recorder.UpNodes.Where(node => !node.Name.Equals(owner.Name, StringComparison.Ordinal)).ToList();
+        var before = await SizeAsync(others[0], request.GroupId);
+
+        // Only the sender applies a delay, so these rules end with the owner's process.
+        var links = new NodeSwitch(owner);
+        await links.BreakAsync([.. others.Select(node => new { From = owner.Name, To = node.Name, Delay })], shutdown);
+        var sentAt = DateTimeOffset.UtcNow;
+        try
+        {
+            var answer = owner.Client.SubmitAsync(request, Timeout, shutdown);
+            var hasChanged = false;
+            await Polling.UntilAsync(
+                async _ =>
+                {
+                    var hasEnded = answer.IsCompleted;
+                    hasChanged = await SizeAsync(others[0], request.GroupId) != before;
+                    return hasChanged || hasEnded;
+                },
+                Timeout,
+                Interval,
+                shutdown);
+            if (!hasChanged)
+                throw new ClusterException($"{request.RequestId} has not changed its group, so nothing was killed.");
+            await buttons.ChangeNodeAsync(owner.Name, "kill", waits: true);
+            await answer;
+        }
+        finally
+        {
+            if (owner.State == NodeState.Running)
+                await links.BreakAsync([.. others.Select(node => new { From = owner.Name, To = node.Name })], shutdown);
+        }
+
+        await UntilRecordedAsync(request, sentAt);
+    }
+
+    /// <summary>The next button must find this request, and not the one before it.</summary>
+    private Task<bool> UntilRecordedAsync(ScalingRequest request, DateTimeOffset sentAt) => UntilAsync(() =>
+        recorder.Requests.Attempts.Any(each => each.At >= sentAt && each.EndedAt is not null && RequestOf(each) == request));
+
+    private Task<bool> UntilAsync(Func<bool> condition) =>
+        Polling.UntilAsync(_ => Task.FromResult(condition()), Timeout, Interval, shutdown);
+
+    private async Task<int> SizeAsync(NodeProcess node, string group) =>
+        (await node.Client.GroupAsync(GroupWatch.Qualified(group), shutdown))?.State.DesiredCapacity ?? 0;
+
+    private async Task<NodeProcess> OwnerAsync(string id)
+    {
+        var owner = await AnyNode().Client.OwnerAsync(id, Timeout, shutdown);
+        return recorder.Scene.Home.Node(owner ?? throw new ClusterException($"The owner of {id} does not answer, so nothing was killed."));
+    }
+
+    /// <summary>The cluster's data may be older than this process, so the cluster is asked which IDs it has executed.</summary>
+    private async Task<string> NewIdAsync(string prefix)
+    {
+        var taken = (await AnyNode().Client.EffectsAsync(shutdown, prefix)).Select(request => request.RequestId)
+            .Concat(recorder.Requests.Attempts.Select(attempt => attempt.Id)).ToHashSet(StringComparer.Ordinal);
+        return Enumerable.Range(1, taken.Count + 1).Select(number => $"{prefix}{number}").First(id => !taken.Contains(id));
+    }
+
+    private NodeProcess AnyNode() =>
+        recorder.UpNodes is [var node, ..] ? node : throw new ClusterException("No node is up. Press Repair.");
+}

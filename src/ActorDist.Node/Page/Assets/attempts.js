@@ -1,0 +1,43 @@
+// The single scaling requests, whichever client sent them.
+
+/**
+ * @typedef {{ at: number, endedAt?: number, id: string, group: string, change: number, via: string, owner?: string, outcome?: string,
+ *   shard?: string, original?: string }} Attempt
+ * One submission to the node `via`. `original` is the ID of the request that this one repeats under a new ID.
+ */
+
+/** The attempts as they were at a time. @param {Attempt[]} attempts @param {number} time @returns {Attempt[]} */
+export function attemptsAt(attempts, time) {
+  return attempts.filter(({ at }) => at <= time)
+    .map(attempt => ((attempt.endedAt ?? Infinity) <= time ? attempt : { ...attempt, outcome: undefined, owner: undefined }));
+}
+
+/** @param {Attempt} attempt */
+export const describeChange = ({ group, change }) => `${group} ${change < 0 ? '−' : '+'}${Math.abs(change) || '?'}`;
+
+/** Whether an earlier attempt had the same ID. @param {Attempt} attempt @param {Attempt[]} attempts */
+export const isRetry = ({ id, at }, attempts) => attempts.some(other => other.id === id && other.at < at);
+
+/** @param {Attempt[]} attempts @returns {import('./steps.js').Step[]} */
+export function stepsOfAttempts(attempts) {
+  return attempts.map(attempt => {
+    const { at, id, via, shard, outcome } = attempt;
+    const again = isRetry(attempt, attempts);
+    const text = `${id} (${describeChange(attempt)}) via ${via}${shard ? ` to shard ${shard}` : ''}: ${describeOutcome(attempt, again)}`;
+    return { at, kind: again ? 'retry' : 'request', node: via, text, isFault: false, outcome: outcome ?? 'pending' };
+  });
+}
+
+/** @param {Attempt} attempt @param {boolean} again */
+function describeOutcome({ via, owner, outcome }, again) {
+  switch (outcome) {
+    // A new owner may only have recorded what the group had already applied.
+    case 'executed': return `${again ? 'completed' : 'executed'} by ${owner}`;
+    case 'repeat': return `not applied again by ${owner}`;
+    case 'acknowledged': return `acknowledged by ${owner}`;
+    case 'unanswered': return `no answer, because ${via} died`;
+    case 'unknown': return 'outcome unknown';
+    case 'failed': return 'failed, not applied';
+    default: return 'waiting for the answer';
+  }
+}

@@ -1,0 +1,72 @@
+import { describeChange } from './attempts.js';
+import { shorten } from './layers.js';
+import { h } from './render.js';
+import { tileLayout } from './ring.js';
+
+// The way of one request: from a client in the middle of the ring, through the receiving node, to its shard.
+
+/** @typedef {{ x: number, y: number }} Point */
+
+/** A larger cluster is drawn as a grid, which has no free middle. */
+const mostInRing = 9;
+const [clientWidth, clientHeight] = [168, 50];
+
+/**
+ * @param {import('./ring.js').Layout} layout
+ * @param {import('./ring.js').Shard[]} shards
+ * @param {import('./attempts.js').Attempt} attempt
+ * @param {{ shardNode?: string, number: number }} options `shardNode` got the request. `number` restarts the animation.
+ */
+export function drawRoute(layout, shards, attempt, { shardNode, number }) {
+  const receiver = layout.places.get(attempt.via);
+  if (!receiver) return [];
+  const client = layout.places.size <= mostInRing ? middleOf(layout) : undefined;
+  const tile = tileOf(layout, shards, attempt.shard, shardNode);
+  const isForwarded = tile !== undefined && tile.node !== attempt.via;
+  const stops = [client, (isForwarded || !tile) && receiver, tile].filter(stop => typeof stop === 'object');
+
+  const origin = client ?? receiver;
+  const firstEnd = tile && !isForwarded ? edgeOf(tile, tile.size, tile.size, origin)
+    : edgeOf(receiver, layout.width, layout.height, origin);
+  const path = stops.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x.toFixed(0)} ${y.toFixed(0)}`).join('');
+  const facts = { 'data-via': attempt.via, 'data-to-shard': tile && attempt.shard, 'data-result': attempt.outcome };
+  return [h('g', { id: 'route', class: `flight${number % 2}`, ...facts },
+    client && drawArrow(edgeOf(client, clientWidth, clientHeight, firstEnd), firstEnd),
+    isForwarded && drawArrow(edgeOf(receiver, layout.width, layout.height, tile), edgeOf(tile, tile.size, tile.size, receiver)),
+    h('circle', { class: 'parcel', r: 11, style: `offset-path: path('${path}')` }),
+    client && h('g', { class: 'client', transform: `translate(${client.x} ${client.y})` },
+      h('rect', { x: -clientWidth / 2, y: -clientHeight / 2, width: clientWidth, height: clientHeight, rx: 14 }),
+      h('text', { class: 'id', y: -4 }, shorten(attempt.id, 15)),
+      h('text', { y: 16 }, shorten(describeChange(attempt), 17))))];
+}
+
+/** @param {import('./ring.js').Layout} layout */
+function middleOf({ places }) {
+  const rows = [...places.values()].map(({ y }) => y);
+  return { x: 0, y: rows.length > 1 ? rows.reduce((sum, y) => sum + y, 0) / rows.length : 200 };
+}
+
+/**
+ * The centre of a shard's tile, unless the shard is no longer on the node that got the request.
+ * @param {import('./ring.js').Layout} layout @param {import('./ring.js').Shard[]} shards @param {string} [id] @param {string} [node]
+ */
+function tileOf(layout, shards, id, node) {
+  const { size, corners } = tileLayout(layout, shards);
+  const corner = corners[shards.findIndex(shard => shard.id === id && shard.node === node)];
+  return corner && { x: corner.x + size / 2, y: corner.y + size / 2, size, node };
+}
+
+/** Where the line to another point leaves a box. @param {Point} centre @param {number} width @param {number} height @param {Point} other */
+function edgeOf(centre, width, height, other) {
+  const [dx, dy] = [other.x - centre.x, other.y - centre.y];
+  const part = Math.min(1, (width / 2 + 3) / Math.abs(dx), (height / 2 + 3) / Math.abs(dy));
+  return { x: centre.x + dx * part, y: centre.y + dy * part };
+}
+
+/** @param {Point} from @param {Point} to */
+function drawArrow(from, to) {
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const angle = Math.atan2(to.y - from.y, to.x - from.x) * 180 / Math.PI;
+  const d = `M0 -2.5H${length - 15}v-6.5l15 9l-15 9v-6.5H0z`;
+  return h('path', { class: 'arrow', d, transform: `translate(${from.x} ${from.y}) rotate(${angle})` });
+}

@@ -1,0 +1,40 @@
+// Writes the run into the page that SavedRunPage.cs builds. replay.js reads it.
+
+/** @typedef {import('./observations.js').Span<any>[]} Spans */
+/** @typedef {{ type: string, name: string, keepers: string[], copies: [string, Spans][] }} SavedKey */
+/**
+ * @typedef {object} SavedRun It holds only what is drawn, so it has no token or local path.
+ * @property {import('./run.js').History} history
+ * @property {number} shardCount
+ * @property {boolean} [isLab] true if absent
+ * @property {import('./run.js').Run['replicaSets']} [replicaSets]
+ * @property {import('./steps.js').Step[]} [writes]
+ * @property {[string, Spans][]} [views]
+ * @property {[string, Spans][]} [detectors]
+ * @property {import('./gossip.js').GossipReport[]} [gossipReports] from the demo, instead of the two above
+ * @property {SavedKey[]} [keys]
+ */
+
+const placeholder = '<script id="run" type="application/json">null<';
+
+/** @param {import('./run.js').Run} run @param {import('./gossip.js').GossipRecord} gossip @param {SavedKey[]} keys */
+export async function saveRun(run, gossip, keys) {
+  const { now, seconds, steps, traffic, attempts, groups, shardCount, isLab, replicaSets, writes } = run;
+  /** @type {SavedRun} */
+  const saved = {
+    history: { now, frames: run.history.frames, seconds, steps, traffic: traffic && { ...traffic, requests: [] }, attempts, groups },
+    shardCount, isLab, replicaSets, writes, keys,
+    views: [...gossip.views.spans],
+    detectors: [...gossip.detectors.spans],
+  };
+  const reply = await fetch('/saved-run.html');
+  if (!reply.ok) throw new Error(`The server answered with status ${reply.status}.`);
+
+  // Without angle brackets, no value can end the script element.
+  const json = JSON.stringify(saved).replaceAll('<', '\\u003c');
+  const page = (await reply.text()).replace(placeholder, () => `${placeholder.slice(0, -'null<'.length)}${json}<`);
+  const href = URL.createObjectURL(new Blob([page], { type: 'text/html' }));
+  const download = `actordist-run-${new Date(now).toISOString().slice(0, 19).replace(/[T:]/g, '-')}.html`;
+  Object.assign(document.createElement('a'), { href, download }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}

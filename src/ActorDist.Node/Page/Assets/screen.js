@@ -1,0 +1,172 @@
+import { attemptsAt, stepsOfAttempts } from './attempts.js';
+import { drawAudit } from './audit.js';
+import { drawFleet } from './fleet.js';
+import { LayerTabs, shorten, showNewest } from './layers.js';
+import { drawMembership } from './membership.js';
+import { drawMoment, replicaIcon } from './moment.js';
+import { narrate } from './narration.js';
+import { find, h, render } from './render.js';
+import { drawRequests } from './requests.js';
+import { drawLegend } from './ring.js';
+import { drawRoute } from './route.js';
+import { drawSteps, isRepair, mergeSteps } from './steps.js';
+
+/** @typedef {import('./history.js').Moment} Moment */
+/**
+ * @typedef {object} Scene What the live page or a saved run adds to the run.
+ * @property {import('./gossip.js').GossipRecord} gossip
+ * @property {{ times: number[], draw: import('./key.js').KeyLayer['draw'] }} key
+ * @property {string} selected
+ * @property {(node: string) => void} select
+ * @property {boolean} [selectsShards] whether selecting a node has an effect in the Shards layer
+ * @property {{ id: string, shard?: string }} [followed] replaces the latest request
+ * @property {Map<string, string>} [notes]
+ * @property {import('./render.js').Child} [warning]
+ * @property {boolean} [offersButtons] whether the caption may suggest one
+ */
+
+/** The drawing is sampled, so it shows a step's effect up to this many milliseconds later. */
+const samplingLag = 3000;
+
+/** The first screen: the cluster, a group's servers and the timeline at one moment of a live or saved run. */
+export class Screen {
+  tabs = new LayerTabs({ cluster: 'Shards', membership: 'Membership', key: 'Key' });
+  #run;
+  #rewind;
+  /** The inputs of the drawing, which is slow to repeat for a large cluster. @type {unknown[]} */
+  #drawn = [];
+
+  /** @param {import('./run.js').Run} run @param {import('./rewind.js').Rewind} rewind */
+  constructor(run, rewind) {
+    this.#run = run;
+    this.#rewind = rewind;
+    const projector = find('#projector');
+    projector.onclick = () => projector.setAttribute('aria-pressed', String(document.body.classList.toggle('projector')));
+  }
+
+  /** Returns the label of the button that the caption suggests. @param {Scene} scene */
+  draw(scene) {
+    const run = this.#run;
+    const { time } = this.#rewind;
+    const moment = run.at(time);
+    const layer = this.tabs.current;
+    const showsShards = layer === 'cluster';
+    const { fact, next, attempt } = narrate(run, moment, time);
+    const suggested = showsShards && scene.offersButtons && this.#rewind.isLive ? next : undefined;
+    find('#screen').dataset.layer = layer;
+    render(find('#layers'), [this.tabs.draw(), drawReplicaCount(run.replicasAt(time), moment)]);
+    render(find('#caption'), [fact, suggested ? '; now press ' : '', suggested && h('b', {}, suggested), '.']);
+    find('#caption').hidden = !showsShards;
+    find('#fleet').hidden = !showsShards || run.groups.length === 0;
+    find('#traffic').hidden = !showsShards || !this.#showsTraffic(time);
+    find('#changes').hidden = layer === 'membership';
+    for (const part of ['#layer-caption', '#layer-panel']) find(part).hidden = showsShards;
+    if (showsShards) this.#drawShards(scene, moment, time, attempt);
+    else this.#drawLayer(scene, moment, time);
+    this.#drawSteps(time);
+
+    const faults = run.steps.filter(step => step.isFault && !isRepair(step)).map(step => step.at);
+    const stops = this.stops(scene);
+    render(find('#rewind'), [this.#rewind.draw(stops, faults, Math.max(run.now, stops.at(-1) ?? 0))]);
+    return suggested;
+  }
+
+  /** The times at which the visible layer changes, in order. @param {Scene} scene */
+  stops({ gossip, key }) {
+    const { history, attempts, groups } = this.#run;
+    if (this.tabs.current === 'membership') return history.stops(gossip.times);
+    if (this.tabs.current === 'key') return history.stops(key.times);
+    return history.stops([...attempts.flatMap(({ at, endedAt }) => [at, endedAt ?? at]), ...groups.map(({ at }) => at)]);
+  }
+
+  /** The charts appear with the traffic, and give way to the next single request after its end. @param {number} time */
+  #showsTraffic(time) {
+    const { isLab, traffic, seconds, attempts } = this.#run;
+    if (!isLab || (traffic && traffic.state !== 'ended' && time === Infinity)) return true;
+    const lastOf = (/** @type {{ at: number }[]} */ list) => list.findLast(({ at }) => at <= time)?.at ?? 0;
+    return lastOf(seconds) > lastOf(attempts);
+  }
+
+  /** @param {Scene} scene @param {Moment} moment @param {number} time @param {import('./attempts.js').Attempt} [attempt] */
+  #drawShards(scene, moment, time, attempt) {
+    const run = this.#run;
+    const { id = '', shard = undefined } = (scene.followed?.id ? scene.followed : attempt) ?? {};
+    const notes = new Map(scene.notes);
+    const owner = shard && moment.owners[shard];
+    const route = attempt && { shardNode: attempt.owner ?? this.#ownerAt(attempt), number: attemptsAt(run.attempts, time).length };
+    // An arrow that ends at the shard says the same as the note, and would cross it.
+    const hasArrow = shard === attempt?.shard && owner === route?.shardNode;
+    if (owner && !hasArrow) notes.set(owner, `${moment.states[owner] === 'up' ? 'owns' : 'owned'} ${shorten(id, 19)}`);
+    const options = {
+      selected: scene.selectsShards ? scene.selected : undefined,
+      select: scene.selectsShards ? scene.select : undefined,
+      followed: shard,
+      notes,
+      replicas: run.replicasAt(time),
+      overlay: route && ((/** @type {import('./ring.js').Layout} */ layout) => drawRoute(layout, moment.shards, attempt, route)),
+    };
+    const drawn = [moment, options.selected, shard, [...notes].join(), options.replicas.join(), JSON.stringify(attempt)];
+    if (drawn.some((part, i) => part !== this.#drawn[i])) render(find('#ring'), [drawMoment(moment, options)]);
+    this.#drawn = drawn;
+    render(find('#legend'), [drawLegend(moment.shards, run.shardCount)]);
+    render(find('#fleet'), drawFleet(run.groups, time));
+    if (find('#traffic').hidden) return;
+    drawAudit(run, time);
+    drawRequests(run, time);
+  }
+
+  /** @param {import('./attempts.js').Attempt} attempt */
+  #ownerAt({ at, shard = '' }) { return this.#run.history.frames.findLast(frame => frame.at <= at)?.owners[shard]; }
+
+  /** @param {Scene} scene @param {Moment} moment @param {number} time */
+  #drawLayer({ gossip, key, selected, select, warning }, moment, time) {
+    const isKey = this.tabs.current === 'key';
+    /** @type {(at: number, node: string) => void} */
+    const show = (at, node) => {
+      select(node);
+      this.#rewind.go(at);
+    };
+    const options = { time, selected, select, replicas: this.#run.replicasAt(time) };
+    const { cards, legend, caption, panel } = isKey
+      ? key.draw(moment.states, options)
+      : drawMembership(gossip, moment.states, { ...options, start: this.#run.history.start, show });
+    this.#drawn = [];
+    render(find('#ring'), [drawMoment(moment, { ...options, cards })]);
+    render(find('#legend'), [legend, warning]);
+    render(find('#layer-caption'), caption);
+    render(find('#layer-panel'), panel);
+    if (!isKey) showNewest(find('#gossip'));
+  }
+
+  /** @param {number} time */
+  #drawSteps(time) {
+    const { history, attempts, writes, groups } = this.#run;
+    const steps = mergeSteps([...this.#run.steps, ...stepsOfAttempts(attempts), ...writes].sort((a, b) => a.at - b.at));
+    const show = (/** @type {import('./steps.js').Step} */ { at, kind, isFault }) => {
+      const moves = history.moves.toReversed();
+      /** @type {Record<string, { at: number }[]>} */
+      const effects = { moved: moves, coordinator: moves, cloud: groups };
+      const effect = (effects[kind] ?? (isFault ? history.frames : [])).find(change => change.at >= at && change.at < at + samplingLag);
+      this.#rewind.go(attempts.find(attempt => attempt.at === at)?.endedAt ?? effect?.at ?? at);
+    };
+    const list = find('#steps');
+    const hint = this.#run.isLab ? 'Requests and faults appear here, from this page, pbm or HTTP.' : 'Faults appear here.';
+    render(list, steps.length > 0 ? drawSteps(steps, time, history.start, show) : [h('li', { class: 'quiet' }, hint)]);
+    showNewest(list);
+  }
+}
+
+/** @param {string[]} replicas @param {Moment} moment */
+function drawReplicaCount(replicas, { states }) {
+  const count = (/** @type {string[]} */ ...wanted) => replicas.filter(name => wanted.includes(states[name])).length;
+  const upCount = count('up', 'leaving');
+  const unknownCount = count('unknown');
+  // A restarted replica votes before Akka admits it.
+  const joiningCount = count('starting', 'joining', 'weaklyup');
+  const lacksMajority = (upCount + joiningCount + unknownCount) * 2 <= replicas.length;
+  const title = 'Only replicas store registers and count towards a majority. To make a node a replica, run: pbm replicas add';
+  return replicas.length > 0 && h('span', { id: 'replicas', class: lacksMajority && 'state-bad', title },
+    h('svg', { viewBox: '-9 -9 18 18', 'aria-hidden': 'true' }, h('path', { class: 'replica', d: replicaIcon })),
+    `${upCount} of ${replicas.length} replicas up`, joiningCount > 0 && `, ${joiningCount} joining`,
+    unknownCount > 0 && `, ${unknownCount} unknown`, lacksMajority && ': no majority');
+}
