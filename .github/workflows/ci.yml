@@ -39,6 +39,28 @@ jobs:
           name: test-results-${{ strategy.job-index }}
           path: artifacts/test-results
 
+  # Publishes the recorded tour with GitHub Pages, if the repository has opted in.
+  tour:
+    if: github.event_name == 'push' && vars.PUBLISH_TOUR == 'true'
+    needs: check
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - uses: actions/checkout@v6
+      - run: mkdir site && cp docs/tour.html site/index.html
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: site
+      - id: deployment
+        uses: actions/deploy-pages@v4
+
   # The README's two commands.
   platform:
     runs-on: ${{ matrix.os }}
