@@ -41,7 +41,7 @@ public sealed class StorySpec : IAsyncDisposable
         var shard = await _page.GetAttributeAsync($"#ring .shard.followed[data-owner={owner}]", "data-shard");
         await ShowsAsync($"#route[data-to-shard='{shard}']");
         await PressAsync("kill", next: "retry");
-        Assert.Equal([owner], _user.Home.Nodes.Except(_user.Home.Alive).Select(node => node.Name));
+        Assert.Equal([owner], _user.Home.Nodes.Where(node => node.State == NodeState.Ended).Select(node => node.Name));
         await PressAsync("retry", next: "new-id");
         await ShowsAsync("#steps [data-kind=retry][data-result=repeat]:has-text('remove-1')");
         await CompareServersAsync(living: 4, deleted: 2);
