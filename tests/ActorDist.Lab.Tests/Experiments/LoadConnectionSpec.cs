@@ -62,9 +62,7 @@ public sealed class LoadConnectionSpec : IDisposable
     private async Task<WebApplication> StartAsync(RequestDelegate serve)
     {
         var files = LabCredentials.Write(_folder.FullName, "n1", "127.0.0.1");
-        using var pem = X509Certificate2.CreateFromPemFile(files.Certificate, files.Key);
-        // Windows cannot serve TLS with a key that was read from PEM.
-        var certificate = X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), password: null);
+        var certificate = TlsCertificates.Usable(X509Certificate2.CreateFromPemFile(files.Certificate, files.Key));
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, listen => listen.UseHttps(certificate)));
         var server = builder.Build();

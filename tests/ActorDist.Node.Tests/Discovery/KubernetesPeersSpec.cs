@@ -36,10 +36,11 @@ public sealed class KubernetesPeersSpec : IAsyncLifetime
         await File.WriteAllTextAsync(Path.Combine(_account, "ca.crt"), authority.CertificatePem, Cancel);
         await File.WriteAllTextAsync(Path.Combine(_account, "token"), "s3cret\n", Cancel);
         await File.WriteAllTextAsync(Path.Combine(_account, "namespace"), "scaling", Cancel);
+        var served = TlsCertificates.Usable(X509Certificate2.CreateFromPem(certificate, key));
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel =>
-            kestrel.Listen(IPAddress.Loopback, 0, listen => listen.UseHttps(X509Certificate2.CreateFromPem(certificate, key))));
+            kestrel.Listen(IPAddress.Loopback, 0, listen => listen.UseHttps(served)));
         _api = builder.Build();
         _api.Run(http =>
         {

@@ -50,7 +50,7 @@ public sealed class HttpListeningSpec
     public async Task With_a_certificate_both_ports_speak_tls_and_nothing_else()
     {
         var (certificateFile, keyFile) = PemFiles.Write();
-        using var certificate = X509Certificate2.CreateFromPemFile(certificateFile, keyFile);
+        using var certificate = TlsCertificates.Usable(X509Certificate2.CreateFromPemFile(certificateFile, keyFile));
         await using var app = LoopbackServer.Create(kestrel => kestrel.ListenHttp(LoopbackServer.Free, LoopbackServer.Free, certificate)).Build();
         app.UseTokenGuard("s3cret");
         app.UseRouting();

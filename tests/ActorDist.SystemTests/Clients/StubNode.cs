@@ -68,11 +68,8 @@ internal sealed class StubNode : IAsyncDisposable
 
         using var folder = new TemporaryDirectory();
         var files = LabCredentials.Write(folder.Path, "stub", "127.0.0.1");
-        using var certificate = X509Certificate2.CreateFromPemFile(files.Certificate, files.Key);
         listen.Protocols = protocols;
-
-        // Windows cannot serve TLS with a key that was read from PEM.
-        listen.UseHttps(X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null));
+        listen.UseHttps(TlsCertificates.Usable(X509Certificate2.CreateFromPemFile(files.Certificate, files.Key)));
     }
 
     private Task ServeAsync(HttpContext http)

@@ -73,6 +73,6 @@ public sealed class SecuredHttpSpec() : ClusterTest(
         request.CertificateExtensions.Add(new X509AuthorityInformationAccessExtension(ocspUris: null, [url]));
         using var issued = request.Create(
             new X500DistinguishedName("CN=unknown CA"), X509SignatureGenerator.CreateForECDsa(key), DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1), [1]);
-        return issued.CopyWithPrivateKey(key);
+        return TlsCertificates.Usable(issued.CopyWithPrivateKey(key));
     }
 }

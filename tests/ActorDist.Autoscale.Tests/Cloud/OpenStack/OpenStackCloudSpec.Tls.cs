@@ -76,8 +76,8 @@ public sealed partial class OpenStackCloudSpec
 
         var (from, until) = (_time.GetUtcNow().AddDays(-1), _time.GetUtcNow().AddDays(1));
         if (issuer is null)
-            return request.CreateSelfSigned(from, until);
+            return TlsCertificates.Usable(request.CreateSelfSigned(from, until));
         using var issued = request.Create(issuer, from, until, RandomNumberGenerator.GetBytes(8));
-        return issued.CopyWithPrivateKey(key);
+        return TlsCertificates.Usable(issued.CopyWithPrivateKey(key));
     }
 }
