@@ -43,9 +43,17 @@ public sealed class AkkaLogger : ReceiveActor, IRequiresMessageQueue<ILoggerMess
     {
         LogLevel.DebugLevel => LogEventLevel.Debug,
         LogLevel.InfoLevel => LogEventLevel.Information,
+        LogLevel.WarningLevel when IsQuarantineNotice(e) => LogEventLevel.Debug,
         LogLevel.WarningLevel => LogEventLevel.Warning,
         _ => LogEventLevel.Error,
     };
+
+    /// <summary>
+    /// Akka.Cluster repeats each quarantine as a warning, after Akka.Remote or the crash evidence has logged its cause. The latter also
+    /// quarantines a member that has left cleanly.
+    /// </summary>
+    private static bool IsQuarantineNotice(LogEvent e) =>
+        e.Message is LogMessage message && message.Format.Contains("Marking node as TERMINATED", StringComparison.Ordinal);
 
     /// <summary>Passes the node's log to the logger actor, which Akka constructs.</summary>
     /// <param name="log">The node's log.</param>

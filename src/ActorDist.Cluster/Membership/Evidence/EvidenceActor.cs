@@ -44,7 +44,10 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
         _hurries = hurries;
         _self = KeyOf(_cluster.SelfUniqueAddress);
         _evidence = new CrashEvidence(_self, new EvidenceOptions()) { Voters = Voters };
-        _rows = new EvidenceLog(EvidenceBoard.Get(Context.System), NameOf, _log, Context.System.EventStream.Publish);
+        _rows = new EvidenceLog(EvidenceBoard.Get(Context.System), NameOf, _log, Context.System.EventStream.Publish)
+        {
+            IsLeaving = IsLeaving,
+        };
     }
 
     /// <inheritdoc />
@@ -301,6 +304,9 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     }
 
     private static ActorSelection Peer(Address address) => Context.ActorSelection(new RootActorPath(address) / "user" / Name);
+
+    private bool IsLeaving(MemberKey key) =>
+        _members.Values.Any(member => KeyOf(member.UniqueAddress) == key && member.Status is MemberStatus.Leaving or MemberStatus.Exiting);
 
     private string NameOf(MemberKey key)
     {

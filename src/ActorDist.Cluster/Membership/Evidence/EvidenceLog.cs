@@ -17,6 +17,9 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
     private readonly Dictionary<MemberKey, Open> _open = [];
     private readonly Queue<EvidenceRow> _closed = new();
 
+    /// <summary>Whether a member has announced that it leaves. Its process often ends just before the leader removes it.</summary>
+    public required Func<MemberKey, bool> IsLeaving { get; init; }
+
     /// <summary>Publishes the current cases.</summary>
     public void Show(IReadOnlyList<EvidenceReport> reports)
     {
@@ -38,7 +41,10 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
         if (!_open.TryGetValue(report.Member, out var open))
         {
             _open.Add(report.Member, open = new Open(Stopwatch.GetTimestamp(), nameOf(report.Member), DateTimeOffset.UtcNow));
-            log.Info("Evidence: {Member} may have crashed: {Reason}", open.Name, report.Reason);
+            if (IsLeaving(report.Member))
+                log.Info("Evidence: {Member} is leaving: {Reason}", open.Name, report.Reason);
+            else
+                log.Info("Evidence: {Member} may have crashed: {Reason}", open.Name, report.Reason);
         }
 
         var before = open.Row?.State;
@@ -66,11 +72,11 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
             decidedAfter);
         if (before == report.State)
             return;
-        Tell(open.Row);
+        Tell(open.Row, IsLeaving(report.Member));
         changed(open.Row);
     }
 
-    private void Tell(EvidenceRow row)
+    private void Tell(EvidenceRow row, bool isLeaving)
     {
         switch (row.State)
         {
@@ -86,6 +92,9 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
                 break;
             case EvidenceState.Ambiguous:
                 log.Info("Evidence: probes of {Member} are inconclusive; the resolver decides", row.Name);
+                break;
+            case EvidenceState.Decided when isLeaving:
+                log.Info("Evidence: {Member} was leaving and has stopped, so {DecidedBy} removes it", row.Name, row.DecidedBy);
                 break;
             case EvidenceState.Decided:
                 log.Warning(
