@@ -38,6 +38,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly JoinBoard _board = JoinBoard.Get(Context.System);
     private readonly Dictionary<ReplicaId, Address> _heard = [];
+    private readonly Dictionary<Address, ReplicaId> _lastDiskAt = [];
     private readonly HashSet<Address> _reachable = [];
     private readonly HashSet<ReplicaId> _withMajority = [];
     private readonly Core.Consensus.Rejoining _rejoining = new();
@@ -147,6 +148,9 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         // In the first epoch, keep contacting the seeds too. If the bootstrap left some of them out, they may be running another cluster.
         var mayBeSecond = step.Says.Standing.Configuration.Epoch == 1;
         var missing = Known(isSettled && !mayBeSecond).Where(peer => !members.Contains(peer)).ToHashSet();
+        // A renamed member may still be reachable by its old name. Akka breaks the working connection whenever that name is dialled.
+        if (isSettled)
+            missing.RemoveWhere(peer => _lastDiskAt.TryGetValue(peer, out var disk) && together.Contains(disk));
         var isKnown = missing.SetEquals(_missing);
         var here = _gate.WithMembers(new Here(step.Says, WantsAnswer: true), Environment.TickCount64);
         // Skip a peer that has only just left. If it accepts a connection while stopping and never answers, this node cannot reach its next
@@ -186,6 +190,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var other = here.Whereabouts;
         var now = Environment.TickCount64;
         _heard[other.Standing.Self.Id] = Sender.Path.Address;
+        _lastDiskAt[Sender.Path.Address] = other.Standing.Self.Id;
         _gate.Hear(Sender.Path.Address, here, now);
         if (other.HasMajority)
             _withMajority.Add(other.Standing.Self.Id);
