@@ -1,5 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Security;
+using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Tls;
 using ActorDist.Node.Configuration;
 
@@ -8,38 +10,87 @@ namespace ActorDist.Node.Access;
 /// <summary>Keeps an added node from reviving a token. <c>init</c> works offline, so its copy may predate a rotation.</summary>
 internal static class RetiredTokens
 {
-    /// <exception cref="SettingException">Every seed that answers rejects one of this node's tokens.</exception>
-    public static async Task RejectAsync(NodeSettings settings, CancellationToken cancellation)
+    /// <summary>Asks the configured seeds and the discovered peers whether they accept each token of the token file.</summary>
+    /// <returns>A warning if a token could not be verified, or else null.</returns>
+    /// <exception cref="SettingException">Every peer that answers rejects one of this node's tokens.</exception>
+    public static async Task<string?> VerifyAsync(NodeSettings settings, CancellationToken cancellation)
     {
+        var tokens = settings.HttpTokens.InFile;
+        var file = settings.Config.GetString("actordist.token-file");
+        if (tokens.Length == 0)
+            return null;
         if (settings.Peers.Tls is not { } tls)
-            return;
-        using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
-        handler.SslOptions = TrustAnchors.ClientOptions(PeerCertificates.ServerCheck(() => tls.Certificate.Authority));
-        using var http = new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(5) };
-        var seeds = settings.Peers.Seeds.Where(seed => !seed.Equals(settings.Peers.Self))
-            .Select(seed => new Uri($"https://{seed.Host}:{settings.Http.Port}/alive"))
-            .ToList();
-        foreach (var (index, token) in settings.HttpTokens.InFile.Index())
+            return Unverified(file, "they are sent only over TLS");
+
+        var hosts = settings.Peers.ConfiguredSeeds.Where(seed => !seed.Equals(settings.Peers.Self)).Select(seed => seed.Host!).ToList();
+        var silence = "no other node answered";
+        try
         {
-            var answers = await Task.WhenAll(seeds.Select(seed => AcceptsAsync(http, seed, token, cancellation)));
-            if (answers.Any(answer => answer is false) && !answers.Any(answer => answer is true))
+            hosts.AddRange(await DiscoverAsync(settings.Peers.Search, cancellation));
+        }
+        catch (PeerListException e)
+        {
+            silence = $"{silence}, and {e.Message}";
+        }
+
+        using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
+        handler.SslOptions = TrustAnchors.ClientOptions(PeerCheck(tls));
+        using var http = new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(5) };
+        var peers = hosts.Distinct(StringComparer.Ordinal).Select(host => new Uri($"https://{host}:{settings.Http.Port}/alive")).ToList();
+        string? warning = null;
+        foreach (var (index, token) in tokens.Index())
+        {
+            var answers = await Task.WhenAll(peers.Select(peer => AcceptsAsync(http, peer, token, cancellation)));
+            if (answers.Contains(true))
+                continue;
+            if (answers.Contains(false))
             {
                 throw new SettingException(
-                    $"The cluster rejects token {index + 1} of {settings.Config.GetString("actordist.token-file")}. It may have been "
-                    + "retired. Copy the file from a running node, or set actordist.node.verify-tokens = off.");
+                    $"The cluster rejects token {index + 1} of {file}. It may have been retired. "
+                    + "Copy the file from a running node, or set actordist.node.verify-tokens = off.");
             }
+
+            warning = Unverified(file, silence);
         }
+
+        return warning;
     }
 
-    /// <returns>Null if the seed does not answer.</returns>
-    private static async Task<bool?> AcceptsAsync(HttpClient http, Uri seed, string token, CancellationToken cancellation)
+    private static string Unverified(string file, string cause) =>
+        $"The tokens in {file} were not verified: {cause}. If the cluster has retired one, copy the file from a running node";
+
+    private static async Task<IEnumerable<string>> DiscoverAsync(PeerSearch? search, CancellationToken cancellation)
+    {
+        if (search is null)
+            return [];
+        var addresses = await search.List.ReadAsync(cancellation);
+        return addresses.Select(address => new UriBuilder(Uri.UriSchemeHttps, address.ToString()).Host);
+    }
+
+    /// <summary>
+    /// Discovery returns IP addresses, which certificates rarely name. A certificate from the cluster's CA proves a member without that.
+    /// </summary>
+    private static RemoteCertificateValidationCallback PeerCheck(TlsSetup tls)
+    {
+        var authority = tls.Certificate.Authority;
+        var matchesName = PeerCertificates.ServerCheck(() => authority);
+        return (sender, certificate, chain, errors) => matchesName(sender, certificate, chain, errors)
+            || (authority.Count > 0 && PeerCertificates.Refusal(authority, certificate, chain) is null);
+    }
+
+    /// <returns>Null if the peer does not answer.</returns>
+    private static async Task<bool?> AcceptsAsync(HttpClient http, Uri peer, string token, CancellationToken cancellation)
     {
         // Test the token with a POST that has no route and so changes nothing. Every release still answers 401 if the token is invalid.
-        using var request = new HttpRequestMessage(HttpMethod.Post, seed);
+        using var request = new HttpRequestMessage(HttpMethod.Post, peer);
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
         try
         {
             using var response = await http.SendAsync(request, cancellation);
+
+            // A node rejects a foreign host name before it looks at the token.
+            if (response.StatusCode == HttpStatusCode.MisdirectedRequest)
+                return null;
             return response.StatusCode != HttpStatusCode.Unauthorized;
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)

@@ -27,6 +27,9 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
     /// <summary>The discovery settings, or null with a static seed list.</summary>
     public PeerSearch? Search { get; init; }
 
+    /// <summary>The seeds of the settings. With discovery, the node does not join through them.</summary>
+    internal IReadOnlyList<Address> ConfiguredSeeds { get; private init; } = [];
+
     /// <summary>Reads and validates the settings.</summary>
     /// <param name="config">All settings.</param>
     /// <param name="seeds">The command line's seeds. If empty, <c>akka.cluster.seed-nodes</c> is used.</param>
@@ -56,7 +59,11 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
         var given = seeds.Count > 0 ? seeds.Select(seed => (Source: "--seed", seed)) : config.GetStringList("akka.cluster.seed-nodes").Select(seed => ("akka.cluster.seed-nodes", seed));
         Address[] all = [.. given.Select(seed => Seed(seed.Item1, seed.Item2, protocol)).Distinct()];
         var search = DiscoverySetting.Read(config, listen.AddressFamily);
-        return new PeerSettings(new IPEndPoint(listen, port), self, all.Length > 0 && search is null ? all : [self], tls) { Search = search };
+        return new PeerSettings(new IPEndPoint(listen, port), self, all.Length > 0 && search is null ? all : [self], tls)
+        {
+            Search = search,
+            ConfiguredSeeds = all,
+        };
     }
 
     /// <summary>The settings as Akka.Remote needs them: an address to bind and the name to announce.</summary>

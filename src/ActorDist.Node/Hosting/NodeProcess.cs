@@ -67,7 +67,8 @@ public static class NodeProcess
         DirectLoopback.Install();
         try
         {
-            var (settings, standard, storageOptions, level) = await NodeStartup.ReadAsync(options, cancellation);
+            var startup = await NodeStartup.ReadAsync(options, cancellation);
+            var (settings, standard, storageOptions, level) = startup;
             var given = HoconLayers.Given(options, Environment.GetEnvironmentVariables());
             IReadOnlyList<Capability> capabilities = [.. standard, .. more];
             if (isAgain)
@@ -79,6 +80,8 @@ public static class NodeProcess
             var log = NodeLog.Open(settings.Config, Path.Combine(directory.Path, "log"), level);
             try
             {
+                if (startup.TokenWarning is { } warning)
+                    log.Warning("{Warning:l}", warning);
                 var failure = new NodeFailure(log);
                 using (var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.Report))
                 {

@@ -14,6 +14,9 @@ namespace ActorDist.Node.Hosting;
 internal sealed record NodeStartup(
     NodeSettings Settings, IReadOnlyList<Capability> Capabilities, NodeStorageOptions Storage, LoggingLevelSwitch LogLevel)
 {
+    /// <summary>Set if the node should have verified its tokens, and could not.</summary>
+    public string? TokenWarning { get; private init; }
+
     /// <summary>Whether an exception is a reason not to start, with a message for the operator.</summary>
     public static bool IsRefusal(Exception e) =>
         e is SettingException or ConfigurationException or DataDirectoryException or StorageFailedException;
@@ -38,7 +41,7 @@ internal sealed record NodeStartup(
         if (settings.AuthenticatesReads && settings.HttpTokens.IsEmpty)
             throw new SettingException("actordist.http.authenticate-reads requires a token. Set actordist.token-file or ACTORDIST_TOKEN.");
         if (config.Switch("actordist.node.verify-tokens") && DataDirectory.Inspect(settings.Data, settings.Name).IsNew)
-            await RetiredTokens.RejectAsync(settings, cancellation);
+            return startup with { TokenWarning = await RetiredTokens.VerifyAsync(settings, cancellation) };
         return startup;
 
         void RequirePositive(string path, Func<string, long> read)

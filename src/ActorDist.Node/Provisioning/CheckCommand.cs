@@ -67,9 +67,14 @@ internal static class CheckCommand
     {
         try
         {
-            var settings = (await NodeStartup.ReadAsync(options, cancellation)).Settings;
+            var startup = await NodeStartup.ReadAsync(options, cancellation);
+            var settings = startup.Settings;
             var check = new NodeCheck(settings);
-            return ([Finding.Good("settings", $"{settings.Name} at {settings.Peers.Self}"), .. await check.RunAsync(cancellation)], check.ToOpen());
+            List<Finding> findings = [Finding.Good("settings", $"{settings.Name} at {settings.Peers.Self}")];
+            findings.AddRange(await check.RunAsync(cancellation));
+            if (startup.TokenWarning is { } warning)
+                findings.Add(Finding.Doubt("tokens", warning));
+            return (findings, check.ToOpen());
         }
         catch (Exception e) when (NodeStartup.IsRefusal(e))
         {
