@@ -23,7 +23,7 @@ internal sealed class RepairHealth : IDisposable
         _meter.CreateObservableCounter("actordist.register.repairs", () => Status.Repaired, description: "Registers that this replica has repaired");
     }
 
-    private RepairStatus Status => _engine.Replica?.RepairStatus ?? new([], 0, 0);
+    public RepairStatus Status => _engine.Replica?.RepairStatus ?? new([], 0, 0);
 
     public IEnumerable<HealthFinding> Check() => Of(Status, Environment.TickCount64);
 

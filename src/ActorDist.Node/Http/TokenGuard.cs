@@ -59,7 +59,7 @@ public static class TokenGuard
     /// <summary>Health checks, API descriptions and the dashboard's files, which must load before it can ask for a token.</summary>
     private static bool IsPublic(PathString path) => path.Value?.TrimEnd('/') switch
     {
-        null or "" or "/alive" or "/ready" or "/document" or "/api" or "/v1.0/openapi.json" => true,
+        null or "" or "/alive" or "/ready" or "/caught-up" or "/may-stop" or "/document" or "/api" or "/v1.0/openapi.json" => true,
         var other => other.StartsWith("/openapi/", StringComparison.Ordinal) || (other.LastIndexOf('/') == 0 && Path.HasExtension(other)),
     };
 

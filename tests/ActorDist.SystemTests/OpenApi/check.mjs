@@ -189,6 +189,12 @@ async function useCluster() {
   await expect(200, 'PUT', '/v1/log/level', { level: 'info' });
   await expect(204, 'PUT', '/v1/upgrade/finalized');
   for (const change of ['remove', 'add']) await expect(200, 'POST', '/v1/replicas', { [change]: ['n2'], force: change === 'remove' });
+  await until('/caught-up', probe => probe.ready);
+  // Two replicas have no majority without this node, so it may stop only outside the replica set.
+  await expect(503, 'GET', '/may-stop');
+  await expect(200, 'POST', '/v1/replicas', { remove: ['n1'], force: true });
+  await expect(200, 'GET', '/may-stop');
+  await expect(200, 'POST', '/v1/replicas', { add: ['n1'] });
   await expect(200, 'POST', '/v1/faults', { shape: 'slow', from: 'n1', to: 'n2', delay: '1ms' });
   await expect(200, 'POST', '/v1/faults/node', { rules: [] });
   for (const [path, target] of [['/v1/faults', { node: 'n2' }], ['/v1/faults/node', {}]]) {

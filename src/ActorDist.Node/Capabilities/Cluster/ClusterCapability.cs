@@ -10,6 +10,7 @@ using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Http;
 using Akka.Actor;
@@ -32,6 +33,7 @@ internal sealed class ClusterCapability(Config config) : Capability
         .AddSingleton<CoordinatorCheck>()
         .AddSingleton<NodeHealth>()
         .AddSingleton<RepairHealth>()
+        .AddSingleton(provider => ActivatorUtilities.CreateInstance<RestartHealth>(provider, MemberOf(node)))
         .AddSingleton<ShardHealth>()
         .AddSingleton(provider => new LocalHealth(
             node.Settings.Name,
@@ -67,11 +69,14 @@ internal sealed class ClusterCapability(Config config) : Capability
     public override void MapRoutes(IEndpointRouteBuilder routes)
     {
         routes.MapHealthRoutes();
+        routes.MapRestartRoutes();
         routes.MapClusterRoutes();
         routes.MapMemberRoutes();
         routes.MapLogRoutes();
         routes.MapUpgradeRoutes();
     }
+
+    private static Member MemberOf(NodeFoundation node) => new(ReplicaId.From(node.Directory.Identity.DiskId.Value), node.Settings.Name);
 
     /// <summary>Clients and load balancers leave a node on this probe's word, so an old result would add to their wait.</summary>
     private static QuorumProbe CreateQuorumProbe(IServiceProvider services)

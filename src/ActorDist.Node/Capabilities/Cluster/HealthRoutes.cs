@@ -67,7 +67,14 @@ public static class HealthRoutes
 
     private static async Task AliveAsync(HttpContext http)
     {
-        if (QuerySwitch.Of(http.Request.Query["quorum"]) == true)
+        if (QuerySwitch.Of(http.Request.Query["quorum"]) is not { } readsQuorum)
+        {
+            await NodeJson.WriteErrorAsync(
+                http, StatusCodes.Status400BadRequest, $"quorum must be true or false; it is '{http.Request.Query["quorum"]}'.");
+            return;
+        }
+
+        if (readsQuorum)
             await NodeCondition.CheckQuorumAsync(http);
 
         await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new NodeJson.Liveness(true));

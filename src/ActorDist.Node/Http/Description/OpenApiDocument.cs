@@ -73,7 +73,7 @@ internal static partial class OpenApiDocument
         };
         if (description.Body is { } body)
             operation["requestBody"] = new JsonObject { ["content"] = Content([body], isAnswer: false, isStream: false) };
-        if (path is "/alive" or "/ready")
+        if (path is "/alive" or "/ready" or "/caught-up" or "/may-stop")
             operation["security"] = new JsonArray();
 
         var answers = new JsonObject();
