@@ -177,7 +177,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         var limit = timeout is { } given && (isChosen || given < ConnectTimeout) ? given : ConnectTimeout;
         try
         {
-            var token = line.Token ?? options.Token ?? Environment.GetEnvironmentVariable("ACTORDIST_TOKEN");
+            var token = line.Token ?? options.Token ?? EnvironmentToken.Read(Environment.GetEnvironmentVariable);
             return await OpenWithAsync(token);
         }
         catch (CannotConnectException refused) when (refused.IsRefusal && line.Token is null && line.Behind("--token") is not null)

@@ -64,7 +64,7 @@ internal static class HelpText
           --outcomes         use exit codes 5 to 7 (or set PBM_OUTCOMES=1)
           --watch[=SECONDS]  repeat the command at this interval (default 2)
           --timeout SECONDS  give up after this long (default 30; none for commands that stream)
-          --token TOKEN      the node's token (default: the environment's ACTORDIST_TOKEN)
+          --token TOKEN      the node's token (default: ACTORDIST_TOKEN, or the first in ACTORDIST_TOKEN_FILE)
           -f, --file FILE    run one command per line and stop at the first failure; # begins a comment
           --help             help for a palette or command, for example `pbm cluster leave --help`
           --version          the version of pbm
