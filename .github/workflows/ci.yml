@@ -39,6 +39,57 @@ jobs:
           name: test-results-${{ strategy.job-index }}
           path: artifacts/test-results
 
+  # The image and the manifest on a real kubelet, with the commands of docs/operate/kubernetes.md.
+  kind:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v6
+      - uses: helm/kind-action@v1
+        with:
+          cluster_name: actordist
+      - name: Build the image
+        run: |
+          docker build -f deploy/Dockerfile -t actordist:local .
+          kind load docker-image actordist:local --name actordist
+      - name: Install
+        run: |
+          docker run --rm --user "$(id -u)" --volume "$PWD:/work" --workdir /work actordist:local init --kubernetes default
+          kubectl create secret generic actordist --from-file=actordist-cluster/pods.secret
+          kubectl apply -f deploy/kubernetes/actordist.yaml
+          kubectl rollout status statefulset/actordist --timeout 5m
+          kubectl exec actordist-0 -- pbm register put -k color -v green
+      - name: Lose a volume, and restart every pod meanwhile
+        run: |
+          kubectl delete pvc data-actordist-1 --wait=false
+          kubectl delete pod actordist-1 --timeout 2m
+          for _ in {1..90}; do
+            kubectl exec actordist-1 -- pbm register get -k color && break
+            sleep 2
+          done
+          kubectl rollout restart statefulset/actordist
+          for _ in {1..30}; do
+            kubectl logs actordist-2 | grep 'may not stop yet' && break
+            sleep 2
+          done
+          kubectl logs actordist-2 | grep 'may not stop yet'
+          kubectl exec actordist-0 -- pbm replicas replace -o actordist-1
+          kubectl rollout status statefulset/actordist --timeout 10m
+      - name: Scale to five replicas
+        run: |
+          kubectl scale statefulset/actordist --replicas=5
+          kubectl rollout status statefulset/actordist --timeout 5m
+          kubectl exec actordist-0 -- pbm replicas add -n actordist-3 -n actordist-4
+          kubectl exec actordist-4 -- pbm --all cluster show
+          kubectl exec actordist-4 -- pbm register get -k color | grep green
+      - if: failure()
+        run: |
+          kubectl describe pods
+          kubectl logs --selector app=actordist --prefix --tail 200
+
   # The README's two commands.
   platform:
     runs-on: ${{ matrix.os }}

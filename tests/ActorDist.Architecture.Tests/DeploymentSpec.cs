@@ -37,18 +37,16 @@ public sealed class DeploymentSpec
         Assert.All([node.StartupProbe, node.LivenessProbe, node.ReadinessProbe], probe => Assert.True(ports.ContainsKey(probe.HttpGet.Port.Value)));
         var volumes = nodes.Template.Spec.Volumes.Select(volume => volume.Name).Concat(nodes.VolumeClaimTemplates.Select(claim => claim.Metadata.Name));
         Assert.Equal(volumes.Order(StringComparer.Ordinal), node.VolumeMounts.Select(mount => mount.Name).Order(StringComparer.Ordinal));
-        Assert.Contains($"--discovery dns:{headless.Metadata.Name}", node.Command[^1], StringComparison.Ordinal);
+        Assert.Contains($"--discovery dns:{headless.Metadata.Name}", string.Join(' ', node.Command), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Pods_run_the_documented_image_with_certificates_for_the_client_service()
+    public void Pods_run_the_documented_image()
     {
         var image = Assert.Single(Resources.Value.OfType<V1StatefulSet>()).Spec.Template.Spec.Containers[0].Image;
         // Kubernetes always pulls an untagged image from a registry.
         Assert.Contains(':', image);
         Assert.Contains($"-t {image} ", File.ReadAllText(Path.Combine(Deploy, "Dockerfile")), StringComparison.Ordinal);
-        var service = Assert.Single(Resources.Value.OfType<V1Service>(), each => each.Spec.ClusterIP is null).Metadata.Name;
-        Assert.Contains($"--san {service} ", File.ReadAllText(Path.Combine(Deploy, "kubernetes/actordist.yaml")), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -11,7 +11,7 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
 {
     /// <summary>
     /// <see cref="Machines.ThreeMachinesSpec"/> runs docs/operate/deploy.md, and <see cref="ForeignNodes.LearnSpec"/> runs the exercises.
-    /// <see cref="PackagesScriptSpec"/> runs the guide that uses the packages.
+    /// <see cref="PackagesScriptSpec"/> runs the guide that uses the packages, and <see cref="Kubernetes.ManifestSpec"/> the Kubernetes page.
     /// </summary>
     public static TheoryData<string> Pages =>
     [
@@ -19,6 +19,7 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
             .Concat(Directory.GetDirectories(Path.Combine(Script.Root, "docs")).SelectMany(section => Directory.GetFiles(section, "*.md")))
             .Select(path => Path.GetRelativePath(Script.Root, path))
             .Where(page => page is not ("docs/operate/deploy.md" or PackageGuide.Page or OpenStack.OpenStackGuideSpec.Guide))
+            .Where(page => page is not Kubernetes.KubernetesTest.Page)
             .Where(page => Examples(page).Length > 0)
             .Order(StringComparer.Ordinal),
     ];

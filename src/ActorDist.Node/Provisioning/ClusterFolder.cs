@@ -25,8 +25,8 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
     {
         get
         {
-            var seeds = Folders().Take(1).SelectMany(folder => SettingsIn(folder).GetStringList(SettingsText.Seeds)).ToList();
-            return [.. Folders().Select(NodeIn)
+            var seeds = NodeFolders().Take(1).SelectMany(folder => SettingsIn(folder).GetStringList(SettingsText.Seeds)).ToList();
+            return [.. NodeFolders().Select(NodeIn)
                 .OrderBy(node => seeds.IndexOf($"{node.Host}:{node.Port}") is >= 0 and var at ? at : seeds.Count)];
         }
     }
@@ -39,6 +39,12 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
 
     /// <summary>The folder with the CA and the tokens.</summary>
     public string AuthorityFolder => Path.Combine(path, AuthorityName);
+
+    /// <summary>The folder that all pods of a Kubernetes cluster share.</summary>
+    public string PodFolder => Path.Combine(path, PodPlan.FolderName);
+
+    /// <summary>Whether <see cref="PodFolder"/> has been written.</summary>
+    public bool HasPods => File.Exists(Path.Combine(PodFolder, Settings));
 
     /// <summary>A node's folder.</summary>
     public string FolderOf(PlannedNode node) => Path.Combine(path, node.Name);
@@ -55,7 +61,7 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
 
         // List every node in each bootstrap permit, so that a folder that is reused on a replacement machine cannot form a second cluster.
         var permit = BootstrapPermit.TextFor(Known.Concat(plan.Nodes).Select(node => node.Name));
-        foreach (var folder in Folders().Where(folder => File.Exists(Path.Combine(folder, BootstrapPermit.FileName))))
+        foreach (var folder in NodeFolders().Where(folder => File.Exists(Path.Combine(folder, BootstrapPermit.FileName))))
             Put(folder, BootstrapPermit.FileName, permit, replaces: true);
         foreach (var node in plan.Nodes)
         {
@@ -69,11 +75,26 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
         }
     }
 
-    /// <summary>Replaces the certificates of all nodes.</summary>
+    /// <summary>Creates <see cref="PodFolder"/>. If the folder has nodes, the pods continue their cluster and get no permit.</summary>
+    public void Write(PodPlan pods, IReadOnlyList<string> names, string? bind)
+    {
+        var existing = Known is [var first, ..] ? TextIn(FolderOf(first)) : null;
+        using var authority = Authority();
+        var tokens = Tokens();
+        Directory.CreateDirectory(PodFolder);
+        Certify(authority, pods, SharedNames(names));
+        Put(PodFolder, "tokens", tokens, isSecret: true, replaces: true);
+        Put(PodFolder, "authority.pem", File.ReadAllText(Path.Combine(AuthorityFolder, "authority.pem")));
+        if (existing is null)
+            Put(PodFolder, BootstrapPermit.FileName, BootstrapPermit.TextFor(pods.Initial.Select(pod => pod.Name)), replaces: true);
+        Put(PodFolder, Settings, pods.Settings(existing, bind));
+    }
+
+    /// <summary>Replaces the certificates of all nodes, and that of the pods.</summary>
     public IReadOnlyList<PlannedNode> Renew(IReadOnlyList<string> names)
     {
         var nodes = Known;
-        if (nodes.Count == 0)
+        if (nodes.Count == 0 && !HasPods)
         {
             throw new SettingException($"{path} has no nodes. Pass the cluster's folder as --folder.");
         }
@@ -85,6 +106,8 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
             Certify(authority, node, shared);
         }
 
+        if (HasPods)
+            Certify(authority, PodPlan.Read(Path.Combine(PodFolder, Settings)), shared);
         return nodes;
     }
 
@@ -116,6 +139,8 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
         foreach (var node in plan.Retired)
             Directory.Move(FolderOf(node), Path.Combine(retired, $"{node.Name}-{time.GetUtcNow().ToUnixTimeMilliseconds()}"));
     }
+
+    private IEnumerable<string> NodeFolders() => Folders().Where(folder => Path.GetFileName(folder) is not PodPlan.FolderName);
 
     private List<string> Folders() => Directory.Exists(path)
         ? [.. Directory.EnumerateDirectories(path).Where(folder => File.Exists(Path.Combine(folder, Settings))).Order(StringComparer.Ordinal)]
@@ -170,11 +195,17 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
         return names;
     }
 
-    private void Certify(ClusterAuthority authority, PlannedNode node, string[] names)
+    private void Certify(ClusterAuthority authority, PlannedNode node, string[] names) =>
+        Certify(authority, node.Name, [node.Host, .. names], FolderOf(node));
+
+    /// <summary>Includes the hosts of the nodes that the pods replace, because clients may still use those.</summary>
+    private void Certify(ClusterAuthority authority, PodPlan pods, string[] names) =>
+        Certify(authority, "pods", [.. pods.Hosts, .. Known.Select(node => node.Host), .. names], PodFolder);
+
+    private void Certify(ClusterAuthority authority, string name, string[] names, string folder)
     {
-        string[] hosts = [node.Host, .. names, "localhost", "127.0.0.1", "::1"];
-        var (certificate, key) = authority.Issue(node.Name, hosts, time.GetUtcNow(), NodeValidity);
-        var folder = FolderOf(node);
+        var hosts = names.Union(["localhost", "127.0.0.1", "::1"], StringComparer.Ordinal);
+        var (certificate, key) = authority.Issue(name, hosts, time.GetUtcNow(), NodeValidity);
         // Write the key first. A node that reloads between the two writes sees a mismatched pair and keeps the old one.
         Put(folder, "node.key", key, isSecret: true, replaces: true);
         Put(folder, "node.pem", certificate, replaces: true);

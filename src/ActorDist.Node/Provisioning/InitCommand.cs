@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using ActorDist.Cluster.Membership;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Hosting;
+using Akka.Configuration;
 
 namespace ActorDist.Node.Provisioning;
 
@@ -46,6 +47,11 @@ internal static class InitCommand
         Description = "Listen on IPv6 as well as IPv4. An IPv6 address in --node implies it for that node. Added nodes inherit it.",
     };
 
+    private static readonly Option<string?> Kubernetes = new("--kubernetes")
+    {
+        Description = "The namespace of a Kubernetes deployment. Writes one folder that all pods share, instead of one for each node.",
+    };
+
     public static Command Create()
     {
         var command = new Command(
@@ -59,9 +65,10 @@ internal static class InitCommand
               actordist init --node n4=node4.example
               actordist init --retire n1
               actordist init --renew
+              actordist init --kubernetes default
             """)
         {
-            Nodes, Retire, Folder, Data, Renew, Names, DualStack,
+            Nodes, Retire, Folder, Data, Renew, Names, DualStack, Kubernetes,
         };
         command.SetAction((parsed, _) => RunAsync(parsed));
         return command;
@@ -77,7 +84,12 @@ internal static class InitCommand
                 ?? throw new SettingException($"--san takes a DNS name or an IP address without a port; got '{name}'."));
             if (parsed.GetValue(Renew) && parsed.GetValue(Retire) is [_, ..])
                 throw new SettingException("run --retire and --renew separately.");
-            await (parsed.GetValue(Renew) ? RenewAsync(folder, names, console.Output) : AddAsync(folder, names, parsed, console.Output));
+            if (parsed.GetValue(Kubernetes) is { } space)
+                await WritePodsAsync(folder, PodPlan.In(space), names, parsed, console.Output);
+            else if (parsed.GetValue(Renew))
+                await RenewAsync(folder, names, console.Output);
+            else
+                await AddAsync(folder, names, parsed, console.Output);
             return 0;
         }
         catch (Exception e) when (NodeStartup.IsRefusal(e)
@@ -92,11 +104,42 @@ internal static class InitCommand
     {
         foreach (var node in folder.Renew(names))
             await output.WriteLineAsync($"{node.Name}: copy node.key and node.pem from {folder.FolderOf(node)} to {node.Host}.");
+        if (folder.HasPods)
+            await output.WriteLineAsync($"Pods: replace the secret actordist with the files in {folder.PodFolder}.");
         await output.WriteLineAsync("Running nodes reload them within seconds.");
     }
 
+    private static async Task WritePodsAsync(ClusterFolder folder, PodPlan pods, string[] names, ParseResult parsed, TextWriter output)
+    {
+        if (Array.Find<Option>([Nodes, Retire, Renew, Data], option => parsed.GetResult(option) is { Implicit: false }) is { } other)
+            throw new SettingException($"--kubernetes cannot be combined with {other.Name}.");
+        if (folder.HasPods)
+            throw new SettingException($"{folder.PodFolder} exists. Use --renew for a new certificate, or --folder for another cluster.");
+
+        var cluster = folder.Known.Count > 0
+            ? "They continue this folder's cluster, and cannot bootstrap a new one."
+            : "They form a new cluster.";
+        folder.Write(pods, names, BindOf(parsed, folder.Existing));
+        await output.WriteLineAsync(
+            $"""
+            Wrote the files for the pods of {pods.Service}. {cluster}
+
+              1. kubectl create secret generic actordist -n {pods.Namespace} --from-file={folder.PodFolder}
+              2. kubectl apply -n {pods.Namespace} -f deploy/kubernetes/actordist.yaml
+            docs/operate/kubernetes.md has the next steps.
+
+            Keep {folder.AuthorityFolder} private and backed up. Its key can issue certificates that join the cluster.
+            """);
+    }
+
+    private static string? BindOf(ParseResult parsed, Config? existing) =>
+        parsed.GetValue(DualStack) || existing?.GetString("akka.remote.dot-netty.tcp.hostname") is "::" ? "::" : null;
+
     private static async Task AddAsync(ClusterFolder folder, string[] names, ParseResult parsed, TextWriter output)
     {
+        if (folder.HasPods)
+            throw new SettingException("this cluster runs on Kubernetes. Add and remove its nodes with kubectl scale.");
+
         var (existing, known) = (folder.Existing, folder.Known);
         var retired = parsed.GetValue(Retire)!.Distinct(StringComparer.Ordinal).Select(name =>
             known.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal))
@@ -110,7 +153,7 @@ internal static class InitCommand
         var plan = ClusterPlan.Parse(nodes, [.. known.Except(retired)], inherited ?? parsed.GetValue(Data)!, port) with
         {
             Retired = retired,
-            Bind = parsed.GetValue(DualStack) || existing?.GetString("akka.remote.dot-netty.tcp.hostname") is "::" ? "::" : null,
+            Bind = BindOf(parsed, existing),
         };
         folder.Write(plan, names);
         if (retired.Count > 0)

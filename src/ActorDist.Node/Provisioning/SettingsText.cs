@@ -50,7 +50,7 @@ internal static class SettingsText
             replicas = {{plan.Nodes.Count}}
             # A new cluster can form only while this file exists. The node deletes it once it is in a cluster.
             bootstrap-permit = "{{BootstrapPermit.FileName}}"
-            # Refuse the first start if the running seeds reject one of this node's tokens.
+            # Refuse the first start if the running nodes reject one of this node's tokens.
             verify-tokens = off
           }
           # Any process with a certificate signed by this CA can join. The files are reloaded when they change.
@@ -65,7 +65,7 @@ internal static class SettingsText
             host = "{{Bind(node, plan)}}"
             port = 8081
             http2-port = 9081
-            # Reads require a token too, except /alive and /ready.
+            # Reads require a token too, except the health probes.
             authenticate-reads = on
           }
           # Peers probe this port to detect a crash.

@@ -108,7 +108,7 @@ public sealed class ProductionGuideSpec : MachinesTest
     {
         var routes = JsonElement.Parse(await CurlAsync("n1", "/openapi.json")).GetProperty("paths").EnumerateObject()
             .Where(path => path.Value.TryGetProperty("get", out _)).Select(path => path.Name.Replace('{', 'x').Replace('}', 'x'));
-        string[] open = ["/", "/page.js", "/alive", "/ready", "/openapi.json", "/v1.0/openapi.json"];
+        string[] open = ["/", "/page.js", "/alive", "/ready", "/caught-up", "/may-stop", "/openapi.json", "/v1.0/openapi.json"];
         foreach (var route in routes.Union([.. open, "/metrics", Color + ".js"], StringComparer.Ordinal))
             Assert.Equal((route, open.Contains(route, StringComparer.Ordinal)), (route, await StatusAsync("n1", route, "") is not "401"));
 
@@ -128,6 +128,8 @@ public sealed class ProductionGuideSpec : MachinesTest
         await RunAsync(Desk, "echo next >actordist/VERSION", $"tar -c actordist | gzip --fast >{Archive}");
         var node = Machines[0];
         await FollowAsync("Upgrade", node);
+        var caughtUp = await RunAsync(Desk, [.. Manual("Verify the cluster")[0][..2], .. Manual("Upgrade")[2]]);
+        Assert.Contains("\"ready\":true", caughtUp, StringComparison.Ordinal);
         await ReadyAsync(Machines);
         Assert.Equal("/opt/actordist/next/actordist", new FileInfo($"/proc/{node.Identity!.Value.Pid}/exe").LinkTarget);
         Assert.Equal("green", await CurlAsync(node.Name, Color));
