@@ -9,5 +9,5 @@ namespace ActorDist.Cluster.Crdts;
 public sealed record CrdtView(CrdtName Name, JsonNode? Value, IReadOnlyList<string> By)
 {
     /// <summary>In a watch, why this value may be older than the previous one. Otherwise null.</summary>
-    internal string? Warning { get; init; }
+    public string? Warning { get; init; }
 }

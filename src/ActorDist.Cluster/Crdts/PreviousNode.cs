@@ -19,9 +19,11 @@ internal sealed class PreviousNode(ActorSystem system, CrdtSettings settings)
     /// <summary>Returns whether this node now has every update that the node in the ID has shown.</summary>
     public async Task<bool> FetchAsync(CrdtName name, WatchId seen, IOperationCrdts operations, CancellationToken cancellation)
     {
-        var keepsCopy = name.Type is ReplicatedDataType || operations is not OperationForwarder;
+        // A node outside the replica set keeps no copy of these types, and its next read may reach another replica.
+        if (name.Type is OperationType && operations is OperationForwarder)
+            return false;
         if (seen.IsFrom(_cluster.SelfUniqueAddress))
-            return keepsCopy;
+            return true;
 
         var state = _cluster.State;
         var previous = state.Members.Except(state.Unreachable).FirstOrDefault(member => seen.IsFrom(member.UniqueAddress));

@@ -64,6 +64,9 @@ internal sealed class ForwardedRequests : ReceiveActor
 
     internal sealed record Reply(Schema.ForwardedReply Body)
     {
+        /// <summary>The sender, which the receiving node fills in.</summary>
+        public Address? Replica { get; init; }
+
         public VectorClock? Delivered => Body.Delivered is { } clock ? OperationCodec.Decode(clock) : null;
 
         /// <exception cref="CrdtRefusedException">The replica rejected the request.</exception>

@@ -110,6 +110,14 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Interval);
     }
 
+    /// <summary>Fails the watches, so that their clients continue on another node.</summary>
+    protected override void PostStop()
+    {
+        _waiting.EndAll();
+        foreach (var crdt in _objects.Values)
+            crdt.EndWatches();
+    }
+
     /// <summary>A new node has received no operations, so it cannot tell whether an object exists.</summary>
     private bool HasNoReplicaSet => _parts.Registers.Replica?.Configuration is not { Epoch: > 0 };
 

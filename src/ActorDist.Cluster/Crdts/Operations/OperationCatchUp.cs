@@ -75,7 +75,7 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
         _ => $"the latest operations of {name} did not reach this node in time",
     };
 
-    private static string TooOld(CrdtName name) => $"a replica of an older version cannot say which operations of {name} it has";
+    public static string TooOld(CrdtName name) => $"a replica of an older version cannot say which operations of {name} it has";
 
     private static async Task<Shown> ShowOrEmptyAsync(CrdtName name, IOperationCrdts source, CancellationToken cancellation)
     {

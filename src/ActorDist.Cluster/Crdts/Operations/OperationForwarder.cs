@@ -49,22 +49,34 @@ internal sealed class OperationForwarder(ActorSystem system, CrdtSettings settin
     {
         var reply = await SendAsync(Kind.Show, name, CrdtLevel.Local, change: null, cancellation);
         var shown = reply.ToJson();
-        return new Shown(shown[0]!.DeepClone(), shown[1]!.DeepClone().AsObject(), reply.Delivered);
+        return new Shown(shown[0]!.DeepClone(), shown[1]!.DeepClone().AsObject(), reply.Delivered) { Replica = reply.Replica };
     }
 
     /// <summary>Polls, so that a watch survives the loss of its replica and leaves nothing behind there.</summary>
     public async IAsyncEnumerable<CrdtView> WatchAsync(CrdtName name, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        JsonNode? last = null;
-        var seen = VectorClock.Empty;
-        while (await PollAsync(name, seen, cancellation) is { } shown)
+        Shown? last = null;
+        string? warning = null;
+        while (await PollAsync(name, last?.Delivered ?? VectorClock.Empty, cancellation) is { } shown)
         {
-            if (!JsonNode.DeepEquals(last, shown.Value))
-                yield return new CrdtView(name, shown.Value, []) { Warning = OperationCatchUp.WhyBehind(name, shown, seen) };
-            last = shown.Value;
-            seen = shown.Delivered ?? VectorClock.Empty;
+            warning ??= WhyOlder(name, last, shown);
+            if (!JsonNode.DeepEquals(last?.Value, shown.Value))
+            {
+                yield return new CrdtView(name, shown.Value, []) { Warning = warning };
+                warning = null;
+            }
+
+            last = shown;
             await Task.Delay(WatchInterval, cancellation);
         }
+    }
+
+    /// <summary>Says why a state may be older than the last one, or returns null. One replica never goes back.</summary>
+    private static string? WhyOlder(CrdtName name, Shown? last, Shown shown)
+    {
+        if (last is null || last.Replica == shown.Replica)
+            return null;
+        return last.Delivered is { } seen ? OperationCatchUp.WhyBehind(name, shown, seen) : OperationCatchUp.TooOld(name);
     }
 
     /// <summary>
@@ -105,7 +117,8 @@ internal sealed class OperationForwarder(ActorSystem system, CrdtSettings settin
         {
             try
             {
-                reply = await system.ActorSelection($"{replica}/user/{Name}").Ask<Reply>(new Request(request), timeout, cancellation);
+                var answer = await system.ActorSelection($"{replica}/user/{Name}").Ask<Reply>(new Request(request), timeout, cancellation);
+                reply = answer with { Replica = replica };
                 if (reply.Body.Error is not NotAReplica)
                     break;
             }

@@ -24,7 +24,11 @@ internal static class OperationProtocol
     internal sealed record Show(CrdtName Name) : INoSerializationVerificationNeeded;
 
     /// <summary>A CRDT's value and internal state. An older replica does not say which operations it has delivered.</summary>
-    internal sealed record Shown(JsonNode Value, JsonObject Raw, VectorClock? Delivered) : INoSerializationVerificationNeeded;
+    internal sealed record Shown(JsonNode Value, JsonObject Raw, VectorClock? Delivered) : INoSerializationVerificationNeeded
+    {
+        /// <summary>The node that has this state, or null for this node.</summary>
+        public Address? Replica { get; init; }
+    }
 
     /// <summary>Subscribes to a CRDT's current and future values until <see cref="Unfollow"/>.</summary>
     internal sealed record Follow(CrdtName Name, ChannelWriter<CrdtView> Views) : INoSerializationVerificationNeeded;

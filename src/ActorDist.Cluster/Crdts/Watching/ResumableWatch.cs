@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Crdts.Watching;
 /// </summary>
 internal static class ResumableWatch
 {
-    private const string PreviousNodeIsSilent = "the node that showed your last value did not answer, and its latest updates may be missing";
+    private const string NotFetched = "this node could not fetch the latest updates from the source of your last value";
 
     /// <summary>Whether the client has already received the deletion, so that no message can follow.</summary>
     public static async Task<bool> HasEndedAsync(ICrdts crdts, CrdtName name, WatchId? seen, CancellationToken cancellation) =>
@@ -28,7 +28,7 @@ internal static class ResumableWatch
         if (start is WatchMessage.Deleted)
             yield break;
 
-        // A silent previous node matters only if the first value is not the one that the client has.
+        // This warning waits for a value that the client does not have, so that a failover of an idle CRDT sends nothing.
         var doubt = start is WatchMessage.Behind { HasMajority: true } ? start : null;
         await foreach (var view in crdts.WatchAsync(name, cancellation))
         {
@@ -40,10 +40,10 @@ internal static class ResumableWatch
                 if (doubt is not null)
                     yield return doubt;
                 yield return new WatchMessage.Shown(view, id);
+                doubt = null;
             }
 
             seen = null;
-            doubt = null;
         }
 
         yield return new WatchMessage.Deleted(name);
@@ -70,7 +70,7 @@ internal static class ResumableWatch
             return Behind(name, failure.Message, hasMajority: false);
         }
 
-        return hasFetched ? null : Behind(name, PreviousNodeIsSilent, hasMajority: true);
+        return hasFetched ? null : Behind(name, NotFetched, hasMajority: true);
     }
 
     private static WatchMessage.Behind Behind(CrdtName name, string cause, bool hasMajority) =>

@@ -48,11 +48,14 @@ internal sealed class StateWatcher(string name, RunRecorder run, Action heard)
         heard();
     }
 
-    /// <summary>Records the newest write that a majority had when the watcher reconnected.</summary>
+    /// <summary>Records the newest write that a majority had when the watcher reconnected. An earlier connection's warning ends.</summary>
     public void Reconnect(long newestAcknowledged)
     {
         lock (_lock)
+        {
             _acknowledgedAtReconnect = newestAcknowledged;
+            _mayGoBackTo = null;
+        }
     }
 
     /// <summary>Records the server's warning that the next state may be older than the last.</summary>

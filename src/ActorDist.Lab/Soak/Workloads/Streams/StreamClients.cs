@@ -214,7 +214,7 @@ internal sealed class StreamClients : ISoakWorkload
     {
         var body = JsonSerializer.Deserialize<JsonElement>(item.Data);
         if (string.Equals(item.EventType, "behind", StringComparison.Ordinal))
-            states.BeWarned(body.GetProperty("hasMajority").GetBoolean());
+            states.BeWarned(body.TryGetProperty("hasMajority", out var hasMajority) && hasMajority.GetBoolean());
         else
             states.Take(body.GetProperty("value").GetInt64());
     }
