@@ -1,7 +1,6 @@
 using ActorDist.Simulation;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.Counter;
-using Akka.Actor;
 using Akka.Cluster.Hosting;
 using Akka.Hosting;
 using Akka.Remote.Hosting;

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using Akka.Dispatch.SysMsg;
 using Akka.Event;
@@ -8,6 +9,7 @@ namespace ActorDist.Cluster.AkkaBindings;
 /// Reads failures and dead letters from the event stream. It has no mailbox, so a flood of them costs no memory. Akka.Persistence
 /// publishes no failure events, so its failures are recognized by the templates of its log messages.
 /// </summary>
+[SuppressMessage("Design", "MA0097", Justification = "The ordering is inherited from Akka's actor references.")]
 internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) : MinimalActorRef
 {
     private static readonly string[] RecoveryTemplates = ["Persistence failure when replaying", "Exception in ReceiveRecover"];

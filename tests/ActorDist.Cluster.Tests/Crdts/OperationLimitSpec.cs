@@ -36,9 +36,10 @@ public sealed class OperationLimitSpec
         Assert.Equal(OutcomeKind.Done, (await AskAsync<CrdtOutcome>(new Delete(Name("c0"), CrdtLevel.Local))).Kind);
         await AskAsync<CrdtOutcome>(new Create(Name("more")));
 
-        var views = Channel.CreateUnbounded<CrdtView>();
-        actor.Tell(new Follow(Name("watched"), views.Writer));
-        await Assert.ThrowsAsync<CrdtRefusedException>(() => views.Reader.Completion.WaitAsync(Eventually.Patience, Cancel));
+        // A watch does not get around the limit, because it creates nothing.
+        actor.Tell(new Follow(Name("watched"), Channel.CreateUnbounded<CrdtView>().Writer));
+        var missing = await Assert.ThrowsAsync<CrdtRefusedException>(() => AskAsync<Shown>(new Show(Name("watched"))));
+        Assert.Equal(CrdtRefusal.NotFound, missing.Reason);
 
         actor.Tell(new OperationFrame(new ReplicaId(0, 2), [new("op-counter", "theirs", new BroadcastMessage.Have(1, default))]));
         Assert.Equal("0", (await AskAsync<Shown>(new Show(Name("theirs")))).Value.ToJsonString());

@@ -142,8 +142,13 @@ public abstract class KubernetesTest : IAsyncLifetime
             () => Kubelet.Pods.Any(pod => string.Equals(pod.Name, name, StringComparison.Ordinal)
                 && pod.LastReadiness.Contains($"replicas replace -o {name}", StringComparison.Ordinal)),
             $"{name} reports its new disk");
-        await Eventually.HoldsAsync(async () => (await Kubelet[name].GetAsync("/ready")).Passes, $"{name} can serve", Patience);
-        Assert.False(Kubelet[name].WasEverReady, $"{name} was ready on an empty volume.");
+        var empty = Kubelet[name];
+        await Eventually.HoldsAsync(async () => (await empty.GetAsync("/ready")).Passes, $"{name} can serve", Patience);
+
+        // The first of these may have begun earlier, and the third begins only after the second has counted.
+        var probes = empty.ReadinessProbes + 3;
+        await WaitAsync(() => empty.ReadinessProbes >= probes, $"{name} is probed again");
+        Assert.False(empty.WasEverReady, $"{name} was ready on an empty volume.");
     }
 
     /// <summary>A deleted pod must keep running, and so keep the cluster writable, for longer than it takes to stop.</summary>

@@ -28,6 +28,9 @@ internal sealed class Pod(V1Pod spec, Sandbox sandbox, Container container, Http
 
     public bool WasEverReady { get; private set; }
 
+    /// <summary>The number of readiness probes that have ended.</summary>
+    public int ReadinessProbes { get; private set; }
+
     /// <summary>The last answer to the readiness probe.</summary>
     public string LastReadiness { get; private set; } = "not probed yet";
 
@@ -134,7 +137,11 @@ internal sealed class Pod(V1Pod spec, Sandbox sandbox, Container container, Http
         {
             var (passes, answer) = await GetAsync(probe.HttpGet, TimeSpan.FromSeconds(probe.TimeoutSeconds ?? 1), cancellation);
             if (ReferenceEquals(probe, container.Spec.ReadinessProbe))
+            {
                 LastReadiness = answer;
+                ReadinessProbes++;
+            }
+
             failures = passes ? 0 : failures + 1;
             if (passes || failures >= (probe.FailureThreshold ?? 3))
                 yield return passes;

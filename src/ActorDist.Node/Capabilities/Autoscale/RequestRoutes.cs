@@ -16,6 +16,8 @@ public static class RequestRoutes
 
     private const int MaxBodySize = 4096;
     private const string Prefix = "/v1/requests/";
+
+    /// <summary>Not in the OpenAPI document, because a new parameter would shift the arguments of a generated client.</summary>
     private const string HedgeHeader = "Hedged-Attempt";
 
     /// <summary>Maps /v1/requests and /v1/groups.</summary>
@@ -23,8 +25,7 @@ public static class RequestRoutes
     {
         routes.MapPut(Prefix + "{requestId}", RefusedRequestException.Answered<IScalingRequests>(routes.ServiceProvider, SubmitAsync))
             .WithMetadata(new RouteDescription(
-                "requests", "Executes a scaling request once. Repeating the ID returns the same result.",
-                RouteInput.Header(HedgeHeader, "true if another node has left the request unanswered. It then skips its shard's owner."))
+                "requests", "Executes a scaling request once. Repeating the ID returns the same result.")
             {
                 Body = typeof(NodeJson.SubmitBody),
                 Answer = typeof(NodeJson.RequestBody),
