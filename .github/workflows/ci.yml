@@ -92,6 +92,8 @@ jobs:
             kubectl exec actordist-1 -- pbm register get -k color && break
             sleep 2
           done
+          # Some versions of Kubernetes would not start a roll beside the unready pod.
+          kubectl delete pod actordist-2 --wait=false
           kubectl rollout restart statefulset/actordist
           for _ in {1..30}; do
             kubectl logs actordist-2 | grep 'may not stop yet' && break
