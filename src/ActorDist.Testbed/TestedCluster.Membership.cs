@@ -78,11 +78,46 @@ public sealed partial class TestedCluster
         return
         [
             .. from each in members
-               let missing = members.Where(other => each.View?.Up.Contains(other.View?.Self, StringComparer.Ordinal) != true).ToArray()
+               let missing = members.Where(other => !SeesUp(each.View, other.View)).ToArray()
                where missing.Length > 0
                select each.View is null
                    ? $"{each.Node} is paused or still starting"
                    : $"{each.Node} is waiting for {string.Join(", ", missing.Select(other => other.Node))}",
+        ];
+    }
+
+    private static bool SeesUp(MemberView? observer, MemberView? other) =>
+        observer is not null && observer.Up.Contains(other?.Self, StringComparer.Ordinal);
+
+    /// <summary>
+    /// Lists nodes that are Up in separate clusters, which none of them can notice. A join or a leave is not listed, because one of any
+    /// two Up members then still sees the other.
+    /// </summary>
+    private static async Task<string[]> SplitsAsync(IEnumerable<TestedNode> nodes)
+    {
+        var members = new List<(TestedNode Node, MemberView? View)>();
+        foreach (var node in nodes.Where(node => node.IsThere))
+        {
+            try
+            {
+                var view = await node.MembersAsync();
+                if (SeesUp(view, view))
+                    members.Add((node, view));
+            }
+            catch (TimeoutException)
+            {
+                return [$"{node}: The node is paused, or does not answer."];
+            }
+        }
+
+        const string Remedy = "Check the network and the seed nodes. A first seed that restarts and reaches no other forms a new cluster.";
+        return
+        [
+            .. from each in members
+               let apart = members.Where(other => !SeesUp(each.View, other.View) && !SeesUp(other.View, each.View)).ToArray()
+               where apart.Length > 0
+               select $"{each.Node}: The cluster is split. This node is Up, but is separated from "
+                   + $"{string.Join(", ", apart.Select(other => other.Node))}. {Remedy}",
         ];
     }
 

@@ -23,12 +23,16 @@ public sealed partial class TestedCluster
     public async Task<IReadOnlyList<string>> ProblemsAsync()
     {
         var problems = new List<string>();
+        var answering = new List<TestedNode>();
         foreach (var node in _nodes.Where(node => !node.WasKilled && !node.IsStopping))
         {
             var lines = node.IsThere ? await node.ProblemsAsync() : ["The node has shut itself down."];
             problems.AddRange((lines ?? ["The node is paused, or does not answer."]).Select(line => $"{node}: {line}"));
+            if (lines is not null)
+                answering.Add(node);
         }
 
+        problems.AddRange(await SplitsAsync(answering));
         return problems;
     }
 

@@ -73,7 +73,8 @@ public sealed class RandomFaultsSpec
     [InlineData(200, null)]
     [InlineData(10, "tested almost nothing: 10 of 200 operations were answered, in only 1 of 10 periods")]
     [InlineData(80, "no operation was answered for 12")]
-    public async Task A_run_is_unknown_if_the_application_was_dead_for_most_of_it(int secondsAlive, string? reason)
+    [InlineData(120, "no operation was answered for 8")]
+    public async Task A_run_is_unknown_if_the_application_was_dead_for_most_of_it_or_at_its_end(int secondsAlive, string? reason)
     {
         await using var cluster = await StartAsync();
         var summary = "";

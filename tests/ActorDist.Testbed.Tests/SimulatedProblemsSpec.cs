@@ -180,6 +180,38 @@ public sealed class SimulatedProblemsSpec
         Assert.Contains("n1: /user/ledger: The actor failed to recover", Assert.Single(printed), StringComparison.Ordinal);
     }
 
+    [SimulatedFact]
+    public async Task Nodes_that_form_separate_clusters_fail_the_assertion()
+    {
+        await using var cluster = await TestedCluster.StartAsync(2, (services, node) => services.AddAkka("shop", akka => akka
+            .AddHocon("akka.scheduler.tick-duration = 50ms", HoconAddMode.Prepend)
+            .WithRemoting("127.0.0.1", node.Port)
+            .WithClustering(new ClusterOptions { SeedNodes = [TestedNode.AddressOf("shop", node)] })));
+
+        var failure = await Assert.ThrowsAsync<ProblemsRemainException>(() => cluster.MustHaveNoProblemsAsync(20 * Second));
+
+        Assert.Contains("n1: The cluster is split. This node is Up, but is separated from n2.", failure.Message, StringComparison.Ordinal);
+    }
+
+    [SimulatedFact]
+    public async Task A_shutdown_that_hangs_is_listed_after_five_minutes()
+    {
+        await using var cluster = await StartAsync(1, (akka, _) =>
+            akka.AddHocon("akka.coordinated-shutdown.phases.before-service-unbind.timeout = 1000s", HoconAddMode.Prepend));
+        var shutdown = CoordinatedShutdown.Get(((HostedNode)cluster.First).System);
+        var release = new TaskCompletionSource<Akka.Done>(TaskCreationOptions.RunContinuationsAsynchronously);
+        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "hang", () => release.Task);
+
+        var stopped = shutdown.Run(CoordinatedShutdown.UnknownReason.Instance);
+        await Task.Delay(290 * Second);
+        Assert.Empty(await cluster.ProblemsAsync());
+        await Task.Delay(20 * Second);
+
+        await ShowsAsync(cluster, "n1: The node is shutting down, and has not finished");
+        Assert.False(stopped.IsCompleted);
+        release.SetResult(Akka.Done.Instance);
+    }
+
     private static IMessageExtractor Extractor { get; } = HashCodeMessageExtractor.Create(10, message => (message as Add)?.Cart.ToString());
 
     private static Props CartProps(string id) => Props.Create(() => new Cart(id));

@@ -23,10 +23,14 @@ internal static class ExceptionText
 
     private static string Line(Exception exception)
     {
+        var type = exception.GetType().Name;
+
+        // Akka writes the message that could not be stashed into the text of these.
+        if (exception is StashOverflowException or IllegalActorStateException)
+            return type;
         var text = exception.Message.AsSpan();
         if (text.IndexOfAny('\r', '\n') is >= 0 and var end)
             text = text[..end];
-        var type = exception.GetType().Name;
         return text.Length > MaxLength ? $"{type}: {text[..MaxLength]}..." : $"{type}: {text}";
     }
 }

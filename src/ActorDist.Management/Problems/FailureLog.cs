@@ -4,11 +4,13 @@ namespace ActorDist.Cluster.Problems;
 internal sealed class FailureLog
 {
     private const int MinFailuresInLoop = 3;
+    private const int MinCrashesInFamily = 20;
     private const int MinLastingDeadLetters = 100;
     private const int MinBurstOfDeadLetters = 1000;
 
     private static readonly TimeSpan MaxFailureGap = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan RestartQuiet = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MinFamilyCrashSpan = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PersistenceQuiet = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan DeadLetterQuiet = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MinDeadLetterSpan = TimeSpan.FromSeconds(5);
@@ -16,6 +18,8 @@ internal sealed class FailureLog
     private readonly Lock _lock = new();
     private readonly StreakTable _exceptions = new(MaxFailureGap);
     private readonly StreakTable _crashes = new(MaxFailureGap);
+    private readonly StreakTable _familyCrashes = new(RestartQuiet);
+    private readonly StreakTable _starts = new(MaxFailureGap);
     private readonly StreakTable _recoveries = new(MaxFailureGap);
     private readonly StreakTable _persists = new(MaxFailureGap);
 
@@ -30,8 +34,11 @@ internal sealed class FailureLog
             _exceptions.Add(family, actor, exception, now);
             switch (kind)
             {
-                case FailureKind.Crash:
+                case FailureKind.Crash or FailureKind.Start:
                     _crashes.Add(actor, actor, exception, now);
+                    _familyCrashes.Add(family, actor, exception, now);
+                    if (kind is FailureKind.Start)
+                        _starts.Add(family, actor, exception, now);
                     break;
                 case FailureKind.Recovery:
                     _recoveries.Add(family, actor, exception, now);
@@ -53,22 +60,27 @@ internal sealed class FailureLog
     /// <param name="staysStopped">Whether an actor has stopped for good. Its last failure then stays listed.</param>
     public List<Problem> Problems(DateTimeOffset now, Func<string, bool> staysStopped)
     {
-        Streak[] crashes, recoveries, persists, deadLetters;
+        Streak[] crashes, familyCrashes, starts, recoveries, persists, deadLetters;
         lock (_lock)
         {
             _exceptions.Read(now);
             crashes = _crashes.Read(now);
+            familyCrashes = _familyCrashes.Read(now);
+            starts = _starts.Read(now, streak => staysStopped(streak.Actor));
             recoveries = _recoveries.Read(now, streak => staysStopped(streak.Actor));
             persists = _persists.Read(now, streak => staysStopped(streak.Actor));
             deadLetters = _deadLetters.Read(now);
         }
 
-        var loops = crashes.Where(streak => streak.Count >= MinFailuresInLoop && streak.IsOngoing(now, RestartQuiet));
+        var loops = crashes.Where(streak => streak.Count >= MinFailuresInLoop && streak.IsOngoing(now, RestartQuiet)).ToArray();
+        var loopingFamilies = loops.Select(streak => FamilyOf(streak.Actor)).ToHashSet(StringComparer.Ordinal);
         return
         [
             .. recoveries.Where(IsCurrent).Select(FailedRecovery),
             .. persists.Where(IsCurrent).Select(FailedPersist),
             .. ByFamily(loops).Select(RestartLoop),
+            .. familyCrashes.Where(streak => IsWidespread(streak) && !loopingFamilies.Contains(FamilyOf(streak.Actor))).Select(ManyCrashes),
+            .. starts.Where(streak => staysStopped(streak.Actor)).Select(FailedStart),
             .. ByFamily(deadLetters.Where(IsSurge)).Select(DeadLetterSurge),
         ];
 
@@ -97,6 +109,10 @@ internal sealed class FailureLog
             _ => actor,
         };
     }
+
+    /// <summary>In an outage, each of many entities may fail only once. A single burst has ended before anybody can act on it.</summary>
+    private static bool IsWidespread(Streak family) =>
+        family.Count >= MinCrashesInFamily && family.Last - family.First >= MinFamilyCrashSpan;
 
     /// <summary>A hand-off drops a mailbox at once, so a moderate number of dead letters counts only if they keep coming.</summary>
     private static bool IsSurge(Streak streak) =>
@@ -137,6 +153,26 @@ internal sealed class FailureLog
         Exception = family[0].Detail,
     };
 
+    private static Problem ManyCrashes(Streak streak) => new(
+        ProblemChecks.Restarts,
+        streak.Actor,
+        streak.First,
+        $"The actor and its siblings keep failing: {streak.Count} times so far.",
+        "Check the services that these actors share, such as a database. The node's log has the stack traces.")
+    {
+        Exception = streak.Detail,
+    };
+
+    private static Problem FailedStart(Streak streak) => new(
+        ProblemChecks.Restarts,
+        streak.Actor,
+        streak.First,
+        "The actor failed to start, and was stopped.",
+        "Fix the cause of the exception in its constructor or PreStart, and restart the node. A backoff supervisor would retry the start.")
+    {
+        Exception = streak.Detail,
+    };
+
     private static Problem DeadLetterSurge(Streak[] family) => new(
         ProblemChecks.DeadLetters,
         family[0].Actor,
@@ -157,6 +193,9 @@ internal enum FailureKind
 
     /// <summary>A supervisor restarted or stopped the actor.</summary>
     Crash,
+
+    /// <summary>A crash in the actor's constructor or PreStart. By default, the supervisor then stops it.</summary>
+    Start,
 
     Recovery,
 

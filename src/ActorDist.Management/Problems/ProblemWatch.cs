@@ -14,6 +14,9 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
+    /// <summary>Several times as long as all of Akka's default shutdown phases together.</summary>
+    private static readonly TimeSpan ShutdownGrace = TimeSpan.FromMinutes(5);
+
     private readonly ExtendedActorSystem _system;
     private readonly FailureLog _failures = new();
     private readonly MailboxWatch _mailboxes = new();
@@ -21,6 +24,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     private readonly ClusterWatch _cluster;
     private readonly long _startTimestamp = Stopwatch.GetTimestamp();
     private volatile IReadOnlyList<Problem> _problems = [];
+    private DateTimeOffset? _stoppingSince;
 
     private ProblemWatch(ExtendedActorSystem system)
     {
@@ -66,7 +70,8 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
     void IFailureSink.FailedToPersist(string actor, Exception cause) => Add(FailureKind.Persist, actor, cause);
 
-    void IFailureSink.Crashed(string actor, Exception cause) => Add(FailureKind.Crash, actor, cause);
+    void IFailureSink.Crashed(string actor, Exception cause) =>
+        Add(cause is ActorInitializationException ? FailureKind.Start : FailureKind.Crash, actor, cause);
 
     void IFailureSink.Logged(string actor, Exception cause) => Add(FailureKind.Logged, actor, cause);
 
@@ -82,7 +87,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
             try
             {
                 var problems = await CheckAsync(Now);
-                _problems = IsStopping() ? [] : problems;
+                _problems = IsStopping() ? CheckShutdown(Now) : problems;
             }
             catch (Exception e)
             {
@@ -95,6 +100,15 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
     /// <summary>A node that shuts down stops actors that still get messages. That is no problem.</summary>
     private bool IsStopping() => _system.TryGetExtension<CoordinatedShutdown>(out var shutdown) && shutdown.ShutdownReason is not null;
+
+    private Problem[] CheckShutdown(DateTimeOffset now)
+    {
+        var since = _stoppingSince ??= now;
+        if (now - since < ShutdownGrace)
+            return [];
+        const string Remedy = "Check the node's log for a coordinated shutdown task or an actor that does not finish.";
+        return [new Problem(ProblemChecks.Membership, Actor: "", since, "The node is shutting down, and has not finished.", Remedy)];
+    }
 
     private async Task<Problem[]> CheckAsync(DateTimeOffset now)
     {

@@ -10,6 +10,8 @@ internal sealed class FaultTraffic(TimeSpan duration)
     private const int MinServedPeriods = 3;
     private const int MaxFaultsWithoutAnswer = 2;
 
+    private static readonly TimeSpan MaxFinalSilence = TimeSpan.FromSeconds(60);
+
     private readonly Lock _lock = new();
     private readonly HashSet<int> _servedPeriods = [];
     private long _sent;
@@ -50,7 +52,8 @@ internal sealed class FaultTraffic(TimeSpan duration)
                         + $"{_servedPeriods.Count} of {Periods} periods of the run. Keep sending requests, and use a longer interval";
                 }
 
-                if (silence > duration / 2 && _faultsSinceAnswer > MaxFaultsWithoutAnswer)
+                var isLongSilence = silence > MaxFinalSilence || silence > duration / 2;
+                if (isLongSilence && _faultsSinceAnswer > MaxFaultsWithoutAnswer)
                     return $"The last {_faultsSinceAnswer} faults tested nothing: no operation was answered for {silence.TotalSeconds:0} s";
                 return null;
             }

@@ -35,6 +35,30 @@ public sealed class FailureLogTests
         Assert.Equal("restarts", Assert.Single(ProblemsAt(21)).Check);
     }
 
+    [Theory]
+    [InlineData(19, 0.5, false)]
+    [InlineData(20, 0.5, true)]
+    [InlineData(20, 0.1, false)]
+    [InlineData(20, 30.0, false)]
+    public void Entities_that_fail_once_each_are_listed_if_many_do_so_for_seconds(int count, double gap, bool isListed)
+    {
+        for (var i = 0; i < count; i++)
+            _log.AddFailure(FailureKind.Crash, $"/system/sharding/cart/1/{i}", "IOException: offline", At(i * gap));
+
+        Assert.Equal(isListed ? 1 : 0, ProblemsAt(count * gap).Count);
+        Assert.Empty(ProblemsAt((count * gap) + 11));
+    }
+
+    [Fact]
+    public void A_failed_start_stays_listed_while_its_actor_stays_stopped_and_another_crash_does_not()
+    {
+        _log.AddFailure(FailureKind.Start, "/user/ledger", "IOException: offline", At(0));
+        _log.AddFailure(FailureKind.Crash, "/user/finished", "IOException: offline", At(0));
+
+        Assert.Equal("/user/ledger", Assert.Single(_log.Problems(At(3600), staysStopped: _ => true)).Actor);
+        Assert.Empty(ProblemsAt(3601));
+    }
+
     [Fact]
     public void The_failed_recoveries_of_a_region_share_one_line()
     {

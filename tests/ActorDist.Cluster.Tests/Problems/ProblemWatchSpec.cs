@@ -45,6 +45,32 @@ public sealed class ProblemWatchSpec : IAsyncDisposable
         Assert.Matches(@"^/user/job: .* Since 2.* Last exception: IOException: offline \(TimeoutException: slow\)\.$", finding.Message);
     }
 
+    [Fact]
+    public async Task A_top_level_actor_that_fails_to_start_is_listed()
+    {
+        var watch = ProblemWatch.Of(_system);
+        _system.ActorOf(Props.Create(() => new FailingAtStart()), "job");
+
+        await Eventually.HoldsAsync(() => watch.Problems.Count > 0);
+
+        var problem = Assert.Single(watch.Problems);
+        Assert.Equal(("/user/job", "IOException: offline"), (problem.Actor, problem.Exception));
+    }
+
+    [Fact]
+    public void Exceptions_in_which_Akka_quotes_a_message_show_only_their_type()
+    {
+        var overflow = new StashOverflowException("secret", new IOException("full"));
+
+        Assert.Equal("StashOverflowException (IOException: full)", ExceptionText.Of(overflow));
+        Assert.Equal("IllegalActorStateException", ExceptionText.Of(new IllegalActorStateException("secret")));
+    }
+
+    private sealed class FailingAtStart : ReceiveActor
+    {
+        protected override void PreStart() => throw new IOException("offline");
+    }
+
     private sealed class Parent : ReceiveActor
     {
         public Parent(int children)
