@@ -13,14 +13,26 @@ internal sealed class GroupCreator(IConsensus consensus, GroupReads reads, Group
     /// <inheritdoc cref="ScalingGroups.CreateAsync"/>
     public Task<GroupAnswer> CreateAsync(
         string tenant, string? key, GroupConfiguration configuration, ReadOnlyMemory<byte> launch, IReadOnlyList<PolicyDraft> policies) =>
-        writes.OnceAsync(tenant, key, () => AddAndCreateAsync(tenant, key, configuration, launch, policies));
+        writes.OnceAsync(tenant, key, () => AddAndCreateAsync(tenant, key, configuration, launch, policies, matchedLaunch: launch));
+
+    /// <summary>
+    /// Creates a group on demand. The key is matched as if the launch configuration were empty, as it is for a scaling request on any
+    /// release. So all callers with one key get one group, which has the launch configuration of the first to write it.
+    /// </summary>
+    public Task<GroupAnswer> CreateOnDemandAsync(string tenant, string key, GroupConfiguration configuration, byte[] launch) =>
+        writes.OnceAsync(tenant, key, () => AddAndCreateAsync(tenant, key, configuration, launch, [], matchedLaunch: "{}"u8.ToArray()));
 
     private async Task<GroupAnswer> AddAndCreateAsync(
-        string tenant, string? key, GroupConfiguration configuration, ReadOnlyMemory<byte> launch, IReadOnlyList<PolicyDraft> policies)
+        string tenant,
+        string? key,
+        GroupConfiguration configuration,
+        ReadOnlyMemory<byte> launch,
+        IReadOnlyList<PolicyDraft> policies,
+        ReadOnlyMemory<byte> matchedLaunch)
     {
         var groupId = Guid.CreateVersion7();
         var probe = new GroupCommand.Create(default, new byte[WebhookCapability.Bytes], configuration, launch, policies);
-        var asked = GroupCommandEncoding.Encode(probe);
+        var asked = GroupCommandEncoding.Encode(probe with { Launch = matchedLaunch });
         var (stamp, options) = (writes.Stamp(key, asked), GroupWrites.Keyed(key, asked));
         var added = await AddAsync(tenant, stamp, groupId, options with { HasSteps = true });
 

@@ -15,6 +15,7 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
     public const int MaxConcurrency = 1000;
 
     private const int Groups = 10;
+    private const int MaxPreparations = 3;
     private const int FirstPauseMs = 50, LongestPauseMs = 2000;
     private const string TickKey = "tick";
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(200);
@@ -103,14 +104,24 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
 
     private async Task<Reply> SendAsync(ScalingRequest request, CancellationToken cancellation)
     {
-        if (_groups is not null && await _groups.PrepareAsync(request.GroupId) is { } error)
-            return new Reply(request.RequestId, Outcome.Failed, Cause: FailureCause.Unavailable, Error: error);
-
+        var failedPreparations = 0;
         for (var pauseMs = FirstPauseMs; ; pauseMs = Math.Min(2 * pauseMs, LongestPauseMs))
         {
-            using var permit = _admit is null ? null : await _admit(cancellation);
-            if (_admit is null || permit is not null)
-                return await _requests.SubmitAsync(request, cancellation);
+            using (var permit = _admit is null ? null : await _admit(cancellation))
+            {
+                if (_admit is null || permit is not null)
+                {
+                    var error = _groups is null ? null : await _groups.PrepareAsync(request.GroupId);
+                    if (error is null)
+                        return await _requests.SubmitAsync(request, cancellation);
+
+                    // An earlier load with the same prefix may have executed this ID.
+                    failedPreparations++;
+                    if (failedPreparations == MaxPreparations)
+                        return new Reply(request.RequestId, Outcome.Unknown, Error: error);
+                }
+            }
+
             await Task.Delay(Random.Shared.Next(pauseMs / 2, pauseMs), cancellation);
         }
     }

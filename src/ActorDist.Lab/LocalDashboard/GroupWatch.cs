@@ -25,6 +25,9 @@ internal sealed class GroupWatch
     /// <summary>How far the ledger of each group has been read.</summary>
     private readonly Dictionary<string, long> _positions = new(StringComparer.Ordinal);
 
+    /// <summary>Whether a group's servers get processes. Those of generated load do not, even in a cloud with real servers.</summary>
+    private readonly Dictionary<string, bool> _hasProcesses = new(StringComparer.Ordinal);
+
     private volatile ImmutableList<GroupFrame> _frames = [];
     private volatile ImmutableList<(string Group, LedgerEntry Entry)> _entries = [];
     private (string Name, RequestAttempt? Cause, long At, string? Key)? _lookup;
@@ -131,7 +134,15 @@ internal sealed class GroupWatch
             .TakeLast(ShownDeleted).Select(entry => new DeletedServer(entry.Server, entry.At.ToUnixTimeMilliseconds())).ToList();
         var living = listed.Servers.Where(server => server.Status is not "DELETED")
             .ExceptBy(deleted.Select(server => server.Id), server => server.Id, StringComparer.Ordinal);
-        return frame with { Servers = [.. living.Select(Drawn)], Deleted = deleted };
+        var drawn = living.Select(Drawn).ToList();
+        if (frame.HasRealServers && drawn.Count > 0 && !_hasProcesses.GetValueOrDefault(key))
+        {
+            var real = await GetAsync<ServerPage>("v1/operator/real-servers");
+            _hasProcesses[key] = real.Servers.Any(server => string.Equals(server.Group, key, StringComparison.Ordinal));
+        }
+
+        var hasRealServers = _hasProcesses.GetValueOrDefault(key, frame.HasRealServers);
+        return frame with { Servers = drawn, Deleted = deleted, HasRealServers = hasRealServers };
 
         Task<T> GetAsync<T>(string route) => NodeHttp.GetAsync<T>(new Uri(cloud.Spec.Http, route), Timeout, cancellation);
     }

@@ -151,6 +151,29 @@ public sealed class TimelineSpec
             """);
     }
 
+    [Fact]
+    public void A_timed_pause_ends_unless_the_node_was_killed()
+    {
+        _timeline.Add(new EventLine(At(10), "n1", "injected-fault", "pause", To: "n3", Detail: "100ms"));
+        _timeline.Add(new EventLine(At(200), "n1", "injected-fault", "pause", To: "n3", Detail: "300ms"));
+        _timeline.Add(new FaultRecord(At(300), "kill", ["n3"]));
+
+        AssertSteps("""
+            10 paused: n3 is paused (SIGSTOP)
+            110 resumed: n3 is running again (SIGCONT)
+            200 paused: n3 is paused (SIGSTOP)
+            300 killed: n3 is dead (SIGKILL)
+            """);
+    }
+
+    [Fact]
+    public void Resetting_a_clock_is_a_healing()
+    {
+        _timeline.Add(new EventLine(At(10), "n2", "injected-fault", "clock", To: "n2", Detail: "0s"));
+
+        AssertSteps("10 healed: the clock of n2 has no offset any more");
+    }
+
     private static DateTimeOffset At(int ms) => DateTimeOffset.FromUnixTimeMilliseconds(ms);
 
     private void Suspect(int ms, string observer, string member)

@@ -52,18 +52,10 @@ public sealed class GroupNames
         // Concurrent callers share one creation, whether or not they spell out the default tenant.
         var slash = called.IndexOf('/', StringComparison.Ordinal);
         var meant = slash > 0 ? (called[..slash], called[(slash + 1)..]) : (UsualTenant, called);
-        var making = _making.GetOrAdd(meant, static (group, names) => new Lazy<Task<GroupAnswer>>(() => names.CreateAsync(group.Tenant, group.Name)), this);
-        try
-        {
-            var made = await making.Value;
-            if (made.Kind == OutcomeKind.Done)
-                Know(called, made.Group);
-            return made;
-        }
-        finally
-        {
-            _making.TryRemove(KeyValuePair.Create(meant, making));
-        }
+        var made = await CreateOnceAsync(meant, "{}"u8.ToArray());
+        if (made.Kind == OutcomeKind.Done)
+            Know(called, made.Group);
+        return made;
     }
 
     /// <summary>Creates a group in the default tenant with a launch configuration, unless one has or had that name.</summary>
@@ -72,7 +64,7 @@ public sealed class GroupNames
     {
         if (await _finder.LookUpAsync(name) is not { Group: null, Renamed: null })
             return null;
-        var made = await CreateAsync(UsualTenant, name, "launched", launch);
+        var made = await CreateOnceAsync((UsualTenant, name), launch);
         return made.Kind == OutcomeKind.Done ? null : made.Error;
     }
 
@@ -92,22 +84,32 @@ public sealed class GroupNames
     private string? Known(string called) =>
         _known.TryGetValue(called, out var known) && _time.GetElapsedTime(known.Since) < KnownFor ? known.Group : null;
 
+    private async Task<GroupAnswer> CreateOnceAsync((string Tenant, string Name) group, byte[] launch)
+    {
+        var making = _making.GetOrAdd(group, new Lazy<Task<GroupAnswer>>(() => CreateAsync(group.Tenant, group.Name, launch)));
+        try
+        {
+            return await making.Value;
+        }
+        finally
+        {
+            _making.TryRemove(KeyValuePair.Create(group, making));
+        }
+    }
+
     /// <summary>
     /// Uses the name as the idempotency key, so that concurrent nodes create only one group. If the key belongs to a group that has since
     /// been deleted or renamed, derives a new key and tries again.
     /// </summary>
-    private Task<GroupAnswer> CreateAsync(string tenant, string name) => CreateAsync(tenant, name, "named", "{}"u8.ToArray());
-
-    /// <summary>A key cannot be used again with another launch configuration, so each has its own <paramref name="keyPrefix"/>.</summary>
-    private async Task<GroupAnswer> CreateAsync(string tenant, string name, string keyPrefix, byte[] launch)
+    private async Task<GroupAnswer> CreateAsync(string tenant, string name, byte[] launch)
     {
         var configuration = new GroupConfiguration(name, 0, 0, GroupLimits.MaxEntities, DeletionOrder.OldestFirst, []);
-        for (var key = $"{keyPrefix} {name}"; ;)
+        for (var key = $"named {name}"; ;)
         {
-            var made = await _creator.CreateAsync(tenant, key, configuration, launch, []);
+            var made = await _creator.CreateOnDemandAsync(tenant, key, configuration, launch);
             if (made.Listed is not TenantOutcome.RepeatedAndGone && (made.Kind != OutcomeKind.Done || await _finder.HasNameAsync(made.Group, name)))
                 return made;
-            key = $"{keyPrefix} {name} after {made.Group}";
+            key = $"named {name} after {made.Group}";
         }
     }
 

@@ -1,3 +1,5 @@
+using ActorDist.Core;
+
 namespace ActorDist.Lab.Timelines;
 
 /// <summary>
@@ -54,7 +56,7 @@ internal sealed class Timeline
         if (line.Kind is not FaultCommands.EventKind)
             Enqueue(line.Time, line);
         else if (_commands.IsNews(line))
-            Enqueue(line.Time, line.Subject is "kill" or "pause" ? ProcessFaultOf(line) : FaultCommands.StepOf(line));
+            AddCommand(line);
     }
 
     public void Add(FaultRecord fault) => Enqueue(fault.At, fault);
@@ -71,6 +73,8 @@ internal sealed class Timeline
                 Tell(step);
             else if (next.Input is FaultRecord fault)
                 Apply(fault);
+            else if (next.Input is PauseEnd pauseEnd)
+                Resume(next.At, pauseEnd.Node);
             else
                 Apply((EventLine)next.Input);
         }
@@ -85,6 +89,24 @@ internal sealed class Timeline
         input is EventLine { To: not null } line && line.Subject.StartsWith(Region, StringComparison.Ordinal);
 
     private static FaultRecord ProcessFaultOf(EventLine line) => new(line.Time, line.Subject, [line.To!]);
+
+    private void AddCommand(EventLine line)
+    {
+        Enqueue(line.Time, line.Subject is "kill" or "pause" ? ProcessFaultOf(line) : FaultCommands.StepOf(line));
+
+        // The end of a timed pause has no event.
+        if (line is { Subject: "pause", To: { } node, Detail: { } detail } && DurationText.TryParse(detail, out var duration))
+            Enqueue(line.Time + duration, new PauseEnd(node));
+    }
+
+    /// <summary>The process may have been killed or resumed during the pause.</summary>
+    private void Resume(DateTimeOffset at, string node)
+    {
+        var last = _steps.FindLast(step =>
+            (step.Kind is "paused" or "resumed" or "killed" or "ended") && string.Equals(step.Node, node, StringComparison.Ordinal));
+        if (last?.Kind is "paused")
+            Apply(new FaultRecord(at, "resume", [node]));
+    }
 
     private void Enqueue(DateTimeOffset at, object input) =>
         _pending.Insert(_pending.FindLastIndex(earlier => earlier.At <= at) + 1, (at, input));
@@ -182,4 +204,6 @@ internal sealed class Timeline
         if (_steps.Count > MaxSteps)
             _steps.RemoveAt(0);
     }
+
+    private sealed record PauseEnd(string Node);
 }

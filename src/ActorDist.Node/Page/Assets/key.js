@@ -45,7 +45,7 @@ export class KeyLayer {
 
   /** The keys of which a copy has been seen. @returns {import('./save.js').SavedKey[]} */
   get recorded() {
-    return [...this.#keys.values()].map(({ type, name, keepers, copies }) => ({ type, name, keepers, copies: [...copies.spans] }))
+    return [...this.#keys.values()].map(({ type, name, keepers, copies }) => ({ type, name, keepers, copies: savedCopies(copies) }))
       .filter(({ copies }) => copies.some(([, spans]) => spans.some(span => span.value.values.length > 0)));
   }
 
@@ -152,6 +152,16 @@ export class KeyLayer {
     if (copy?.node === node || copy?.error) key.copies.add(node, { values: [], ...copy, clock }, Date.now());
     if (copy && this.#crdtTypes.length === 0) this.#crdtTypes = (await load(`${base}/v1/crdts/types`))?.types ?? this.#crdtTypes;
   }
+}
+
+/**
+ * A node's error text may name its local files, so a saved run gets a fixed sentence.
+ * @param {Observations<Copy>} copies @returns {import('./save.js').SavedKey['copies']}
+ */
+function savedCopies(copies) {
+  const error = 'The node could not read its copy.';
+  return [...copies.spans].map(([node, spans]) =>
+    [node, spans.map(span => (span.value.error ? { ...span, value: { ...span.value, error } } : span))]);
 }
 
 /** @param {Event} event */

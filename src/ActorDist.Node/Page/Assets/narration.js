@@ -73,7 +73,8 @@ function narrateAttempt(attempt, attempts, { states, owners }, group) {
   const servers = `${deleted} server${deleted === 1 ? '' : 's'}`;
   if (outcome === 'repeat' || isRetry(attempt, attempts)) {
     const total = deleted > 0 ? `, and the cloud has deleted ${servers} in all` : '';
-    return { fact: `${owner} recognized the ID ${id}${total}`, next: 'Retry with a new ID' };
+    const verb = outcome === 'repeat' ? 'recognized the ID' : 'completed the retry of';
+    return { fact: `${owner} ${verb} ${id}${total}`, next: 'Retry with a new ID' };
   }
   if (original) {
     const isTooMany = change < 0 && deleted > -change;

@@ -71,8 +71,12 @@ export class Source extends Run {
     const body = await this.#connection.get('/cluster/timeline').then(reply => reply.json()).catch(() => null);
     this.#isLoadingSteps = false;
     if (!body?.steps) return;
-    this.#changes = changes;
-    this.steps = markFirstSigns(body.steps);
+    // The node also lists the scheduled end of a timed pause. Keep asking until it is due.
+    /** @type {import('./steps.js').Step[]} */
+    const steps = body.steps;
+    const due = steps.filter(({ kind, at }) => kind !== 'resumed' || at <= Date.now());
+    if (due.length === steps.length) this.#changes = changes;
+    this.steps = markFirstSigns(due);
   }
 
   async #poll() {

@@ -16,7 +16,7 @@ const episodeMs = 90_000;
 const mergeMs = 3000;
 /** How long an injected fault may take to be noticed. */
 const explainedMs = 10_000;
-const injectedKinds = ['killed', 'paused', 'partitioned', 'cut', 'slowed', 'healed', 'clock'];
+const injectedKinds = ['killed', 'paused', 'resumed', 'partitioned', 'cut', 'slowed', 'healed', 'clock'];
 
 /** The sentences for several nodes. @type {Record<string, (nodes: string, by: string, texts: string[]) => string>} */
 const plurals = {
