@@ -41,8 +41,11 @@ public sealed partial class TestedCluster
     {
         foreach (var nemesis in nemeses)
             Nemeses.TryAdd(nemesis.Name, false);
-        var (random, done, clock) = (new Random(seed), new List<string>(), Stopwatch.StartNew());
-        var (unused, began) = (nemeses.ToList(), Simulator?.StartTimestamp ?? Stopwatch.GetTimestamp());
+        var random = new Random(seed);
+        var done = new List<string>();
+        var clock = Stopwatch.StartNew();
+        var unused = nemeses.ToList();
+        var began = Simulator?.StartTimestamp ?? Stopwatch.GetTimestamp();
         while (await PassedAsync())
         {
             // In a simulation, draw unused nemeses first. Otherwise some seed in a sweep would never draw one, and its verdict would be

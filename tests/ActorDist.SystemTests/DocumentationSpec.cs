@@ -11,7 +11,8 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
 {
     /// <summary>
     /// <see cref="Machines.ThreeMachinesSpec"/> runs docs/operate/deploy.md, and <see cref="ForeignNodes.LearnSpec"/> runs the exercises.
-    /// <see cref="PackagesScriptSpec"/> runs the guide that uses the packages, and <see cref="Kubernetes.ManifestSpec"/> the Kubernetes page.
+    /// <see cref="PackagesScriptSpec"/> runs the guide that uses the packages.
+    /// <see cref="Kubernetes.ManifestSpec"/> runs the Kubernetes page.
     /// </summary>
     public static TheoryData<string> Pages =>
     [

@@ -29,7 +29,7 @@ internal sealed class RefusalFile(string directory)
 
     /// <summary>The warning for a command that copies the directory's data, or null if the directory has not been refused.</summary>
     public string? Warning() => File.Exists(_path)
-        ? $"Warning: {directory} is an older copy, and lacks acknowledged writes: {Reason()}. Use another replica's directory if one is left."
+        ? $"Warning: {directory} is an older copy, and lacks acknowledged writes: {Reason()}. Use another replica's if you can."
         : null;
 
     public void Delete() => DurableFile.Delete(_path);

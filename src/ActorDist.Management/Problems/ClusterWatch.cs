@@ -40,7 +40,8 @@ internal sealed class ClusterWatch(ActorSystem system)
             return [];
         ForgetStopped(_regions);
         ForgetStopped(_singletons);
-        var (state, status) = (cluster.State, cluster.SelfMember.Status);
+        var state = cluster.State;
+        var status = cluster.SelfMember.Status;
         var problems = Membership(state, status, now).ToList();
 
         // A node that is joining or leaving cannot expect its regions and singletons to work.

@@ -33,7 +33,8 @@ internal sealed class SimulatedJournal : AsyncWriteJournal
 
     protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
     {
-        var (rows, rejections) = (new List<StoredEvent>(), ImmutableList.CreateBuilder<Exception>());
+        var rows = new List<StoredEvent>();
+        var rejections = ImmutableList.CreateBuilder<Exception>();
         foreach (var write in messages)
         {
             try

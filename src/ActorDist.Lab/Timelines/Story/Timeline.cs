@@ -115,7 +115,7 @@ internal sealed class Timeline
     {
         _members.Apply(fault);
 
-        // The nodes record these themselves, whoever gave the command.
+        // The nodes record every partition and heal as an event.
         if (fault.Action is "partition" or "heal")
             return;
 

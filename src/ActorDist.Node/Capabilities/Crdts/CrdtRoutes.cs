@@ -103,7 +103,8 @@ public static class CrdtRoutes
         routes.MapGet(Route + "/changes", Serve((http, crdts) => WatchAsync(http, crdts, stopping))).WithMetadata(new RouteDescription(
                 "crdts", "Streams the value of a CRDT after each change, with the origin of the change. It ends with the event deleted.",
                 RouteInput.Query(
-                    "after", "The ID of the last message received. The resumed stream shows nothing older, or first sends the event behind."),
+                    "after",
+                    "The ID of the last message received. The resumed stream shows nothing older, or first sends the event behind."),
                 RouteInput.Header(ServerSentEvents.ResumeHeader, "Same as after. Browsers send it when they reconnect."))
         {
             Answer = typeof(CrdtJson.CrdtBody),
