@@ -14,7 +14,7 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
 
     private readonly long _began = Stopwatch.GetTimestamp();
     private readonly RetryPolicy _policy = new(call.Repetition, client.Patience, Random.Shared);
-    private readonly CallKey? _key = call.Repetition == Repetition.Named ? new CallKey(client.Keys, client.Patience) : null;
+    private readonly CallKey? _key = call.Repetition == Repetition.Named ? new CallKey(client.Keys, client.Patience, call.Lane) : null;
     private readonly CancellationTokenSource _ended = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
     private readonly List<Attempt> _outstanding = [];
     private Attempt? _newest;
@@ -57,13 +57,14 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
     /// <summary>Cancels the attempts that have lost.</summary>
     public void Dispose()
     {
+        _key?.Dispose();
         _ended.Cancel();
         _ended.Dispose();
     }
 
     private void Start(Uri node, bool followsHint)
     {
-        var request = call.WithHeader(CallKey.Header, _key?.Text);
+        var request = _key?.AddTo(call) ?? call;
         if (_outstanding.Count > 0)
             request = request.WithHeader(HedgeHeader, "true");
 

@@ -11,10 +11,17 @@ internal sealed class GeneratedKeys
 {
     public const string EpochHeader = "Idempotency-Epoch";
 
+    private const string ClockHeader = "Idempotency-Clock";
+
     /// <summary>The cluster accepts an epoch for at least this long after it sent it.</summary>
     private static readonly TimeSpan EpochLife = TimeSpan.FromMinutes(8);
 
     private volatile Heard? _heard;
+
+    public OpenCalls Calls { get; } = new();
+
+    /// <summary>Whether the cluster accepts acknowledged keys. Nodes send their key clock once every node does.</summary>
+    public bool MayAcknowledge => _heard is { HasClock: true };
 
     public static string Next(int? epoch) => string.Create(CultureInfo.InvariantCulture, $"actordist-auto.{epoch}.{Guid.NewGuid():N}");
 
@@ -25,11 +32,16 @@ internal sealed class GeneratedKeys
     /// <summary>Takes the epoch from the answer to a keyed request. A node omits it if part of the cluster runs an older version.</summary>
     public void Learn(Reply reply, long askedAt)
     {
+        var clockText = reply.Headers.GetValueOrDefault(ClockHeader);
+        var hasClock = long.TryParse(clockText, NumberStyles.None, CultureInfo.InvariantCulture, out var clock);
+        if (hasClock)
+            Calls.AdvanceClockTo(clock);
+
         if (int.TryParse(reply.Headers.GetValueOrDefault(EpochHeader), NumberStyles.None, CultureInfo.InvariantCulture, out var epoch))
-            _heard = new Heard(epoch, askedAt);
+            _heard = new Heard(epoch, askedAt, hasClock);
         else if (reply.Outcome == Outcome.Decided)
             _heard = null;
     }
 
-    private sealed record Heard(int Epoch, long AskedAt);
+    private sealed record Heard(int Epoch, long AskedAt, bool HasClock);
 }

@@ -50,6 +50,7 @@ internal sealed record Mutant(string Name)
         new("connections-ignored") { Replace = parts => parts.Replace<ICloud>((own, _) => new IgnoredConnections(own)) },
         new("forgotten-names") { Replace = parts => parts.Replace<IConsensus>((own, _) => new KeyDroppingConsensus(own)) },
         new("names-soon-forgotten") { Replace = parts => parts.Replace<IConsensus>((own, _) => new ShortMemory(own)) },
+        new("records-dropped-early") { Replace = parts => parts.Replace<EngineOptions>((own, _) => AssumedAcknowledgements.In(own)) },
         new("names-looked-up-anew")
         {
             Replace = parts => parts.Replace<ScalingGroups>((_, node) =>

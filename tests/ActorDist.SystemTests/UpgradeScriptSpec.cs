@@ -8,7 +8,7 @@ public sealed class UpgradeScriptSpec : IDisposable
 {
     private const string LastRelease = "86934b94";
 
-    /// <summary>The last release with an older cluster version. Only an upgrade from such a release has something to finalize.</summary>
+    /// <summary>An upgrade from this release finalizes more than one cluster version at once.</summary>
     private const string OlderFormatsRelease = "346c75ae";
 
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-upgrade-spec-").FullName;
@@ -19,7 +19,7 @@ public sealed class UpgradeScriptSpec : IDisposable
     public Task Should_lose_nothing_between_two_versions()
     {
         var from = Environment.GetEnvironmentVariable("ACTORDIST_UPGRADE_FROM") is { Length: > 0 } commit ? commit : LastRelease;
-        return AssertUpgradeHoldsAsync(from, finalizes: false);
+        return AssertUpgradeHoldsAsync(from, finalizes: from is LastRelease);
     }
 
     [Fact]

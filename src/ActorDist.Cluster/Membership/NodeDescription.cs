@@ -55,6 +55,9 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     /// <summary>From this version on, a node answers a <see cref="Greeting"/>, and counts replicas that are not members.</summary>
     internal const int WireOfGreetings = 10;
 
+    /// <summary>From this version on, registers and transaction votes may hold the records of acknowledged idempotency keys.</summary>
+    internal const int WireOfAcknowledgedKeys = 11;
+
     /// <summary>
     /// The newest wire version that the node supports. Raise it for a change that an older node would misinterpret. New messages and fields
     /// do not need that, because older nodes ignore them.

@@ -20,6 +20,7 @@ using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.StateMachines.Receipts;
 using ActorDist.Core.Transactions;
 using Akka.Actor;
@@ -61,10 +62,15 @@ public static class RegisterHosting
     internal static EngineOptions OptionsOf(
         NodeIdentity identity, RegisterSettings settings, IEnumerable<IStateMachine> machines, Action<Exception> onFatal)
     {
+        IStateMachine[] builtIn =
+        [
+            new ConfigurationStateMachine(), new ReceiptStateMachine(), new ReceiptLedgerStateMachine(),
+            new TransactionResultStateMachine(), new KeyHorizonStateMachine(),
+        ];
         return new EngineOptions(
             new Core.Consensus.Member(ReplicaId.From(identity.DiskId.Value), identity.Name),
             identity.Incarnation,
-            new StateMachineSet([.. machines, new ConfigurationStateMachine(), new ReceiptStateMachine(), new ReceiptLedgerStateMachine(), new TransactionResultStateMachine()]),
+            new StateMachineSet([.. machines, .. builtIn]),
             settings,
             onFatal);
     }
@@ -87,6 +93,7 @@ public static class RegisterHosting
         services.AddSingleton<ReplicaAdministration>();
         services.AddSingleton<IReplicas>(provider => provider.GetRequiredService<ReplicaAdministration>());
         services.AddSingleton<ConsensusClient>();
+        services.AddSingleton<AcknowledgedKeys>();
         services.AddSingleton<IdempotencyStore>();
         services.AddSingleton<IdempotentOperations>();
         services.AddSingleton<IConsensus>(provider => provider.GetRequiredService<IdempotentOperations>());
@@ -159,7 +166,10 @@ public static class RegisterHosting
                 RejoiningActor.Name);
             system.ActorOf(GreetingActor.Props(engine, directory, services.GetService<PeersFile>()!), GreetingActor.Name);
             if (options.Settings.CollectAfter > TimeSpan.Zero)
-                system.ActorOf(TombstoneCollector.Props(engine, store, directory, options, receipts, EndAsync), "tombstone-collector");
+            {
+                var collector = TombstoneCollector.Props(engine, store, directory, options, receipts, idempotency.Acknowledged, EndAsync);
+                system.ActorOf(collector, "tombstone-collector");
+            }
 
             TimeSpan SyncTime() => (disk.Storage as NodeStorage)?.ExpectedSyncTime ?? TimeSpan.Zero;
 

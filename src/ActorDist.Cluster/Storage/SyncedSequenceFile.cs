@@ -16,7 +16,7 @@ namespace ActorDist.Cluster.Storage;
 internal sealed class SyncedSequenceFile : IDisposable
 {
     /// <summary>The newest cluster version whose data this release reads.</summary>
-    public const int NewestClusterVersion = 10;
+    public const int NewestClusterVersion = 11;
 
     private const uint FirstClusterVersion = 8;
     private const uint Magic = 0x4B4D5341;

@@ -13,9 +13,14 @@ namespace ActorDist.Cluster.Transactions;
 /// the same registers commit as one. The registers vote once for the group, so many clients on a few hot keys cost about as much as one.
 /// </summary>
 internal sealed class GroupCommit(
-    TransactionReads reads, TransactionVotes votes, StripedKeyLocks keyLocks, IdempotencyStore idempotency, NodeDirectory directory)
+    TransactionReads reads,
+    TransactionVotes votes,
+    StripedKeyLocks keyLocks,
+    IdempotencyStore idempotency,
+    AcknowledgedPuts acknowledged,
+    NodeDirectory directory)
 {
-    private const int MaxGroupSize = 64;
+    private const int MaxGroupSize = PlannedRecord.MaxPerWrite;
     private readonly Lock _lock = new();
     private readonly Dictionary<string, Group> _openGroups = new(StringComparer.Ordinal);
 
@@ -34,7 +39,7 @@ internal sealed class GroupCommit(
     public async Task<TransactionAnswer?> ExecuteAsync(GroupMember member, TransactionKeys keys, Contender contender)
     {
         RegisterKey[] shared = [.. keys.All.Where(IsShared)];
-        var name = $"{member.Request.Isolation}\n{string.Join('\n', shared)}";
+        var name = $"{member.Request.Isolation} {member.IsAcknowledged}\n{string.Join('\n', shared)}";
         Group? group;
         int position;
         lock (_lock)
@@ -84,6 +89,9 @@ internal sealed class GroupCommit(
         if (states is null)
             return [.. group.Members.Select(member => TransactionClient.ReadFailed(error, member.Keyed))];
 
+        if (group.IsAcknowledged)
+            return await CommitAcknowledgedAsync(group, states, localLocks);
+
         var period = group.Keyed.Any() ? await idempotency.PeriodAsync() : 0;
         if (period < 0)
             return group.AnswerAll(answer: null);
@@ -95,7 +103,7 @@ internal sealed class GroupCommit(
 
     /// <summary>
     /// Tries the locally known states, which saves the read round. They are nearly always current, and the vote validates them.
-    /// An idempotency key must be looked up at a majority.
+    /// An idempotency key with a register of its own must be looked up at a majority.
     /// </summary>
     private async Task<IReadOnlyList<TransactionAnswer?>?> AttemptWithoutReadingAsync(Group group, LocalLocks localLocks)
     {
@@ -103,6 +111,8 @@ internal sealed class GroupCommit(
             return null;
         if (await reads.LocalStatesAsync(group.Shared) is not { } known)
             return null;
+        if (group.IsAcknowledged)
+            return await CommitAcknowledgedAsync(group, known, localLocks);
 
         var plan = GroupPlan.Of(group.Members, known, ReadOnlyDictionary<string, RegisterState>.Empty, period: 0);
 
@@ -110,6 +120,14 @@ internal sealed class GroupCommit(
         if (plan.Writers != group.Members.Count)
             return null;
         return await CommitAsync(group, plan, localLocks);
+    }
+
+    private async Task<IReadOnlyList<TransactionAnswer?>?> CommitAcknowledgedAsync(
+        Group group, Dictionary<string, RegisterState> states, LocalLocks localLocks)
+    {
+        if (await acknowledged.PlanAsync(group.Members, group.Shared[0], states) is not { } plan)
+            return null;
+        return plan.Writers == 0 ? plan.Answers : await CommitAsync(group, plan, localLocks);
     }
 
     /// <summary>Finds the idempotency records that may be written. A retry or a refused key gets its answer when it runs alone.</summary>
@@ -166,9 +184,20 @@ internal sealed class GroupCommit(
         public TaskCompletionSource<Task<IReadOnlyList<TransactionAnswer?>>> Answers { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        /// <summary>Each idempotency record is one more register that votes.</summary>
-        public bool HasRoomFor(GroupMember member) =>
-            Members.Count < MaxGroupSize && (member.Keyed is null || shared.Length + Keyed.Count() < TransactionLock.MaxParticipants);
+        public bool IsAcknowledged => Members[0].IsAcknowledged;
+
+        public bool HasRoomFor(GroupMember member)
+        {
+            if (Members.Count >= MaxGroupSize)
+                return false;
+
+            // A second copy must see the record of the first, so it waits for the next group.
+            if (member.IsAcknowledged)
+                return !Members.Exists(other => string.Equals(other.Request.Name, member.Request.Name, StringComparison.Ordinal));
+
+            // Each idempotency record is one more register that votes.
+            return member.Keyed is null || shared.Length + Keyed.Count() < TransactionLock.MaxParticipants;
+        }
 
         public TransactionAnswer?[] AnswerAll(TransactionAnswer? answer) => [.. Members.Select(_ => answer)];
     }

@@ -68,5 +68,9 @@ internal sealed record GroupPlan(IReadOnlyList<TransactionAnswer?> Answers, Tran
 
 /// <summary>One transaction of a group.</summary>
 /// <param name="Request">The transaction.</param>
-/// <param name="Keyed">Its idempotency key, or null if it has none.</param>
-internal sealed record GroupMember(TransactionRequest Request, IdempotentTransaction? Keyed);
+/// <param name="Keyed">Its idempotency key, if that has a register of its own.</param>
+internal sealed record GroupMember(TransactionRequest Request, IdempotentTransaction? Keyed)
+{
+    /// <summary>Whether <see cref="AcknowledgedPuts"/> plans it.</summary>
+    public bool IsAcknowledged => Keyed is null && Request.Name is not null;
+}

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Fairness;
@@ -57,6 +58,9 @@ internal sealed class TransactionClient(
         if (request.Isolation == Isolation.None || isPlainWrite)
             return await plainSteps.ExecuteAsync(request);
 
+        if (AcknowledgedPuts.Covers(request))
+            return await PutAcknowledgedAsync(request, keys);
+
         var keyed = request.Name is { } name ? new IdempotentTransaction(request, name) : null;
         var answer = await CoordinateAsync(request, keys, keyed);
         return keyed?.Conclude(answer) ?? answer;
@@ -65,6 +69,10 @@ internal sealed class TransactionClient(
     /// <inheritdoc/>
     public async Task<TransactionAnswer?> FindAsync(string name)
     {
+        // "Not found" could be false, because such a record may be in any register.
+        if (AcknowledgedKey.Parse(name) is not null)
+            throw new FormatException($"'{name}' is an acknowledged key. To learn its result, send the transaction again");
+
         var key = TransactionResultStateMachine.KeyOf(name);
         using var contender = new Contender(priority, [key], settings.OperationTimeout);
         var (states, _, error) = await reads.ReadAsync([key], contender);
@@ -81,6 +89,18 @@ internal sealed class TransactionClient(
     /// <inheritdoc/>
     public Task ChangedAsync(IReadOnlyCollection<TransactionRead> known, CancellationToken cancellation) =>
         watch.ChangedAsync(known, cancellation);
+
+    private async Task<TransactionAnswer> PutAcknowledgedAsync(TransactionRequest request, TransactionKeys keys)
+    {
+        if (!idempotency.Acknowledged.AreEnabled)
+            return TransactionAnswer.Failed(AcknowledgedKeys.NotEnabled);
+
+        using var contender = new Contender(priority, keys.All, settings.OperationTimeout);
+        if (!request.IsRetry)
+            await priority.GiveAsync(keys.All);
+        return await groupCommit.ExecuteAsync(new GroupMember(request, Keyed: null), keys, contender)
+            ?? throw new UnreachableException("Puts within the size limit never have to run alone.");
+    }
 
     private async Task<TransactionAnswer> CoordinateAsync(TransactionRequest request, TransactionKeys keys, IdempotentTransaction? keyed)
     {

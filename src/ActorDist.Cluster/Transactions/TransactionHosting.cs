@@ -18,6 +18,7 @@ public static class TransactionHosting
         services.AddSingleton<TransactionReads>();
         services.AddSingleton<TransactionVotes>();
         services.AddSingleton<StripedKeyLocks>();
+        services.AddSingleton<AcknowledgedPuts>();
         services.AddSingleton<GroupCommit>();
         services.AddSingleton<PlainSteps>();
         services.AddSingleton<CommitClock>();

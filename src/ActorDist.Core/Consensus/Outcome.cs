@@ -10,6 +10,9 @@ namespace ActorDist.Core.Consensus;
 /// <param name="Reason">A human-readable reason, if failed or unknown.</param>
 public readonly record struct Outcome(OutcomeKind Kind, long? Version, ReadOnlyMemory<byte> Reply, string? Reason)
 {
+    internal const string SettledReason = "the sender has already finished this operation, so the late copy was rejected";
+    internal const string OutdatedReason = "the attempt is too old to be told from a late copy, and needs a newer Idempotency-Progress";
+
     /// <summary>The ballot of the chosen state that the reply is based on.</summary>
     public Ballot Ballot { get; init; }
 

@@ -1,4 +1,5 @@
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Acknowledgements;
 
 namespace ActorDist.Core.Consensus;
 
@@ -44,6 +45,9 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
 
     /// <summary>The most operations without an idempotency key that a register remembers. Simulations lower it.</summary>
     public int RememberedOperations { get; init; } = RegisterState.MaxOperations;
+
+    /// <summary>The acknowledgements for which a write drops records. If null, the records stay until they are archived.</summary>
+    internal IKnownClients? Clients { get; init; }
 
     /// <summary>
     /// How long a busy register may delay its next round to batch follow-up requests from the previous round's clients, in milliseconds.

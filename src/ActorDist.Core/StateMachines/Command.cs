@@ -1,3 +1,5 @@
+using ActorDist.Core.StateMachines.Acknowledgements;
+
 namespace ActorDist.Core.StateMachines;
 
 /// <summary>A command for a register's state machine, with an ID that makes retries safe.</summary>
@@ -43,4 +45,7 @@ public sealed record Command(OpId Id, ReadOnlyMemory<byte> Body)
     /// The value of <see cref="RegisterState.Releases"/> before a lookup that found no idempotency record, or null if no lookup was made.
     /// </summary>
     public long? Releases { get; init; }
+
+    /// <summary>Set if the idempotency key is an acknowledged one.</summary>
+    internal CallAttempt? Attempt { get; init; }
 }

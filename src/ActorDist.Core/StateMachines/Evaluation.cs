@@ -34,4 +34,9 @@ public enum Evaluation
 
     /// <summary>Rejected permanently, because the idempotency key belongs to a different request.</summary>
     NameReused,
+
+    /// <summary>
+    /// Not applied, because this attempt of an acknowledged key is too old to be told from a late duplicate. The client may send another.
+    /// </summary>
+    Outdated,
 }

@@ -1,3 +1,5 @@
+using ActorDist.Core.StateMachines.Acknowledgements;
+
 namespace ActorDist.Core.StateMachines;
 
 /// <summary>A register's deduplication record of one operation.</summary>
@@ -12,6 +14,9 @@ public readonly record struct OperationRecord(OpId Id, ulong Settled, long Versi
     /// (<see cref="StateEvaluation.Release"/>). Older states store 0 instead of its fingerprint.
     /// </summary>
     public bool IsKeyed => (Settled == 0 && !IsReleaseMark) || KeyedRequest.Is(Settled);
+
+    /// <summary>Set if the key is an acknowledged one. The register then drops the record once the client has ended that call.</summary>
+    internal CallNumber? Call { get; init; }
 
     /// <summary>Whether this is the pseudo-record that stores the register's release count.</summary>
     internal bool IsReleaseMark => Id.Session == 0;

@@ -1,3 +1,4 @@
+using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.StateMachines.Encoding;
 using ActorDist.Core.Transactions;
 
@@ -26,6 +27,11 @@ public sealed class RegisterState
 
     /// <summary>Maximum encoded size: the content, a transaction's pending write, the locks and all deduplication records.</summary>
     public const int MaxBytes = 2 * MaxContentBytes + RegisterLocks.MaxBytes + MaxOperations * (MaxReplyBytes + 64);
+
+    /// <summary>
+    /// <see cref="MaxBytes"/>, and ample space for acknowledged keys: their history, their records, and those of a pending write.
+    /// </summary>
+    internal const int MaxStoredBytes = MaxBytes + 256 * 1024;
 
     private const byte Format = 1;
 
@@ -71,6 +77,9 @@ public sealed class RegisterState
     /// <summary>The register's transaction state, or null if no transaction has used it.</summary>
     public RegisterLocks? Locks { get; }
 
+    /// <summary>Null if the register has never had a call with an acknowledged key.</summary>
+    internal CallHistory? Calls { get; init; }
+
     /// <summary>How many times the register has dropped keyed operations after their idempotency records were written.</summary>
     public long Releases => ReleasesOf(Operations.Span);
 
@@ -84,7 +93,8 @@ public sealed class RegisterState
     public static RegisterState Absent(long floor) => new(floor, floor == 0 ? -1 : floor, exists: false, default, []);
 
     /// <summary>A copy with different content.</summary>
-    public RegisterState With(ReadOnlyMemory<byte> content) => new(Version, Forgotten, Exists, content, Operations.ToArray(), Locks);
+    public RegisterState With(ReadOnlyMemory<byte> content) =>
+        new(Version, Forgotten, Exists, content, Operations.ToArray(), Locks) { Calls = Calls };
 
     /// <summary>The binary form; computed once.</summary>
     public ReadOnlyMemory<byte> Encode()
@@ -104,8 +114,8 @@ public sealed class RegisterState
         var (format, version, forgotten, exists) = ReadHead(ref reader);
         var content = encoded[reader.Bytes("content", MaxContentBytes)];
         var count = reader.Unsigned("operation count");
-        if (count > MaxOperations)
-            throw new FormatException($"operation count: {count}, the limit is {MaxOperations}");
+        if (count > (ulong)reader.Remaining)
+            throw new FormatException($"operation count: {count}, but only {reader.Remaining} bytes follow");
         var operations = count == 0 ? [] : new OperationRecord[count];
         for (var i = 0; i < operations.Length; i++)
         {
@@ -116,8 +126,11 @@ public sealed class RegisterState
         }
 
         var locks = format == FormatWithLocks ? LockEncoding.ReadLocks(ref reader, encoded) : null;
+        var calls = ReadCalls(ref reader, encoded.Span, operations);
+        if (calls is null && count > MaxOperations)
+            throw new FormatException($"operation count: {count}, the limit is {MaxOperations}");
         reader.End("state");
-        return new RegisterState(version, forgotten, exists, content, operations, locks) { _encoded = encoded };
+        return new RegisterState(version, forgotten, exists, content, operations, locks) { Calls = calls, _encoded = encoded };
     }
 
     /// <summary>A quick test on an encoded state's header. False means that it is certainly not a tombstone.</summary>
@@ -155,6 +168,15 @@ public sealed class RegisterState
         return (format, version, forgotten, exists == 1);
     }
 
+    /// <summary>Reads the only added field. A node that skipped an unknown one could apply a duplicate, so that is an error.</summary>
+    private static CallHistory? ReadCalls(ref SpanReader reader, ReadOnlySpan<byte> encoded, OperationRecord[] operations)
+    {
+        if (reader.Remaining == 0 || encoded[reader.Position] != (byte)AddedField.AcknowledgedCalls)
+            return null;
+        reader.Byte("field number");
+        return CallEncoding.Decode(encoded[reader.Bytes("acknowledged calls", MaxStoredBytes)], operations);
+    }
+
     internal static long ReleasesOf(ReadOnlySpan<OperationRecord> operations)
     {
         foreach (ref readonly var operation in operations)
@@ -177,8 +199,17 @@ public sealed class RegisterState
         }
 
         var locks = Locks is null ? [] : LockEncoding.Encode(Locks);
-        var buffer = new byte[size + locks.Length];
+        var calls = Calls is null ? default : CallEncoding.Encode(Calls, Operations.Span);
+        var addedBytes = Calls is null ? 0 : 1 + SpanWriter.SizeOfBytes(calls.Length);
+        var buffer = new byte[size + locks.Length + addedBytes];
         locks.CopyTo(buffer, size);
+        if (Calls is not null)
+        {
+            var added = new SpanWriter(buffer.AsSpan(size + locks.Length));
+            added.Byte((byte)AddedField.AcknowledgedCalls);
+            added.Bytes(calls.Span);
+        }
+
         var writer = new SpanWriter(buffer);
         writer.Byte(Locks is null ? Format : FormatWithLocks);
         writer.Unsigned((ulong)Version);

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.Transactions;
 
 namespace ActorDist.Core.StateMachines;
@@ -17,6 +18,7 @@ public sealed class StateEvaluation
     private bool _exists;
     private ReadOnlyMemory<byte> _content;
     private RegisterLocks? _locks;
+    private CallHistory? _calls;
 
     /// <summary>Starts from a state.</summary>
     public StateEvaluation(RegisterState state, IStateMachine machine)
@@ -28,6 +30,7 @@ public sealed class StateEvaluation
         _exists = state.Exists;
         _content = state.Content;
         _locks = state.Locks;
+        _calls = state.Calls;
     }
 
     /// <summary>Whether <see cref="Result"/> differs from the state it started from.</summary>
@@ -45,13 +48,18 @@ public sealed class StateEvaluation
     /// <inheritdoc cref="Consensus.ReplicaOptions.RememberedOperations"/>
     internal int RememberedOperations { get; init; } = RegisterState.MaxOperations;
 
+    /// <inheritdoc cref="Consensus.ReplicaOptions.Clients"/>
+    internal IKnownClients? Clients { get; init; }
+
     private ReadOnlySpan<OperationRecord> Records => _operations is null ? _base.Operations.Span : CollectionsMarshal.AsSpan(_operations);
 
     /// <summary>The state after all commands so far.</summary>
     public RegisterState Result()
     {
         Invariant.Check(_version >= _base.Version, "a register's version, the source of fencing tokens, never falls");
-        return Changed ? new RegisterState(_version, _forgotten, _exists, _content, Records.ToArray(), _locks) : _base;
+        if (!Changed)
+            return _base;
+        return new RegisterState(_version, _forgotten, _exists, _content, Records.ToArray(), _locks) { Calls = _calls };
     }
 
     /// <summary>Applies one command.</summary>
@@ -109,6 +117,8 @@ public sealed class StateEvaluation
             var isReleased = operation.IsKeyed && operations.Contains(operation.Id);
             if (!isReleased && !operation.IsReleaseMark)
                 kept.Add(operation);
+            if (isReleased && operation.Call is { } call)
+                _calls = _calls!.WithArchived(call);
         }
 
         var releaseMarks = releases == 0 ? 0 : 1;
@@ -136,6 +146,9 @@ public sealed class StateEvaluation
         _content = backup.Content;
         _locks = null;
         _operations = [.. backup.Operations.Span];
+
+        // The backup knows nothing of a tombstone that this cluster has collected.
+        _calls = backup.Calls is { } calls ? calls with { IsComplete = false } : null;
     }
 
     /// <summary>Replaces the content if the register is unlocked and at the expected version. Its operation records stay.</summary>
@@ -149,6 +162,8 @@ public sealed class StateEvaluation
         _version = Math.Max(minVersion, _version + 1);
         _exists = replacement.Exists;
         _content = replacement.Content;
+        if (_calls is not null || replacement.Calls is not null)
+            _calls = (_calls ?? CallHistory.None).WithBackup(replacement);
     }
 
     /// <summary>Applies a transaction step, such as a vote, commit or abort.</summary>
@@ -171,6 +186,7 @@ public sealed class StateEvaluation
         }
 
         _version += result.AddedVersions;
+        RecordResults(result.Write?.Records ?? []);
 
         // The commit marker is removed soon. A slow coordinator that asks afterwards must still not be told that the transaction failed.
         if (result.IsCommitted)
@@ -178,6 +194,15 @@ public sealed class StateEvaluation
 
         var hasChanged = haveLocksChanged || result.AddedVersions != 0;
         return new Evaluated(hasChanged ? Evaluation.Applied : Evaluation.Unchanged, _version, result.Vote.Encode());
+    }
+
+    private void RecordResults(IReadOnlyList<PlannedRecord> results)
+    {
+        // The proposer has seen only transaction steps, so these reports are new to it. The first record drops what they acknowledge.
+        foreach (var result in results)
+            Clients?.Learn(result.Attempt.Progress);
+        foreach (var result in results)
+            Record(new Command(result.Id, default) { Settled = result.Request, Attempt = result.Attempt }, result.Reply);
     }
 
     private bool HasVotedFor(OpId transaction, RegisterLocks locks)
@@ -223,11 +248,25 @@ public sealed class StateEvaluation
         }
 
         var lacksRecords = minVersion is not null && !HasAllRecordsFrom(minVersion.Value);
+        if (command.Attempt is { } attempt)
+            return CheckCall(attempt, hasLookedUp: !lacksRecords && command.Releases == RegisterState.ReleasesOf(Records));
         if (lacksRecords || MayHaveIdempotencyRecord(command))
             return NotApplied(Evaluation.LookAgain);
 
         // Evicting a keyed operation before its idempotency record is written would let a retry run again.
         return IsFullOfKeyed() ? NotApplied(Evaluation.NoRoom) : null;
+    }
+
+    /// <summary>Returns the reason that a call with an acknowledged key and no record must not run now, or null.</summary>
+    private Evaluated? CheckCall(CallAttempt attempt, bool hasLookedUp)
+    {
+        // The lookup comes first, so that an archived result is replayed however old the attempt is.
+        var history = _calls ?? CallHistory.None;
+        if (!hasLookedUp && history.NeedsLookup(attempt, _forgotten))
+            return NotApplied(Evaluation.LookAgain);
+        if (history.Refusal(attempt) is { } refusal)
+            return NotApplied(refusal);
+        return CallRecords.IsFull(Records) ? NotApplied(Evaluation.NoRoom) : null;
     }
 
     private Evaluated NotApplied(Evaluation reason) => new(reason, _version, default);
@@ -261,7 +300,7 @@ public sealed class StateEvaluation
         var keyed = 0;
         foreach (ref readonly var operation in Records)
         {
-            if (operation.IsKeyed)
+            if (operation.IsKeyed && operation.Call is null)
                 keyed++;
         }
 
@@ -283,6 +322,15 @@ public sealed class StateEvaluation
         {
             _operations = new List<OperationRecord>(_base.Operations.Length + 1);
             _operations.AddRange(_base.Operations.Span);
+            if (Clients is not null)
+                _calls = _calls?.DropAcknowledged(_operations, Clients);
+        }
+
+        if (command.Attempt is { } attempt)
+        {
+            _calls = (_calls ?? CallHistory.None).CompletedBy(attempt);
+            _operations.Add(new OperationRecord(command.Id, command.Settled, _version, reply) { Call = attempt.Call });
+            return;
         }
 
         if (!command.IsKeyed)
@@ -304,14 +352,17 @@ public sealed class StateEvaluation
 
     private bool IsOverLimit(List<OperationRecord> records)
     {
-        if (records.Count > RegisterState.MaxOperations)
+        // The records of acknowledged keys have a limit of their own.
+        if (records.Count > RegisterState.MaxOperations && records.Count(record => record.Call is null) > RegisterState.MaxOperations)
             return true;
         return records.Count > RememberedOperations && records.Count(CanBeEvicted) > RememberedOperations;
     }
 
     private void EvictOldest(List<OperationRecord> records)
     {
-        var oldest = Math.Max(records.FindIndex(CanBeEvicted), 0);
+        var oldest = records.FindIndex(CanBeEvicted);
+        if (oldest < 0)
+            oldest = records.FindIndex(record => record.Call is null);
         _forgotten = Math.Max(_forgotten, records[oldest].Version);
         BranchProbe.Reached(RareBranch.RegisterForgotOperation);
         records.RemoveAt(oldest);

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Transactions;
@@ -9,6 +10,11 @@ namespace ActorDist.Core.Transactions;
 internal static class LockEncoding
 {
     private const int MaxKeyBytes = 512;
+
+    private const byte NoWrite = 0;
+    private const byte Put = 1;
+    private const byte Delete = 2;
+    private const byte PutWithRecords = 3;
 
     /// <summary>Encodes a header byte followed by one lock.</summary>
     public static byte[] Encode(byte head, TransactionLock value)
@@ -65,9 +71,13 @@ internal static class LockEncoding
 
         PlannedWrite? write = reader.Byte("write") switch
         {
-            0 => null,
-            1 => new PlannedWrite(Exists: true, source[reader.Bytes("content", RegisterState.MaxContentBytes)]),
-            2 => new PlannedWrite(Exists: false, default),
+            NoWrite => null,
+            Put => new PlannedWrite(Exists: true, source[reader.Bytes("content", RegisterState.MaxContentBytes)]),
+            Delete => new PlannedWrite(Exists: false, default),
+            PutWithRecords => new PlannedWrite(Exists: true, source[reader.Bytes("content", RegisterState.MaxContentBytes)])
+            {
+                Records = ReadRecords(ref reader, source),
+            },
             var other => throw new FormatException($"write {other} is not known"),
         };
         return new TransactionLock(id, participants, write);
@@ -96,9 +106,18 @@ internal static class LockEncoding
             Byte(buffer, participant.IsWritten ? (byte)1 : (byte)0);
         }
 
-        Byte(buffer, value.Write is null ? (byte)0 : value.Write.Exists ? (byte)1 : (byte)2);
-        if (value.Write is { Exists: true } write)
-            Block(buffer, write.Content.Span);
+        var kind = value.Write switch
+        {
+            null => NoWrite,
+            { Exists: false } => Delete,
+            { Records.Count: 0 } => Put,
+            _ => PutWithRecords,
+        };
+        Byte(buffer, kind);
+        if (kind is Put or PutWithRecords)
+            Block(buffer, value.Write!.Content.Span);
+        if (kind is PutWithRecords)
+            WriteRecords(buffer, value.Write!.Records);
     }
 
     public static void Byte(ArrayBufferWriter<byte> buffer, byte value)
@@ -112,6 +131,37 @@ internal static class LockEncoding
         var size = SpanWriter.SizeOf(value);
         new SpanWriter(buffer.GetSpan(size)).Unsigned(value);
         buffer.Advance(size);
+    }
+
+    private static void WriteRecords(ArrayBufferWriter<byte> buffer, IReadOnlyList<PlannedRecord> records)
+    {
+        Number(buffer, (ulong)records.Count);
+        foreach (var record in records)
+        {
+            Write(buffer, record.Id);
+            Number(buffer, record.Request);
+            Number(buffer, record.Attempt.Progress.Client);
+            Number(buffer, (ulong)record.Attempt.Progress.At);
+            Number(buffer, (ulong)record.Attempt.Progress.LowestOpen);
+            Number(buffer, (ulong)record.Attempt.Number);
+            Number(buffer, (ulong)record.Attempt.CollectedHorizon);
+            Block(buffer, record.Reply.Span);
+        }
+    }
+
+    private static PlannedRecord[] ReadRecords(ref SpanReader reader, ReadOnlyMemory<byte> source)
+    {
+        var records = new PlannedRecord[Count(ref reader, "records", PlannedRecord.MaxPerWrite)];
+        for (var i = 0; i < records.Length; i++)
+        {
+            var id = ReadId(ref reader);
+            var request = reader.Unsigned("request");
+            var report = new ClientProgress(reader.Unsigned("client"), reader.NonNegative("time"), reader.NonNegative("lowest open"));
+            var attempt = new CallAttempt(reader.NonNegative("call number"), report) { CollectedHorizon = reader.NonNegative("horizon") };
+            records[i] = new PlannedRecord(id, request, attempt, source[reader.Bytes("reply", RegisterState.MaxReplyBytes)]);
+        }
+
+        return records;
     }
 
     private static void Block(ArrayBufferWriter<byte> buffer, ReadOnlySpan<byte> value)

@@ -28,4 +28,8 @@ public sealed record TransactionLock(OpId Transaction, IReadOnlyList<Participant
 /// <summary>A write that is applied when its transaction commits.</summary>
 /// <param name="Exists">False deletes it.</param>
 /// <param name="Content">New content.</param>
-public sealed record PlannedWrite(bool Exists, ReadOnlyMemory<byte> Content);
+public sealed record PlannedWrite(bool Exists, ReadOnlyMemory<byte> Content)
+{
+    /// <summary>The results to record with a put. Since cluster version 11.</summary>
+    internal IReadOnlyList<PlannedRecord> Records { get; init; } = [];
+}

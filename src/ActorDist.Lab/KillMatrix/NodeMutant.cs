@@ -35,6 +35,7 @@ internal sealed class NodeMutant(string name, params string[] catchers) : IMutan
         new("connections-ignored", "real-servers"),
         new("forgotten-names", "late-retry"),
         new("names-soon-forgotten", "late-retry"),
+        new("records-dropped-early", "late-retry"),
         new("names-looked-up-anew", "late-retry"),
         new("sloppy-owner", "double-execution"),
         new("ack-without-write", "rebalance-under-load"),

@@ -7,6 +7,7 @@ using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes.Sessions;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.StateMachines.Receipts;
 using ActorDist.Core.Transactions;
 using Google.Protobuf;
@@ -73,6 +74,12 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     public async Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
     {
         var (key, state) = Decode(entry);
+        if (state.Calls is not null && !book.Acknowledged.AreEnabled)
+        {
+            throw new BackupException(
+                $"Nothing was restored: {key} has a format that older versions cannot read. Run 'cluster finalize-upgrade' first.");
+        }
+
         foreach (var check in Checks.Where(_ => state.Exists))
             check.Check(key, state.Content);
         return IsOwnToCluster(key.Kind) ? Conflict.None : RegisterConflicts.Of(MachineOf(key), state, await ReadSettledAsync(key), plan.Options);
@@ -174,8 +181,9 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
 
     private static bool HasPeriod(ReadOnlySpan<char> kind) => kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName;
 
-    /// <summary>Whether the kind is cluster metadata, which backups omit: the replica set or the idempotency period counter.</summary>
-    private static bool IsOwnToCluster(ReadOnlySpan<char> kind) => kind.SequenceEqual(ClusterKind) || kind is ReceiptLedgerStateMachine.KindName;
+    /// <summary>Whether the kind is cluster metadata, which backups omit: the replica set, or a clock of idempotency keys.</summary>
+    private static bool IsOwnToCluster(ReadOnlySpan<char> kind) =>
+        kind.SequenceEqual(ClusterKind) || kind is ReceiptLedgerStateMachine.KindName or KeyHorizonStateMachine.KindName;
 
     private static (RegisterKey Key, RegisterState State) Decode(Schema.Entry entry) => RegisterKey.TryParse(entry.Register.Key, out var key, out var error)
         ? (key, RegisterState.Decode(entry.Register.State.Memory))

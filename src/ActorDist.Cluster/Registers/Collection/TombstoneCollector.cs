@@ -25,14 +25,16 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
     private readonly NodeDirectory _directory;
     private readonly EngineOptions _options;
     private readonly ArchiveCandidates _receipts;
+    private readonly AcknowledgedKeys _acknowledged;
     private readonly Func<TransactionLock, Task> _endTransaction;
     private TombstoneWatch? _watch;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
     public TombstoneCollector(
         ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ArchiveCandidates receipts,
-        Func<TransactionLock, Task> endTransaction)
+        AcknowledgedKeys acknowledged, Func<TransactionLock, Task> endTransaction)
     {
+        _acknowledged = acknowledged;
         _endTransaction = endTransaction;
         (_engine, _store, _directory, _options, _receipts) = (engine, store, directory, options, receipts);
         ReceiveAsync<Tick>(TickAsync);
@@ -44,8 +46,8 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
     /// <summary>The actor's props.</summary>
     public static Props Props(
         ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ArchiveCandidates receipts,
-        Func<TransactionLock, Task> endTransaction) =>
-        Akka.Actor.Props.Create(() => new TombstoneCollector(engine, store, directory, options, receipts, endTransaction));
+        AcknowledgedKeys acknowledged, Func<TransactionLock, Task> endTransaction) =>
+        Akka.Actor.Props.Create(() => new TombstoneCollector(engine, store, directory, options, receipts, acknowledged, endTransaction));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Idle);
@@ -100,7 +102,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
         List<Tombstone> due = [];
         List<TransactionLock> abandoned = [];
         var timeout = (long)_options.Settings.OperationTimeout.TotalMilliseconds;
-        await _engine.CallAsync((engine, now) =>
+        await _engine.CallAsync((_, _) =>
         {
             foreach (var seen in ripe)
             {
@@ -118,10 +120,10 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
                 else
                     due.Add(tombstone);
             }
-
-            if (due.Count > 0)
-                engine.Replica!.CollectUnchanged(now, due, now + timeout, engine.Outbox);
         });
+        due = await _acknowledged.PrepareCollectionAsync(due);
+        if (due.Count > 0)
+            await _engine.CallAsync((engine, now) => engine.Replica!.CollectUnchanged(now, due, now + timeout, engine.Outbox));
         await Task.WhenAll(abandoned.DistinctBy(holder => holder.Transaction).Select(_endTransaction));
         _log.Debug("Requested the collection of {Count} tombstones", due.Count);
     }

@@ -1,13 +1,17 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.StateMachines.Receipts;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
 /// <summary>Reads and writes idempotency records, and decides for every kind of keyed request whether a new key is admitted.</summary>
-internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettings settings, NodeDirectory directory)
+internal sealed class IdempotencyStore(
+    ConsensusClient registers, RegisterSettings settings, NodeDirectory directory, AcknowledgedKeys acknowledged)
 {
+    public AcknowledgedKeys Acknowledged => acknowledged;
+
     /// <summary>Tracks the age and count of user-supplied keys.</summary>
     public LedgerClient Keys { get; } = new(registers, ReceiptLedgerStateMachine.Key, settings.Idempotency.Period);
 
@@ -51,6 +55,20 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
         var outcome = (await registers.ExecuteAsync(
             ReceiptStateMachine.KeyOf(operation), ReceiptStateMachine.Get(), new OperationOptions(ReadMode.Linearizable))).Outcome;
         return (outcome.Kind != OutcomeKind.Done || outcome.Reply.IsEmpty ? null : Receipt.Decode(outcome.Reply), outcome);
+    }
+
+    /// <summary>Reads all that a register needs to know about a key whose record it may have lost.</summary>
+    /// <returns>The receipt, or else an error, or else the attempt of an acknowledged key with the collected horizon.</returns>
+    public async Task<(Receipt? Receipt, string? Error, CallAttempt? Attempt)> LookUpAsync(OpId operation, CallAttempt? attempt)
+    {
+        var finding = FindAsync(operation);
+        var withHorizon = attempt is null ? null : await acknowledged.WithCollectedHorizonAsync(attempt);
+        var (receipt, outcome) = await finding;
+        if (outcome.Kind != OutcomeKind.Done)
+            return (null, NotLookedUp(outcome.Reason), null);
+        if (attempt is not null && withHorizon is null)
+            return (receipt, NotLookedUp("no majority of the replicas answered"), null);
+        return (receipt, null, withHorizon);
     }
 
     /// <summary>Writes the receipts of operations, as far as the limit allows.</summary>

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Acknowledgements;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
@@ -13,6 +14,9 @@ internal readonly record struct IdempotentOperation(OpId Id, ulong Request, long
 {
     /// <summary>The register's version when <see cref="Releases"/> was read.</summary>
     public long? MinVersion { get; init; }
+
+    /// <summary>Set if the key is an acknowledged one.</summary>
+    public CallAttempt? Attempt { get; init; }
 
     /// <summary>Builds the next attempt after the register required a receipt lookup that found nothing.</summary>
     public IdempotentOperation WithoutReceipt(in Outcome lookAgain) =>

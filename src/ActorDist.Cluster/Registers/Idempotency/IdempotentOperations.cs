@@ -84,7 +84,12 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
 
     private async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
     {
-        var named = new IdempotentOperation(Identity(key.Text, name), GeneratedKey.Fingerprint(name, (options.Request ?? body).Span), Releases: null);
+        var attempt = book.Acknowledged.AttemptOf(name);
+        if (attempt is not null && !book.Acknowledged.AreEnabled)
+            return new ConsensusAnswer(Outcome.Failed(AcknowledgedKeys.NotEnabled), Age: null, LastQuorumContact: null);
+
+        var fingerprint = GeneratedKey.Fingerprint(name, (options.Request ?? body).Span);
+        var named = new IdempotentOperation(Identity(key.Text, name), fingerprint, Releases: null) { Attempt = attempt };
         var (began, pause, isInDoubt) = (Stopwatch.GetTimestamp(), ShortestPause, false);
         while (true)
         {
@@ -94,14 +99,14 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
             switch (answer.Outcome.Name)
             {
                 case NameVerdict.LookAgain:
-                    var (receipt, outcome) = await book.FindAsync(named.Id);
-                    if (receipt is { } found)
+                    var lookup = await book.LookUpAsync(named.Id, attempt);
+                    if (lookup.Receipt is { } found)
                         return Answered(found, named);
-                    if (outcome.Kind != OutcomeKind.Done)
-                        return GiveUp(OutcomeKind.Unknown, IdempotencyStore.NotLookedUp(outcome.Reason));
+                    if (lookup.Error is { } error)
+                        return GiveUp(OutcomeKind.Unknown, error);
                     if (await book.ExpiredAsync(named.Request) is { } expired)
                         return GiveUp(OutcomeKind.Failed, expired);
-                    named = named.WithoutReceipt(answer.Outcome);
+                    named = named.WithoutReceipt(answer.Outcome) with { Attempt = lookup.Attempt };
                     break;
                 case NameVerdict.NoRoom when book.NoRoomFor(named.Request) is { } refusal:
                     return GiveUp(OutcomeKind.Failed, refusal);

@@ -42,8 +42,8 @@ internal static class AcceptorEncoding
         var promised = ReadBallot(ref reader, "promised");
         var accepted = ReadBallot(ref reader, "accepted");
         var chosen = ReadBallot(ref reader, "chosen");
-        var state = encoded[reader.Bytes("state", RegisterState.MaxBytes)];
-        var chosenState = encoded[reader.Bytes("chosen state", RegisterState.MaxBytes)];
+        var state = encoded[reader.Bytes("state", RegisterState.MaxStoredBytes)];
+        var chosenState = encoded[reader.Bytes("chosen state", RegisterState.MaxStoredBytes)];
         reader.End("record");
         return new RegisterRecord(promised, accepted, state, chosen, chosenState);
     }

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 
@@ -54,6 +55,8 @@ internal sealed record EngineOptions(
     /// <summary>The rule that defines a quorum.</summary>
     public IQuorumRule Quorums { get; init; } = new MajorityQuorum();
 
+    public KnownClients Clients { get; } = new();
+
     /// <summary>Returns a random session number.</summary>
     public static ulong NewSession() => BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
 
@@ -64,6 +67,7 @@ internal sealed record EngineOptions(
         Self, Incarnation, cluster, Machines, new JitteredBackoff(ShortestBackoff, LongestBackoff, Random.Shared.NextDouble))
     {
         Quorums = Quorums,
+        Clients = Clients,
         HasOtherStores = true,
         IsReturning = true,
         MaxWaiting = Settings.MaxWaiting,

@@ -97,6 +97,7 @@ internal sealed class Operation(
             MinVersion = IsHedged ? MinVersion : named?.MinVersion,
             IsRetry = IsHedged || named is not null,
             Releases = named?.Releases,
+            Attempt = named?.Attempt,
         },
         Deadline,
         this);

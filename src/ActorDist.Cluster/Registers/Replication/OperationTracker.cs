@@ -2,9 +2,9 @@ using System.Globalization;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Watching;
-using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Registers.Replication;
@@ -111,16 +111,10 @@ internal sealed class OperationTracker(
             return;
         }
 
-        var isKeyed = KeyedRequest.Is(forward.Settled);
-        var command = new Command(new OpId(forward.Session, forward.Sequence), forward.Body.Memory)
-        {
-            Settled = forward.Settled,
-            IsRetry = isKeyed,
-
-            // Older senders omit MinVersion. The default of 0 is correct, because their hedged attempt may have run at any version.
-            MinVersion = isKeyed && !forward.HasReleases ? null : forward.MinVersion,
-            Releases = forward.HasReleases ? forward.Releases : null,
-        };
+        var command = ForwardEncoding.CommandOf(forward);
+        options.Clients.AdvanceClockTo(forward.KeyClock);
+        if (command.Attempt is { } attempt)
+            options.Clients.Learn(attempt.Progress);
         var budget = Math.Clamp(
             forward.HasMinVersion ? forward.GuardedBudget : forward.Budget, 0, (long)options.Settings.OperationTimeout.TotalMilliseconds);
         replica.Submit(now, new RegisterRequest(key, RequestPurpose.Command, command, now + budget, tag) { HandedOverBy = from }, outbox);
@@ -135,13 +129,8 @@ internal sealed class OperationTracker(
         if (!_forwarded.Remove(reply.Number, out var operation))
             return;
         _times.Answered(operation.ForwardedTo, now - operation.ForwardedAt);
-        var outcome = new Outcome(
-            (OutcomeKind)reply.Kind, reply.HasVersion ? reply.Version : null, reply.Reply.Memory, reply.Kind == 0 ? null : reply.Reason)
-        {
-            Name = (NameVerdict)reply.Name,
-            Releases = reply.Releases,
-            RetryFrom = reply.HasRetryFrom ? reply.RetryFrom : null,
-        };
+        options.Clients.AdvanceClockTo(reply.KeyClock);
+        var outcome = ForwardEncoding.OutcomeOf(reply);
         if (outcome.Kind == OutcomeKind.Done)
         {
             _lastDone[operation.ForwardedTo] = now;
@@ -177,8 +166,8 @@ internal sealed class OperationTracker(
     {
         if (completion is { Outcome: { Kind: OutcomeKind.Done, State: { } state }, Request.Purpose: RequestPurpose.Command })
             feed.Publish(completion.Request.Key, state, _sendChange);
-        if (completion is { Outcome.State: { } chosen, Request.Command.IsKeyed: true })
-            receipts.Chosen(completion.Request.Key, chosen);
+        if (completion is { Outcome.State: { } chosen, Request.Command: { } command })
+            MaintainKeys(completion.Request.Key, command, chosen);
         switch (completion.Request.Tag)
         {
             case ForwardedOperation forwarded:
@@ -260,6 +249,17 @@ internal sealed class OperationTracker(
 
     private static Outcome Failed(string reason) => new(OutcomeKind.Failed, null, default, reason);
 
+    private void MaintainKeys(RegisterKey key, Command command, RegisterState chosen)
+    {
+        // All nodes may have restarted with earlier clocks. Their clients' attempts would then stay below the stored horizon.
+        if (chosen.Calls is { } calls)
+            options.Clients.AdvanceClockTo(calls.Horizon + CallHistory.Lag);
+
+        var mayHaveAddedRecords = command.IsKeyed || (chosen.Calls is not null && TransactionStep.Is(command.Body.Span));
+        if (mayHaveAddedRecords)
+            receipts.Chosen(key, chosen, options.Clients.Now);
+    }
+
     /// <summary>
     /// Determines the outcome if the hedge did not succeed. If it definitely failed, the forwarded copy's reply is final. Otherwise the
     /// hedge may still take effect, even if the register rejected the forwarded copy.
@@ -333,41 +333,11 @@ internal sealed class OperationTracker(
         (operation.ForwardedTo, operation.ForwardedAt) = (to, now);
         _forwarded.Add(operation.ForwardNumber, operation);
         _hedges.Enqueue(operation, Math.Min(operation.Deadline, now + _times.PatienceWith(to)));
-        var forward = new Schema.Forward
-        {
-            Number = operation.ForwardNumber,
-            Key = operation.Key.Text,
-            Session = operation.Id.Session,
-            Sequence = operation.Id.Sequence,
-            Settled = SettledOf(operation),
-            Body = ReplicaWire.Share(operation.Body),
-        };
-        if (operation.MinVersion is { } minVersion)
-            (forward.MinVersion, forward.GuardedBudget) = (minVersion, operation.Deadline - now);
-        else
-            forward.Budget = operation.Deadline - now;
-        if (operation.Named?.Releases is { } releases)
-            forward.Releases = releases;
-        frames.Add(to, forward);
+        frames.Add(to, ForwardEncoding.Forward(operation, SettledOf(operation), operation.Deadline - now, options.Clients.Now));
     }
 
-    private void Answer(ForwardedOperation forwarded, in Outcome outcome)
-    {
-        var reply = new Schema.ForwardReply
-        {
-            Number = forwarded.Number,
-            Kind = (int)outcome.Kind,
-            Reply = ReplicaWire.Share(outcome.Reply),
-            Reason = outcome.Reason ?? "",
-            Name = (int)outcome.Name,
-            Releases = outcome.Releases,
-        };
-        if (outcome.Version is { } version)
-            reply.Version = version;
-        if (outcome.RetryFrom is { } retryFrom)
-            reply.RetryFrom = retryFrom;
-        frames.Add(forwarded.From, reply);
-    }
+    private void Answer(ForwardedOperation forwarded, in Outcome outcome) =>
+        frames.Add(forwarded.From, ForwardEncoding.Reply(forwarded.Number, outcome, options.Clients.Now));
 
     private void Finish(Operation operation, in Outcome outcome, Replica replica, long now)
     {

@@ -8,9 +8,17 @@ namespace ActorDist.Core.Consensus;
 /// <param name="Last">The last operation that the register recorded.</param>
 public readonly record struct Tombstone(RegisterKey Key, long Version, OpId Last)
 {
+    /// <summary>The horizon of its acknowledged keys, which must be stored before it is collected. 0 if it has none.</summary>
+    internal long CallHorizon { get; init; }
+
     /// <summary>Returns the state's tombstone, or null if the state is not a tombstone.</summary>
-    public static Tombstone? Of(RegisterKey key, RegisterState state) =>
-        state.IsTombstone ? new Tombstone(key, state.Version, state.Operations.Span is [.., var last] ? last.Id : OpId.None) : null;
+    public static Tombstone? Of(RegisterKey key, RegisterState state)
+    {
+        if (!state.IsTombstone)
+            return null;
+        var lastOperation = state.Operations.Span is [.., var last] ? last.Id : OpId.None;
+        return new Tombstone(key, state.Version, lastOperation) { CallHorizon = state.Calls?.Newest ?? 0 };
+    }
 
     /// <summary>
     /// Like <see cref="Of"/>, but also for a register that was never written. A rejected change leaves a promise on disk for it.

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>The requests for one register that share a round: commands apply one after the other, each to the result of the last.</summary>
-internal sealed class RoundBatch(int rememberedOperations)
+internal sealed class RoundBatch(ReplicaOptions options)
 {
     private readonly List<Pending> _items = [];
 
@@ -78,7 +78,8 @@ internal sealed class RoundBatch(int rememberedOperations)
         var evaluation = new StateEvaluation(state, machine)
         {
             InheritedVersion = inheritedVersion,
-            RememberedOperations = rememberedOperations,
+            RememberedOperations = options.RememberedOperations,
+            Clients = options.Clients,
         };
         foreach (var isRead in (ReadOnlySpan<bool>)[false, true])
         {
@@ -148,7 +149,7 @@ internal sealed class RoundBatch(int rememberedOperations)
     /// <summary>A read or a rejected write leaves no trace in the state, except that the rejection of a retry is recorded.</summary>
     private static bool IsInProposedState(Pending item)
     {
-        if (item.Request.Command is not { } command || item.IsOutOfRange)
+        if (item.Request.Command is not { } command || item.IsOutOfRange || item.Result.Kind == Evaluation.Outdated)
             return false;
         var isRetriedWrite = command.IsRetry && !item.IsRead;
         return item.Result.Kind != Evaluation.Unchanged || isRetriedWrite;
@@ -173,8 +174,9 @@ internal sealed class RoundBatch(int rememberedOperations)
 
         return item.Result.Kind switch
         {
-            Evaluation.Settled => Outcome.Unknown(item.Since,
-                "the sender has already finished this operation, so the late copy was rejected"),
+            Evaluation.Settled => Outcome.Unknown(item.Since, Outcome.SettledReason),
+            Evaluation.Outdated when item.AcceptSent => Outcome.Unknown(item.Since, Outcome.OutdatedReason) with { State = state },
+            Evaluation.Outdated => Outcome.Failed(Outcome.OutdatedReason) with { State = state },
             Evaluation.Forgotten when item.IsOutOfRange => Outcome.Failed("the register changed too often in the meantime; try again") with
             {
                 RetryFrom = state.Version,

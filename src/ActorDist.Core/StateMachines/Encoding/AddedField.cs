@@ -11,4 +11,7 @@ internal enum AddedField
 
     /// <summary>In a text: the edits after its history was frozen. Since cluster version 9.</summary>
     TextOverlay = 3,
+
+    /// <summary>In a register's state: the history and the call numbers of acknowledged keys. Since cluster version 11.</summary>
+    AcknowledgedCalls = 4,
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
@@ -42,11 +43,29 @@ internal sealed class LateRetry : IClusterExperiment
                     $"order 1 returned {first}, but its retry on {node.Name} returned {again} after {Others} other orders");
         }
 
+        if (await RetryOpenCallAsync(cluster, cancellation) is { } violation)
+            return Finding.Violated(violation);
+
         var sold = await NodeHttp.GetAsync<long>(new Uri(cluster.Nodes[0].Spec.Http, Register), Patience, cancellation);
         (string, long)[] counts = [("others", Others), ("sent again", cluster.Nodes.Count), ("sold", sold)];
         return sold != Others + 1 ? Finding.Violated($"the counter is {sold} after {Others + 1} orders", counts)
             : await IsSuccessorLeftAsync(cluster, cancellation) ? Finding.Held(counts)
             : Finding.Violated("the deletion of the group 'web' was sent again, and deleted the new group of that name", counts);
+    }
+
+    /// <summary>Retries a call with an acknowledged key after the client's next call, which reports it as still open.</summary>
+    private static async Task<string?> RetryOpenCallAsync(ExperimentCluster cluster, CancellationToken cancellation)
+    {
+        const string Returned = "v1/registers/returned";
+
+        // A new cluster is in epoch 0, and its key clock starts at the Unix time.
+        var number = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() * 1000;
+        var first = await IncrementAsync(cluster.Nodes[0], Returned, KeyOf(number), cancellation);
+        await IncrementAsync(cluster.Nodes[0], Returned, KeyOf(number + 1), cancellation);
+        var again = await IncrementAsync(cluster.Nodes[^1], Returned, KeyOf(number), cancellation);
+        return again == first ? null : $"a call that was still open returned {first}, but its retry returned {again}";
+
+        string KeyOf(long call) => string.Create(CultureInfo.InvariantCulture, $"actordist-auto.0.ack.1.{call}.{number}");
     }
 
     private static async Task<bool> IsSuccessorLeftAsync(ExperimentCluster cluster, CancellationToken cancellation)
@@ -67,9 +86,12 @@ internal sealed class LateRetry : IClusterExperiment
         }
     }
 
-    private static async Task<long> IncrementAsync(NodeProcess node, string name, CancellationToken cancellation)
+    private static Task<long> IncrementAsync(NodeProcess node, string name, CancellationToken cancellation) =>
+        IncrementAsync(node, Register, name, cancellation);
+
+    private static async Task<long> IncrementAsync(NodeProcess node, string register, string name, CancellationToken cancellation)
     {
-        var at = new Uri(node.Spec.Http, Register + "/increment");
+        var at = new Uri(node.Spec.Http, register + "/increment");
         return (await NodeHttp.SendAsync(HttpMethod.Post, at, body: null, Patience, cancellation, ("Idempotency-Key", name))).Read<Incremented>(at).Value;
     }
 

@@ -38,7 +38,8 @@ internal sealed class LibraryRegisterClients(WorkloadPlace place) : RegisterClie
 
     protected override async Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientRandom random, string name, RegisterCommand command)
     {
-        var registers = random.NextDoor(_clients).Registers;
+        var client = random.NextDoor(_clients);
+        var registers = client.Registers;
         try
         {
             return (OperationOutcome.Ok, command switch
@@ -48,6 +49,7 @@ internal sealed class LibraryRegisterClients(WorkloadPlace place) : RegisterClie
                     : new RegisterReply(RegisterStatus.NotFound),
                 { Function: RegisterFunction.Delete } => new RegisterReply(await registers.DeleteAsync(name) ? RegisterStatus.Ok : RegisterStatus.NotFound),
                 { IfVersion: { } expected } => Written(await registers.ReplaceAsync(name, Encoding.UTF8.GetBytes(command.Value!), expected)),
+                _ when random.Next(2) == 0 => Written(await PutInTransactionAsync(client, name, command.Value!)),
                 _ => Written(await registers.PutAsync(name, command.Value!)),
             });
         }
@@ -57,5 +59,13 @@ internal sealed class LibraryRegisterClients(WorkloadPlace place) : RegisterClie
         }
 
         static RegisterReply Written(long? version) => new(version is null ? RegisterStatus.VersionMismatch : RegisterStatus.Ok, Version: version);
+    }
+
+    /// <summary>Such a transaction keeps its idempotency record in its first register, beside those of the plain writes.</summary>
+    private static async Task<long> PutInTransactionAsync(ClusterClient client, string name, string value)
+    {
+        var transaction = new Transaction { Then = [Step.Put(name, value), Step.Put($"{name}-copy", value)] };
+        var answer = await client.Transactions.RunAsync(transaction);
+        return answer.Steps[0].Version;
     }
 }

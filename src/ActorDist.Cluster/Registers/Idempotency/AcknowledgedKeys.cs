@@ -1,0 +1,79 @@
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines.Acknowledgements;
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Registers.Receipts;
+
+/// <summary>The node's side of acknowledged keys. See docs/internals/acknowledged-keys.md.</summary>
+internal sealed class AcknowledgedKeys(ConsensusClient registers, EngineOptions options, ActorSystem system)
+{
+    /// <summary>Treating such a key as a short-lived one would hide its archived record from the nodes that do not.</summary>
+    public const string NotEnabled = "acknowledged idempotency keys require a finalized upgrade, so this attempt did nothing. "
+        + "Use them only while responses have the header Idempotency-Clock";
+
+    private static readonly byte[] GetHorizon = KeyHorizonStateMachine.Get();
+
+    private readonly ClusterVersion _version = ClusterVersion.Get(system);
+
+    public bool AreEnabled => _version.Allows(NodeDescription.WireOfAcknowledgedKeys);
+
+    /// <inheritdoc cref="KnownClients.Now"/>
+    public long Clock => options.Clients.Now;
+
+    /// <summary>Returns an attempt with the client's newest report, or null if the key has another form.</summary>
+    public CallAttempt? AttemptOf(string key)
+    {
+        if (AcknowledgedKey.Parse(key) is not { } attempt)
+            return null;
+        return attempt with { Progress = options.Clients.Learn(attempt.Progress) };
+    }
+
+    /// <summary>Validates a request's key, and takes the newer report that a retry carries.</summary>
+    /// <returns>The error if the key or the report is malformed, or null.</returns>
+    public string? Receive(string key, string? progress)
+    {
+        if (!AcknowledgedKey.IsMarked(key))
+            return null;
+        if (AcknowledgedKey.Parse(key) is not { } attempt)
+        {
+            return $"The Idempotency-Key '{key}' must have the form {AcknowledgedKey.Form}. CLIENT has up to 16 hexadecimal digits. "
+                + "The other parts are decimal, NUMBER is above 0, and OPEN is at most NUMBER.";
+        }
+
+        if (progress is null)
+            return null;
+        if (AcknowledgedKey.ParseProgress(attempt.Progress.Client, progress) is not { } report || report.LowestOpen > attempt.Number)
+            return $"Idempotency-Progress must be TIME.OPEN in decimal, with OPEN at most TIME and the key's NUMBER; it is '{progress}'.";
+
+        options.Clients.Learn(report);
+        return null;
+    }
+
+    /// <summary>Adds the horizon of collected tombstones to an attempt, or returns null if no majority answered.</summary>
+    public async Task<CallAttempt?> WithCollectedHorizonAsync(CallAttempt attempt)
+    {
+        var read = await registers.ExecuteAsync(KeyHorizonStateMachine.Key, GetHorizon, new OperationOptions(ReadMode.Linearizable));
+        if (read.Outcome.Kind != OutcomeKind.Done)
+            return null;
+
+        // A backup omits the stored horizon. The clock is at least as high, and also covers the tombstones that a lost cluster collected.
+        options.Clients.AdvanceClockTo(KeyHorizonStateMachine.Decode(read.Outcome.Reply.Span) + CallHistory.Lag);
+        return attempt with { CollectedHorizon = Clock - CallHistory.Lag };
+    }
+
+    /// <summary>Stores the horizon of some tombstones, and returns those that may now be collected.</summary>
+    public async Task<List<Tombstone>> PrepareCollectionAsync(List<Tombstone> tombstones)
+    {
+        // A recent horizon would reject the attempts that are on their way to any new register. A later scan finds the others again.
+        var newestAllowed = Math.Max(Clock - CallHistory.Lag, 0);
+        var old = tombstones.FindAll(tombstone => tombstone.CallHorizon <= newestAllowed);
+        var horizon = old.Select(tombstone => tombstone.CallHorizon).DefaultIfEmpty().Max();
+        if (horizon == 0)
+            return old;
+
+        var raised = await registers.ExecuteAsync(KeyHorizonStateMachine.Key, KeyHorizonStateMachine.Raise(horizon), default);
+        return raised.Outcome.Kind == OutcomeKind.Done ? old : old.FindAll(tombstone => tombstone.CallHorizon == 0);
+    }
+}

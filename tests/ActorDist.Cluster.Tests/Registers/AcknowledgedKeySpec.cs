@@ -1,0 +1,221 @@
+using System.Text;
+using ActorDist.Cluster.Backups;
+using ActorDist.Cluster.Backups.Parts;
+using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Transactions;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines.Acknowledgements;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Registers;
+
+/// <summary>Acknowledged keys on real replicas. Each theory writes the register "a" with a plain put, and with a transaction.</summary>
+public sealed class AcknowledgedKeySpec
+{
+    private const long Year = 365L * 24 * 3600 * 1_000_000;
+
+    public static TheoryData<bool> InTransaction => [false, true];
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [MemberData(nameof(InTransaction))]
+    public async Task Concurrent_and_late_copies_apply_once_and_leave_no_other_register(bool inTransaction)
+    {
+        await using var nodes = await StartAsync(3);
+        List<string> keys = [];
+        for (var version = 1; version <= 20; version++)
+        {
+            var key = Key(nodes["n1"], client: 1);
+            keys.Add(key);
+            var copies = await Task.WhenAll(nodes.Running.Append(nodes["n1"]).Select(node => WriteAsync(node, key, inTransaction)));
+            Assert.Equal([(OutcomeKind.Done, version)], copies.Distinct());
+        }
+
+        foreach (var key in keys)
+            await WriteAsync(nodes["n2"], key, inTransaction);
+
+        Assert.Equal(20, (await nodes["n3"].Registers.GetAsync("a")).Version);
+        Assert.Empty(Stored(nodes["n1"], "receipt/"));
+        Assert.Empty(Stored(nodes["n1"], "transaction/"));
+    }
+
+    [Theory]
+    [MemberData(nameof(InTransaction))]
+    public async Task A_result_that_is_never_acknowledged_is_archived_and_replayed(bool inTransaction)
+    {
+        await using var nodes = await StartAsync(1);
+        var node = nodes["n1"];
+        var first = Key(node, client: 1);
+        await WriteAsync(node, first, inTransaction);
+
+        // These are more records than a register can hold.
+        foreach (var clients in Enumerable.Range(2, 800).Chunk(50))
+            await Task.WhenAll(clients.Select(client => WriteAsync(node, Key(node, client), inTransaction)));
+
+        Assert.Equal((OutcomeKind.Done, 1), await WriteAsync(node, first, inTransaction));
+        Assert.Equal(801, (await node.Registers.GetAsync("a")).Version);
+    }
+
+    [Theory]
+    [MemberData(nameof(InTransaction))]
+    public async Task A_late_copy_does_not_recreate_a_collected_register_after_the_clock_went_back(bool inTransaction)
+    {
+        await using var nodes = await StartAsync(1, RegisterNodes.Settings with { CollectAfter = TimeSpan.FromMilliseconds(100) });
+        var node = nodes["n1"];
+        Advance(node, Year);
+        var put = Key(node, client: 1);
+        await WriteAsync(node, put, inTransaction);
+        await node.Registers.DeleteAsync("a", idempotencyKey: Key(node, client: 1));
+        Advance(node, 2 * CallHistory.Lag);
+        await Eventually.HoldsAsync(() => Stored(node, "register/a").Count == 0);
+        node = await RestartAsync(nodes);
+
+        Assert.Equal(OutcomeKind.Failed, (await WriteAsync(node, put, inTransaction)).Outcome);
+        Assert.False((await node.Registers.GetAsync("a")).IsOk);
+        Assert.Equal(OutcomeKind.Done, (await WriteAsync(node, Key(node, client: 2), inTransaction)).Outcome);
+    }
+
+    [Theory]
+    [MemberData(nameof(InTransaction))]
+    public async Task An_attempt_behind_the_stored_horizon_succeeds_with_a_new_report(bool inTransaction)
+    {
+        await using var nodes = await StartAsync(1);
+        for (var i = 0; i < 3; i++)
+        {
+            Advance(nodes["n1"], Year);
+            await WriteAsync(nodes["n1"], Key(nodes["n1"], client: 1), inTransaction: false);
+        }
+
+        var node = await RestartAsync(nodes);
+        var keys = node.Part<AcknowledgedKeys>();
+        var key = Key(node, client: 2);
+        Assert.Equal(OutcomeKind.Failed, (await WriteAsync(node, key, inTransaction)).Outcome);
+
+        Assert.Null(keys.Receive(key, $"{keys.Clock}.0"));
+
+        Assert.Equal((OutcomeKind.Done, 4), await WriteAsync(node, key, inTransaction));
+    }
+
+    [Fact]
+    public async Task Nodes_follow_the_key_clock_that_is_furthest_ahead()
+    {
+        await using var nodes = await StartAsync(3);
+        Advance(nodes["n2"], Year);
+        var ahead = nodes["n2"].Part<AcknowledgedKeys>().Clock;
+
+        await Eventually.HoldsAsync(async () =>
+        {
+            await Task.WhenAll(nodes.Running.Select(node => node.Registers.IncrementAsync("any")));
+            return nodes.Running.All(node => node.Part<AcknowledgedKeys>().Clock >= ahead);
+        });
+    }
+
+    [Theory]
+    [MemberData(nameof(InTransaction))]
+    public async Task The_keys_and_their_backups_are_accepted_only_after_finalization(bool inTransaction)
+    {
+        await using var lost = await StartAsync(1);
+        var acknowledged = Key(lost["n1"], client: 1);
+        await WriteAsync(lost["n1"], acknowledged, inTransaction);
+        var open = Key(lost["n1"], client: 1);
+        await WriteAsync(lost["n1"], open, inTransaction);
+        var backup = await PartOf(lost["n1"]).ReadAsync(Cancel).FirstAsync(entry => entry.Register.Key is "register/a", Cancel);
+        var plan = new RestorePlan(BackupOrigin.OtherCluster, default, new());
+        await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
+        var node = nodes["n1"];
+
+        Assert.Equal(OutcomeKind.Failed, (await WriteAsync(node, acknowledged, inTransaction)).Outcome);
+        await Assert.ThrowsAsync<BackupException>(() => PartOf(node).ConflictAsync(backup, plan, Cancel));
+
+        node.FinalizeUpgrade();
+        await PartOf(node).RestoreAsync(backup, plan, Cancel);
+        Assert.Equal(OutcomeKind.Unknown, (await WriteAsync(node, acknowledged, inTransaction)).Outcome);
+        Assert.Equal((OutcomeKind.Done, 2), await WriteAsync(node, open, inTransaction));
+        Assert.Equal(2, (await node.Registers.GetAsync("a")).Version);
+    }
+
+    [Fact]
+    public async Task Transactions_on_both_sides_of_the_reply_limit_are_replayed()
+    {
+        await using var nodes = await StartAsync(1);
+        var node = nodes["n1"];
+        for (var length = 170; length <= 215; length += 5)
+        {
+            var steps = string.Join("; ", "abcde".Select(letter => $"put {new string(letter, length)} x"));
+            var request = new TransactionRequest([], TransactionText.Steps(steps), []) { Name = Key(node, client: 1) };
+            await node.Transactions.ExecuteAsync(request);
+
+            var again = await node.Transactions.ExecuteAsync(request);
+
+            Assert.Equal([1, 1, 1, 1, 1], again.Responses.Select(response => response.Version));
+        }
+    }
+
+    [Fact]
+    public void A_node_forgets_idle_clients_and_keeps_active_ones()
+    {
+        var known = new KnownClients();
+        known.Learn(new ClientProgress(0, At: 9, LowestOpen: 9));
+        for (ulong client = 1; client <= 3 * KnownClients.ClientsPerGeneration; client++)
+        {
+            known.Learn(new ClientProgress(client, 1, 1));
+            known.Learn(new ClientProgress(0, 1, 1));
+        }
+
+        Assert.Null(known.Find(1));
+        Assert.Equal(9, known.Find(0)?.LowestOpen);
+    }
+
+    private static async Task<RegisterNodes> StartAsync(int count, RegisterSettings? settings = null)
+    {
+        var nodes = await RegisterNodes.StartAsync(count, Cancel, settings);
+        foreach (var node in nodes.Running)
+            node.FinalizeUpgrade();
+        return nodes;
+    }
+
+    /// <summary>The node forgets its clients' reports, and its key clock starts from the wall clock again.</summary>
+    private static async Task<RegisterNode> RestartAsync(RegisterNodes nodes)
+    {
+        await nodes.StopAsync("n1");
+        var node = await nodes.StartAsync("n1", Cancel);
+        await Eventually.HoldsAsync(() => node.Replicas.View.WaitingFor is null);
+        node.FinalizeUpgrade();
+        return node;
+    }
+
+    private static void Advance(RegisterNode node, long microseconds)
+    {
+        var clients = node.Part<EngineOptions>().Clients;
+        clients.AdvanceClockTo(clients.Now + microseconds);
+    }
+
+    /// <summary>A new key, which acknowledges all earlier calls of its client.</summary>
+    private static string Key(RegisterNode node, int client)
+    {
+        var number = node.Part<AcknowledgedKeys>().Clock;
+        return $"actordist-auto.0.ack.{client:x}.{number}.{number}";
+    }
+
+    private static async Task<(OutcomeKind Outcome, long? Version)> WriteAsync(RegisterNode node, string key, bool inTransaction)
+    {
+        if (inTransaction)
+        {
+            var request = new TransactionRequest([], TransactionText.Steps("put a x; put b y"), []) { Name = key };
+            var answer = await node.Transactions.ExecuteAsync(request);
+            return (answer.Outcome, answer.Responses is [var first, _] ? first.Version : null);
+        }
+
+        var result = await node.Registers.PutAsync("a", Encoding.UTF8.GetBytes(key), idempotencyKey: key);
+        return (result.Outcome, result.Version);
+    }
+
+    private static List<RegisterKey> Stored(RegisterNode node, string prefix) =>
+        [.. node.Part<AcceptorStore>().ListKeys(prefix, after: null, 100)];
+
+    private static RegisterPart PartOf(RegisterNode node) =>
+        new(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<IdempotencyStore>(), TimeProvider.System);
+}
