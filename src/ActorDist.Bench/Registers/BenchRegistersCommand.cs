@@ -18,6 +18,7 @@ internal static class BenchRegistersCommand
     private static readonly Option<int> Rounds = Number("--rounds", "Alternating measurements per workload and system. Results are medians.", 1, 1, 99);
     private static readonly Option<int> WarmUp = Number(
         "--warm-up", "Seconds of warm-up after each start. A short warm-up also measures JIT compilation.", 40, 0, 600);
+    private static readonly Option<int> KeyCount = BenchKeys.CountOption();
     private static readonly Option<int> Rate = Number("--rate", "With --kill: total writes per second.", 400, 10, 10_000);
 
     private static readonly Option<bool> Kill = new("--kill")
@@ -79,7 +80,8 @@ internal static class BenchRegistersCommand
             + "members. Exit code 0: success, 1: could not run, or increments were lost or duplicated, 3: operations failed "
             + "or had unknown outcomes, 4: slower than --beside. Example: bench.sh registers --rounds 3")
         {
-            Seconds, Rounds, WarmUp, Kill, Rate, Down, Keys, System, Leader, Profile, Set, Program, Beside, Only, NoTls, RoundTrip, Json,
+            Seconds, Rounds, WarmUp, KeyCount, Kill, Rate, Down, Keys, System, Leader, Profile, Set, Program, Beside, Only,
+            NoTls, RoundTrip, Json,
         };
         command.Validators.Add(result =>
         {
@@ -99,7 +101,7 @@ internal static class BenchRegistersCommand
         var system = parsed.GetRequiredValue(System);
         var options = new BenchOptions(
             new LoadOptions(
-                BenchKeys.DefaultCount,
+                parsed.GetValue(KeyCount),
                 TimeSpan.FromSeconds(parsed.GetValue(WarmUp)),
                 TimeSpan.FromSeconds(parsed.GetValue(Seconds))),
             parsed.GetValue(Rounds),
@@ -146,7 +148,7 @@ internal static class BenchRegistersCommand
 
         Console.WriteLine($"{report.Machine}; shared by clients and members; {report.Options.Network}");
         if (report.Comparison is { } comparison)
-            ComparisonTable.Print(comparison);
+            ComparisonTable.Print(comparison, report.Options);
         if (report.Kills is { } kills)
             KillTable.Print(kills);
         if (report.Memory is { } memory)

@@ -6,6 +6,9 @@ internal interface IRegisterEndpoint
     /// <summary>Sets a register to a value.</summary>
     Task<EndpointReply> PutAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellation);
 
+    /// <summary>Sets a register to a value, with or without an idempotency key.</summary>
+    Task<EndpointReply> PutAsync(string key, ReadOnlyMemory<byte> value, Idempotency idempotency, CancellationToken cancellation);
+
     /// <summary>Reads a register; absent ones have no value.</summary>
     /// <param name="key">The register.</param>
     /// <param name="stale">True for a local read, false for a linearizable one.</param>

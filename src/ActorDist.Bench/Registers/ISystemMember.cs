@@ -24,6 +24,9 @@ internal interface ISystemMember
     /// <exception cref="ClusterException">The wait timed out.</exception>
     Task WaitForWriteAsync(CancellationToken cancellation);
 
+    /// <summary>The register operations that it has run since its start, or null if it serves no such metric.</summary>
+    Task<double?> CountOperationsAsync(CancellationToken cancellation) => Task.FromResult<double?>(null);
+
     /// <summary>SIGKILL: returns when the process is gone.</summary>
     Task KillAsync(CancellationToken cancellation);
 

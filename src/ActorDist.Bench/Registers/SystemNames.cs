@@ -9,6 +9,9 @@ internal static class SystemNames
     /// <summary>etcd.</summary>
     public const string Etcd = "etcd";
 
+    /// <summary>etcd, when it gets each write as an idempotent Txn.</summary>
+    public const string EtcdIdempotent = "idempotent etcd";
+
     /// <summary>The nodes of another version.</summary>
     public const string Other = "other version";
 

@@ -17,6 +17,7 @@ internal static class BenchTransactionsCommand
     {
         var seconds = BoundedOption.Number("--seconds", "Seconds to measure each workload.", 5, 1, 600);
         var warmUp = BoundedOption.Number("--warm-up", "Seconds of warm-up.", 40, 1, 600);
+        var keys = BenchKeys.CountOption();
         var rounds = BoundedOption.Number("--rounds", "Alternating measurements per workload and system. Results are medians.", 1, 1, 99);
         var system = new Option<string>("--system")
         {
@@ -33,11 +34,11 @@ internal static class BenchTransactionsCommand
             "Compare transactions with etcd. Uses 1, 2 and 5 keys, with and without contention, on three durable members with TLS. "
             + "Exit code 0: success, 3: transactions failed. Example: bench.sh transactions --rounds 3")
         {
-            seconds, warmUp, rounds, system, set, only, json,
+            seconds, warmUp, keys, rounds, system, set, only, json,
         }.WithAction((parsed, cancellation) => RunAsync(
             new BenchOptions(
                 new LoadOptions(
-                    BenchKeys.DefaultCount, TimeSpan.FromSeconds(parsed.GetValue(warmUp)), TimeSpan.FromSeconds(parsed.GetValue(seconds))),
+                    parsed.GetValue(keys), TimeSpan.FromSeconds(parsed.GetValue(warmUp)), TimeSpan.FromSeconds(parsed.GetValue(seconds))),
                 parsed.GetValue(rounds),
                 parsed.GetRequiredValue(system) is var name && string.Equals(name, SystemNames.Both, StringComparison.Ordinal)
                     ? [SystemNames.Ours, SystemNames.Etcd]
@@ -59,30 +60,52 @@ internal static class BenchTransactionsCommand
         var machine = BenchMachine.Here();
         timeline.Say(machine.ToString());
         var measured = await new AlternatingWindows(systems, options.Load, options.Rounds, timeline).MeasureAsync(
-            workloads, (system, _) => new TransactionRun(system, options.Load), cancellation);
-        TransactionRow[] rows = [.. workloads.Select(workload => new TransactionRow(workload, Of(SystemNames.Ours, workload), Of(SystemNames.Etcd, workload)))];
+            workloads, (system, progress) => new TransactionRun(system, options.Load, progress), cancellation);
+        TransactionRow[] rows = [.. workloads.Select(RowOf)];
         if (json)
             Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Transactions = rows }, Format));
         else
-            Print(machine, rows);
+            Print(machine, options, rows);
         return measured.All(windows => windows.All(window => window.IsClean)) ? CommandAction.Done : CommandAction.NotClean;
 
-        Measurement? Of(string system, TransactionWorkload workload) =>
-            measured.Contains((system, workload)) ? Measurement.MedianOf([.. measured[(system, workload)]]) : null;
+        TransactionRow RowOf(TransactionWorkload workload) => new(workload, Of(SystemNames.Ours, workload), Of(SystemNames.Etcd, workload))
+        {
+            EtcdIdempotent = Of(SystemNames.Etcd, workload.Keyed()),
+        };
+
+        Measurement? Of(string system, TransactionWorkload workload) => Measurement.MedianOrNull([.. measured[(system, workload)]]);
     }
 
-    private static void Print(BenchMachine machine, IReadOnlyList<TransactionRow> rows)
+    private static void Print(BenchMachine machine, BenchOptions options, IReadOnlyList<TransactionRow> rows)
     {
         Console.WriteLine($"{machine}; shared by clients and members");
-        var table = new MarkdownTable("transactions", "ActorDist /s", "p50 ms", "p99 ms", "CPU us", "driver's", "etcd /s", "p50 ms", "p99 ms", "CPU us", "driver's", "ratio");
+        var table = new MarkdownTable(
+            "transactions",
+            "ActorDist /s", "p50 ms", "p99 ms", "CPU us", "driver's",
+            "etcd /s", "p50 ms", "p99 ms", "CPU us", "driver's", "ratio",
+            $"{SystemNames.EtcdIdempotent} /s", "ratio",
+            "register ops");
         foreach (var row in rows)
-            table.Add([row.Workload.Title, .. Figures(row.Ours), .. Figures(row.Etcd), Cells.Ratio(row.Ratio)]);
-        table.Print();
+        {
+            table.Add(
+            [
+                row.Workload.Title,
+                .. MeasurementText.Figures(row.Ours),
+                .. MeasurementText.Figures(row.Etcd),
+                Cells.Ratio(row.Ratio),
+                MeasurementText.Rate(row.EtcdIdempotent),
+                Cells.Ratio(row.RatioToIdempotent),
+                Cells.Hundredths(row.Ours?.RegisterOperationsPerRequest),
+            ]);
+        }
 
-        static string[] Figures(Measurement? measured) =>
-        [
-            Cells.Count(measured?.OpsPerSecond) + (measured is { IsClean: false } ? " (!)" : ""), Cells.Milliseconds(measured?.P50Ms),
-            Cells.Milliseconds(measured?.P99Ms), Cells.Count(measured?.ServerCpuMicrosPerOp), Cells.Count(measured?.DriverCpuMicrosPerOp),
-        ];
+        table.Print();
+        Console.WriteLine(MeasurementText.Conditions(options));
+        foreach (var row in rows)
+        {
+            MeasurementText.WriteWarnings(Console.Out, SystemNames.Ours, row.Workload, row.Ours);
+            MeasurementText.WriteWarnings(Console.Out, SystemNames.Etcd, row.Workload, row.Etcd);
+            MeasurementText.WriteWarnings(Console.Out, SystemNames.EtcdIdempotent, row.Workload, row.EtcdIdempotent);
+        }
     }
 }

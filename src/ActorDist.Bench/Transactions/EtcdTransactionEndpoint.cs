@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Bench.Registers;
+using ActorDist.Bench.Registers.Etcd;
 using ActorDist.Bench.Registers.Etcd.Protocol;
 using Google.Protobuf;
 using Grpc.Core;
@@ -21,6 +22,9 @@ internal sealed class EtcdTransactionEndpoint : ITransactionEndpoint
 
     public Task<EndpointReply> WriteAsync(IReadOnlyList<string> keys, string value, CancellationToken cancellation) =>
         AnswerAsync(Of(keys.Select(key => Put(key, value))), cancellation);
+
+    public Task<EndpointReply> WriteKeyedAsync(IReadOnlyList<string> keys, string value, CancellationToken cancellation) =>
+        IdempotentTxn.SendAsync(_keys, keys.Select(key => Put(key, value)), cancellation);
 
     public Task<EndpointReply> ReadAsync(IReadOnlyList<string> keys, CancellationToken cancellation) => AnswerAsync(Of(keys.Select(Range)), cancellation);
 

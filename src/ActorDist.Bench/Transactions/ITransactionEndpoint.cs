@@ -8,6 +8,9 @@ internal interface ITransactionEndpoint : IDisposable
     /// <summary>Writes the keys atomically.</summary>
     Task<EndpointReply> WriteAsync(IReadOnlyList<string> keys, string value, CancellationToken cancellation);
 
+    /// <summary>Writes the keys atomically, with an idempotency key even if the system's own client sends none.</summary>
+    Task<EndpointReply> WriteKeyedAsync(IReadOnlyList<string> keys, string value, CancellationToken cancellation);
+
     /// <summary>Increments the keys atomically.</summary>
     Task<EndpointReply> AddAsync(IReadOnlyList<string> keys, CancellationToken cancellation);
 

@@ -17,6 +17,9 @@ internal sealed class NodeTransactionEndpoint(Uri node) : ITransactionEndpoint
     public Task<EndpointReply> WriteAsync(IReadOnlyList<string> keys, string value, CancellationToken cancellation) =>
         SendAsync(new TransactionAsk([.. keys.Select(key => AskedStep.Write(key, value))]), Repetition.Named, cancellation);
 
+    public Task<EndpointReply> WriteKeyedAsync(IReadOnlyList<string> keys, string value, CancellationToken cancellation) =>
+        WriteAsync(keys, value, cancellation);
+
     public Task<EndpointReply> AddAsync(IReadOnlyList<string> keys, CancellationToken cancellation) =>
         SendAsync(new TransactionAsk([.. keys.Select(key => AskedStep.Add(key, 1))]), Repetition.Named, cancellation);
 

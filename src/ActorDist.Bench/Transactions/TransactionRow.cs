@@ -9,5 +9,11 @@ namespace ActorDist.Bench.Transactions;
 internal sealed record TransactionRow(TransactionWorkload Workload, Measurement? Ours, Measurement? Etcd)
 {
     /// <summary>Our throughput divided by etcd's, or null if either is missing or zero.</summary>
-    public double? Ratio => Ours is { OpsPerSecond: > 0 } ours && Etcd is { OpsPerSecond: > 0 } etcd ? ours.OpsPerSecond / etcd.OpsPerSecond : null;
+    public double? Ratio => Ours?.RatioTo(Etcd);
+
+    /// <summary>etcd's result for the same writes in an idempotent Txn, if it ran.</summary>
+    public Measurement? EtcdIdempotent { get; init; }
+
+    /// <summary>Our throughput divided by that of <see cref="EtcdIdempotent"/>.</summary>
+    public double? RatioToIdempotent => Ours?.RatioTo(EtcdIdempotent);
 }

@@ -7,7 +7,8 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Bench.Transactions;
 
 /// <summary>Runs the transaction workloads on one system, calling its members round-robin.</summary>
-internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions options) : IWorkloadRun<TransactionWorkload>, IDisposable
+internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions options, IProgress<string> progress)
+    : IWorkloadRun<TransactionWorkload>, IDisposable
 {
     private static readonly string Value = new('v', BenchKeys.ValueBytes);
 
@@ -15,34 +16,50 @@ internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions option
         ? (ITransactionEndpoint)new EtcdTransactionEndpoint(member.Address)
         : new NodeTransactionEndpoint(member.Address))];
 
-    /// <summary>Loads the keys, and lets all kinds of transactions warm the processes up.</summary>
+    /// <summary>Ages the keys, and lets all kinds of transactions warm the processes up.</summary>
     public async Task PrepareAsync(CancellationToken cancellation)
     {
-        await KeyLoader.LoadAsync(system, 0, options.Keys, cancellation);
-        foreach (var workload in (TransactionWorkload[])[new(TransactionKind.Write, 2, BenchWorkload.MostClients), new(TransactionKind.Read, 2, BenchWorkload.MostClients)])
-            await RunAsync(workload, Hot(workload.Keys), options.WarmUp / 2, TimeSpan.Zero, cancellation);
+        await Aging.AgeKeysAsync(system, options.Keys, progress, cancellation);
+        progress.Report($"warming up for {options.WarmUp.TotalSeconds:0} s");
+        var kinds = Enum.GetValues<TransactionKind>();
+        foreach (var kind in kinds)
+        {
+            var workload = new TransactionWorkload(kind, Keys: 2, BenchWorkload.MostClients);
+            await RunAsync(workload, Hot(workload.Keys), options.WarmUp / kinds.Length, TimeSpan.Zero, cancellation);
+        }
     }
 
     /// <summary>Measures one workload.</summary>
     /// <exception cref="ClusterException">An increment was lost or applied twice.</exception>
-    public async Task<Measurement> MeasureAsync(TransactionWorkload workload, TimeSpan warmUp, CancellationToken cancellation)
+    public Task<Measurement> MeasureAsync(TransactionWorkload workload, TimeSpan warmUp, CancellationToken cancellation)
     {
-        var hot = Hot(workload.Keys);
-        var meter = await RunAsync(workload, hot, warmUp, options.Window, cancellation);
-        if (workload.Kind == TransactionKind.Add)
-        {
-            foreach (var key in hot)
-                await HotCounter.VerifyAsync(system, key, meter.Done, meter.Unknown, cancellation);
-        }
-
-        return Measurement.Of(meter, options.Window);
+        progress.Report(workload.Title);
+        return Measurement.TakeAsync(system.Members, () => RunWindowAsync(workload, warmUp, cancellation), options.Window, cancellation);
     }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<TransactionWorkload> VariantsOf(TransactionWorkload workload) =>
+        workload.Kind == TransactionKind.Write && system.Name is SystemNames.Etcd ? [workload, workload.Keyed()] : [workload];
 
     /// <inheritdoc/>
     public void Dispose()
     {
         foreach (var endpoint in _endpoints)
             endpoint.Dispose();
+    }
+
+    private async Task<LoadMeter> RunWindowAsync(TransactionWorkload workload, TimeSpan warmUp, CancellationToken cancellation)
+    {
+        var hot = Hot(workload.Keys);
+        if (workload.Kind != TransactionKind.Add)
+            return await RunAsync(workload, hot, warmUp, options.Window, cancellation);
+
+        var aging = await Aging.AgeCounterAsync(() => _endpoints[0].AddAsync(hot, cancellation));
+        var meter = await RunAsync(workload, hot, warmUp, options.Window, cancellation);
+        meter.Add(aging);
+        foreach (var key in hot)
+            await HotCounter.VerifyAsync(system, key, meter.Done, meter.Unknown, cancellation);
+        return meter;
     }
 
     private Task<LoadMeter> RunAsync(
@@ -53,6 +70,7 @@ internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions option
             var keys = workload.Kind == TransactionKind.Add ? hot : Some(workload.Keys);
             var reply = await (workload.Kind switch
             {
+                TransactionKind.Write when workload.IsKeyed => endpoint.WriteKeyedAsync(keys, Value, bound),
                 TransactionKind.Write => endpoint.WriteAsync(keys, Value, bound),
                 TransactionKind.Add => endpoint.AddAsync(keys, bound),
                 _ => endpoint.ReadAsync(keys, bound),

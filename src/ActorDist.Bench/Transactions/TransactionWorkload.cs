@@ -21,13 +21,20 @@ internal sealed record TransactionWorkload(TransactionKind Kind, int Keys, int C
         new(TransactionKind.Read, 5, BenchWorkload.MostClients),
     ];
 
+    /// <summary>Whether its writes must be idempotent on etcd too. ActorDist's always are.</summary>
+    internal bool IsKeyed { get; private init; }
+
     /// <summary>The label in tables.</summary>
     public string Title => $"{Kind switch
     {
+        TransactionKind.Write when IsKeyed => "idempotently write",
         TransactionKind.Write => "write",
         TransactionKind.Add => "add to the same",
         _ => "read",
     }} {Keys} {(Keys == 1 ? "key" : "keys")}, {Clients} {(Clients == 1 ? "client" : "clients")}";
+
+    /// <summary>The same writes with idempotency keys.</summary>
+    public TransactionWorkload Keyed() => this with { IsKeyed = true };
 }
 
 /// <summary>What a transaction does.</summary>

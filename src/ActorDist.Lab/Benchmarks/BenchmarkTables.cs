@@ -15,6 +15,12 @@ internal static class BenchmarkTables
 
     private static readonly string[] ShortRounds = ["--rounds", "5", "--seconds", "1", "--warm-up", "30"];
     private static readonly string[] AgainstEtcd = ["Workload", Rate, "etcd", "Ratio"];
+    private static readonly string[] AgainstBothEtcdForms =
+        [.. AgainstEtcd, "etcd, idempotent Txn", "Ratio", "Register operations per request"];
+
+    /// <summary>Five rounds show a trend only if they are strictly ordered. Seven show it through some noise.</summary>
+    private static readonly string[] TrendRounds = ["--rounds", "7", "--seconds", "1", "--warm-up", "30"];
+
     private static readonly string[] Callers = [Caller.Client, Caller.Balancer, Caller.EtcdClient, Caller.EtcdResending];
 
     public static IReadOnlyList<BenchmarkTable> All { get; } =
@@ -62,12 +68,21 @@ internal static class BenchmarkTables
         {
             NeedsEtcd = true,
         },
-        new("registers", ["bench.sh", "registers", "--leader", "--only", "put", "--only", "linearizable get", .. ShortRounds], AgainstEtcd, result =>
-            Each(result["comparison"]).Select(Compared)) { NeedsEtcd = true },
+        new(
+            "registers",
+            [
+                "bench.sh", "registers", "--leader", "--only", "put", "--only", "linearizable get", "--only", "put of one key",
+                "--registers", "5000", .. TrendRounds,
+            ],
+            AgainstBothEtcdForms,
+            result => Each(result["comparison"]).Select(Compared)) { NeedsEtcd = true },
         new(
             "transactions",
-            ["bench.sh", "transactions", "--only", "write 5 keys, 64 clients", "--only", "add to the same 2 keys, 64 clients", .. ShortRounds],
-            AgainstEtcd,
+            [
+                "bench.sh", "transactions", "--only", "write 5 keys, 64 clients", "--only", "add to the same 2 keys, 64 clients",
+                .. TrendRounds,
+            ],
+            AgainstBothEtcdForms,
             result => Each(result["transactions"]).Select(Compared)) { NeedsEtcd = true },
         new("quorum", ["bench.sh", "quorum", .. ShortRounds], [Rate, "Put", "Get"], result =>
             Each(result["stores"]).GroupBy(row => $"{row["store"]}", StringComparer.Ordinal)
@@ -133,13 +148,25 @@ internal static class BenchmarkTables
         return [.. Compared(title, ours["median"]!, etcd["median"]!), memory];
     }
 
-    private static string[] Compared(JsonNode row) => Compared(Capitalized($"{row["workload"]!["title"]}"), row["ours"]!, row["etcd"]!);
+    private static string[] Compared(JsonNode row) =>
+    [
+        .. Compared(Capitalized($"{row["workload"]!["title"]}"), row["ours"]!, row["etcd"]!),
+        row["etcdIdempotent"] is { } idempotent ? RateOf(idempotent) : Cells.Nothing,
+        Cells.Ratio((double?)row["ratioToIdempotent"]),
+        Cells.Hundredths((double?)row["ours"]!["registerOperationsPerRequest"]),
+    ];
 
     private static string[] Compared(string title, JsonNode ours, JsonNode etcd) =>
         [title, RateOf(ours), RateOf(etcd), Cells.Ratio((double)ours["opsPerSecond"]! / (double)etcd["opsPerSecond"]!)];
 
-    private static string RateOf(JsonNode measured) =>
-        $"{Number(measured["opsPerSecond"])} ({Cells.Milliseconds((double)measured["p50Ms"]!)}, {Cells.Milliseconds((double)measured["p99Ms"]!)})";
+    private static string RateOf(JsonNode measured)
+    {
+        var p50 = Cells.Milliseconds((double)measured["p50Ms"]!);
+        var p99 = Cells.Milliseconds((double)measured["p99Ms"]!);
+        var rate = $"{Number(measured["opsPerSecond"])} ({p50}, {p99})";
+        var trend = (string?)measured["trend"];
+        return trend is "rising" or "falling" ? $"{rate}, still {trend}" : rate;
+    }
 
     private static string Number(JsonNode? value, string format = "N0") => ((double)value!).ToString(format, CultureInfo.InvariantCulture);
 

@@ -54,13 +54,13 @@ public sealed class BenchmarkTableTests
     }
 
     [Fact]
-    public void The_page_has_only_these_tables_and_at_most_31_rows()
+    public void The_page_has_only_these_tables_and_at_most_33_rows()
     {
         var page = File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "docs/reference/benchmarks.md"));
 
         Assert.All(BenchmarkTables.All, table => Assert.Contains($"`{table.Command}`", page, StringComparison.Ordinal));
         Assert.DoesNotContain("\n|", BenchmarkTables.All.Aggregate(page, (text, table) => table.InsertInto(text, "")!), StringComparison.Ordinal);
         Assert.InRange(
-            page.Split('\n').Count(line => line.StartsWith('|')) - (2 * BenchmarkTables.All.Count), BenchmarkTables.All.Count, 31);
+            page.Split('\n').Count(line => line.StartsWith('|')) - (2 * BenchmarkTables.All.Count), BenchmarkTables.All.Count, 33);
     }
 }

@@ -9,6 +9,7 @@ public sealed class BenchRegistersCommandSpec
     [InlineData("--seconds 0", "--seconds must be 1 to 600; it is 0.")]
     [InlineData("--rounds 100", "--rounds must be 1 to 99; it is 100.")]
     [InlineData("--warm-up -1", "--warm-up must be 0 to 600; it is -1.")]
+    [InlineData("--registers 4", "--registers must be 5 to 1000000; it is 4.")]
     [InlineData("--keys 0", "--keys must be 1 to 100000000; it is 0.")]
     [InlineData("--kill --rate 5", "--rate must be 10 to 10000; it is 5.")]
     [InlineData("--round-trip 0", "--round-trip must be 1 to 200; it is 0.")]

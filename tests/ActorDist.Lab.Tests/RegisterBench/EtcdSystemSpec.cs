@@ -2,8 +2,11 @@ using System.Globalization;
 using System.Text;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Etcd;
+using ActorDist.Bench.Registers.Etcd.Protocol;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Verification.Histories;
+using Google.Protobuf;
+using Grpc.Net.Client;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.RegisterBench;
@@ -49,6 +52,37 @@ public sealed class EtcdSystemSpec
     }
 
     [Fact]
+    public async Task Aging_writes_every_key_thirteen_times()
+    {
+        Assert.SkipWhen(EtcdInstallation.Find() is null, EtcdInstallation.HowToInstall);
+        await using var etcd = new EtcdSystem(EtcdInstallation.Find()!, leaderOnly: false);
+        await etcd.StartAsync(new Progress<string>(), Cancellation);
+        using var channel = Connect(etcd);
+        const int Keys = 5;
+
+        await Aging.AgeKeysAsync(etcd, Keys, new Progress<string>(), Cancellation);
+
+        for (var key = 0; key < Keys; key++)
+            Assert.True(await WritesOfAsync(channel, BenchKeys.Name(key)) >= 13, $"Key {key} is too young.");
+    }
+
+    [Fact]
+    public async Task An_idempotent_transaction_that_is_sent_twice_is_applied_once()
+    {
+        Assert.SkipWhen(EtcdInstallation.Find() is null, EtcdInstallation.HowToInstall);
+        await using var etcd = new EtcdSystem(EtcdInstallation.Find()!, leaderOnly: false);
+        await etcd.StartAsync(new Progress<string>(), Cancellation);
+        using var channel = Connect(etcd);
+        var client = new KV.KVClient(channel);
+        var request = IdempotentTxn.Of([new RequestOp { RequestPut = new PutRequest { Key = ByteString.CopyFromUtf8("key") } }]);
+
+        await client.TxnAsync(request, cancellationToken: Cancellation);
+        await client.TxnAsync(request, cancellationToken: Cancellation);
+
+        Assert.Equal(1, await WritesOfAsync(channel, "key"));
+    }
+
+    [Fact]
     public async Task Should_send_clients_to_the_leader_alone_where_that_is_asked()
     {
         Assert.SkipWhen(EtcdInstallation.Find() is null, EtcdInstallation.HowToInstall);
@@ -68,5 +102,15 @@ public sealed class EtcdSystemSpec
         await etcd.DisposeAsync();
 
         Assert.All(members, member => Assert.False(Directory.Exists($"/proc/{member.Pid}") || Directory.Exists(member.DataFolder)));
+    }
+
+    private static GrpcChannel Connect(EtcdSystem etcd) => GrpcChannel.ForAddress(
+        etcd.Members[0].Address, new GrpcChannelOptions { HttpHandler = EndpointConnection.Handler(), DisposeHttpClient = true });
+
+    private static async Task<long> WritesOfAsync(GrpcChannel channel, string key)
+    {
+        var request = new RangeRequest { Key = ByteString.CopyFromUtf8(key) };
+        var found = await new KV.KVClient(channel).RangeAsync(request, cancellationToken: Cancellation);
+        return Assert.Single(found.Kvs).Version;
     }
 }

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Client;
@@ -13,9 +11,9 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
 {
     private const int GroupsPerTenant = 1000;
     private const int MaxServers = 1000;
-    private const string OperationsMetric = "actordist_register_operation_duration_seconds_count";
 
     private readonly NodeConnection[] _connections = [.. nodes.Members.Select(member => new NodeConnection(member.Address))];
+    private readonly IReadOnlyList<ISystemMember> _members = nodes.Members;
     private readonly Uri _http = nodes.HttpOf(nodes.Members[0]);
     private readonly GroupHandle[] _groups = new GroupHandle[load.Groups + 1];
 
@@ -43,15 +41,8 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
     protected override async Task<int> SizeAsync(int group, CancellationToken cancellation) =>
         (await ClientOf(group).StateAsync(_groups[group], cancellation)).DesiredCapacity;
 
-    protected override async Task<double?> OperationsAsync(CancellationToken cancellation)
-    {
-        var pages = await Task.WhenAll(
-            _connections.Select(node => node.ReadAsync("metrics", null, cancellation)));
-        return pages.Any(page => page.Value is null) ? null : pages
-            .SelectMany(page => Encoding.UTF8.GetString(page.Value!.Value.Span).Split('\n'))
-            .Where(line => line.StartsWith(OperationsMetric, StringComparison.Ordinal))
-            .Sum(line => double.Parse(line[(line.LastIndexOf('}') + 2)..].Split(' ')[0], CultureInfo.InvariantCulture));
-    }
+    protected override Task<double?> OperationsAsync(CancellationToken cancellation) =>
+        RegisterOperations.CountAsync(_members, cancellation);
 
     private static async Task<EndpointReply> ReplyOfAsync(Task submitted)
     {

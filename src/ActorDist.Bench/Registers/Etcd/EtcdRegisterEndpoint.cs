@@ -38,6 +38,16 @@ internal sealed class EtcdRegisterEndpoint : IRegisterEndpoint, IDisposable
     }
 
     /// <inheritdoc/>
+    public Task<EndpointReply> PutAsync(string key, ReadOnlyMemory<byte> value, Idempotency idempotency, CancellationToken cancellation)
+    {
+        if (idempotency != Idempotency.Keyed)
+            return PutAsync(key, value, cancellation);
+
+        var put = new RequestOp { RequestPut = Put(ByteString.CopyFromUtf8(key), value) };
+        return IdempotentTxn.SendAsync(_registers, [put], cancellation);
+    }
+
+    /// <inheritdoc/>
     public async Task<EndpointReply> GetAsync(string key, bool stale, CancellationToken cancellation)
     {
         try

@@ -56,17 +56,21 @@ internal sealed class AlternatingWindows(IReadOnlyList<string> names, Func<strin
         List<(string Name, TWorkload Workload, Measurement Measured)> windows = [];
         foreach (var workload in workloads)
         {
+            var turns = entrants
+                .Where(entrant => entrant.Run.Does(workload))
+                .SelectMany(entrant => entrant.Run.VariantsOf(workload), (entrant, variant) => (entrant, variant))
+                .ToList();
             for (var round = 1; round <= rounds; round++)
             {
-                foreach (var (name, system, run) in entrants.Where(entrant => entrant.Run.Does(workload)))
+                foreach (var ((name, system, run), variant) in turns)
                 {
                     await system.ResumeAsync(cancellation);
-                    var measured = await run.MeasureAsync(workload, round == 1 ? load.WorkloadWarmUp : Change, cancellation);
+                    var measured = await run.MeasureAsync(variant, round == 1 ? load.WorkloadWarmUp : Change, cancellation);
                     await system.PauseAsync(cancellation);
-                    timeline.Say($"round {round} of {rounds}, {name,-10} {workload.Title,-36} {Cells.Count(measured.OpsPerSecond),8} /s  "
+                    timeline.Say($"round {round} of {rounds}, {name,-10} {variant.Title,-36} {Cells.Count(measured.OpsPerSecond),8} /s  "
                         + $"p50 {Cells.Milliseconds(measured.P50Ms),6} ms  p99 {Cells.Milliseconds(measured.P99Ms),6} ms"
                         + (measured.IsClean ? "" : $"  NOT CLEAN: {measured.Failed} failed, {measured.Unknown} unknown: {measured.FirstError}"));
-                    windows.Add((name, workload, measured));
+                    windows.Add((name, variant, measured));
                 }
             }
         }

@@ -7,7 +7,9 @@ namespace ActorDist.Bench.Registers.Loads;
 /// <param name="endpoints">The members' connections.</param>
 /// <param name="keys">How many keys there are.</param>
 /// <param name="hotKey">The key that is incremented.</param>
-internal sealed class BenchClient(int number, IReadOnlyList<IRegisterEndpoint> endpoints, int keys, string hotKey)
+/// <param name="idempotency">Whether its puts carry idempotency keys.</param>
+internal sealed class BenchClient(
+    int number, IReadOnlyList<IRegisterEndpoint> endpoints, int keys, string hotKey, Idempotency idempotency = Idempotency.Default)
 {
     private readonly Random _random = new();
     private readonly byte[] _value = new byte[BenchKeys.ValueBytes];
@@ -15,6 +17,9 @@ internal sealed class BenchClient(int number, IReadOnlyList<IRegisterEndpoint> e
 
     /// <summary>Its number.</summary>
     public int Number { get; } = number;
+
+    /// <summary>Unkeyed puts have their own register, so that they do not pay for the records of the keyed window before them.</summary>
+    private int HotRegister => idempotency == Idempotency.Unkeyed ? keys - 1 : 0;
 
     /// <summary>A random number below <paramref name="most"/>.</summary>
     public int Choose(int most) => _random.Next(most);
@@ -27,6 +32,7 @@ internal sealed class BenchClient(int number, IReadOnlyList<IRegisterEndpoint> e
         OperationKind.Get => GetAsync(_random.Next(keys), stale: false, cancellation),
         OperationKind.StaleGet => GetAsync(_random.Next(keys), stale: true, cancellation),
         OperationKind.PutOrGetOfOne => Choose(2) == 0 ? PutAsync(0, cancellation) : GetAsync(0, stale: false, cancellation),
+        OperationKind.PutOfOne => PutAsync(HotRegister, cancellation),
         _ => NextEndpoint().IncrementAsync(hotKey, cancellation),
     };
 
@@ -34,7 +40,7 @@ internal sealed class BenchClient(int number, IReadOnlyList<IRegisterEndpoint> e
     public Task<EndpointReply> PutAsync(int key, CancellationToken cancellation)
     {
         _random.NextBytes(_value);
-        return NextEndpoint().PutAsync(BenchKeys.Name(key), _value, cancellation);
+        return NextEndpoint().PutAsync(BenchKeys.Name(key), _value, idempotency, cancellation);
     }
 
     private async Task<EndpointReply> GetAsync(int which, bool stale, CancellationToken cancellation)

@@ -18,8 +18,18 @@ internal sealed record BenchWorkload(string Name, OperationKind Kind, int Client
         new("stale get", OperationKind.StaleGet, MostClients),
         new("increment of one key", OperationKind.Increment, HotKeyClients),
         new("put or get of one key", OperationKind.PutOrGetOfOne, HotKeyClients),
+        new("put of one key", OperationKind.PutOfOne, MostClients),
     ];
+
+    /// <summary>Whether its puts carry idempotency keys.</summary>
+    public Idempotency Idempotency { get; private init; }
 
     /// <summary>Name and clients.</summary>
     public string Title => $"{Name}, {Clients} {(Clients == 1 ? "client" : "clients")}";
+
+    /// <summary>The same puts with idempotency keys.</summary>
+    public BenchWorkload Keyed() => this with { Name = $"idempotent {Name}", Idempotency = Idempotency.Keyed };
+
+    /// <summary>The same puts without idempotency keys.</summary>
+    public BenchWorkload Unkeyed() => this with { Name = $"{Name} without idempotency keys", Idempotency = Idempotency.Unkeyed };
 }

@@ -5,7 +5,8 @@ namespace ActorDist.Bench.Registers.Loads;
 /// <summary>Measures closed-loop clients, which each start an operation when their previous one ends.</summary>
 /// <param name="system">The system, started.</param>
 /// <param name="keys">How many keys there are.</param>
-internal sealed class ClosedLoop(ISystemUnderTest system, int keys)
+/// <param name="idempotency">Whether puts carry idempotency keys.</param>
+internal sealed class ClosedLoop(ISystemUnderTest system, int keys, Idempotency idempotency = Idempotency.Default)
 {
     /// <summary>Lets clients work for a warm-up and a window.</summary>
     /// <param name="clients">The number of clients.</param>
@@ -24,7 +25,8 @@ internal sealed class ClosedLoop(ISystemUnderTest system, int keys)
         CancellationToken cancellation) => new MeteredClients(system.Members, clients).RunAsync(
         warmUp,
         window,
-        (number, meter, to, bound) => WorkAsync(new BenchClient(number, system.Endpoints, keys, hotKey), choose, meter, to, bound),
+        (number, meter, to, bound) =>
+            WorkAsync(new BenchClient(number, system.Endpoints, keys, hotKey, idempotency), choose, meter, to, bound),
         cancellation);
 
     private static async Task<LoadMeter> WorkAsync(

@@ -12,10 +12,23 @@ internal sealed class ComparisonRun(BenchOptions options, SystemSource systems, 
     {
         var measured = await new AlternatingWindows(systems, options.Load, options.Rounds, timeline).MeasureAsync(
             options.Workloads, (system, progress) => new SystemRun(system, options.Load, progress), cancellation);
-        return
-        [
-            .. options.Workloads.Select(workload => ComparisonRow.Of(
-                workload, [.. measured[(SystemNames.Ours, workload)]], [.. measured[(SystemNames.Etcd, workload)]], [.. measured[(SystemNames.Other, workload)]])),
-        ];
+        return [.. options.Workloads.SelectMany(workload => RowsOf(workload, measured))];
+    }
+
+    /// <summary>The workload's row, and a second one if it also ran without idempotency keys. Both have etcd's plain put.</summary>
+    internal static IReadOnlyList<ComparisonRow> RowsOf(
+        BenchWorkload workload, ILookup<(string System, BenchWorkload Workload), Measurement> measured)
+    {
+        var row = RowOf(workload) with { EtcdIdempotent = Measurement.MedianOrNull(Rounds(SystemNames.Etcd, workload.Keyed())) };
+        var unkeyed = RowOf(workload.Unkeyed());
+        if (unkeyed.Ours is null)
+            return [row];
+
+        return [row with { RatioToUnkeyed = row.Ours?.RatioTo(unkeyed.Ours) }, unkeyed];
+
+        ComparisonRow RowOf(BenchWorkload variant) => ComparisonRow.Of(
+            variant, Rounds(SystemNames.Ours, variant), Rounds(SystemNames.Etcd, workload), Rounds(SystemNames.Other, variant));
+
+        Measurement[] Rounds(string system, BenchWorkload variant) => [.. measured[(system, variant)]];
     }
 }

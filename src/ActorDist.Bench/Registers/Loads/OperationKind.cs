@@ -17,4 +17,7 @@ internal enum OperationKind
 
     /// <summary>Sets the first key or reads it linearizably, either with the same probability.</summary>
     PutOrGetOfOne,
+
+    /// <summary>Writes a new value to one shared key.</summary>
+    PutOfOne,
 }

@@ -17,6 +17,8 @@ internal sealed class NodeMember(NodeProcess node, ClusterControl control) : ISy
 
     public IRegisterEndpoint Endpoint => _endpoint;
 
+    public Task<double?> CountOperationsAsync(CancellationToken cancellation) => _endpoint.CountOperationsAsync(cancellation);
+
     public Task KillAsync(CancellationToken cancellation) => node.KillAsync(cancellation);
 
     public async Task RestartAsync(IProgress<string> progress, CancellationToken cancellation)

@@ -21,6 +21,9 @@ internal static class Cells
     public static string Ratio(double? value) =>
         value is { } ratio ? ratio.ToString(ratio < OneDigitFrom ? "0.00" : "0.0", CultureInfo.InvariantCulture) + "x" : Nothing;
 
+    /// <summary>A number with two digits after the point.</summary>
+    public static string Hundredths(double? value) => value?.ToString("0.00", CultureInfo.InvariantCulture) ?? Nothing;
+
     /// <summary>Formats a byte count in MiB.</summary>
     public static string Mebibytes(double bytes) => (bytes / (1024 * 1024)).ToString("N0", CultureInfo.InvariantCulture);
 }

@@ -15,12 +15,19 @@ internal sealed record ComparisonRow(BenchWorkload Workload, Measurement? Ours, 
     public Measurement? Other { get; init; }
 
     /// <summary>Our throughput divided by the baseline's, or null if either is missing or zero.</summary>
-    public double? Ratio => Ours is { OpsPerSecond: > 0 } ours && (Other ?? Etcd) is { OpsPerSecond: > 0 } beside
-        ? ours.OpsPerSecond / beside.OpsPerSecond
-        : null;
+    public double? Ratio => Ours?.RatioTo(Other ?? Etcd);
+
+    /// <summary>etcd's result for the same writes in an idempotent Txn, if it ran.</summary>
+    public Measurement? EtcdIdempotent { get; init; }
+
+    /// <summary>Our throughput divided by that of <see cref="EtcdIdempotent"/>.</summary>
+    public double? RatioToIdempotent => Ours?.RatioTo(EtcdIdempotent);
+
+    /// <summary>Our throughput divided by our own without idempotency keys, if that was measured.</summary>
+    public double? RatioToUnkeyed { get; init; }
 
     /// <summary>Whether every operation succeeded on both systems.</summary>
-    public bool IsClean => Ours is not { IsClean: false } && (Other ?? Etcd) is not { IsClean: false };
+    public bool IsClean => new[] { Ours, Other, Etcd, EtcdIdempotent }.All(measured => measured is not { IsClean: false });
 
     /// <summary>Whether ours is slower than another version was.</summary>
     public bool IsSlower => Other is not null && Ratio < Slower;
@@ -31,8 +38,5 @@ internal sealed record ComparisonRow(BenchWorkload Workload, Measurement? Ours, 
         IReadOnlyCollection<Measurement> ours,
         IReadOnlyCollection<Measurement> etcd,
         IReadOnlyCollection<Measurement>? other = null) =>
-        new(workload, MedianOrNull(ours), MedianOrNull(etcd)) { Other = MedianOrNull(other ?? []) };
-
-    private static Measurement? MedianOrNull(IReadOnlyCollection<Measurement> rounds) =>
-        rounds.Count == 0 ? null : Measurement.MedianOf(rounds);
+        new(workload, Measurement.MedianOrNull(ours), Measurement.MedianOrNull(etcd)) { Other = Measurement.MedianOrNull(other ?? []) };
 }

@@ -5,7 +5,7 @@ namespace ActorDist.Bench.Registers.Output;
 /// <summary>A Markdown table in which all columns but the first are right-aligned.</summary>
 internal sealed class MarkdownTable(params string[] columns)
 {
-    private const int Width = 200;
+    private const int Width = 300;
     private readonly List<string[]> _rows = [];
 
     /// <summary>Adds a row.</summary>
