@@ -28,6 +28,19 @@ public sealed class CollectionTests
     }
 
     [Fact]
+    public void The_collecting_node_recreates_a_register_whose_tombstone_was_below_the_floor()
+    {
+        Delete();
+        var busy = new RegisterKey("register/busy");
+        for (var i = 0; i < 5; i++)
+            _cluster.Run(2, RegisterCommand.Increment(1), key: busy);
+        _cluster.Run(2, RegisterCommand.Delete(), key: busy);
+        ReconfigurationTests.Collect(_cluster, 2, [Key, busy]);
+
+        Assert.Equal(OutcomeKind.Done, _cluster.Run(2, RegisterCommand.Put("new"u8)).Kind);
+    }
+
+    [Fact]
     public void ALateAccept_DoesNotReviveIt()
     {
         List<Envelope> late = [];

@@ -132,6 +132,15 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
         }
     }
 
+    /// <summary>
+    /// Forgets a cached tombstone. A write that built on it would be refused, find the version floor in its place, and end as unknown.
+    /// </summary>
+    public void OnCollected(RegisterKey key)
+    {
+        if (Find(key) is { IsIdle: true } round)
+            Remove(round);
+    }
+
     /// <summary>Until the next call, rounds wait for these replicas only if they need them for a quorum.</summary>
     public void Avoid(IReadOnlyCollection<ReplicaId> slow)
     {
