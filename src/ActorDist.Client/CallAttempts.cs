@@ -14,7 +14,7 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
 
     private readonly long _began = Stopwatch.GetTimestamp();
     private readonly RetryPolicy _policy = new(call.Repetition, client.Patience, Random.Shared);
-    private readonly CallKey? _key = call.Repetition == Repetition.Named ? new CallKey(client.Keys, client.Patience, call.Lane) : null;
+    private readonly CallKey? _key = call.Repetition == Repetition.Named ? new CallKey(client.Keys, client.Patience, call) : null;
     private readonly CancellationTokenSource _ended = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
     private readonly List<Attempt> _outstanding = [];
     private Attempt? _newest;

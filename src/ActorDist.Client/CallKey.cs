@@ -7,31 +7,40 @@ internal sealed class CallKey : IDisposable
 
     private const string ProgressHeader = "Idempotency-Progress";
 
+    /// <summary>On a slow link, a larger body could take so long that a register rejects every attempt as outdated.</summary>
+    private const int MaxNumberedBytes = 16 * 1024;
+
     private readonly GeneratedKeys _keys;
     private readonly TimeSpan _patience;
-    private readonly Lane _lane;
     private int? _epoch;
     private string _text;
     private bool _wasSent;
 
-    /// <summary>The call's number, if its key is an acknowledged one.</summary>
-    private long? _number;
+    /// <summary>Set if the key is an acknowledged one.</summary>
+    private OpenCalls? _calls;
 
-    public CallKey(GeneratedKeys keys, TimeSpan patience, Lane lane)
+    private long _number;
+
+    public CallKey(GeneratedKeys keys, TimeSpan patience, Call call)
     {
         _keys = keys;
         _patience = patience;
-        _lane = lane;
         _epoch = keys.EpochFor(patience);
-        _text = Generate();
+
+        // An open call holds back the acknowledgement of all later ones, so a long one takes no number.
+        var mayTakeLong = call.Lane == Lane.LongPoll || call.Body?.Length > MaxNumberedBytes;
+        _calls = _epoch is null || mayTakeLong ? null : keys.Calls;
+        var opened = _calls?.Open(_epoch!.Value);
+        _number = opened?.Number ?? 0;
+        _text = opened?.Key ?? GeneratedKeys.Next(_epoch);
     }
 
     /// <summary>Returns the request of the next attempt.</summary>
     public Call AddTo(Call call)
     {
         var request = call.WithHeader(Header, _text);
-        if (_wasSent && _number is not null)
-            request = request.WithHeader(ProgressHeader, _keys.Calls.Progress());
+        if (_wasSent && _calls is not null)
+            request = request.WithHeader(ProgressHeader, _calls.Progress());
 
         _wasSent = true;
         return request;
@@ -45,20 +54,20 @@ internal sealed class CallKey : IDisposable
     }
 
     /// <summary>
-    /// Takes a new key if the cluster has named another epoch or does not accept this form, because the key may have been rejected.
+    /// Takes a new key without a number if this one may have been rejected: for its epoch, its form or its time.
     /// That is safe only if no attempt can have succeeded.
     /// </summary>
     public bool TryReplace()
     {
         var current = _keys.EpochFor(_patience);
         var hasNewEpoch = current is not null && current != _epoch;
-        var isUnsupported = _number is not null && !_keys.MayAcknowledge;
-        if (!hasNewEpoch && !isUnsupported)
+        var hasUnusableNumber = _calls is not null && _calls != _keys.Calls;
+        if (!hasNewEpoch && !hasUnusableNumber)
             return false;
 
         EndCall();
         _epoch = current;
-        _text = Generate();
+        _text = GeneratedKeys.Next(current);
         return true;
     }
 
@@ -67,20 +76,7 @@ internal sealed class CallKey : IDisposable
 
     private void EndCall()
     {
-        if (_number is { } number)
-            _keys.Calls.End(number);
-
-        _number = null;
-    }
-
-    private string Generate()
-    {
-        // An open call holds back the acknowledgement of all later ones, so a long poll takes no number.
-        if (_epoch is not { } epoch || !_keys.MayAcknowledge || _lane == Lane.LongPoll)
-            return GeneratedKeys.Next(_epoch);
-
-        var opened = _keys.Calls.Open(epoch);
-        _number = opened.Number;
-        return opened.Key;
+        _calls?.End(_number);
+        _calls = null;
     }
 }

@@ -16,12 +16,14 @@ internal sealed class GeneratedKeys
     /// <summary>The cluster accepts an epoch for at least this long after it sent it.</summary>
     private static readonly TimeSpan EpochLife = TimeSpan.FromMinutes(8);
 
+    /// <summary>Nodes reject a key that is twice as far ahead of their clock.</summary>
+    private static readonly TimeSpan MaxLead = TimeSpan.FromSeconds(30);
+
     private volatile Heard? _heard;
+    private volatile OpenCalls? _calls;
 
-    public OpenCalls Calls { get; } = new();
-
-    /// <summary>Whether the cluster accepts acknowledged keys. Nodes send their key clock once every node does.</summary>
-    public bool MayAcknowledge => _heard is { HasClock: true };
+    /// <summary>Null unless the cluster accepts acknowledged keys. Nodes send their key clock once every node does.</summary>
+    public OpenCalls? Calls => _heard is { HasClock: true } ? _calls : null;
 
     public static string Next(int? epoch) => string.Create(CultureInfo.InvariantCulture, $"actordist-auto.{epoch}.{Guid.NewGuid():N}");
 
@@ -35,12 +37,21 @@ internal sealed class GeneratedKeys
         var clockText = reply.Headers.GetValueOrDefault(ClockHeader);
         var hasClock = long.TryParse(clockText, NumberStyles.None, CultureInfo.InvariantCulture, out var clock);
         if (hasClock)
-            Calls.AdvanceClockTo(clock);
+            FollowClock(clock, askedAt);
 
         if (int.TryParse(reply.Headers.GetValueOrDefault(EpochHeader), NumberStyles.None, CultureInfo.InvariantCulture, out var epoch))
             _heard = new Heard(epoch, askedAt, hasClock);
         else if (reply.Outcome == Outcome.Decided)
             _heard = null;
+    }
+
+    /// <summary>The times of one client ID must never go back, so a clock that is far behind requires a new ID.</summary>
+    private void FollowClock(long clock, long askedAt)
+    {
+        if (_calls is { } calls && calls.Since(clock) < MaxLead + Stopwatch.GetElapsedTime(askedAt))
+            calls.AdvanceClockTo(clock);
+        else
+            _calls = new OpenCalls(clock);
     }
 
     private sealed record Heard(int Epoch, long AskedAt, bool HasClock);

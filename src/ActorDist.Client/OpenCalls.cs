@@ -8,7 +8,7 @@ namespace ActorDist.Client;
 /// Numbers the calls with acknowledged keys, and reports the lowest number that is still open. The cluster drops the results of all
 /// calls below it. Numbers are microseconds on the cluster's key clock, so that a register can compare those of different clients.
 /// </summary>
-internal sealed class OpenCalls
+internal sealed class OpenCalls(long clock)
 {
     private const int ClientDigits = 16;
 
@@ -16,7 +16,7 @@ internal sealed class OpenCalls
     private readonly long _started = Stopwatch.GetTimestamp();
     private readonly Lock _lock = new();
     private readonly SortedSet<long> _open = [];
-    private long _clockAtStart = long.MinValue;
+    private long _clockAtStart = clock;
     private long _lastTime;
 
     private long Uptime => (long)Stopwatch.GetElapsedTime(_started).TotalMicroseconds;
@@ -25,6 +25,13 @@ internal sealed class OpenCalls
     {
         lock (_lock)
             _clockAtStart = Math.Max(_clockAtStart, time - Uptime);
+    }
+
+    /// <summary>How far this clock is past a time. It is negative for a time in the future.</summary>
+    public TimeSpan Since(long time)
+    {
+        lock (_lock)
+            return TimeSpan.FromMicroseconds(_clockAtStart + Uptime - time);
     }
 
     /// <summary>Opens a call, and returns its number and its key.</summary>

@@ -44,6 +44,7 @@ internal sealed class BackupClient(
         footer.Missing.Add(others.Missing);
         footer.ResendSafe = isWatched && footer.Snapshot;
         (footer.Ended, footer.Floor) = (time.GetUtcNow().ToUnixTimeMilliseconds(), await floor.ReadAsync());
+        footer.KeyHorizon = await stores.Registers.ReadKeyHorizonAsync();
         return file.End(footer);
     }
 

@@ -26,6 +26,9 @@ internal sealed class BackupContents
     /// <summary>Whether a selected record may belong to a quorum store or CRDT write.</summary>
     public bool HasStoreRecords { get; private set; }
 
+    /// <summary>The horizon of the tombstones that the cluster had collected, or 0.</summary>
+    public long KeyHorizon { get; private set; }
+
     /// <exception cref="BackupException">The file is damaged, lacks a selected key, or cannot be restored on this host.</exception>
     public static async Task<BackupContents> ReadAsync(
         Stream from, BackupStores stores, RestoreOptions options, IProgress<BackupProgress>? progress, CancellationToken cancellation)
@@ -73,6 +76,7 @@ internal sealed class BackupContents
             throw new BackupException("The backup is damaged: its entries do not match the counts at its end.");
         stores.Objects?.CheckModes(modes);
         (contents.Report, contents.HighestVersion) = (BackupFile.ReportOf(header, footer), Math.Max(contents.HighestVersion, footer.Floor));
+        contents.KeyHorizon = footer.KeyHorizon;
         return unmatched.Count == 0
             ? contents
             : throw new BackupException(

@@ -56,8 +56,13 @@ public static class OfflineBackup
             throw new BackupException($"{identity.Name} was not a replica, or was still being added. Use the directory of a replica.");
         string[] others = [.. meta.Configuration.Members.Where(member => member.Id != self).Select(member => member.Name)];
         await using var file = new BackupWriter(to, cluster, TimeProvider.System.GetUtcNow(), others.Order(StringComparer.Ordinal), progress);
+        long keyHorizon;
         using (var view = new DiskView(storage))
-            await SnapshotMerge.RunAsync([new(identity.Name, page => view.ReadAsync(page, cancellation))], file.Add, cancellation);
+        {
+            var disk = new SnapshotMerge.Source(identity.Name, page => view.ReadAsync(page, cancellation));
+            keyHorizon = await SnapshotMerge.RunAsync([disk], file.Add, cancellation);
+        }
+
         WriteObjects(new QuorumStore(storage), file, cancellation);
         await WriteStateCrdtsAsync(storage, file);
         WriteOperationCrdts(new OperationStore(storage), self, file);
@@ -65,6 +70,7 @@ public static class OfflineBackup
         {
             Ended = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
             Floor = meta.Floor.Version,
+            KeyHorizon = keyHorizon,
             Snapshot = others.Length == 0,
             ResendSafe = others.Length == 0,
         });

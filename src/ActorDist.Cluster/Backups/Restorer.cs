@@ -36,6 +36,7 @@ internal sealed class Restorer(
             await guard.CheckAsync(Entries(areRecords: false).Where(IsSelected));
         if (isForeign && !options.DryRun)
         {
+            await stores.Registers.RaiseKeyHorizonAsync(contents.KeyHorizon);
             await floor.RaiseAsync(version, cancellation);
             if (!options.IsSelective)
                 await BeginAsync(backup, latest, version, cancellation);

@@ -89,7 +89,7 @@ internal sealed class AcknowledgedPuts(IdempotencyStore idempotency, ArchiveCand
             record = record with { Attempt = lookup.Attempt! };
         }
 
-        return new Check(record, history.Refusal(record.Attempt) switch
+        return new Check(record, history.Refusal(record.Attempt, options.Clients.Now) switch
         {
             null => null,
             Evaluation.Outdated => TransactionAnswer.Failed(Outcome.OutdatedReason),

@@ -11,7 +11,8 @@ namespace ActorDist.Core.Consensus;
 public readonly record struct Outcome(OutcomeKind Kind, long? Version, ReadOnlyMemory<byte> Reply, string? Reason)
 {
     internal const string SettledReason = "the sender has already finished this operation, so the late copy was rejected";
-    internal const string OutdatedReason = "the attempt is too old to be told from a late copy, and needs a newer Idempotency-Progress";
+    internal const string OutdatedReason = "the attempt's time is too far from the Idempotency-Clock. A call that is still open needs a "
+        + "new Idempotency-Progress, and an acknowledged one must not be sent again";
 
     /// <summary>The ballot of the chosen state that the reply is based on.</summary>
     public Ballot Ballot { get; init; }

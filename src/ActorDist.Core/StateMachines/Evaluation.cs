@@ -36,7 +36,7 @@ public enum Evaluation
     NameReused,
 
     /// <summary>
-    /// Not applied, because this attempt of an acknowledged key is too old to be told from a late duplicate. The client may send another.
+    /// Not applied, because this attempt of an acknowledged key is too old to be told from a late duplicate, or is from the future.
     /// </summary>
     Outdated,
 }

@@ -264,7 +264,7 @@ public sealed class StateEvaluation
         var history = _calls ?? CallHistory.None;
         if (!hasLookedUp && history.NeedsLookup(attempt, _forgotten))
             return NotApplied(Evaluation.LookAgain);
-        if (history.Refusal(attempt) is { } refusal)
+        if (history.Refusal(attempt, Clients?.Now) is { } refusal)
             return NotApplied(refusal);
         return CallRecords.IsFull(Records) ? NotApplied(Evaluation.NoRoom) : null;
     }

@@ -4,8 +4,10 @@ using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
 using Xunit;
 
@@ -137,6 +139,40 @@ public sealed class AcknowledgedKeySpec
         Assert.Equal(2, (await node.Registers.GetAsync("a")).Version);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_late_copy_does_not_recreate_a_register_that_the_lost_cluster_had_collected(bool isOfflineBackup)
+    {
+        var settings = RegisterNodes.Settings with { CollectAfter = TimeSpan.FromMilliseconds(100) };
+        await using var lost = await RegisterNodes.StartAsync(1, settings, services => services.AddBackups(), Cancel);
+        await using var found = await RegisterNodes.StartAsync(1, RegisterNodes.Settings, services => services.AddBackups(), Cancel);
+        var node = await RestartAsync(lost);
+        var put = Key(node, client: 1);
+        await WriteAsync(node, put, inTransaction: false);
+        await node.Registers.DeleteAsync("a", idempotencyKey: Key(node, client: 1));
+        Advance(node, 2 * CallHistory.Lag);
+        await Eventually.HoldsAsync(() => Stored(node, "register/a").Count == 0);
+        using var file = new MemoryStream();
+        if (isOfflineBackup)
+        {
+            var data = node.Part<NodeDisk>().Directory.Path;
+            await lost.StopAsync("n1");
+            await OfflineBackup.SaveAsync(data, file, progress: null, Cancel);
+        }
+        else
+        {
+            await node.Part<IBackups>().SaveAsync(file, progress: null, Cancel);
+        }
+
+        file.Position = 0;
+        node = await RestartAsync(found);
+        await node.Part<IBackups>().RestoreAsync(file, progress: null, Cancel);
+
+        Assert.Equal(OutcomeKind.Failed, (await WriteAsync(node, put, inTransaction: false)).Outcome);
+        Assert.False((await node.Registers.GetAsync("a")).IsOk);
+    }
+
     [Fact]
     public async Task Transactions_on_both_sides_of_the_reply_limit_are_replayed()
     {
@@ -154,6 +190,12 @@ public sealed class AcknowledgedKeySpec
         }
     }
 
+    [Theory]
+    [InlineData("actordist-auto.0.orders.ack.77")]
+    [InlineData("actordist-auto.0.ack")]
+    [InlineData("shop.0.ack.1.5.5")]
+    public void Other_keys_that_contain_the_marker_keep_their_meaning(string key) => Assert.False(AcknowledgedKey.IsMarked(key));
+
     [Fact]
     public void A_node_forgets_idle_clients_and_keeps_active_ones()
     {
@@ -167,6 +209,131 @@ public sealed class AcknowledgedKeySpec
 
         Assert.Null(known.Find(1));
         Assert.Equal(9, known.Find(0)?.LowestOpen);
+    }
+
+    [Theory]
+    [MemberData(nameof(InTransaction))]
+    public async Task Acknowledged_records_are_dropped_whichever_node_takes_the_calls(bool inTransaction)
+    {
+        await using var nodes = await StartAsync(3);
+        foreach (var node in nodes.Running)
+        {
+            for (var i = 0; i < 5; i++)
+                await WriteAsync(node, Key(node, client: 1), inTransaction);
+
+            Assert.Single((await StateAsync(node)).Keyed);
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(InTransaction))]
+    public async Task After_a_collection_every_node_rejects_old_attempts_on_a_new_register(bool inTransaction)
+    {
+        await using var nodes = await StartAsync(3, RegisterNodes.Settings with { CollectAfter = TimeSpan.FromMilliseconds(100) });
+        var first = nodes["n1"];
+        var old = Key(first, client: 1);
+        await first.Registers.IncrementAsync("a");
+        await first.Registers.DeleteAsync("a");
+        await Eventually.HoldsAsync(() => nodes.Running.All(node => Stored(node, "register/a").Count == 0));
+
+        await PartOf(first).RaiseKeyHorizonAsync(first.Part<AcknowledgedKeys>().Clock);
+        foreach (var node in nodes.Running)
+        {
+            Advance(node, 2 * CallHistory.Lag);
+            Assert.NotEqual(OutcomeKind.Done, (await WriteAsync(node, old, inTransaction)).Outcome);
+        }
+
+        Advance(first, Year);
+        var ofInvalidEpoch = Key(first, client: 2).Replace(".0.ack.", ".999.ack.", StringComparison.Ordinal);
+        Assert.NotEqual(OutcomeKind.Done, (await WriteAsync(first, ofInvalidEpoch, inTransaction)).Outcome);
+        Assert.False((await first.Registers.GetAsync("a")).IsOk);
+
+        var created = await WriteAsync(first, Key(first, client: 3), inTransaction);
+        await WriteAsync(first, old, inTransaction);
+        Assert.Equal((OutcomeKind.Done, (await first.Registers.GetAsync("a")).Version), created);
+    }
+
+    [Fact]
+    public async Task A_tombstone_is_collected_only_once_its_horizon_is_old_and_stored()
+    {
+        await using var nodes = await StartAsync(2, RegisterNodes.Settings with { OperationTimeout = TimeSpan.FromSeconds(2) });
+        var keys = nodes["n1"].Part<AcknowledgedKeys>();
+        var plain = new Tombstone(new RegisterKey("register/a"), Version: 2, OpId.None);
+
+        Assert.Equal([plain], await keys.PrepareCollectionAsync([plain, plain with { CallHorizon = keys.Clock + Year }]));
+
+        await nodes.StopAsync("n2");
+        Assert.Equal([plain], await keys.PrepareCollectionAsync([plain, plain with { CallHorizon = 1 }]));
+    }
+
+    [Fact]
+    public async Task The_overdue_results_of_transactions_are_archived()
+    {
+        await using var nodes = await StartAsync(1);
+        var node = nodes["n1"];
+        for (var client = 1; client <= 20; client++)
+            await WriteAsync(node, Key(node, client), inTransaction: true);
+        Advance(node, 2 * CallHistory.Lag);
+
+        await WriteAsync(node, Key(node, client: 21), inTransaction: true);
+
+        await Eventually.HoldsAsync(() => Stored(node, "receipt/").Count > 0);
+    }
+
+    [Fact]
+    public async Task No_transaction_is_planned_on_a_register_that_is_full_of_records()
+    {
+        await using var nodes = await StartAsync(1);
+        var node = nodes["n1"];
+        await WriteAsync(node, Key(node, client: 1), inTransaction: false);
+        var record = (await StateAsync(node)).Keyed.Single();
+        var register = new RegisterKey("register/a");
+        var states = new Dictionary<string, RegisterState>(StringComparer.Ordinal)
+        {
+            [register.Text] = new(1, forgotten: -1, exists: true, default, [.. Enumerable.Repeat(record, 600)]),
+        };
+        var request = new TransactionRequest([], TransactionText.Steps("put a x"), []) { Name = Key(node, client: 2) };
+
+        Assert.Null(await node.Part<AcknowledgedPuts>().PlanAsync([new GroupMember(request, Keyed: null)], register, states));
+    }
+
+    [Fact]
+    public async Task A_false_condition_is_replayed_after_it_has_become_true()
+    {
+        await using var nodes = await StartAsync(1);
+        var node = nodes["n1"];
+        var request = new TransactionRequest(TransactionText.Conditions("a exists"), TransactionText.Steps("put a x"), [])
+        {
+            Name = Key(node, client: 1),
+        };
+        await node.Transactions.ExecuteAsync(request);
+        await node.Registers.IncrementAsync("a");
+
+        var again = await node.Transactions.ExecuteAsync(request);
+
+        Assert.Equal((OutcomeKind.Done, false), (again.Outcome, again.Succeeded));
+    }
+
+    [Fact]
+    public async Task Copies_that_queue_among_transactions_without_keys_apply_once()
+    {
+        await using var nodes = await StartAsync(1);
+        var node = nodes["n1"];
+        var key = Key(node, client: 1);
+        var unkeyed = new TransactionRequest([], TransactionText.Steps("put a x; put b y"), []);
+        var keyed = unkeyed with { Name = key };
+        TransactionRequest[] requests = [unkeyed, unkeyed, keyed, keyed, unkeyed];
+
+        await Task.WhenAll(requests.Select(node.Transactions.ExecuteAsync));
+
+        Assert.Equal(4, (await node.Registers.GetAsync("a")).Version);
+        await Assert.ThrowsAsync<FormatException>(() => node.Transactions.FindAsync(key));
+    }
+
+    private static async Task<RegisterState> StateAsync(RegisterNode node)
+    {
+        var entry = await PartOf(node).ReadAsync(Cancel).FirstAsync(entry => entry.Register.Key is "register/a", Cancel);
+        return RegisterState.Decode(entry.Register.State.Memory);
     }
 
     private static async Task<RegisterNodes> StartAsync(int count, RegisterSettings? settings = null)

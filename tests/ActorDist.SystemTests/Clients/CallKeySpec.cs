@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Text.Json.Nodes;
 using ActorDist.Client;
 using Microsoft.AspNetCore.Http;
 using Xunit;
@@ -72,6 +73,72 @@ public sealed class CallKeySpec : IAsyncLifetime
         await WriteAsync();
 
         Assert.Equal([true, keepsForm], _sent.Select(each => each.Key.Contains(".ack.", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_retry_does_not_acknowledge_an_earlier_call_that_is_open()
+    {
+        var release = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _next = _ => release.Task;
+        var slow = WriteAsync();
+        await Eventually.HoldsAsync(() => !_sent.IsEmpty);
+        _next = NotDone("unknown");
+        await WriteAsync();
+        release.SetResult();
+        await slow;
+
+        Assert.Equal(_sent.First().Number, Part(_sent.Last().Progress, 1));
+    }
+
+    [Fact]
+    public async Task A_long_wait_takes_no_number()
+    {
+        var wait = new JsonObject { ["waitMs"] = 1000 };
+
+        await _client.DoAsync(HttpMethod.Post, "v1/recipes/queue/jobs/take", wait, TestContext.Current.CancellationToken);
+
+        Assert.DoesNotContain(".ack.", _sent.Single().Key, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_replaced_key_holds_back_no_acknowledgement()
+    {
+        _next = http =>
+        {
+            http.Response.Headers["Idempotency-Epoch"] = "4";
+            return NotDone("failed")(http);
+        };
+
+        await WriteAsync();
+        await WriteAsync();
+
+        Assert.True(_sent.Last().LowestOpen > _sent.First().Number);
+    }
+
+    [Fact]
+    public async Task If_the_clock_is_far_behind_the_client_follows_it_under_a_new_id()
+    {
+        _clock = 5;
+        _next = NotDone("failed");
+
+        await WriteAsync();
+        await WriteAsync();
+
+        var sent = _sent.ToArray();
+        Assert.DoesNotContain(".ack.", sent[1].Key, StringComparison.Ordinal);
+        Assert.True(sent[2].Number < sent[0].Number);
+        Assert.NotEqual(sent[0].Key.Split('.')[3], sent[2].Key.Split('.')[3], StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_large_upload_takes_no_number()
+    {
+        var body = new JsonObject { ["value"] = new string('v', 20_000) };
+
+        await _client.DoAsync(HttpMethod.Post, "v1/registers/color/cas", body, TestContext.Current.CancellationToken);
+
+        Assert.StartsWith("actordist-auto.3.", _sent.Single().Key, StringComparison.Ordinal);
+        Assert.DoesNotContain(".ack.", _sent.Single().Key, StringComparison.Ordinal);
     }
 
     private static long Part(string text, int index) => long.Parse(text.Split('.')[index], CultureInfo.InvariantCulture);

@@ -82,6 +82,18 @@ public sealed class AcknowledgedRouteSpec() : ClusterTest(RealCluster.Of(3, Down
         Assert.Contains($"'{progress ?? key}'", reply.Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task An_acknowledged_key_as_the_name_of_a_transaction_gets_400()
+    {
+        using var http = new KeyedDoor(Home.Nodes);
+        var body = $$"""{"name":"{{await NextKeyAsync()}}","success":[{"put":"named","value":"x"}]}""";
+
+        var answer = await http.SendAsync("POST", "v1/transactions", body);
+
+        Assert.Equal(400, answer.Status);
+        Assert.Contains("Idempotency-Key", answer.Body, StringComparison.Ordinal);
+    }
+
     private async Task<double> CountOperationsAsync(KeyedDoor http)
     {
         var pages = await Task.WhenAll(Home.Nodes.Select(_ => http.SendAsync("GET", "metrics")));

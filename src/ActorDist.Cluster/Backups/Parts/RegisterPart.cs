@@ -74,12 +74,8 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     public async Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
     {
         var (key, state) = Decode(entry);
-        if (state.Calls is not null && !book.Acknowledged.AreEnabled)
-        {
-            throw new BackupException(
-                $"Nothing was restored: {key} has a format that older versions cannot read. Run 'cluster finalize-upgrade' first.");
-        }
-
+        if (state.Calls is not null)
+            RequireAcknowledgedKeys(key);
         foreach (var check in Checks.Where(_ => state.Exists))
             check.Check(key, state.Content);
         return IsOwnToCluster(key.Kind) ? Conflict.None : RegisterConflicts.Of(MachineOf(key), state, await ReadSettledAsync(key), plan.Options);
@@ -125,6 +121,21 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         var (key, state) = Decode(entry);
         var effects = await Task.WhenAll(Previews.Where(_ => state.Exists).Select(one => one.EffectsAsync(key, state.Content, cancellation)));
         return [.. effects.SelectMany(lines => lines)];
+    }
+
+    /// <summary>Call it after the registers are saved, so that it covers every tombstone that the backup lacks.</summary>
+    public async Task<long> ReadKeyHorizonAsync() =>
+        book.Acknowledged.AreEnabled ? KeyHorizonStateMachine.HorizonIn(await _states.ReadAsync(KeyHorizonStateMachine.Key)) : 0;
+
+    /// <summary>Keeps a late write from recreating a register that the lost cluster had deleted and collected.</summary>
+    public async Task RaiseKeyHorizonAsync(long horizon)
+    {
+        if (horizon == 0)
+            return;
+        RequireAcknowledgedKeys(KeyHorizonStateMachine.Key);
+        var raised = await (Ungated ?? consensus).ExecuteAsync(KeyHorizonStateMachine.Key, KeyHorizonStateMachine.Raise(horizon), default);
+        if (raised.Outcome.Kind != OutcomeKind.Done)
+            throw new BackupException($"Nothing was restored: {raised.Outcome.Reason}. Try again when a majority of the replicas answers.");
     }
 
     /// <summary>Raises the versions of registers written before the restore. The version floor applies only to new registers.</summary>
@@ -188,6 +199,14 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     private static (RegisterKey Key, RegisterState State) Decode(Schema.Entry entry) => RegisterKey.TryParse(entry.Register.Key, out var key, out var error)
         ? (key, RegisterState.Decode(entry.Register.State.Memory))
         : throw new FormatException(error);
+
+    private void RequireAcknowledgedKeys(RegisterKey key)
+    {
+        if (book.Acknowledged.AreEnabled)
+            return;
+        throw new BackupException(
+            $"Nothing was restored: {key} has a format that older versions cannot read. Run 'cluster finalize-upgrade' first.");
+    }
 
     private IStateMachine MachineOf(RegisterKey key) =>
         options.Machines.TryGet(key.Kind, out var machine) ? machine : throw new FormatException($"registers of kind '{key.Kind}' are not known to this version");

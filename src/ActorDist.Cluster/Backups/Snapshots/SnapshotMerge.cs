@@ -2,6 +2,7 @@ using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Acknowledgements;
 
 namespace ActorDist.Cluster.Backups.Snapshots;
 
@@ -9,10 +10,12 @@ namespace ActorDist.Cluster.Backups.Snapshots;
 internal static class SnapshotMerge
 {
     /// <summary>Passes each register to <paramref name="write"/> once, with unfinished transactions resolved.</summary>
+    /// <returns>The horizon of collected tombstones, which is not written as a register.</returns>
     /// <exception cref="BackupException">A view cannot be read to its end.</exception>
-    public static async Task RunAsync(IReadOnlyList<Source> sources, Action<Schema.Entry> write, CancellationToken cancellation)
+    public static async Task<long> RunAsync(IReadOnlyList<Source> sources, Action<Schema.Entry> write, CancellationToken cancellation)
     {
         var transactions = new UnfinishedTransactions();
+        var keyHorizon = 0L;
         while (true)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -23,12 +26,15 @@ internal static class SnapshotMerge
             var key = pages.Min(page => page.Peek().Key);
             var newest = pages.Where(page => page.Peek().Key == key).Select(page => page.Dequeue().Record).MaxBy(record => record.Accepted)!;
             var state = RegisterState.Decode(newest.State);
+            if (key == KeyHorizonStateMachine.Key)
+                keyHorizon = KeyHorizonStateMachine.HorizonIn(state);
             if (!transactions.Defers(key, state))
                 Write(key, state);
         }
 
         foreach (var (key, state) in transactions.Resolve())
             Write(key, state);
+        return keyHorizon;
 
         void Write(RegisterKey key, RegisterState state)
         {

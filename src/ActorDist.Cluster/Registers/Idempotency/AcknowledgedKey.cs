@@ -15,7 +15,11 @@ internal static class AcknowledgedKey
     private const int Parts = 6;
 
     /// <summary>Whether the key is meant to have this form, even if it is malformed.</summary>
-    public static bool IsMarked(string key) => GeneratedKey.Is(key) && key.Contains($".{Marker}.", StringComparison.Ordinal);
+    public static bool IsMarked(string key)
+    {
+        Span<Range> parts = stackalloc Range[4];
+        return GeneratedKey.Is(key) && key.AsSpan().Split(parts, '.') == parts.Length && key.AsSpan()[parts[2]] is Marker;
+    }
 
     /// <summary>Returns the call with the report that its key carries, or null for any other key, including that of a later step.</summary>
     public static CallAttempt? Parse(string key)

@@ -44,8 +44,10 @@ internal sealed class AcknowledgedKeys(ConsensusClient registers, EngineOptions 
 
         if (progress is null)
             return null;
-        if (AcknowledgedKey.ParseProgress(attempt.Progress.Client, progress) is not { } report || report.LowestOpen > attempt.Number)
-            return $"Idempotency-Progress must be TIME.OPEN in decimal, with OPEN at most TIME and the key's NUMBER; it is '{progress}'.";
+        if (AcknowledgedKey.ParseProgress(attempt.Progress.Client, progress) is not { } report)
+            return $"Idempotency-Progress must be TIME.OPEN in decimal, with OPEN at most TIME; it is '{progress}'.";
+        if (report.LowestOpen > attempt.Number)
+            return $"The Idempotency-Progress '{progress}' says that call {attempt.Number} has ended. Do not send an ended call again.";
 
         options.Clients.Learn(report);
         return null;
@@ -58,9 +60,9 @@ internal sealed class AcknowledgedKeys(ConsensusClient registers, EngineOptions 
         if (read.Outcome.Kind != OutcomeKind.Done)
             return null;
 
-        // A backup omits the stored horizon. The clock is at least as high, and also covers the tombstones that a lost cluster collected.
-        options.Clients.AdvanceClockTo(KeyHorizonStateMachine.Decode(read.Outcome.Reply.Span) + CallHistory.Lag);
-        return attempt with { CollectedHorizon = Clock - CallHistory.Lag };
+        var horizon = KeyHorizonStateMachine.Decode(read.Outcome.Reply.Span);
+        options.Clients.AdvanceClockTo(horizon + CallHistory.Lag);
+        return attempt with { CollectedHorizon = horizon };
     }
 
     /// <summary>Stores the horizon of some tombstones, and returns those that may now be collected.</summary>

@@ -13,6 +13,11 @@ internal sealed record CallHistory(bool IsComplete, long Horizon, long ArchivedT
     /// <summary>How far the horizon stays behind the key clock, in microseconds. A slower attempt may have to be sent again.</summary>
     public const long Lag = 10_000_000;
 
+    /// <summary>
+    /// How far a report may be ahead of the key clock. Until the clock reaches a stored time, a tombstone stays and calls need lookups.
+    /// </summary>
+    public const long MaxLead = 60_000_000;
+
     /// <summary>The records of further clients stay until they are archived, as if they had not been acknowledged.</summary>
     public const int MaxClients = 256;
 
@@ -22,7 +27,7 @@ internal sealed record CallHistory(bool IsComplete, long Horizon, long ArchivedT
     public long Newest => Clients.Select(client => client.At).Append(Horizon).Append(ArchivedThrough).Max();
 
     /// <summary>Why an attempt that has no record must not run, or null if its call's record was certainly never dropped.</summary>
-    public Evaluation? Refusal(CallAttempt attempt)
+    public Evaluation? Refusal(CallAttempt attempt, long? now)
     {
         var progress = attempt.Progress;
         var known = IndexOf(Clients, progress.Client);
@@ -30,6 +35,8 @@ internal sealed record CallHistory(bool IsComplete, long Horizon, long ArchivedT
             progress = progress.Merge(Clients[known]);
         if (attempt.Number < progress.LowestOpen)
             return Evaluation.Settled;
+        if (attempt.Progress.At > now + MaxLead)
+            return Evaluation.Outdated;
 
         // The call was open at the time of this report. Only a later report can have dropped its record, and none of those is forgotten
         // unless the horizon has passed that time.
@@ -72,23 +79,23 @@ internal sealed record CallHistory(bool IsComplete, long Horizon, long ArchivedT
     public CallHistory DropAcknowledged(List<OperationRecord> records, IKnownClients known)
     {
         var horizon = Horizon;
-        var oldest = known.Now - Lag;
+        var now = known.Now;
         var clients = new List<ClientProgress>(Clients.Count + 1);
         foreach (var report in Clients)
         {
-            if (report.At > oldest)
+            if (report.At > now - Lag)
                 clients.Add(report);
             else
                 horizon = Math.Max(horizon, report.At);
         }
 
-        records.RemoveAll(record => record.Call is { } call && TryAcknowledge(call, known, clients));
+        records.RemoveAll(record => record.Call is { } call && TryAcknowledge(call, known.Find(call.Client), now, clients));
         return this with { Horizon = horizon, Clients = clients };
     }
 
-    private static bool TryAcknowledge(CallNumber call, IKnownClients known, List<ClientProgress> clients)
+    private static bool TryAcknowledge(CallNumber call, ClientProgress? newest, long now, List<ClientProgress> clients)
     {
-        if (known.Find(call.Client) is not { } report || call.Number >= report.LowestOpen)
+        if (newest is not { } report || call.Number >= report.LowestOpen || report.At > now + MaxLead)
             return false;
 
         var index = IndexOf(clients, call.Client);

@@ -37,6 +37,8 @@ internal sealed class KeyHorizonStateMachine : IStateMachine
         return BinaryPrimitives.ReadInt64LittleEndian(encoded[1..]);
     }
 
+    public static long HorizonIn(RegisterState state) => state.Exists ? Decode(state.Content.Span) : 0;
+
     public bool IsRead(ReadOnlySpan<byte> body) => Decode(body) == 0;
 
     public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body)

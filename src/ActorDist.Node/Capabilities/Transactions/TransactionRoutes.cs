@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Unicode;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
@@ -37,6 +38,8 @@ public static class TransactionRoutes
     {
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.TransactionBody, MaxBody, Example)
             ?? throw RefusedRequestException.BadRequest($"The body is empty. Send JSON like {Example}.");
+        if (body.Name is not null && AcknowledgedKey.IsMarked(body.Name))
+            throw RefusedRequestException.BadRequest($"'{body.Name}' is an acknowledged key. Send it as Idempotency-Key, not as name.");
         var name = body.Name ?? RegisterHeaders.IdempotencyKey(http.Request);
         var answer = await transactions.ExecuteAsync(new TransactionRequest(
             [.. (body.Compare ?? []).Select((condition, i) => Condition(condition, $"compare[{i}]"))],

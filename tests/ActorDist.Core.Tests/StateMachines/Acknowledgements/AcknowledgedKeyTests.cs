@@ -1,6 +1,8 @@
+using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Core.Tests.Consensus;
 using Xunit;
 
 namespace ActorDist.Core.Tests.StateMachines.Acknowledgements;
@@ -64,13 +66,15 @@ public sealed class AcknowledgedKeyTests
     }
 
     [Fact]
-    public void A_client_with_numbers_far_in_the_future_blocks_no_other_client()
+    public void A_time_far_in_the_future_is_rejected_and_never_stored()
     {
-        for (var number = long.MaxValue - 5; number < long.MaxValue; number++)
-            Assert.Equal(Evaluation.Applied, Apply(new CallAttempt(number, new ClientProgress(1, number, number))));
-        _proposer.Now += 10 * CallHistory.Lag;
+        Increment(client: 1);
+        var inNanoseconds = _proposer.Now * 1000;
 
-        Assert.Equal([Evaluation.Applied, Evaluation.Applied], [Increment(client: 2), Increment(client: 2)]);
+        Assert.Equal(Evaluation.Outdated, Apply(new CallAttempt(inNanoseconds, new ClientProgress(1, inNanoseconds, inNanoseconds))));
+
+        Assert.Equal(Evaluation.Applied, Increment(client: 2));
+        Assert.InRange(_state.Calls!.Newest, 0, _proposer.Now);
     }
 
     [Fact]
@@ -115,6 +119,53 @@ public sealed class AcknowledgedKeyTests
         Assert.Equal([new ClientProgress(5, At: 9, LowestOpen: 8)], state.Calls.Clients);
         Assert.Equal(new CallNumber(5, 9), state.Keyed.Single().Call);
         Assert.Equal(Head + Record + Calls, Convert.ToHexString(state.With(state.Content).Encode().Span));
+    }
+
+    [Fact]
+    public void A_register_that_is_restored_over_a_collected_one_requires_a_lookup()
+    {
+        Increment(client: 1);
+        var collected = new StateEvaluation(RegisterState.Absent(floor: 5), new RegisterStateMachine());
+        collected.Restore(_state, isOfThisCluster: false);
+        _state = collected.Result();
+
+        Assert.Equal(Evaluation.LookAgain, Increment(client: 2));
+    }
+
+    [Fact]
+    public void An_attempt_that_took_effect_is_not_reported_as_failed_once_the_horizon_has_passed_it()
+    {
+        var cluster = new TestCluster(customize: (_, options) => options with { Clients = _proposer });
+        cluster.Drop = envelope => envelope.To == TestCluster.Id(1) && envelope.Message is RegisterProtocol.Accepted;
+        var slow = Submit(cluster[1]);
+        cluster.RunUntil(() => cluster.Sent.Exists(envelope => envelope.Message is RegisterProtocol.Accepted));
+        cluster.Drop = envelope => envelope.To == TestCluster.Id(1);
+        for (var i = 0; i < 2; i++)
+        {
+            var later = Submit(cluster[2]);
+            cluster.RunUntil(() => cluster[2].Answers.ContainsKey(later));
+            _proposer.Now += 2 * CallHistory.Lag;
+        }
+
+        cluster.Reply(2, RegisterCommand.Increment(0));
+        cluster.Drop = _ => false;
+        cluster.RunUntil(() => cluster[1].Answers.ContainsKey(slow));
+
+        Assert.Equal("3", cluster.Value(2));
+        Assert.Equal(OutcomeKind.Unknown, cluster[1].Answers[slow].Kind);
+
+        RegisterRequest Submit(TestNode node)
+        {
+            var number = ++_proposer.Now;
+            var command = new Command(new OpId(1, (ulong)number), RegisterCommand.Increment(1))
+            {
+                Settled = KeyedRequest.ShortLived(0),
+                Attempt = new CallAttempt(number, _proposer.Learn(new ClientProgress(1, number, number))),
+            };
+            var request = new RegisterRequest(TestCluster.Key, RequestPurpose.Command, command, cluster.Now + 10_000, Tag: null);
+            cluster.Step(node, outbox => node.Replica.Submit(cluster.Now, request, outbox));
+            return request;
+        }
     }
 
     private static void AssertModelHolds(IEnumerable<int> seeds)

@@ -60,6 +60,7 @@ internal sealed class KeyModel(int seed, KeyModel.Bug bug)
         foreach (var call in _clients.SelectMany(client => client.Open).ToList())
         {
             call.Client.Clock = Math.Max(call.Client.Clock, Math.Max(_collectedHorizon, _state.Calls?.Horizon ?? 0));
+            _proposer.Now = Math.Max(_proposer.Now, call.Client.Clock);
             Seen.UnionWith(Send(call));
             Require(!call.IsOpen, $"{call.Id} gets no result");
         }
@@ -152,7 +153,7 @@ internal sealed class KeyModel(int seed, KeyModel.Bug bug)
             attempt = attempt with { CollectedHorizon = _collectedHorizon };
         }
 
-        if (history.Refusal(attempt) is { } refusal)
+        if (history.Refusal(attempt, _proposer.Now) is { } refusal)
         {
             End(call, new Evaluated(refusal, 0, default));
             yield break;
