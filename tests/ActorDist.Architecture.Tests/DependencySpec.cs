@@ -4,10 +4,7 @@ using Xunit;
 
 namespace ActorDist.Architecture.Tests;
 
-/// <summary>
-/// Arrows point one way: Node to Autoscale to Cluster to Faults to Core; Lab to Bench to Testbed to Client, Verification, Faults and
-/// Management; Pbm and Client to nobody. Nobody sees the mutants.
-/// </summary>
+/// <summary>Project references go in one direction only, as listed in <see cref="Allowed"/>.</summary>
 public sealed class DependencySpec
 {
     private const string Core = "ActorDist.Core";
@@ -24,7 +21,7 @@ public sealed class DependencySpec
     private static readonly string[] All = [Core, Faults, Verification, Testbed, Bench, Cluster, Autoscale, Client, "actordist", "pbm", "lab", "actordist-mutant",
         "ActorDist.Simulation", "actordist-sim", "ActorDist.Testbed.Simulation", Management, Dashboard];
 
-    /// <summary>A project's assembly, and those that it may see.</summary>
+    /// <summary>Each assembly, and the assemblies that it may reference.</summary>
     public static TheoryData<string, string[]> Allowed => new()
     {
         { Core, [] },
@@ -44,15 +41,15 @@ public sealed class DependencySpec
 
     [Theory]
     [MemberData(nameof(Allowed))]
-    public void Should_see_only_what_lies_below(string assembly, string[] allowed) =>
-        // The compiler names only the assemblies of which something is used.
+    public void An_assembly_references_only_its_allowed_dependencies(string assembly, string[] allowed) =>
+        // The compiler records a reference only if the code uses that assembly.
         Assert.Empty(Assembly.Load(assembly).GetReferencedAssemblies().Select(seen => seen.Name!).Intersect(All, StringComparer.Ordinal)
             .Except(allowed, StringComparer.Ordinal));
 
     [Theory]
     [InlineData(Core)]
     [InlineData(Verification)]
-    public void Should_be_free_of_actors(string assembly) =>
+    public void The_pure_libraries_do_not_depend_on_Akka(string assembly) =>
         Holds(Types.InAssembly(Assembly.Load(assembly)).ShouldNot().HaveDependencyOn("Akka"));
 
     /// <summary>Applications that use these run on images without the ASP.NET Core runtime.</summary>
@@ -63,7 +60,7 @@ public sealed class DependencySpec
         Assembly.Load(assembly).GetReferencedAssemblies(), used => used.Name!.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal));
 
     [Fact]
-    public void Should_take_time_and_chance_as_inputs_and_touch_no_file_in_the_core() =>
+    public void Core_uses_no_clock_randomness_threads_files_or_network() =>
         Holds(Types.InAssembly(Assembly.Load(Core)).ShouldNot().HaveDependencyOnAny(
             "System.Random",
             "System.TimeProvider",
@@ -73,7 +70,7 @@ public sealed class DependencySpec
             "System.Net"));
 
     [Fact]
-    public void Should_decide_about_groups_without_actors_time_and_chance() =>
+    public void Scaling_group_logic_uses_no_actors_clock_randomness_or_IO() =>
         Holds(Types.InAssembly(Assembly.Load(Autoscale)).That()
             .ResideInNamespaceMatching(@"^ActorDist\.Autoscale\.(Groups|Tenants|Webhooks)$")
             .ShouldNot().HaveDependencyOnAny(
@@ -86,7 +83,7 @@ public sealed class DependencySpec
                 "System.Net"));
 
     [Fact]
-    public void Should_put_a_node_together_without_knowing_what_it_can_do() =>
+    public void Node_hosting_does_not_depend_on_individual_features() =>
         Holds(Types.InAssembly(Assembly.Load("actordist")).That().ResideInNamespace("ActorDist.Node.Hosting").ShouldNot().HaveDependencyOnAny(
             Autoscale,
             "ActorDist.Cluster.Backups",
@@ -98,7 +95,7 @@ public sealed class DependencySpec
             "ActorDist.Cluster.Transactions"));
 
     [Fact]
-    public void Should_keep_what_replicas_share_free_of_those_who_share_it() =>
+    public void Shared_replica_code_does_not_depend_on_any_store() =>
         Holds(Types.InAssembly(Assembly.Load(Cluster)).That().ResideInNamespace("ActorDist.Cluster.Replicas").ShouldNot().HaveDependencyOnAny(
             "ActorDist.Cluster.Crdts",
             "ActorDist.Cluster.Quorum",

@@ -5,19 +5,19 @@ using Xunit;
 
 namespace ActorDist.Architecture.Tests;
 
-/// <summary>The files under deploy/ that no machine here can run, held to what their readers take.</summary>
+/// <summary>Checks the Kubernetes manifests and the systemd unit in deploy/ without running them.</summary>
 public sealed class DeploymentSpec
 {
     private const double MostExposed = 2.0;
     private static readonly string Deploy = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../../deploy"));
 
     private static readonly Lazy<List<IKubernetesObject<V1ObjectMeta>>> Resources = new(() =>
-        // A field that there is none of is an error.
+        // Strict parsing rejects unknown fields.
         [.. Directory.GetFiles(Path.Combine(Deploy, "kubernetes")).Order(StringComparer.Ordinal)
             .SelectMany(file => KubernetesYaml.LoadAllFromString(File.ReadAllText(file), strict: true)).Cast<IKubernetesObject<V1ObjectMeta>>()]);
 
     [Fact]
-    public void Manifests_name_only_what_there_is()
+    public void Labels_ports_and_volumes_match_across_the_manifests()
     {
         var nodes = Assert.Single(Resources.Value.OfType<V1StatefulSet>()).Spec;
         var labels = nodes.Template.Metadata.Labels;
@@ -51,11 +51,11 @@ public sealed class DeploymentSpec
 
     [Fact]
     [FullTier]
-    public async Task The_service_of_systemd_is_in_order_and_can_do_little_harm()
+    public async Task The_systemd_unit_is_valid_and_hardened()
     {
         Assert.SkipUnless(File.Exists("/usr/bin/systemd-analyze"), "systemd-analyze is missing: apt-get install systemd");
         var unit = Path.Combine(Deploy, "actordist.service");
-        // That the program is not installed here is all that may be wrong.
+        // The only accepted complaint is that the program is not installed on this machine.
         Assert.All(
             (await RunAsync("verify", unit)).Split('\n', StringSplitOptions.RemoveEmptyEntries),
             line => Assert.Contains("/opt/actordist/actordist is not executable", line, StringComparison.Ordinal));

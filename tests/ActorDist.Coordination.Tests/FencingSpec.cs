@@ -24,7 +24,7 @@ public sealed class FencingSpec
     public Task Should_accept_one_owner_at_a_time_on_real_processes() => SplitAndPauseAsync(isEmbedded: true);
 
     [SimulatedFact]
-    public async Task Should_catch_a_lease_that_excludes_nobody()
+    public async Task Should_catch_a_lease_without_mutual_exclusion()
     {
         await using var cluster = new LeasedCluster(new LeasedApp { IsBroken = true });
         await cluster.StartAsync(isEmbedded: true);
@@ -67,7 +67,7 @@ public sealed class FencingSpec
         await cluster.StopsWritingAsync(alone);
         if (SimulatedCluster.IsActive)
         {
-            // No process has been delayed yet, so the lease alone excludes, and the majority has kept its leases.
+            // No process has been paused yet, so owners must not overlap even without fencing. The majority has kept its leases.
             Assert.Empty(database.Overlaps(isFenced: false));
             Assert.All(before.Except(database.Running), stopped => Assert.Equal(alone, stopped.Node));
         }

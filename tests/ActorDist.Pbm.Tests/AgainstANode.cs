@@ -79,7 +79,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     [InlineData(new[] { "cluster-sharding", "region-stats" }, "needs -r")]
     [InlineData(new[] { "cluster", "down", "-a" }, "needs a value")]
     [InlineData(new[] { "--timeout", "never", "cluster", "show" }, "--timeout takes")]
-    public async Task A_wrong_line_exits_with_2_and_names_the_word(string[] arguments, string error)
+    public async Task An_invalid_command_line_exits_with_2_and_names_the_mistake(string[] arguments, string error)
     {
         var (code, output, errors) = await Pbm(arguments);
         Assert.Equal((2, ""), (code, output));
@@ -175,7 +175,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
-    public async Task All_asks_every_node_and_names_the_one_that_is_silent()
+    public async Task The_all_option_queries_every_node_and_names_the_unreachable_one()
     {
         fixture.Door.Nodes = [new CommandNode("n1", Self, fixture.Door.Address), new CommandNode("n2", "akka.tcp://x@y:1", "127.0.0.1:1")];
         try

@@ -172,7 +172,7 @@ public sealed class ClusterDashboardSpec(ClusterDashboardSpec.Shop shop) : IClas
     }
 
     [Fact]
-    public async Task Mapping_alone_names_the_missing_call()
+    public async Task Mapping_the_dashboard_without_AddClusterDashboard_names_the_missing_call()
     {
         using var http = Client(shop.Plain);
         using var reply = await http.GetAsync("overview", Cancel);

@@ -75,7 +75,7 @@ public sealed class InteractiveSpec
     public void An_open_quote_is_refused() => Assert.Contains("not closed", Assert.Throws<UsageException>(() => Words.Split("a 'b")).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void Keys_edit_move_and_recall()
+    public void Key_presses_edit_the_line_move_the_cursor_and_recall_history()
     {
         var line = new EditedLine(["first", "second"]);
         Type(line, "cluster show");

@@ -3,11 +3,11 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>demo.sh to its last line: it must hold as the node is meant to run, and must not where the node's promise is broken.</summary>
+/// <summary>Runs demo.sh to its end. The verdict must be "held" with correct nodes, and "violated" with unsafe or broken ones.</summary>
 [FullTier]
 public sealed class DemoScriptSpec : IDisposable
 {
-    /// <summary>Seconds by which what is looked for again and again may be seen later on a busy machine than what came after it.</summary>
+    /// <summary>A tolerance in seconds. On a busy machine, polling can observe an event later than the event that followed it.</summary>
     private const double LateLook = 1;
 
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-demo-spec-").FullName;
@@ -32,7 +32,7 @@ public sealed class DemoScriptSpec : IDisposable
         var downed = report.GetProperty("downedSeconds").GetDouble();
         Assert.InRange(report.GetProperty("unreachableSeconds").GetDouble(), 0, downed + LateLook);
         Assert.InRange(downed, 0, report.GetProperty("takeoverSeconds").GetDouble() + LateLook);
-        // Far below what the failure detector and the resolver need together, on a busy machine too.
+        // Even on a busy machine, this is much faster than the failure detector plus the split-brain resolver.
         Assert.InRange(report.GetProperty("evidenceSeconds").GetDouble(), 0, 5);
         var recording = report.GetProperty("recording").GetString()!;
         Assert.Contains($"a replay for the browser: {recording}", result.Output, StringComparison.Ordinal);
@@ -51,7 +51,7 @@ public sealed class DemoScriptSpec : IDisposable
     [Fact]
     public async Task Should_be_violated_when_a_write_is_acknowledged_by_its_owner_alone()
     {
-        // Requests come until the kill, so the killed node has acknowledged some that it has not handed to the replicas yet.
+        // Requests continue until the kill, so the killed node has acknowledged some that it has not replicated yet.
         var result = await Script.RunAsync(
             "scripts/demo.sh", _home, "--nodes", "3", "--requests", "200", "--groups", "0", "--json", "--profile", "lab",
             "--set", "actordist.requests.write-consistency=local");
@@ -78,7 +78,7 @@ public sealed class DemoScriptSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_to_kill_a_node_that_there_is_none_of()
+    public async Task Should_refuse_to_kill_a_node_that_does_not_exist()
     {
         var result = await Script.RunAsync("scripts/demo.sh", _home, "--kill", "n6");
 

@@ -73,7 +73,7 @@ public sealed class HostedMembershipSpec
     }
 
     [Fact]
-    public async Task Should_carry_messages_outside_a_test()
+    public async Task The_fault_transport_delivers_messages_outside_a_tested_cluster()
     {
         using var one = ActorSystem.Create("one", Remote);
         using var other = (ExtendedActorSystem)ActorSystem.Create("other", Remote);

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Testbed.Tests;
 
-/// <summary>Random faults must meet a living cluster, and the run must say if they did not.</summary>
+/// <summary>Random faults test something only while the cluster is running. A run must report it if the cluster was down.</summary>
 [FullTier]
 public sealed class RandomFaultsSpec
 {

@@ -15,7 +15,7 @@ using Xunit;
 
 namespace ActorDist.Testbed.Tests;
 
-/// <summary>What a simulated machine has for itself.</summary>
+/// <summary>Each simulated machine has its own static fields, ports, files and settings.</summary>
 [FullTier]
 public sealed class SimulatedMachineSpec
 {
@@ -92,7 +92,7 @@ public sealed class SimulatedMachineSpec
     }
 
     [SimulatedFact]
-    public async Task Keys_and_content_stay_on_their_machine()
+    public async Task Data_protection_keys_and_content_files_stay_on_their_machine()
     {
         foreach (var machine in new SimulatedMachine[] { new("a"), new("b") })
         {

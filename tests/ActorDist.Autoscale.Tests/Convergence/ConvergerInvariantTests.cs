@@ -32,7 +32,7 @@ public sealed class ConvergerInvariantTests
     }
 
     [Fact]
-    public void Should_find_too_many_servers_in_a_cloud_without_a_fence()
+    public void The_simulation_finds_a_violation_if_the_cloud_lacks_fencing_and_client_tokens()
     {
         var caught = Enumerable.Range(0, Seeds).Count(seed =>
         {

@@ -236,7 +236,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
     }
 
     [Fact]
-    public async Task Should_say_how_many_errors_the_register_has_no_space_for()
+    public async Task A_truncated_error_list_says_how_many_errors_were_omitted()
     {
         string[] errors = [.. Enumerable.Range(0, 20).Select(number => $"error {number}")];
         await new RegisterGroupRecords(_nodes["n1"].Consensus, TimeProvider.System)

@@ -170,7 +170,7 @@ public sealed class PlannerTests
     [InlineData(true, 3, 29, "", 1)]
     [InlineData(true, 3, 30, "detach", 0)]
     [InlineData(true, 0, 0, "detach", 0)]
-    public void Should_drain_a_victim_before_it_is_deleted(bool isDraining, int connections, int secondsAgo, string step, int waiting)
+    public void A_server_is_drained_before_it_is_deleted(bool isDraining, int connections, int secondsAgo, string step, int waiting)
     {
         var server = Server("a", ServerStatus.Active, 1) with
         {
@@ -220,7 +220,7 @@ public sealed class PlannerTests
 
     /// <summary>Draining can take an hour, so it must not delay the creation of other servers.</summary>
     [Fact]
-    public void Should_create_beside_servers_that_drain()
+    public void New_servers_are_created_while_others_drain()
     {
         var draining = Server("a", ServerStatus.Active, 1) with
         {
@@ -234,7 +234,7 @@ public sealed class PlannerTests
     [Theory]
     [InlineData("3")]
     [InlineData("3 30 lb-1:80 7:65535")]
-    public void Should_write_labels_that_it_can_read(string label) => Assert.Equal(label, ServerLabel.Parse(label).ToString());
+    public void A_server_label_survives_parsing_and_formatting(string label) => Assert.Equal(label, ServerLabel.Parse(label).ToString());
 
     [Theory]
     [InlineData("", 0)]
@@ -250,7 +250,7 @@ public sealed class PlannerTests
 
     /// <summary>From any starting state, repeated plans reach the desired size within a few rounds.</summary>
     [Fact]
-    public void Should_end_with_an_empty_plan_when_applied_over_and_over() =>
+    public void Repeated_planning_converges_to_the_desired_size() =>
         Gen.Select(
             Gen.Int[0, 40],
             Gen.Select(Gen.Enum<ServerStatus>(), Gen.Long[0, 2 * Now], Gen.Bool, Gen.Bool).Array[0, 60],

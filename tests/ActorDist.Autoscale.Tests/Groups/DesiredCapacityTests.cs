@@ -54,7 +54,7 @@ public sealed class DesiredCapacityTests
     [InlineData(60, 6)]
     [InlineData(80, 8)]
     [InlineData(1e9, 8)]
-    public void Steps_AreHalfOpen(double metric, int desired) => Assert.Equal(desired, After(
+    public void A_scaling_step_includes_its_lower_bound_but_not_its_upper_bound(double metric, int desired) => Assert.Equal(desired, After(
         5,
         new Adjustment.Steps(
         [

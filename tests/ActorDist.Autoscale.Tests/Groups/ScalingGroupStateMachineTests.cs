@@ -108,7 +108,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Execute_ThatChangesNothing_StillMarksDirty()
+    public void An_execution_that_changes_nothing_still_requests_convergence()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), new Adjustment.Change(-1));
         var dirty = register.Group.DirtyVersion;
@@ -207,7 +207,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void Limits_OfPoliciesWebhooksAndBytes_AreKept()
+    public void The_limits_on_policies_webhooks_and_group_bytes_are_enforced()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), [.. Enumerable.Repeat(Up, GroupLimits.MaxPolicies)]);
         Assert.Equal(GroupOutcome.TooManyPolicies, register.Do(

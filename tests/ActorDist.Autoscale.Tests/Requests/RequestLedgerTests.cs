@@ -33,7 +33,7 @@ public sealed class RequestLedgerTests
     }
 
     [Fact]
-    public void A_copy_at_the_watermark_only_reserves_and_a_request_above_it_is_decided()
+    public void A_duplicate_at_the_watermark_is_not_applied_but_a_new_request_above_it_is()
     {
         Complete(1, 1);
         Complete(3, 26);
@@ -74,7 +74,7 @@ public sealed class RequestLedgerTests
     }
 
     [Fact]
-    public void A_rejection_for_the_wrong_name_also_holds_for_a_copy_without_a_name()
+    public void A_request_rejected_for_a_wrong_group_name_stays_rejected_if_resent_without_the_name()
     {
         Assert.Equal(GroupOutcome.NoSuchGroup, Send(1, name: "api").Outcome);
         Assert.Equal(GroupOutcome.NoSuchGroup, Send(1).Outcome);

@@ -44,7 +44,7 @@ public sealed class RequestModelTests
     [Theory]
     [InlineData("acme/")]
     [InlineData("")]
-    public void Should_need_three_operations_among_many_groups(string tenant)
+    public void A_request_costs_three_register_operations_even_among_many_groups(string tenant)
     {
         var cluster = new ModelCluster(1);
         var node = new ModelNode(cluster) { SingleRecord = true };

@@ -20,7 +20,7 @@ public sealed class RequestScriptTests
     }
 
     [Fact]
-    public void Only_the_attempt_that_made_the_claim_may_answer_failed()
+    public void Without_a_quorum_a_first_attempt_fails_but_a_retry_is_unknown()
     {
         InterruptAfterDecision("applied");
         var cutOff = new ModelNode(_cluster) { Fails = body => ScaleBatch.Is(body.Span) };
@@ -96,7 +96,7 @@ public sealed class RequestScriptTests
     [InlineData(true, false)]
     [InlineData(false, true)]
     [InlineData(false, false)]
-    public void A_request_follows_its_name_at_once(bool batches, bool deletes)
+    public void A_new_request_goes_to_the_group_that_now_has_the_name(bool batches, bool deletes)
     {
         var node = new ModelNode(_cluster) { Batches = batches };
         Submit("before", node);
@@ -131,7 +131,7 @@ public sealed class RequestScriptTests
     [Theory]
     [InlineData(2)]
     [InlineData(-2)]
-    public void A_keyed_request_is_only_looked_up_after_a_clock_step(int days)
+    public void After_a_clock_jump_a_retry_looks_up_its_outcome_but_does_not_execute(int days)
     {
         _cluster.Run(() => Task.WhenAll(BindAsync("applied"), BindAsync("unproven")));
         ScaleByKey(_web, "applied");
@@ -155,7 +155,7 @@ public sealed class RequestScriptTests
     }
 
     [Fact]
-    public void An_effect_without_a_target_is_found_if_a_restore_adds_it_later()
+    public void A_restored_request_that_has_no_recorded_target_group_is_not_applied_again()
     {
         var node = new ModelNode(_cluster) { SingleRecord = true };
         Submit("first", node);
@@ -204,7 +204,7 @@ public sealed class RequestScriptTests
     [InlineData(true, true)]
     [InlineData(true, false)]
     [InlineData(false, false)]
-    public void A_new_owner_reports_the_original_sizes_or_admits_that_it_cannot(bool batches, bool singleRecord)
+    public void A_new_owner_reports_the_original_sizes_while_the_history_still_has_them(bool batches, bool singleRecord)
     {
         Assert.Equal("0 -> 6 False", Report("up", 6, NewOwner()));
         Assert.Equal("6 -> 4 False", Report("down", -2, NewOwner()));
@@ -242,7 +242,7 @@ public sealed class RequestScriptTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void A_request_that_is_retried_as_a_key_stays_with_the_group_that_had_its_name(bool batches)
+    public void A_request_id_retried_as_an_idempotency_key_does_not_scale_a_new_group_of_the_same_name(bool batches)
     {
         Submit("order", new ModelNode(_cluster) { Batches = batches });
         var successor = Replace(deletes: false);

@@ -18,7 +18,7 @@ public sealed class ScalingRequestMachineTests
     private readonly Machine _machine = new("r1", "n1", MaxWaiting);
 
     [Fact]
-    public void Should_apply_a_refusal_only_to_the_body_that_was_written()
+    public void A_conflict_rejects_only_the_callers_whose_request_body_was_refused()
     {
         var machine = new Machine("r1", "n1", MaxWaiting) { WritesFirst = true };
         Assert.IsType<Output.Write>(Assert.Single(machine.Submit(PlusTwo, 1)));
@@ -156,7 +156,7 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_be_absent_again_after_a_write_that_certainly_failed()
+    public void A_request_id_is_unused_again_after_its_write_definitely_failed()
     {
         _machine.Submit(PlusTwo, 1);
         _machine.OnRead(NothingRead);

@@ -18,7 +18,7 @@ public sealed class NameSearchSpec
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_new_name_reads_few_groups_once_renames_are_marked_and_a_renamed_group_is_always_found(bool marksRenames)
+    public async Task A_name_search_finds_renamed_groups_and_reads_few_groups_if_renames_are_tracked(bool marksRenames)
     {
         await using var nodes = await RegisterNodes.StartAsync(
             1,

@@ -66,7 +66,7 @@ public sealed class CrdtSerializerSpec : IDisposable
     }
 
     [Fact]
-    public void Another_type_has_another_manifest()
+    public void Different_crdt_types_have_different_serializer_manifests()
     {
         Assert.False(string.Equals(
             Serializer.Manifest(Replicated<MaxRegister>.Empty), Serializer.Manifest(Replicated<MinRegister>.Empty), StringComparison.Ordinal));

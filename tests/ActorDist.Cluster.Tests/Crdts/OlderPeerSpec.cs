@@ -12,7 +12,7 @@ namespace ActorDist.Cluster.Tests.Crdts;
 public sealed class OlderPeerSpec
 {
     [Fact]
-    public async Task Both_read_and_acknowledge_the_updates_of_the_other()
+    public async Task An_old_and_a_new_node_read_and_acknowledge_each_others_updates()
     {
         var cancel = TestContext.Current.CancellationToken;
         using var data = new TemporaryDirectory();

@@ -49,7 +49,7 @@ public sealed class OperationLimitSpec
 
     [Fact]
     [FullTier]
-    public async Task Deleted_objects_free_their_places_and_all_reach_a_replica_that_was_away()
+    public async Task Deleted_crdts_do_not_count_toward_the_limit_and_every_deletion_reaches_a_returning_replica()
     {
         const int Deleted = 5000;
         using var folder = new TemporaryDirectory();
@@ -97,7 +97,7 @@ public sealed class OperationLimitSpec
     }
 
     [Fact]
-    public async Task A_new_node_does_not_deny_an_object_before_it_knows_the_replica_set()
+    public async Task A_new_node_does_not_report_a_crdt_as_missing_before_it_knows_the_replica_set()
     {
         using var folder = new TemporaryDirectory();
         using var storage = NodeStorage.Open(folder["new"], new NodeStorageOptions(), _ => { });

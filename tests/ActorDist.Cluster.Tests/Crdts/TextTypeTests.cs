@@ -111,7 +111,7 @@ public sealed class TextTypeTests
 
     [Fact]
     [FullTier]
-    public void ManyEditors_CostAFewBytesEach_AndCountForTheirNode()
+    public void A_text_accepts_250_editors_and_attributes_their_edits_to_their_node()
     {
         var text = Replicated<ReplicatedText>.Empty;
         for (var editor = 1U; editor <= 250; editor++)

@@ -33,7 +33,7 @@ public class EngineTests
     }
 
     [Fact]
-    public async Task The_turn_is_queued_if_the_thread_pool_is_busy()
+    public async Task An_input_is_handled_on_another_thread_if_the_thread_pool_is_busy()
     {
         using var engine = await Counter.StartAsync();
         engine.IsPoolBusy = true;

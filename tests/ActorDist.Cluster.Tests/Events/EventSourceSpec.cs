@@ -11,7 +11,7 @@ public sealed class EventSourceSpec() : Akka.TestKit.Xunit.TestKit("""akka.sched
     private readonly NodeEventLog _log = new("n1", incarnation: 1, EventSettings.Usual, TimeProvider.System);
 
     [Fact]
-    public void A_gatherer_gets_the_next_event_within_an_interval_and_no_empty_reply_before()
+    public void A_long_poll_waits_for_the_next_event_and_returns_it_within_one_interval()
     {
         var gatherer = Pull(EventGatherer.Name, incarnation: 1);
         Advance(intervals: 3);

@@ -9,7 +9,7 @@ public sealed class LinkCommandTests
     private static readonly LinkRule Late = LinkRule.Slow("300ms", jitter: null, rate: null, loss: null);
 
     [Fact]
-    public void Each_shape_is_one_sentence()
+    public void Each_kind_of_link_fault_has_a_one_line_description()
     {
         Assert.Equal(("partition", "n4, n5 are cut off from n1, n2, n3"), Of(new FaultShape.Partition(["n3", "n1", "n2"], ["n5", "n4"])));
         Assert.Equal(("partition", "n2 is cut off from n1, n3, n4, n5"), Of(new FaultShape.Isolate(["n2"])));

@@ -56,7 +56,7 @@ public sealed class HealthChecksTests
     }
 
     [Fact]
-    public void A_change_needs_both_majorities_and_names_its_blocker()
+    public void A_replica_change_needs_both_majorities_and_names_the_node_that_blocks_it()
     {
         var joint = Configuration.Joint(2, Members[..3], Members[1..4]);
         Assert.Equal(0, Find("registers", Up(3), joint).Tolerates);
@@ -65,7 +65,7 @@ public sealed class HealthChecksTests
     }
 
     [Fact]
-    public void A_full_or_new_disk_does_not_count_but_an_older_version_does()
+    public void A_replica_is_unavailable_with_a_full_or_new_disk_but_available_with_an_older_version()
     {
         var nodes = Up(5);
         nodes[0] = nodes[0] with { Report = null };

@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Tests.Hosting;
 public sealed class MixedClusterSpec
 {
     [Fact]
-    public async Task Should_bootstrap_beside_a_plain_seed_and_return_to_its_cluster()
+    public async Task Replicas_bootstrap_and_rejoin_through_a_seed_that_does_not_run_ActorDist()
     {
         await using var applications = new Applications();
         var seed = await applications.StartAsync(0, replicas: 0);

@@ -17,6 +17,6 @@ public sealed class ClusterVersionTests
         Assert.Equal(adopts, ClusterVersion.MayAdopt(Finalized with { ClusterId = other }, own, [Finalized with { ClusterId = "shop" }]));
 
     [Fact]
-    public void A_version_that_a_member_lacks_is_not_adopted() =>
+    public void A_cluster_version_is_not_adopted_unless_every_member_supports_it() =>
         Assert.False(ClusterVersion.MayAdopt(Finalized, "", [Finalized, Finalized with { NewestWire = ClusterVersion.Newest - 1 }]));
 }

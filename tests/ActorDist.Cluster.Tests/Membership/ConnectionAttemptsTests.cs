@@ -47,7 +47,7 @@ public sealed class ConnectionAttemptsTests
     [InlineData("message connect message close", false)]
     [InlineData("message close connect", false)]
     [InlineData("reconnect message close", false)]
-    public async Task An_attempt_fails_only_if_a_peer_came_and_went_during_it(string steps, bool fails)
+    public async Task A_connection_attempt_fails_only_if_its_peer_connected_and_disconnected_meanwhile(string steps, bool fails)
     {
         var (inbound, outbound) = (_attempts.Watch(new ActorHandleEventListener(ActorRefs.Nobody)), new Connection());
         var attempt = Task.CompletedTask;

@@ -21,7 +21,7 @@ public sealed class ContactsTests
         AssertRefused("same cluster", Own with { ClusterId = own }, Peer with { ClusterId = other });
 
     [Fact]
-    public void A_copy_of_the_own_disk_is_refused() => AssertRefused("copies of one disk", Own, Peer with { DiskId = Own.DiskId });
+    public void A_peer_with_our_own_disk_id_is_refused() => AssertRefused("copies of one disk", Own, Peer with { DiskId = Own.DiskId });
 
     [Fact]
     public void A_node_that_may_still_be_rolled_back_is_refused() =>

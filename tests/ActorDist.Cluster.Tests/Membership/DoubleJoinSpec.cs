@@ -26,7 +26,7 @@ public sealed class DoubleJoinSpec : IAsyncLifetime
     public async ValueTask DisposeAsync() => await _cluster.System.Terminate();
 
     [Fact]
-    public async Task It_restarts_unless_that_member_is_down()
+    public async Task A_node_restarts_if_its_previous_incarnation_is_a_member_that_is_not_down()
     {
         List<Exception> failures = [];
         var actor = _cluster.System.ActorOf(FailedJoinActor.Props(failures.Add));
@@ -40,7 +40,7 @@ public sealed class DoubleJoinSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task It_does_not_introduce_itself_to_that_member()
+    public async Task A_node_does_not_announce_itself_to_its_previous_incarnation()
     {
         List<object> received = [];
         var recipient = _cluster.System.ActorOf(actor => actor.ReceiveAny((message, _) => received.Add(message)), NodeDirectory.Keeper.Name);

@@ -15,12 +15,12 @@ public sealed class IdentifiedPeersSpec
         """;
 
     [Fact]
-    public void Akka_has_the_endpoints_that_are_followed() => Assert.Null(AkkaBindings.RemoteEndpoints.CheckAkka());
+    public void The_bindings_to_the_internal_endpoints_of_Akka_Remote_are_valid() => Assert.Null(AkkaBindings.RemoteEndpoints.CheckAkka());
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_peer_is_identified_from_the_handshake_of_the_own_writer_until_its_shutdown_or_quarantine(bool shutsDown)
+    public async Task A_peer_is_known_from_the_outbound_handshake_until_its_shutdown_or_quarantine(bool shutsDown)
     {
         using var caller = (ExtendedActorSystem)ActorSystem.Create("test", Settings);
         using var callee = (ExtendedActorSystem)ActorSystem.Create("test", Settings);

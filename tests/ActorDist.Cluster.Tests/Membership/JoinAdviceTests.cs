@@ -16,6 +16,6 @@ public sealed class JoinAdviceTests
     [InlineData(Discovery + ".service-name = \"<service-name>\"", "discovered 2 contact points (")]
     [InlineData("akka.management.cluster.bootstrap.new-cluster-enabled = off", "never forms one")]
     [InlineData("akka.cluster.seed-nodes = []", "neither seed nodes nor Cluster Bootstrap")]
-    public void The_advice_follows_the_way_that_the_node_joins(string settings, string expected) =>
+    public void Join_advice_depends_on_the_seed_and_bootstrap_settings(string settings, string expected) =>
         Assert.Contains(expected, JoinAdvice.Of(ConfigurationFactory.ParseString(settings)).Reason, StringComparison.Ordinal);
 }

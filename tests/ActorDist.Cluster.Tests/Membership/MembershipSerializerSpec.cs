@@ -40,7 +40,7 @@ public sealed class MembershipSerializerSpec(ITestOutputHelper output) : TestKit
 
     [Theory]
     [MemberData(nameof(Messages))]
-    public void Should_read_back_what_it_wrote(object message)
+    public void Every_message_survives_serialization(object message)
     {
         var serializer = new MembershipSerializer((ExtendedActorSystem)Sys);
 

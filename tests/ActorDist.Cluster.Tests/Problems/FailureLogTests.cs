@@ -24,7 +24,7 @@ public sealed class FailureLogTests
     }
 
     [Fact]
-    public void Entities_that_fail_once_each_are_no_loop_but_those_that_fail_in_turn_are_one()
+    public void Entities_are_reported_as_a_restart_loop_only_if_they_fail_repeatedly()
     {
         FailAll(FailureKind.Crash, second: 0);
         Assert.Empty(ProblemsAt(1));
@@ -92,7 +92,7 @@ public sealed class FailureLogTests
     }
 
     [Fact]
-    public void One_recipient_is_found_among_late_replies_to_many()
+    public void A_frequent_dead_letter_recipient_is_found_among_many_one_off_recipients()
     {
         for (var i = 0; i < Entities; i++)
             _log.AddDeadLetter(i % 50 == 0 ? "/user/gone" : $"/user/requests/${i}", "Reply", At(i / 10_000.0));

@@ -33,7 +33,7 @@ public sealed class QuorumReplicaChangeSpec
     }
 
     [Fact]
-    public async Task Removing_replicas_leaves_every_object_where_it_is_read_now()
+    public async Task Every_object_stays_readable_while_replicas_are_removed()
     {
         await using var nodes = await RegisterNodes.StartWithQuorumAsync(5, QuorumNodes.Settings, Cancel);
         await PutAllAsync(nodes["n2"]);

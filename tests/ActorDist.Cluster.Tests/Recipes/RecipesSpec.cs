@@ -217,7 +217,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     }
 
     [Fact]
-    public async Task A_work_queue_delivers_everything_at_least_once_though_takers_die()
+    public async Task A_work_queue_delivers_every_item_at_least_once_although_a_consumer_dies()
     {
         const int Items = 30;
         foreach (var item in Enumerable.Range(0, Items))

@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Tests.Recipes;
 public sealed class SessionGroupListSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
 {
     [Fact]
-    public async Task A_listing_is_reused_only_while_the_own_replica_agrees_and_not_for_ever()
+    public async Task A_cached_listing_is_reused_a_limited_number_of_times_and_only_if_the_local_replica_agrees()
     {
         var consensus = shared.Nodes["n1"].Consensus;
         IReadOnlyList<RegisterKey> stored = [];

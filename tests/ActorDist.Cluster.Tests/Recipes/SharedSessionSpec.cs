@@ -280,7 +280,7 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
         new LockModel(shared.Nodes, seed, percentLost).RunCommandsAsync();
 
     [Fact]
-    public async Task Calls_that_keep_one_place_are_retries_and_get_the_same_grant()
+    public async Task Calls_that_share_a_queue_position_count_as_retries_and_get_the_same_grant()
     {
         await using var session = await StartAsync();
         var held = await session.LockAsync("polled", Long, Cancel, "holder");
@@ -321,7 +321,7 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
     [Theory]
     [InlineData(0)]
     [InlineData(60)]
-    public async Task A_paused_wait_does_not_get_the_grant_of_a_later_place(int seconds)
+    public async Task A_delayed_acquire_does_not_receive_the_grant_of_a_later_acquire(int seconds)
     {
         await using var session = await StartAsync();
         var (name, acquire) = ($"rejoined-{seconds}", new RecipeCommand(RecipeOperation.Acquire) { Session = $"{session.Id}" });

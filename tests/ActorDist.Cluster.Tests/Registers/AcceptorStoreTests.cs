@@ -69,7 +69,7 @@ public sealed class AcceptorStoreTests : IDisposable
     }
 
     [Fact]
-    public void Deletions_rise_once_a_tombstone_or_an_unknown_state_is_on_disk()
+    public void The_deletion_count_rises_once_a_tombstone_or_an_unreadable_state_is_synced()
     {
         _store.Save(Key(1), Holding(0));
         _store.Save(Key(2), RegisterRecord.Empty);

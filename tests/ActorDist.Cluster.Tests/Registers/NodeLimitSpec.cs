@@ -136,7 +136,7 @@ public sealed class NodeLimitSpec(RecipeNodes shared) : IClassFixture<RecipeNode
     }
 
     [Fact]
-    public void More_bare_promises_than_can_be_tracked_are_all_counted()
+    public void Promises_without_a_write_are_all_counted_even_beyond_the_tracking_limit()
     {
         var promises = new BarePromises();
         for (var i = 0; i < 40_000; i++)

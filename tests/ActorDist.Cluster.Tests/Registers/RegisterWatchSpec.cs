@@ -64,7 +64,7 @@ public sealed class RegisterWatchSpec
     }
 
     [Fact]
-    public async Task An_older_node_that_names_no_replica_is_sent_a_message()
+    public async Task An_older_node_that_subscribes_without_a_replica_id_is_notified_by_an_actor_message()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
         var told = nodes["n1"].Part<ActorSystem>().ActorSelection($"/user/{WatchKeeper.Name}").Ask<WatchProtocol.Changed>(

@@ -34,7 +34,7 @@ public sealed class RegistersSpec
     }
 
     [Fact]
-    public async Task Conditions_are_decided_by_the_register()
+    public async Task Conditional_writes_are_checked_against_the_latest_state_on_any_node()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
         var (one, two) = (nodes["n1"].Registers, nodes["n2"].Registers);

@@ -19,7 +19,7 @@ public sealed class RecordedAllocationSpec
     private ImmutableDictionary<IActorRef, IImmutableList<string>> _regions = ImmutableDictionary<IActorRef, IImmutableList<string>>.Empty;
 
     [Fact]
-    public async Task A_join_moves_only_the_share_of_the_new_node_even_if_a_round_begins_while_shards_have_no_home()
+    public async Task A_join_moves_only_the_new_nodes_share_even_if_a_rebalance_starts_while_shards_are_unallocated()
     {
         await using var nodes = await TwoNodes.StartAsync(TestContext.Current.CancellationToken, Limits);
         await StartAsync(nodes.First, regions: 1);

@@ -15,7 +15,7 @@ public sealed class StrayShardStopperSpec
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task After_a_removal_each_shard_runs_only_at_its_home_and_answers_through_both_nodes()
+    public async Task After_a_member_is_removed_duplicate_shards_stop_and_both_nodes_reach_the_same_entity()
     {
         await using var nodes = await TwoNodes.StartAsync(Cancellation, "akka.cluster.sharding.rebalance-interval = 1h");
         ActorSystem[] both = [nodes.First, nodes.Second];
@@ -24,14 +24,14 @@ public sealed class StrayShardStopperSpec
         var homes = Array.ConvertAll(both, Shards);
         Assert.All(homes, Assert.NotEmpty);
 
-        // These orders stand for those of a coordinator whose allocation was lost.
+        // These HostShard messages imitate a coordinator whose allocation was lost.
         var hostShard = Type.GetType("Akka.Cluster.Sharding.ShardCoordinator+HostShard, Akka.Cluster.Sharding", throwOnError: true)!;
         foreach (var (system, shard) in both.SelectMany(_ => Enumerable.Range(0, 20), (system, shard) => (system, $"{shard}")))
             await Region(system).Ask(Activator.CreateInstance(hostShard, shard), Timeout, Cancellation);
         Assert.NotEqual(await FindEntityAsync(nodes.First), await FindEntityAsync(nodes.Second));
 
         await JoinAndLeaveAsync(nodes.First);
-        // The coordinator restarts after a backoff, so it misses the first questions.
+        // The coordinator restarts after a backoff, so it misses the first queries.
         nodes.First.ActorSelection("/system/sharding/itemCoordinator/singleton/coordinator").Tell(PoisonPill.Instance);
 
         await Eventually.HoldsAsync(() => both.Sum(system => Shards(system).Length) == 20);

@@ -6,7 +6,7 @@ using static ActorDist.Cluster.Tests.Storage.StorageCalls;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>A storage reads the same whether a write is in the journal, on its way to RocksDB, or there.</summary>
+/// <summary>Reads return the same data whether a write is in the journal, is being moved to RocksDB, or is already in RocksDB.</summary>
 public sealed class JournalSpec : IDisposable
 {
     /// <summary>Forty such values fill a file of the journal.</summary>

@@ -76,7 +76,7 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
     }
 
     [Fact]
-    public void A_timeout_is_no_certain_failure_once_another_copy_has_committed()
+    public void A_timeout_is_reported_as_unknown_once_a_duplicate_of_the_transaction_has_committed()
     {
         var request = Keyed(1);
         var named = new IdempotentTransaction(request, request.Name!);

@@ -38,7 +38,7 @@ public sealed class StarvationSpec(StarvationSpec.Nodes nodes) : IClassFixture<S
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public Task A_body_commits_under_contention(bool commutes) =>
+    public Task A_transaction_delegate_commits_under_contention(bool commutes) =>
         AmongOthersAsync(arePlain: true, Times, node => nodes.All[node].Transactions.TransactAsync(
             async tx =>
             {

@@ -41,7 +41,7 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     }
 
     [Fact]
-    public async Task A_commuted_function_runs_again_and_its_body_does_not()
+    public async Task A_conflict_reruns_the_Commute_function_but_not_the_whole_transaction()
     {
         var (count, runs) = (One.Ref<long>(_name), 0);
         await One.TransactAsync(

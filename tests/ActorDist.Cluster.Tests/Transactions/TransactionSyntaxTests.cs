@@ -66,7 +66,7 @@ public sealed class TransactionSyntaxTests
     [InlineData("k < z", null, false)]
     [InlineData("k version>=7", "a", true)]
     [InlineData("k version > 0", null, false)]
-    public void Conditions_compare(string text, string? stored, bool? expected) => Assert.Equal(expected, Holds(text, stored));
+    public void Conditions_evaluate_correctly(string text, string? stored, bool? expected) => Assert.Equal(expected, Holds(text, stored));
 
     [Fact]
     public void Numbers_are_ordered_by_value()

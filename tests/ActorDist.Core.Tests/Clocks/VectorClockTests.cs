@@ -44,7 +44,7 @@ public sealed class VectorClockTests
         Assert.Equal(a.Merge(b), b.Merge(a));
     }
 
-    // Voldemort's VectorClockInconsistencyResolverTest: what no other clock of the set dominates.
+    // The cases come from Voldemort's VectorClockInconsistencyResolverTest.
     [Theory]
     [InlineData("1,1,2,3; 1,2,3; 1,1,2,2,3", "1,1,2,2,3")]
     [InlineData("1,1,2,2,3; 1,1,2,3; 1,2,3", "1,1,2,2,3")]

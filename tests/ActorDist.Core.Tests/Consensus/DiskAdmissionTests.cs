@@ -63,7 +63,7 @@ public sealed class DiskAdmissionTests
     }
 
     [Fact]
-    public void A_late_witness_refuses_an_admitted_copy_and_every_peer_learns_of_the_fork()
+    public void A_peer_that_returns_late_exposes_an_outdated_disk_copy_and_the_others_learn_of_the_fork()
     {
         var snapshot = Start(NewDisk);
         _witness.Add(Id(1), Start(Start(snapshot)).Report);
@@ -80,7 +80,7 @@ public sealed class DiskAdmissionTests
     }
 
     [Fact]
-    public void A_copy_that_never_voted_is_no_fork_and_the_original_can_return()
+    public void The_original_disk_can_return_if_its_outdated_copy_never_voted()
     {
         var snapshot = Start(NewDisk);
         var original = Write(snapshot);
@@ -104,7 +104,7 @@ public sealed class DiskAdmissionTests
     }
 
     [Fact]
-    public void An_accepted_loss_voids_the_earlier_marks_but_not_the_later_ones()
+    public void Accepting_data_loss_discards_earlier_disk_positions_but_later_ones_are_still_checked()
     {
         var snapshot = Start(NewDisk);
         var abandoned = Start(Start(Start(snapshot)));

@@ -17,7 +17,7 @@ public sealed class DiskReturnTests
     [InlineData(7, 71, 500, "started 7 times already")]
     [InlineData(6, 60, 900, "records 6 starts, but the node has been started 7 times")]
     [InlineData(8, 80, 499, "1 changes that were on it are missing")]
-    public void Comparing_two_marks_describes_how_a_disk_is_behind(long incarnation, ulong start, ulong synced, string? lacks)
+    public void Comparing_two_positions_describes_how_a_disk_is_behind(long incarnation, ulong start, ulong synced, string? lacks)
     {
         var said = new DiskMark(incarnation, start, synced).Lacks(Known);
         if (lacks is null)
@@ -27,7 +27,7 @@ public sealed class DiskReturnTests
     }
 
     [Fact]
-    public void The_memory_keeps_the_latest_mark_of_each_disk_up_to_its_capacity()
+    public void The_latest_position_of_each_disk_is_kept_up_to_a_capacity()
     {
         var memory = new DiskMemory();
         memory.Hear(Id(1), Known);

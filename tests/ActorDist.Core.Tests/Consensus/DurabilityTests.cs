@@ -109,7 +109,7 @@ public sealed class DurabilityTests
     }
 
     [Fact]
-    public void StaleReads_SaveThatAStateIsChosen_BeforeTheyShowIt()
+    public void A_stale_read_returns_a_state_only_after_it_is_durably_marked_as_chosen()
     {
         _cluster.Reply(1, RegisterCommand.Put("a"u8));
         _cluster.RunUntil(() => _cluster.Sent.Exists(envelope => envelope.Message is ChosenNotice && Number(envelope.To) == 2));

@@ -22,7 +22,7 @@ public sealed class KeptPromiseTests
     }
 
     [Fact]
-    public void AnAcceptThatWasGivenUp_IsNotBuiltOn()
+    public void After_an_accept_times_out_the_next_write_prepares_again()
     {
         _cluster.Drop = Isolated(1);
         Assert.Equal(OutcomeKind.Unknown, _cluster.Run(1, RegisterCommand.Increment(1)).Kind);
@@ -33,7 +33,7 @@ public sealed class KeptPromiseTests
     }
 
     [Fact]
-    public void AnAcceptThatACrashCutShort_IsNotBuiltOn()
+    public void After_a_crash_interrupts_an_accept_the_next_write_prepares_again()
     {
         _cluster.Drop = Isolated(1);
         _cluster.Begin(1, RegisterCommand.Increment(1));

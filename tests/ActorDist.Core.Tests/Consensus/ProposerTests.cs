@@ -54,7 +54,7 @@ public sealed class ProposerTests
     }
 
     [Fact]
-    public void FastForward_OneRefusalIsEnough()
+    public void A_proposer_catches_up_with_the_highest_ballot_after_one_rejection()
     {
         for (var i = 0; i < 20; i++)
             _cluster.Reply(1, RegisterCommand.Increment(1));

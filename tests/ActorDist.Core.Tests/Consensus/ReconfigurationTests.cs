@@ -133,7 +133,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void ADriverThatDies_IsReplacedByAnother()
+    public void Another_node_completes_a_reconfiguration_whose_coordinator_died()
     {
         var cluster = Filled(members: 3, spares: 1);
         Begin(cluster, driver: 1, 1, 2, 4);

@@ -50,7 +50,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void A_digest_covers_its_earlier_hashes_but_not_a_future_one()
+    public void A_digest_recognizes_the_hash_of_an_earlier_state_but_not_of_a_later_one()
     {
         Ballot first = new(1, Id(1), 1), second = first.Next();
         var digest = new RegisterDigest(buckets: 1);
@@ -123,7 +123,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void AWriteBelowTheFloorOfOtherKeys_IsRepaired()
+    public void A_missed_write_is_repaired_although_tombstone_collection_raised_the_minimum_ballot()
     {
         MissOnThird(Keys[0]);
         _cluster.Reply(1, RegisterCommand.Put("v"u8));

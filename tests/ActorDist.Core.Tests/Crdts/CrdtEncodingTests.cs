@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts;
 
-/// <summary>What is not an encoding is refused by name, and what is read encodes to the same bytes.</summary>
+/// <summary>Encodes and decodes CRDTs. Malformed or oversized input must be rejected with a reason.</summary>
 public sealed class CrdtEncodingTests
 {
     private static readonly ResetRemoveMap Map = Sample();
@@ -22,14 +22,14 @@ public sealed class CrdtEncodingTests
     }
 
     [Fact]
-    public void AnotherType_IsRefused()
+    public void Decoding_as_another_crdt_type_is_rejected()
     {
         var bytes = CrdtEncoding.Encode(TwoPhaseSet.Add("x"));
         Assert.Equal("CRDT: a TwoPhaseSet, not a AddWinsSet", Assert.Throws<FormatException>(() => CrdtEncoding.Decode<AddWinsSet>(bytes)).Message);
     }
 
     [Fact]
-    public void AShortened_IsRefused()
+    public void A_truncated_encoding_is_rejected()
     {
         var bytes = CrdtEncoding.Encode(Map);
         for (var length = 0; length < bytes.Length; length++)
@@ -37,7 +37,7 @@ public sealed class CrdtEncodingTests
     }
 
     [Fact]
-    public void AChangedByte_IsRefusedOrReadAsItIs() => Gen.Select(Gen.Int[0, 1 << 20], Gen.Byte).Sample((at, value) =>
+    public void A_damaged_encoding_is_decoded_or_rejected_cleanly() => Gen.Select(Gen.Int[0, 1 << 20], Gen.Byte).Sample((at, value) =>
     {
         var bytes = CrdtEncoding.Encode(Map);
         bytes[at % bytes.Length] = value;
@@ -52,7 +52,7 @@ public sealed class CrdtEncodingTests
     }, iter: 5000);
 
     [Fact]
-    public void MoreResetThanCounted_IsRefused()
+    public void A_counter_whose_reset_exceeds_its_count_is_rejected()
     {
         var writer = new CrdtWriter();
         writer.Byte(CrdtEncoding.Format);
@@ -77,7 +77,7 @@ public sealed class CrdtEncodingTests
         Assert.Throws<ArgumentException>(() => Map.Enable(LawSuite.OriginOf(0), Enumerable.Repeat("m", CrdtReader.MaxDepth + 1).ToArray()));
 
     [Fact]
-    public void TheDeepestPath_IsRead()
+    public void A_path_of_the_maximum_depth_survives_encoding()
     {
         var path = Enumerable.Repeat("m", CrdtReader.MaxDepth).ToArray();
         var map = Map.Enable(LawSuite.OriginOf(0), path);

@@ -7,11 +7,11 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts;
 
-/// <summary>What joining a small delta into a large store costs, and when two sides have an event in common.</summary>
+/// <summary>Checks the result and the cost of merging deltas into a large dot store, and the overlap of causal contexts.</summary>
 public sealed class DotMapTests
 {
     [Fact]
-    public void Join_OfAnAddedElement_CostsTheDeltaAndNotTheSet()
+    public void Merging_one_addition_into_a_large_set_allocates_little()
     {
         var set = AddWinsSet.Empty;
         for (var i = 0; i < 4000; i++)
@@ -24,7 +24,7 @@ public sealed class DotMapTests
         var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
 
         Assert.Equal(4001, merged.Elements.Count());
-        // A path of the tree and a few objects; one object for each of the 4000 elements would be over 90 KiB.
+        // The merge copies one path of the tree. One object for each of the 4000 elements would take over 90 KiB.
         Assert.InRange(allocated, 1, 16 * 1024);
     }
 
@@ -32,7 +32,7 @@ public sealed class DotMapTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public void Join_OfDeltasIntoALargeSet_InAnyOrderAndTwice_GivesWhatWholeStatesGive(int seed)
+    public void Merging_reordered_and_duplicated_deltas_equals_merging_full_states(int seed)
     {
         var chance = new Random(seed);
         AddWinsSet[] replicas = [AddWinsSet.Empty, AddWinsSet.Empty];
@@ -55,9 +55,9 @@ public sealed class DotMapTests
     }
 
     [Fact]
-    public void Join_OfARemoval_CostsTheDeltaAndNotTheSet()
+    public void Merging_one_removal_into_a_large_set_allocates_little()
     {
-        // Of stores whose join allocates, so that each key that is looked at shows.
+        // Merging a DotFun allocates, so every key that the merge visits shows in the allocated bytes.
         Core.Clocks.Dot[] dots = [.. Enumerable.Range(1, 4000).Select(i => new Core.Clocks.Dot(LawSuite.OriginOf(0), (ulong)i))];
         var none = DotMap<Element, DotFun<Element>>.Empty;
         var map = dots.Aggregate(none, (sum, dot) => sum.With(new Element(dot.ToString()), DotFun<Element>.Of(dot, new Element("value"))));
@@ -73,7 +73,7 @@ public sealed class DotMapTests
     }
 
     [Fact]
-    public void Join_OfWholeStates_TakesKeysBeforeBetweenAndBehind_AndIsTheVerySameWhereNothingIsNew()
+    public void Merging_full_states_interleaves_their_keys_and_returns_the_same_instance_if_nothing_is_new()
     {
         var shared = Added(AddWinsSet.Empty, 0, "c", "f", "h");
         var here = Added(shared.Merge(shared.Remove("h")), 0, "g");
@@ -90,7 +90,7 @@ public sealed class DotMapTests
     }
 
     [Fact]
-    public void Join_OfAnElementAddedAgain_KeepsTheOthersAndTheNewEventOnly()
+    public void Adding_an_element_again_replaces_its_dot_and_keeps_the_other_elements()
     {
         var one = AddWinsSet.Empty.Add(LawSuite.OriginOf(0), "a");
         var two = one.Merge(one.Add(LawSuite.OriginOf(0), "b"));
@@ -102,7 +102,7 @@ public sealed class DotMapTests
     }
 
     [Fact]
-    public void Contexts_AreDisjoint_WhileNoEventIsKnownToBoth()
+    public void Causal_contexts_are_disjoint_if_they_share_no_dot()
     {
         var first = new Core.Clocks.Dot(LawSuite.OriginOf(0), 1);
         var second = new Core.Clocks.Dot(LawSuite.OriginOf(0), 2);

@@ -13,8 +13,8 @@ using Xunit;
 namespace ActorDist.Core.Tests.Crdts;
 
 /// <summary>
-/// Pruning of an origin: the value stays, nothing of the origin is left, and what one replica has collapsed others get by merging once they
-/// have forgotten it themselves.
+/// Pruning a removed node keeps the CRDT's value, and leaves no entry of that node. One replica takes over the node's entries. The others
+/// drop them, and regain the value by merging with that replica.
 /// </summary>
 public sealed class PruneTests
 {
@@ -26,29 +26,29 @@ public sealed class PruneTests
     public void Registers() => Keeps<MultiValueRegister>((state, origin, step) => state.Set(origin, step.X), state => string.Join(' ', state.Values));
 
     [Fact]
-    public void Enable_wins_flags() => Keeps<EnableWinsFlag>(
+    public void Pruning_keeps_the_value_of_an_enable_wins_flag() => Keeps<EnableWinsFlag>(
         (state, origin, step) => step.Act % 2 == 0 ? state.Enable(origin) : state.Disable(), state => $"{state.Value}");
 
     [Fact]
-    public void Disable_wins_flags() => Keeps<DisableWinsFlag>(
+    public void Pruning_keeps_the_value_of_a_disable_wins_flag() => Keeps<DisableWinsFlag>(
         (state, origin, step) => step.Act % 2 == 0 ? state.Enable(origin) : state.Disable(origin), state => $"{state.Value}");
 
     [Fact]
-    public void Add_wins_sets() => Keeps<AddWinsSet>(
+    public void Pruning_keeps_the_value_of_an_add_wins_set() => Keeps<AddWinsSet>(
         (state, origin, step) => step.Act % 2 == 0 ? state.Add(origin, step.X) : state.Remove(step.X), state => string.Join(' ', state.Elements));
 
     [Fact]
-    public void Remove_wins_sets() => Keeps<RemoveWinsSet>(
+    public void Pruning_keeps_the_value_of_a_remove_wins_set() => Keeps<RemoveWinsSet>(
         (state, origin, step) => step.Act % 2 == 0 ? state.Add(origin, step.X) : state.Remove(origin, step.X),
         state => string.Join(' ', state.Elements));
 
     [Fact]
-    public void Add_wins_graphs() => Keeps<AddWinsGraph>(
+    public void Pruning_keeps_the_value_of_an_add_wins_graph() => Keeps<AddWinsGraph>(
         (state, origin, step) => step.Act % 2 == 0 ? state.AddEdge(origin, step.X, step.Y) : state.RemoveVertex(step.X),
         state => $"{string.Join(' ', state.Vertices)}; {string.Join(' ', state.Edges)}");
 
     [Fact]
-    public void Maps() => Keeps<ResetRemoveMap>(
+    public void Pruning_keeps_the_value_of_a_map() => Keeps<ResetRemoveMap>(
         (state, origin, step) => (step.Act % 3) switch
         {
             0 => state.Increment(origin, step.B + 1, "m", "c"),
@@ -58,7 +58,7 @@ public sealed class PruneTests
         state => $"{state.Count("m", "c")}; {string.Join(' ', state.Elements("m", "s"))}");
 
     [Fact]
-    public void Resettable_counters() => Keeps<ResettableCounter>(
+    public void Pruning_keeps_the_value_of_a_resettable_counter() => Keeps<ResettableCounter>(
         (state, origin, step) => (step.Act % 3) switch
         {
             0 => state.Increment(origin, (ulong)step.A),
@@ -68,7 +68,7 @@ public sealed class PruneTests
         state => $"{state.Value}");
 
     [Fact]
-    public void Bounded_counters_keep_the_rights_of_those_that_stay() => Keeps<BoundedCounter>(
+    public void Pruning_a_bounded_counter_keeps_the_rights_of_the_remaining_nodes() => Keeps<BoundedCounter>(
         (state, origin, step) => (step.Act % 3) switch
         {
             0 => state.Increment(origin, (ulong)step.B),
@@ -89,7 +89,7 @@ public sealed class PruneTests
                 states[step.Replica] = states[step.Replica].Merge(delta);
         }
 
-        // Akka prunes once every replica has all that the removed one did.
+        // Akka prunes only after every replica has all updates of the removed node.
         var all = states.Aggregate((left, right) => left.Merge(right));
         var collapsed = all.Prune(Removed, Owner);
         var forgotten = all.Prune(Removed, collapseInto: null);

@@ -9,14 +9,14 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts;
 
-/// <summary>The scripts of Riak's data types: orders of merges that broke earlier implementations.</summary>
+/// <summary>Scenarios from the tests of Riak's data types. These merge orders broke earlier implementations.</summary>
 public sealed class RiakScriptTests
 {
     private static readonly Origin A = LawSuite.OriginOf(0);
     private static readonly Origin B = LawSuite.OriginOf(1);
 
     [Fact]
-    public void Set_DisjointMerge()
+    public void A_removal_holds_after_a_merge_of_disjoint_sets()
     {
         var a1 = AddWinsSet.Empty.Add(A, "bar");
         var b1 = AddWinsSet.Empty.Add(B, "baz");
@@ -26,7 +26,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Set_PresentButRemoved()
+    public void An_element_that_both_of_its_writers_removed_stays_removed()
     {
         var a = AddWinsSet.Empty.Add(A, "Z");
         var a2 = a.Merge(a.Remove("Z"));
@@ -37,7 +37,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Set_RemoveOfADeadReplicasContext_Applies()
+    public void A_removal_applies_without_the_other_updates_of_its_replica()
     {
         var a = AddWinsSet.Empty.Add(A, "A");
         var b = a.Merge(a.Add(B, "B"));
@@ -45,7 +45,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Map_Associativity()
+    public void Map_merges_are_associative()
     {
         var a = Do(ResetRemoveMap.Empty, map => map.Add(A, "0", "X"));
         var b = Do(Do(ResetRemoveMap.Empty, map => map.Add(B, "0", "X")), map => map.Remove("0", "X"));
@@ -57,7 +57,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Map_Clock()
+    public void A_recreated_map_field_keeps_a_concurrent_addition()
     {
         var a = Do(ResetRemoveMap.Empty, map => map.Add(A, "0", "X"));
         var b = Do(a, map => map.Add(B, "1", "X"));
@@ -69,7 +69,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Map_RemoveField()
+    public void A_recreated_map_field_does_not_regain_its_old_elements()
     {
         var b = Do(ResetRemoveMap.Empty, map => map.Add(A, "0", "X"));
         var a = Do(b, map => map.RemoveField(FieldType.Set, "X"));
@@ -78,7 +78,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Map_PresentButRemoved()
+    public void A_map_field_that_both_of_its_writers_removed_stays_removed()
     {
         var a = Do(ResetRemoveMap.Empty, map => map.Set(A, "Z", "X"));
         var a2 = Do(a, map => map.RemoveField(FieldType.Register, "X"));
@@ -89,7 +89,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Map_ResetRemove()
+    public void Removing_a_map_field_removes_only_the_observed_elements()
     {
         var a1 = Do(ResetRemoveMap.Empty, map => map.Add(A, "0", "X"));
         var a2 = Do(a1, map => map.RemoveField(FieldType.Set, "X"));
@@ -101,7 +101,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Flag_Disable()
+    public void A_flag_that_both_of_its_writers_disabled_stays_disabled()
     {
         var a = EnableWinsFlag.Empty.Enable(A);
         var b = EnableWinsFlag.Empty.Enable(B);
@@ -111,7 +111,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Flag_Concurrent()
+    public void Enabling_a_flag_wins_over_a_concurrent_disable()
     {
         var f1 = EnableWinsFlag.Empty.Enable(A);
         var f2 = f1.Merge(f1.Disable());
@@ -122,7 +122,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void Map_Converges_AfterACut()
+    public void A_map_converges_after_a_partition()
     {
         var both = Do(Do(ResetRemoveMap.Empty, map => map.Increment(A, 10, "followers")), map => map.Add(A, "Russell", "friends"));
         var a = Do(Do(both, map => map.Add(A, "Sam", "friends")), map => map.Enable(A, "verified"));
@@ -135,7 +135,7 @@ public sealed class RiakScriptTests
     }
 
     [Fact]
-    public void CounterAndSet_Converge_AfterACut()
+    public void A_counter_and_a_set_converge_after_a_partition()
     {
         var five = ResettableCounter.Empty.Increment(A, 5);
         Assert.Equal(-3, five.Merge(five.Decrement(A, 10)).Merge(five.Merge(five.Increment(B, 2))).Value);
@@ -147,7 +147,7 @@ public sealed class RiakScriptTests
         Assert.Equal(["Cassandra", "Couchbase", "Riak", "Voldemort"], a.Merge(b).Elements, StringComparer.Ordinal);
     }
 
-    /// <summary>A removal that arrives before what it removes changes nothing yet, and holds when that comes.</summary>
+    /// <summary>A removal can arrive before the addition that it removes. It takes effect once that addition arrives.</summary>
     [Fact]
     public void Removals_ThatComeBeforeTheAdds_AreDeferred()
     {

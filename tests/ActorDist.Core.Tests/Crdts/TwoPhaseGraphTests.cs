@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts;
 
-/// <summary>When a vertex of a 2P2P graph may be removed, and that it wins over an edge added at the same time.</summary>
+/// <summary>The rules for removing a vertex from a two-phase (2P2P) graph.</summary>
 public sealed class TwoPhaseGraphTests
 {
     private static readonly TwoPhaseGraph Ends = TwoPhaseGraph.AddVertex("u").Merge(TwoPhaseGraph.AddVertex("v"));
@@ -11,7 +11,7 @@ public sealed class TwoPhaseGraphTests
     [Theory]
     [InlineData("u")]
     [InlineData("v")]
-    public void RemoveVertex_WithAnEdgeAtIt_IsRefusedUntilTheEdgeIsRemoved(string vertex)
+    public void A_vertex_cannot_be_removed_while_it_has_an_edge(string vertex)
     {
         var graph = Ends.Merge(Ends.AddEdge("u", "v")!);
         Assert.Null(graph.RemoveVertex(vertex));
@@ -30,7 +30,7 @@ public sealed class TwoPhaseGraphTests
     }
 
     [Fact]
-    public void RemoveVertex_IsForGood()
+    public void A_removed_vertex_cannot_be_added_again()
     {
         var removed = Ends.Merge(Ends.RemoveVertex("u")!);
         Assert.Equal("v", Assert.Single(removed.Merge(TwoPhaseGraph.AddVertex("u")).Vertices));
@@ -45,7 +45,7 @@ public sealed class TwoPhaseGraphTests
         {
             Assert.Equal("v", Assert.Single(graph.Vertices));
             Assert.Empty(graph.Edges);
-            // The hidden edge is no reason to keep its other end.
+            // The hidden edge does not prevent the removal of its other vertex.
             Assert.Empty(graph.Merge(graph.RemoveVertex("v")!).Vertices);
         }
     }

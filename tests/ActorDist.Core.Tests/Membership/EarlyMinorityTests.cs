@@ -25,7 +25,7 @@ public sealed class EarlyMinorityTests
     public void A_minority_or_the_half_without_the_lowest_address_shuts_down(string heard, bool ends) =>
         Assert.Equal(ends, EndsAt([.. Enumerable.Repeat(heard, 40)]) is not null);
 
-    /// <summary>Each letter is a member that is Up, Down or Joining. A capital letter is heard.</summary>
+    /// <summary>Each letter is a member that is Up, Down or Joining. A capital letter means that the member is reachable.</summary>
     [Theory]
     [InlineData("Uud", true)] // an isolated node has downed one peer
     [InlineData("Udd", true)]

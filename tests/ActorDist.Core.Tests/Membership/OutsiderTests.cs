@@ -11,7 +11,7 @@ public sealed class OutsiderTests
         Configuration.Stable(1, Enumerable.Range(0, 3).Select(node => new Member(Disk(node), $"n{node}")));
 
     [Fact]
-    public void An_outsider_completes_the_majority_of_the_member_that_it_reaches()
+    public void A_non_member_replica_completes_the_majority_of_the_member_that_it_reaches()
     {
         Assert.Empty(ViewOf(1).WithOutsiders([]).Survivors());
 
@@ -25,19 +25,19 @@ public sealed class OutsiderTests
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
-    public void If_it_reaches_both_members_they_agree_on_the_older_one(int self) =>
+    public void The_older_member_survives_if_a_non_member_replica_reaches_both(int self) =>
         Assert.Equal([0, 2], ViewOf(self).WithOutsiders([Reaching(0, 1)]).Survivors());
 
     [Fact]
-    public void An_outsider_that_has_joined_the_other_side_does_not_count() =>
+    public void A_non_member_replica_that_has_joined_the_other_side_does_not_count() =>
         Assert.DoesNotContain(2, ViewOf(0).WithOutsiders([Reaching(0, 1) with { HasJoined = true }]).Survivors());
 
     [Fact]
-    public void An_outsider_whose_admitter_has_died_still_counts() =>
+    public void A_replica_still_counts_if_the_member_that_admitted_it_has_died() =>
         Assert.Equal([1, 2], ViewOf(1).WithOutsiders([Reaching(1) with { HasJoined = true }]).Survivors());
 
     [Fact]
-    public void An_outsider_on_another_disk_does_not_count() =>
+    public void A_non_member_with_a_disk_outside_the_replica_set_does_not_count() =>
         Assert.Empty(ViewOf(1).WithOutsiders([Reaching(1) with { Disk = Disk(7) }]).Survivors());
 
     [Fact]

@@ -77,11 +77,11 @@ public sealed class PartitionViewTests
         Assert.Equal([1, 2], View(3, 0b111, [(1, 0), (2, 0)], self: 1, MemberPhase.Joining).Survivors());
 
     [Fact]
-    public void The_other_members_stop_if_the_replica_may_count_on_its_own_side() => Assert.All(
+    public void Members_that_are_partitioned_from_the_only_replica_stop_whatever_its_member_status() => Assert.All(
         Enum.GetValues<MemberPhase>(), phase => Assert.Equal([0, 1], View(3, 0b100, [(0, 2), (1, 2)], self: 0, phase).Losers(self: 0)));
 
     [Fact]
-    public void A_downed_member_counts_against_a_group() =>
+    public void A_downed_member_still_counts_in_the_size_of_the_cluster() =>
         Assert.Empty(View(3, replicas: 0, [(0, 1), (0, 2)], self: 0, MemberPhase.Departing).Survivors());
 
     [Fact]

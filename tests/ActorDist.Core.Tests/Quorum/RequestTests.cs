@@ -91,7 +91,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void AStrictQuorum_RefusesWhereTooFewPrimariesCanBeReached_AndASloppyOneTakesFallbacks()
+    public void Without_enough_primaries_a_strict_quorum_fails_and_a_sloppy_one_uses_fallbacks()
     {
         var order = _cluster.Order(QuorumCluster.Key);
         var down = order[1..3];
@@ -116,7 +116,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void ASilentPrimary_IsReplacedByAFallback_WhereTheQuorumIsSloppy()
+    public void A_fallback_replaces_a_silent_primary_if_the_quorum_is_sloppy()
     {
         var order = _cluster.Order(QuorumCluster.Key);
         _cluster.Drop = QuorumCluster.Isolated(order[1], order[2]);

@@ -61,7 +61,7 @@ public sealed class SiblingTests
     }
 
     [Fact]
-    public void ADelete_NeedsAContext_AndLeavesOneBehind()
+    public void A_delete_requires_a_context_and_a_deleted_key_still_returns_one()
     {
         _cluster.Put(1, "a");
         var refused = _cluster.Delete(1, context: null);

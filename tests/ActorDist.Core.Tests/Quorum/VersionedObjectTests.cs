@@ -68,7 +68,7 @@ public sealed class VersionedObjectTests
     });
 
     [Fact]
-    public void ModesDoNotMix()
+    public void Objects_of_different_bucket_modes_cannot_be_merged()
     {
         var states = Enum.GetValues<BucketMode>()
             .Select(mode => VersionedObject.Write(mode, null, CausalContext.None, Content.Tombstone, Events.Of(1), new HybridTimestamp(1, 0)))

@@ -53,7 +53,7 @@ public sealed class GatheringTests
     }
 
     [Fact]
-    public void It_stays_shut_until_enough_have_entered() => Gen.Select(Gen.Int[1, 4], Gen.Int[0, 11].Array[0, 30]).Sample((count, moves) =>
+    public void A_double_barrier_opens_only_when_full() => Gen.Select(Gen.Int[1, 4], Gen.Int[0, 11].Array[0, 30]).Sample((count, moves) =>
     {
         var barrier = new RecipeRegister<RosterState>(new DoubleBarrierMachine());
         foreach (var move in moves)

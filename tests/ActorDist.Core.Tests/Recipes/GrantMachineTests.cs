@@ -106,7 +106,7 @@ public sealed class GrantMachineTests
     }
 
     [Fact]
-    public void A_leader_proclaims_under_its_term_only()
+    public void Only_the_leader_of_the_current_term_can_update_the_election_value()
     {
         var election = new RecipeRegister<GrantState>(new ElectionMachine());
         var term = election.Do(Contend(RecipeOperation.Acquire, "a.1") with { Data = "at a"u8.ToArray() }).Token;

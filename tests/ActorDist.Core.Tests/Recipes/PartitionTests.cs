@@ -70,7 +70,7 @@ public sealed class PartitionTests
     }
 
     [Fact]
-    public void Items_are_covered_exactly_whatever_happens() => Gen.Select(Gen.Int[1, 12], Gen.Int[0, 29].Array[1, 40]).Sample((count, moves) =>
+    public void Each_item_is_always_assigned_once() => Gen.Select(Gen.Int[1, 12], Gen.Int[0, 29].Array[1, 40]).Sample((count, moves) =>
     {
         var items = Ten.Concat(["x", "y"]).Take(count).ToArray();
         var partition = new RecipeRegister<PartitionState>(new PartitionMachine());

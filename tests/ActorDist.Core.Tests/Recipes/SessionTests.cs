@@ -24,7 +24,7 @@ public sealed class SessionTests
     }
 
     [Fact]
-    public void An_ended_session_attaches_nothing_and_is_forgotten_only_then()
+    public void Only_a_closed_session_can_be_removed_and_it_accepts_no_new_locks()
     {
         var session = Open();
         Assert.Equal(RecipeStatus.Ok, Attach(session, "lock/x").Status);

@@ -64,7 +64,7 @@ public sealed class RegisterStateMachineTests
     [InlineData("1 ")]
     [InlineData("")]
     [InlineData("99999999999999999999")]
-    public void Increment_OfSomethingElse_IsRejected(string content)
+    public void Incrementing_a_value_that_is_not_a_number_is_rejected(string content)
     {
         Apply(RegisterCommand.Put(Encoding.UTF8.GetBytes(content)));
         Assert.Equal(RegisterStatus.NotANumber, Apply(RegisterCommand.Increment(1)).Status);
@@ -92,7 +92,7 @@ public sealed class RegisterStateMachineTests
     }
 
     [Fact]
-    public void Delete_OfNothing_FindsNothing() => Assert.Equal(RegisterStatus.NotFound, Apply(RegisterCommand.Delete()).Status);
+    public void Deleting_an_absent_key_gives_not_found() => Assert.Equal(RegisterStatus.NotFound, Apply(RegisterCommand.Delete()).Status);
 
     [Fact]
     public void AValueAboveTheLimit_IsRefusedWithTheLimit()
@@ -102,7 +102,7 @@ public sealed class RegisterStateMachineTests
     }
 
     [Fact]
-    public void AnyBytes_AreAReadOrAChangeOrRefused() => Gen.Byte.Array[0, 40].Sample(body =>
+    public void Random_bytes_are_a_valid_command_or_are_rejected_as_malformed() => Gen.Byte.Array[0, 40].Sample(body =>
     {
         bool isRead;
         try

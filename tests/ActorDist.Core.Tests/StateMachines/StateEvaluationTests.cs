@@ -91,7 +91,7 @@ public sealed class StateEvaluationTests
     }
 
     [Fact]
-    public void ARetry_OfUnknownAge_IsRefusedWhereTombstonesWereCollected()
+    public void A_retry_of_unknown_age_is_rejected_after_tombstones_were_collected()
     {
         _state = RegisterState.Absent(41);
         Assert.Equal(Evaluation.Forgotten, Apply(1, RegisterCommand.Increment(1), isRetry: true).Kind);
@@ -103,7 +103,7 @@ public sealed class StateEvaluationTests
         () => new StateEvaluation(_state, _machine).Apply(new Command(OpId.None, RegisterCommand.Put("a"u8)), since: null));
 
     [Fact]
-    public void ABatch_GivesWhatOneByOneGives() => Script.Sample(script =>
+    public void A_batch_gives_the_same_result_as_its_commands_one_by_one() => Script.Sample(script =>
     {
         var batch = new StateEvaluation(RegisterState.Absent(0), _machine);
         var together = script.Select((body, i) => batch.Apply(Command((ulong)i % 7 + 1, body), since: null).Version).ToArray();

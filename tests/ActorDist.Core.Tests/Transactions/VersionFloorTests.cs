@@ -27,7 +27,7 @@ public sealed class VersionFloorTests
     [Theory]
     [InlineData(StepKind.Deny)]
     [InlineData(StepKind.Lock)]
-    public void A_refusal_based_on_the_higher_floor_is_final(StepKind step)
+    public void A_transaction_refused_at_the_higher_version_floor_can_never_lock_the_key(StepKind step)
     {
         var stamp = Read(3);
         Assert.True(Step(1, step, stamp) is VoteKind.Never or VoteKind.Forgotten);
@@ -35,7 +35,7 @@ public sealed class VersionFloorTests
     }
 
     [Fact]
-    public void A_denial_based_on_the_lower_floor_is_final()
+    public void A_transaction_denied_at_the_lower_version_floor_can_never_lock_the_key()
     {
         var stamp = Read(1);
         for (var copy = 0; copy <= High; copy++)
@@ -46,7 +46,7 @@ public sealed class VersionFloorTests
     }
 
     [Fact]
-    public void A_denial_under_another_lock_is_final()
+    public void A_transaction_denied_while_another_holds_the_lock_stays_denied()
     {
         var stamp = Read(1);
         Step(3, StepKind.Deny, Read(3), transaction: 8);
@@ -67,7 +67,7 @@ public sealed class VersionFloorTests
     }
 
     [Fact]
-    public void A_denial_outlives_creation_deletion_and_collection()
+    public void A_transaction_stays_denied_after_its_key_is_created_deleted_and_collected()
     {
         var stamp = Read(1);
         Run(3, RegisterCommand.Put("a"u8));
@@ -77,7 +77,7 @@ public sealed class VersionFloorTests
     }
 
     [Fact]
-    public void A_denial_outlives_the_reset_of_the_fence()
+    public void A_transaction_stays_denied_after_its_key_is_deleted_and_locked_by_another()
     {
         var stamp = Read(1) with { Version = 3 };
         Run(3, RegisterCommand.Put("a"u8));
@@ -90,7 +90,7 @@ public sealed class VersionFloorTests
     }
 
     [Fact]
-    public void A_late_keyed_copy_must_look_for_its_record_after_deletion_and_collection()
+    public void A_late_duplicate_must_look_up_its_idempotency_record_after_the_register_was_collected()
     {
         var put = new Command(new OpId(5, 5), RegisterCommand.Put("a"u8)) { Settled = KeyedRequest.Of("a"u8) };
         var first = Present(1, put);

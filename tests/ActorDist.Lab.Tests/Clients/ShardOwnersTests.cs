@@ -32,7 +32,7 @@ public sealed class ShardOwnersTests
     }
 
     [Fact]
-    public void It_chooses_only_given_nodes()
+    public void The_client_routes_only_to_its_configured_nodes()
     {
         foreach (var (node, name) in new[] { (A, "n1"), (B, "n2"), (C, "n3") })
             _owners.Learn(node, "x", $"50 n3 {name}");
@@ -41,7 +41,7 @@ public sealed class ShardOwnersTests
     }
 
     [Fact]
-    public void After_the_first_hint_it_probes_unnamed_addresses_every_two_seconds()
+    public void After_the_first_owner_hint_the_client_probes_unidentified_addresses_every_two_seconds()
     {
         Assert.Empty(_owners.TakeDueProbes(0));
         _owners.Learn(A, "x", "50 n2 n1");
@@ -55,7 +55,7 @@ public sealed class ShardOwnersTests
     [InlineData(null)]
     [InlineData("0 n2 n2")]
     [InlineData("nonsense")]
-    public void It_avoids_a_node_without_a_hint_until_that_answers_a_probe(string? hint)
+    public void The_client_avoids_a_node_that_sent_no_valid_owner_hint_until_it_answers_a_probe(string? hint)
     {
         _owners.Learn(B, "x", "50 n2 n2");
         _owners.Learn(B, "y", hint);

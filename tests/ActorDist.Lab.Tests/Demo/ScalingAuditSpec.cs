@@ -35,7 +35,7 @@ public sealed class ScalingAuditSpec
     }
 
     [Fact]
-    public async Task No_mix_of_losses_and_repeats_cancels_in_any_interleaving()
+    public async Task The_audit_detects_every_mix_of_lost_and_repeated_requests_in_any_interleaving()
     {
         // Six requests, each applied zero, one or two times.
         for (var seed = 0; seed < 729 * 20; seed++)
@@ -98,7 +98,7 @@ public sealed class ScalingAuditSpec
     [InlineData("created a, created b, twice b", Verdict.Violated)]
     [InlineData("created a, build-error a, deleted a", Verdict.Violated)]
     [InlineData("created a, build-error a, refused a, deleted a, created b, deleted b, created c", Verdict.Violated)]
-    public async Task A_server_that_the_cloud_spoiled_explains_exactly_one_replacement(string events, Verdict expected)
+    public async Task A_server_hit_by_a_cloud_fault_justifies_exactly_one_replacement(string events, Verdict expected)
     {
         Send(1);
         await ReadAsync(1);

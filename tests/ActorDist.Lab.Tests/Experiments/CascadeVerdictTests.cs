@@ -23,12 +23,12 @@ public sealed class CascadeVerdictTests
         on => Assert.Equal(Verdict.Violated, CascadeVerdict.Of(on, Collapsed).Verdict));
 
     [Fact]
-    public void The_median_hides_neither_a_dead_nor_a_slow_window() => Assert.All(
+    public void One_failed_or_slow_time_window_is_a_violation_despite_a_good_median() => Assert.All(
         (OfferedLoad.Window[])[new(3000, 0, 3000, null), new(3000, 800, 2200, 4000)],
         last => Assert.Equal(Verdict.Violated, CascadeVerdict.Of(Protected with { Windows = [.. Protected.Windows.SkipLast(1), last] }, Collapsed).Verdict));
 
     [Fact]
-    public void Dropping_the_excess_is_not_rejecting_it() =>
+    public void Dropping_excess_requests_instead_of_rejecting_them_is_a_violation() =>
         Assert.Equal(Verdict.Violated, CascadeVerdict.Of(Climb(800, rejected: 1), Collapsed).Verdict);
 
     [Fact]

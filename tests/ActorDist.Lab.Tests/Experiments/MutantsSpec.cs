@@ -12,12 +12,12 @@ public sealed class MutantsSpec
     private static IEnumerable<ISimulatedExperiment> Simulations => ExperimentCommand.Experiments.OfType<ISimulatedExperiment>();
 
     [Fact]
-    public void Should_exist_for_every_experiment_that_is_simulated() =>
+    public void Every_simulated_experiment_has_a_mutant() =>
         Assert.All(Simulations, experiment => Assert.NotEmpty(experiment.Mutants));
 
     [Theory]
     [MemberData(nameof(All))]
-    public async Task Should_violate_the_claim(string experiment, string mutant)
+    public async Task Each_mutant_violates_the_claim_of_its_experiment(string experiment, string mutant)
     {
         var broken = Simulations.Single(one => string.Equals(one.Name, experiment, StringComparison.Ordinal)).Mutants[mutant];
         var (finding, _) = await Simulated.RunAsync(broken, 1);

@@ -8,7 +8,7 @@ namespace ActorDist.Lab.Tests.Experiments;
 public sealed class PhiThresholdsSpec
 {
     [Fact]
-    public async Task Should_trade_mistakes_against_detection_time()
+    public async Task A_higher_threshold_gives_fewer_false_suspicions_but_slower_detection()
     {
         var (finding, run) = await Simulated.RunAsync(new PhiThresholds(), 3);
         Assert.Equal(Verdict.Held, finding.Verdict);

@@ -42,7 +42,7 @@ public sealed class BenchCheckerCommandSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_refuse_a_folder_that_is_not_porcupines()
+    public async Task A_folder_that_is_not_a_Porcupine_checkout_is_rejected()
     {
         var (exitCode, error) = await RunAsync("--porcupine", _corpora.FullName);
         Assert.Equal(1, exitCode);

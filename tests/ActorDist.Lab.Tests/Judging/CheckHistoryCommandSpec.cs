@@ -41,7 +41,7 @@ public sealed class CheckHistoryCommandSpec
     [InlineData("long-fork", """txn 3 [["r",0,1],["r",1,null]] | txn 3 [["r",1,1],["r",0,null]]""", 1)]
     [InlineData("bank", """read 3 {"0":2,"1":0} | transfer 3 {"from":0,"to":1,"amount":1} | read 3 {"0":1,"1":0}""", 1)]
     [InlineData("bank", """transfer 3 {"from":0,"to":1,"amount":1} | read 3 {}""", 3)]
-    public async Task Should_judge_independent_histories_key_by_key(string model, string operations, int expected)
+    public async Task Should_check_independent_histories_key_by_key(string model, string operations, int expected)
     {
         foreach (var isIndependent in new[] { true, false })
         {
@@ -73,7 +73,7 @@ public sealed class CheckHistoryCommandSpec
     [InlineData("monotonic-reads", "1", 3)]
     [InlineData("cas-register", "\"damaged\"", 2)]
     [InlineData("mutex", "1", 2)]
-    public async Task Should_answer_by_its_exit_code(string model, string seen, int expected)
+    public async Task The_exit_code_reports_the_verdict(string model, string seen, int expected)
     {
         var file = Path.GetTempFileName();
         try

@@ -115,7 +115,7 @@ public sealed class NodeTestSpec
     [InlineData("-u")]
     [InlineData("-jar")]
     [InlineData("--frobnicate")]
-    public void Should_pass_an_option_unlike_ours_to_the_node_and_say_so(string option)
+    public void An_option_that_resembles_no_lab_option_is_passed_to_the_node_with_a_note(string option)
     {
         var parsed = Parse(option, "node.py");
 

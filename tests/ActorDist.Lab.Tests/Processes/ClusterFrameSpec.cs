@@ -26,7 +26,7 @@ public sealed class ClusterFrameSpec
     [InlineData("dead", "", "kill", 60, "ended")]
     [InlineData("dead", "", "resume", 1, "ended")]
     [InlineData("up", "n1>n2", "partition", 60, "")]
-    public void Only_an_unlogged_end_is_inferred_from_frames(string state, string cut, string logged, int secondsAgo, string expected)
+    public void Snapshots_add_only_node_exits_that_the_log_lacks(string state, string cut, string logged, int secondsAgo, string expected)
     {
         FaultRecord[] log = [new(DateTimeOffset.UnixEpoch.AddSeconds(-secondsAgo), logged, ["n1"])];
         Assert.Equal(expected, string.Concat(UnloggedFaults.Between(Frame("up", ""), Frame(state, cut), log).Select(step => step.Kind)));

@@ -13,7 +13,7 @@ public sealed class TrafficSpec
     private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;
 
     [Fact]
-    public async Task No_mix_of_lost_repeated_and_late_additions_and_removals_cancels()
+    public async Task The_audit_detects_every_mix_of_lost_repeated_and_late_requests()
     {
         // Each of six requests is applied once, never, twice, or once more during the next request.
         for (var faults = 0; faults < 1 << 12; faults++)
@@ -104,7 +104,7 @@ public sealed class TrafficSpec
     [InlineData(0, "held", 0, 0)]
     [InlineData(2, "violated", 1, 0)]
     [InlineData(-2, "violated", 0, 1)]
-    public void A_retried_removal_is_timed_from_its_first_attempt_and_judged_by_its_sign(int surplus, string verdict, int lost, int twice)
+    public void A_retried_removal_is_timed_from_its_first_attempt_and_audited_by_its_sign(int surplus, string verdict, int lost, int twice)
     {
         var (meter, request) = (new TrafficMeter(), new ScalingRequest("id", "acme/web", -2));
         meter.Sent(request, Start);

@@ -41,7 +41,7 @@ public sealed class ComparisonRowSpec
     }
 
     [Fact]
-    public void Should_have_no_ratio_where_one_system_did_not_run_or_did_nothing()
+    public void There_is_no_ratio_if_one_system_did_not_run_or_completed_nothing()
     {
         Assert.Null(ComparisonRow.Of(Puts, [Measured(100)], []).Ratio);
         Assert.Null(ComparisonRow.Of(Puts, [], [Measured(100)]).Ratio);

@@ -22,7 +22,7 @@ public sealed class LoadMeterSpec
     }
 
     [Fact]
-    public void Should_have_the_latency_of_an_operation_that_hung_beyond_the_window()
+    public void Latency_includes_an_operation_that_finished_after_the_measurement_window()
     {
         var meter = new LoadMeter(10 * Second, 20 * Second);
         meter.Record(11 * Second, 12 * Second, EndpointReply.Done);
@@ -45,7 +45,7 @@ public sealed class LoadMeterSpec
     }
 
     [Fact]
-    public void Should_add_up_what_clients_saw()
+    public void The_measurements_of_several_clients_add_up()
     {
         var (one, other) = (new LoadMeter(0, Second), new LoadMeter(0, Second));
         one.Record(0, Second / 1000, EndpointReply.Done);

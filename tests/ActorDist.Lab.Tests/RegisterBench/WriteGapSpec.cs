@@ -9,7 +9,7 @@ public sealed class WriteGapSpec
     private static readonly TimeSpan End = Ms(3000);
 
     [Fact]
-    public void Should_find_the_longest_silence_after_the_kill_over_all_endpoints_and_at_one()
+    public void The_longest_write_gap_after_a_kill_is_measured_overall_and_per_endpoint()
     {
         SteadyWrite[] writes =
         [

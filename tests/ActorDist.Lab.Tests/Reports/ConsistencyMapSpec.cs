@@ -28,7 +28,7 @@ public sealed class ConsistencyMapSpec
     }
 
     [Fact]
-    public void Should_imply_nothing_from_what_was_not_decided()
+    public void An_undecided_check_leaves_every_consistency_model_unknown()
     {
         var cells = Cells(Judgement.Undecided("linearizable", UnknownReason.TimeBudget, "too long", Size));
         Assert.All(cells.Values, cell => Assert.Equal(Verdict.Unknown, cell.Verdict));
@@ -36,7 +36,7 @@ public sealed class ConsistencyMapSpec
     }
 
     [Fact]
-    public void Should_show_judges_that_contradict_each_other()
+    public void Should_show_checkers_that_contradict_each_other()
     {
         var cells = Cells(
             Judgement.Held("linearizable", "no violation", Size),

@@ -103,7 +103,7 @@ public sealed partial class RunFolderSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_judge_again_and_say_when_a_verdict_differs()
+    public async Task Checking_a_saved_run_again_reports_a_changed_verdict()
     {
         new RunFolder(_folder).Write(Run("a claim"), [Judged(GoesBack)]);
         Assert.Equal(0, await InvokeAsync("rejudge", _folder));

@@ -11,7 +11,7 @@ public sealed class ClusterPlanTests
     private static readonly ClusterPlan Empty = new(Seed: 1, Nodes: 3, GrowsFromOne: false, "production", [], [], []);
 
     [Fact]
-    public void Seeds_draw_every_fault_and_workload_and_mostly_the_main_job()
+    public void Seeds_cover_every_fault_and_workload_and_mostly_crash_nodes_under_scaling_requests()
     {
         var plans = Enumerable.Range(1, 500).Select(ClusterPlan.Of).ToList();
 
@@ -24,7 +24,7 @@ public sealed class ClusterPlanTests
     }
 
     [Fact]
-    public void Each_fault_of_a_subject_comes_in_the_first_cycle_and_in_both_sizes_of_plan() => Assert.All(Subject.All, subject =>
+    public void Each_fault_of_a_test_area_occurs_in_the_first_cycle_of_seeds_and_in_both_plan_sizes() => Assert.All(Subject.All, subject =>
     {
         var rounds = Enumerable.Range(0, subject.Faults.Length * 6).ToList();
 
@@ -41,7 +41,7 @@ public sealed class ClusterPlanTests
         200);
 
     [Fact]
-    public void No_drawn_fault_needs_a_machine_during_its_long_power_loss()
+    public void No_generated_fault_targets_a_machine_during_its_long_power_loss()
     {
         var failoverPlans = Enumerable.Range(1, 3000).Where(seed => seed % 5 == 1).Select(ClusterPlan.Of);
         var during = (
@@ -57,7 +57,7 @@ public sealed class ClusterPlanTests
     }
 
     [Fact]
-    public void Any_forty_consecutive_seeds_scale_under_failover_restore_in_each_way_and_reach_size_and_age()
+    public void Any_forty_consecutive_seeds_cover_failover_each_kind_of_restore_small_limits_and_short_retention()
     {
         var plans = Enumerable.Range(1, 800).Select(ClusterPlan.Of).ToList();
 
@@ -91,7 +91,7 @@ public sealed class ClusterPlanTests
     [InlineData(null, true)]
     [InlineData("never-reached", true)]
     [InlineData("reached", false)]
-    public void A_violation_is_real_unless_the_run_reached_its_seeded_bug(string? bug, bool isReal)
+    public void A_violation_counts_as_a_product_bug_unless_the_run_triggered_its_injected_bug(string? bug, bool isReal)
     {
         var switches = new Dictionary<string, int>(StringComparer.Ordinal) { ["reached"] = 1 };
 

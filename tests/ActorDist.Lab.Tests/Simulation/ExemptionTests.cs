@@ -30,7 +30,7 @@ public sealed class ExemptionTests
     [InlineData("partial backup", "kill", "n3", 5, false)]
     [InlineData("replica change", Exemption.OtherReplicas, "n1", 1, false)]
     [InlineData("wrong clock", Exemption.ClockError, "n1", -1, false)]
-    public void A_waiver_for_n1_about_n2_is_limited_and_counted(string name, string kind, string node, int ago, bool isExempt)
+    public void A_fault_waives_checks_only_for_the_relevant_nodes_and_time(string name, string kind, string node, int ago, bool isExempt)
     {
         var (faults, at) = (new FaultWindows(() => 0), ago * 1_000_000_000L);
         faults.Begin(kind, node).Dispose();

@@ -37,7 +37,7 @@ public sealed class FailoverRuleTests
     }
 
     [Fact]
-    public void An_exit_is_not_blamed_for_a_majority_that_a_fault_has_ended()
+    public void An_exit_is_not_blamed_for_a_majority_that_was_already_lost_to_a_fault()
     {
         Run(seconds: 20, "abc", "bc");
         Run(seconds: 1, "ac", "bc");
@@ -103,7 +103,7 @@ public sealed class FailoverRuleTests
     }
 
     [Fact]
-    public void The_bootstrap_is_no_absence()
+    public void Waiting_for_the_bootstrap_does_not_permit_a_node_to_exit()
     {
         _now = 10;
         _stays.Observe(Sample("abc", "", "", start: 1) with { ReplicaSets = [] });
@@ -115,7 +115,7 @@ public sealed class FailoverRuleTests
     [InlineData(10, 1, true)]
     [InlineData(16, 1, false)]
     [InlineData(1, 2, false)]
-    public void An_absence_excuses_only_a_prompt_exit_of_the_same_process(int backFor, int start, bool mayExit)
+    public void After_a_partition_heals_only_the_isolated_process_may_exit_and_only_promptly(int backFor, int start, bool mayExit)
     {
         Run(seconds: 10, "abc", "ab ac");
         Run(backFor, "abc", start: start);

@@ -18,7 +18,7 @@ public sealed partial class SeededBugTests
     private static partial Regex PassageEnd { get; }
 
     [Fact]
-    public void Each_paragraph_item_and_row_of_the_guarantees_has_a_bug_or_promises_nothing()
+    public void Each_passage_of_the_documented_guarantees_has_a_seeded_bug_or_is_listed_as_no_promise()
     {
         var passages = PassageEnd.Split(Layout.Replace(Pages, "")).Select(each => each.Trim().Replace('\n', ' '))
             .Where(each => each.Length > 0).ToList();

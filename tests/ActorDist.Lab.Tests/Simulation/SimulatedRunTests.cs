@@ -19,7 +19,7 @@ public sealed class SimulatedRunTests
     public void OtherSeeds_GiveOtherRuns() => Assert.NotEqual(Trace(1), Trace(2));
 
     [Fact]
-    public void ManySeeds_AreHeld_WithEveryKindOfFaultSeen()
+    public void Many_seeds_pass_and_exercise_every_kind_of_fault()
     {
         var summary = SeedSweep.Run(1, 1500, () => ReplicaFactory.Correct, _ => { }, TestContext.Current.CancellationToken);
         Assert.Null(summary.Worst);
@@ -30,11 +30,11 @@ public sealed class SimulatedRunTests
     }
 
     [Theory]
-    [InlineData(153_300)] // a sample for a read of before a crash was counted for one of after it
-    [InlineData(1053)] // a replica that was added again brought back what had been collected
+    [InlineData(153_300)] // a reply to a read from before a crash was counted for a read after the restart
+    [InlineData(1053)] // a replica that was added again brought back garbage-collected registers
     [InlineData(376)] // a copied state was acknowledged without the promise that goes with it
-    [InlineData(9629)] // a retry was applied again after a collection had forgotten it
-    public void SeedsThatOnceFoundABug_AreHeld(long seed) =>
+    [InlineData(9629)] // a retry was applied again after garbage collection had dropped its record
+    public void Seeds_that_once_found_a_bug_now_pass(long seed) =>
         Assert.Equal(RunVerdict.Held, SimulatedRun.Of(PlanGenerator.Generate(seed), ReplicaFactory.Correct).Verdict);
 
     [Fact]

@@ -9,7 +9,7 @@ public sealed class ClientRandomSpec
     private readonly ManualTime _time = new();
 
     [Fact]
-    public void A_wary_client_asks_the_majority_far_more_often_during_a_cut()
+    public void A_client_that_avoids_slow_nodes_reaches_the_majority_far_more_often_during_a_partition()
     {
         Assert.InRange(Ask(new ClientRandom(1, isWary: false, _time), cutOff: 2).Count(node => node >= 2), 1, 40);
         Assert.InRange(Ask(new ClientRandom(1, isWary: true, _time), cutOff: 2).Count(node => node >= 2), 100, 300);
@@ -18,7 +18,7 @@ public sealed class ClientRandomSpec
     [Theory]
     [InlineData(2)]
     [InlineData(Nodes)]
-    public void It_goes_to_all_nodes_again_after_the_heal(int cutOff)
+    public void A_client_uses_all_nodes_again_after_a_partition_heals(int cutOff)
     {
         var chance = new ClientRandom(1, isWary: true, _time);
         Ask(chance, cutOff);

@@ -53,7 +53,7 @@ public sealed class GroupModelTests
     }
 
     [Fact]
-    public void A_request_follows_the_name()
+    public void A_request_applies_to_the_group_that_currently_has_the_name()
     {
         var rename = At(1, new Configure("old", 2, 6, 0));
 
@@ -83,7 +83,7 @@ public sealed class GroupModelTests
     [InlineData(7, 8001, "p change=1 cooldown=2 webhook", false)]
     [InlineData(6, 8000, "p change=1 cooldown=2 webhook", false)]
     [InlineData(6, 8001, "p change=1 cooldown=2", false)]
-    public void A_definition_shows_every_change(int max, int port, string policies, bool fits) => Assert.Equal(fits, Sizes(
+    public void A_group_definition_must_reflect_every_change(int max, int port, string policies, bool fits) => Assert.Equal(fits, Sizes(
         At(1, new Launch(8001)),
         At(2, new SavePolicy("p", new PolicyRule(PolicyRule.Change, 1, Cooldown: 2), IsNew: true)),
         At(3, new SetWebhook("p", Exists: true)),

@@ -13,7 +13,7 @@ public sealed class LockClientsSpec
         Assert.Equal(Verdict.Violated, Fencing([Write(2, 10, 20), Write(1, 30, 40)]));
 
     [Fact]
-    public void Should_hold_where_some_order_explains_the_answers()
+    public void Fencing_holds_if_some_order_of_the_writes_explains_the_replies()
     {
         // The write with the lower token was called later, but the two overlapped.
         Assert.Equal(Verdict.Held, Fencing([Write(2, 10, 50), Write(1, 30, 40)]));

@@ -22,7 +22,7 @@ public sealed class RoundPlanSpec
     }
 
     [Fact]
-    public void Should_stay_within_its_time_and_draw_everything_sooner_or_later()
+    public void Plans_fit_their_time_limit_and_together_cover_every_workload_and_fault()
     {
         var overlaps = 0;
         HashSet<string> workloads = new(StringComparer.Ordinal), nemeses = new(StringComparer.Ordinal);

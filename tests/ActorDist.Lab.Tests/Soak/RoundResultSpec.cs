@@ -15,7 +15,7 @@ public sealed class RoundResultSpec
     private static readonly Judgement Fine = Judgement.Held("fencing", "No stale token was taken.", Size);
 
     [Fact]
-    public void Should_hold_where_everything_was_tested_and_nothing_is_wrong() => Assert.Equal((Verdict.Held, null), Round().Decide());
+    public void A_round_holds_if_everything_was_tested_and_nothing_was_violated() => Assert.Equal((Verdict.Held, null), Round().Decide());
 
     [Fact]
     public void One_violation_decides_the_round_even_if_other_checks_are_unknown()

@@ -69,7 +69,7 @@ public sealed class ServerAuditTests
         [Leaves(Old), Leaves(Young), Third], At(4, new Launch(9000)), At(6, new Remove("young", Replace: true, Purge: true))));
 
     [Fact]
-    public void Reads_are_claims_about_the_cloud()
+    public void A_group_state_that_contradicts_the_cloud_is_a_violation()
     {
         Assert.Equal("active", Broken([Leaves(Old), Young], At(9, new Read(1) { Active = ["old"] })));
         Assert.Equal("pause", Broken([Leaves(Old), Young], At(6, new Read(2, IsPaused: true, IsConverged: true))));

@@ -7,7 +7,7 @@ namespace ActorDist.Lab.Tests.Soak;
 public sealed class SoakVerdictSpec
 {
     [Fact]
-    public void Should_hold_only_where_every_round_did()
+    public void A_soak_holds_only_if_every_round_held()
     {
         Assert.Equal((Verdict.Held, null), SoakVerdict.Of([Row(1, Verdict.Held), Row(2, Verdict.Held)], wasStopped: false));
         Assert.Equal(
@@ -22,7 +22,7 @@ public sealed class SoakVerdictSpec
         SoakVerdict.Of([Row(1, Verdict.Unknown, "stopped"), Row(2, Verdict.Violated, "lost")], wasStopped: true));
 
     [Fact]
-    public void Should_not_hold_where_it_was_stopped() => Assert.Equal(
+    public void A_soak_that_was_stopped_early_is_unknown() => Assert.Equal(
         (Verdict.Unknown, "the run was stopped early. 2 of 3 rounds held until then"),
         SoakVerdict.Of([Row(1, Verdict.Held), Row(2, Verdict.Held), Row(3, Verdict.Unknown, "stopped")], wasStopped: true));
 

@@ -13,13 +13,13 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Capabilities;
 
-/// <summary>What CONTRIBUTING.md promises to who adds a capability: one class in one list, and every door has it.</summary>
+/// <summary>As CONTRIBUTING.md promises, registering one capability class makes the feature available through every API.</summary>
 public sealed class CapabilitySpec : IDisposable
 {
     private readonly TemporaryDirectory _folder = new();
 
     [Fact]
-    public async Task A_capability_in_the_list_is_at_every_door()
+    public async Task A_registered_capability_is_available_through_every_api()
     {
         var cancel = TestContext.Current.CancellationToken;
         using var leave = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -43,7 +43,7 @@ public sealed class CapabilitySpec : IDisposable
             using var http = new HttpClient { BaseAddress = new Uri($"http://{doors.Http}") };
             await Eventually.HoldsAsync(async () => (await http.GetAsync("/ready", cancel)).IsSuccessStatusCode, "the node is ready");
 
-            // Its route, its service and its state machine.
+            // These calls use the capability's route, service and state machine.
             Assert.Equal(new TallyBody(1), await CountAsync(http));
             Assert.Equal(new TallyBody(2), await CountAsync(http));
 
@@ -114,7 +114,7 @@ public sealed class CapabilitySpec : IDisposable
         return (await commands.ReadAsync())!.Value.GetProperty("msg").GetString();
     }
 
-    /// <summary>Members know each other by a port that is in the settings.</summary>
+    /// <summary>Picks a free port in advance, because a member's address must be in its settings.</summary>
     private static int FreePort()
     {
         using var probe = new TcpListener(IPAddress.Loopback, 0);

@@ -90,7 +90,7 @@ public sealed class NodeSettingsTests
     }
 
     [Fact]
-    public void Should_have_http2_at_the_address_of_http()
+    public void Http2_listens_on_the_same_host_as_http()
     {
         var settings = Read(Valid with { Http2 = 9090, Overrides = ["actordist.http.host=\"::1\""] });
         Assert.Equal(new IPEndPoint(IPAddress.IPv6Loopback, 9090), settings.Http2);

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Discovery;
 
-/// <summary>What is asked of the API of Kubernetes: an HTTPS server that answers with its documented form, since no cluster of Kubernetes runs here.</summary>
+/// <summary>Tests peer discovery against a fake Kubernetes API: an HTTPS server that replies in the documented format.</summary>
 public sealed class KubernetesPeersSpec : IAsyncLifetime
 {
     private readonly string _account = Directory.CreateTempSubdirectory("actordist-tests-").FullName;
@@ -65,13 +65,13 @@ public sealed class KubernetesPeersSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_say_why_there_is_no_list()
+    public async Task A_failed_pod_listing_reports_its_cause()
     {
         _status = StatusCodes.Status403Forbidden;
         Assert.Contains("service account", (await Assert.ThrowsAsync<PeerListException>(() => Peers().ReadAsync(Cancel))).Message, StringComparison.Ordinal);
         (_status, _answer) = (StatusCodes.Status200OK, "<html>");
         Assert.Contains("cannot be asked", (await Assert.ThrowsAsync<PeerListException>(() => Peers().ReadAsync(Cancel))).Message, StringComparison.Ordinal);
-        // Somebody else's certificate.
+        // Trust a CA that did not issue the server's certificate.
         using var other = ClusterAuthority.Create("other", DateTimeOffset.UtcNow, TimeSpan.FromDays(1));
         await File.WriteAllTextAsync(Path.Combine(_account, "ca.crt"), other.CertificatePem, Cancel);
         Assert.Contains("certificate", (await Assert.ThrowsAsync<PeerListException>(() => Peers().ReadAsync(Cancel))).Message, StringComparison.Ordinal);

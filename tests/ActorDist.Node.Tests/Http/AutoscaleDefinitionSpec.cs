@@ -244,7 +244,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
     [InlineData("2090-01-02T08:30:00.000+05:30")]
     [InlineData("2090-01-01T04:00:00-23:00")]
     [InlineData("2090-01-02t03:00:00z")]
-    public async Task A_schedule_takes_any_offset(string at)
+    public async Task A_schedule_accepts_any_utc_offset(string at)
     {
         var body = $$$"""{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"at":"{{{at}}}"}}""";
         var shown = await SendAsync("GET", await AddPolicyAsync(await CreateAsync(), body));

@@ -82,7 +82,7 @@ public sealed class HttpListeningSpec
     [Theory]
     [InlineData("/v1/registers/x/../a%2Fb")]
     [InlineData("/v1/registers/x/%2E%2E/a%2Fb")]
-    public async Task A_path_that_hides_which_name_it_means_is_refused(string target)
+    public async Task An_ambiguous_path_with_dot_segments_is_rejected(string target)
     {
         await using var host = await HttpHost.StartAsync();
         using var tcp = new TcpClient();

@@ -86,7 +86,7 @@ public sealed class PeoplesRequestsSpec : IAsyncLifetime
     [InlineData("force=True")]
     [InlineData("force=TRUE")]
     [InlineData("force=on")]
-    public async Task A_boolean_is_written_in_any_case(string query)
+    public async Task Boolean_query_parameters_are_case_insensitive(string query)
     {
         var group = $"{Groups}/{(await SendAsync("POST", Groups, Encoding.UTF8.GetBytes(Group), type: null)).Body["group"]!["id"]}";
         await SendAsync("POST", group + "/scale", """{"change":1}"""u8.ToArray(), type: null);

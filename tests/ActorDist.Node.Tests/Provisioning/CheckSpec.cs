@@ -45,7 +45,7 @@ public sealed class CheckSpec : IDisposable
 
     [Fact]
     [FullTier]
-    public async Task Should_name_every_number_time_size_and_switch_that_holds_a_word()
+    public async Task Text_in_any_numeric_or_boolean_setting_is_reported_with_the_settings_name()
     {
         var file = Path.Combine(AppContext.BaseDirectory, "hocon", "actordist.conf");
         var defaults = ConfigurationFactory.ParseString(await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken));
@@ -77,7 +77,7 @@ public sealed class CheckSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_excuse_only_the_ports_of_the_running_node()
+    public async Task A_port_in_use_is_accepted_only_if_the_running_node_owns_it()
     {
         using var running = DataDirectory.Open(_folder["data"], "n1");
         var endpoints = new Endpoints("n1", $"akka.tcp://actordist@127.0.0.1:{_port}", $"127.0.0.1:{TakenPort}", "", "", 1, 1);
@@ -88,7 +88,7 @@ public sealed class CheckSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_warn_about_open_reads_and_comments_that_are_tokens()
+    public async Task Should_warn_about_unauthenticated_reads_and_tokens_that_look_like_comments()
     {
         await ExpectAsync(0, "warning access", "actordist.http.public-url=\"https://scaling.example\"");
         await File.WriteAllTextAsync(_folder["tokens"], "one\n// two\n", TestContext.Current.CancellationToken);

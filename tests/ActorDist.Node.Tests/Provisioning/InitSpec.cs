@@ -44,7 +44,7 @@ public sealed class InitSpec : IDisposable
     }
 
     [Fact]
-    public async Task Should_name_added_nodes_in_unused_permits_and_renew_no_used_one()
+    public async Task Adding_a_node_updates_unused_bootstrap_permits_and_does_not_recreate_used_ones()
     {
         await InitAsync("--node", "n1=node1.example", "--node", "n2=node2.example");
         System.IO.File.Delete(Permit("n2"));

@@ -68,7 +68,7 @@ public sealed class KubernetesInitSpec : IDisposable
     [InlineData("--kubernetes default --renew", "cannot be combined with --renew")]
     [InlineData("--kubernetes default", "exists")]
     [InlineData("--node n4=node4.example", "kubectl scale")]
-    public async Task A_second_run_that_makes_no_sense_is_refused(string options, string cause)
+    public async Task A_second_init_that_conflicts_with_the_first_is_rejected(string options, string cause)
     {
         await InitAsync("--kubernetes", "default");
         var (code, _, error) = await InitSpec.RunAsync(["init", "--folder", _folder.Path, .. options.Split(' ')]);

@@ -90,7 +90,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Writes_that_are_never_retried_leave_a_silent_node(bool hasOwnDeadline)
+    public async Task Writes_that_are_never_retried_still_make_the_client_switch_from_a_silent_node(bool hasOwnDeadline)
     {
         _first.Answer = StubNode.StaySilentAsync;
         var timeout = hasOwnDeadline ? RealCluster.Deadline : Short;
@@ -120,7 +120,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Streams_with_a_short_deadline_leave_a_silent_node()
+    public async Task Streams_with_a_short_deadline_fail_over_from_a_silent_node()
     {
         _first.Answer = StubNode.StaySilentAsync;
         using var requests = new NodeRequests(new ClientOptions(_first.Address, _second.Address) { Timeout = RealCluster.Deadline });
@@ -136,7 +136,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Long_polls_with_a_short_deadline_leave_a_silent_node()
+    public async Task Long_polls_with_a_short_deadline_fail_over_from_a_silent_node()
     {
         _first.Answer = StubNode.StaySilentAsync;
         _first.AnswerAlive = StubNode.StaySilentAsync;

@@ -117,7 +117,7 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task A_named_transfer_applies_once_and_a_failed_condition_runs_the_else_steps()
+    public async Task A_repeated_keyed_transfer_applies_once_and_a_failed_condition_runs_the_else_steps()
     {
         using var client = Connect(Cluster.Nodes);
         var (from, to) = ($"from-{Guid.NewGuid():N}", $"to-{Guid.NewGuid():N}");

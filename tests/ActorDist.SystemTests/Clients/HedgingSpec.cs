@@ -82,7 +82,7 @@ public sealed class HedgingSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Without_patience_a_call_has_one_attempt()
+    public async Task With_a_retry_timeout_of_zero_a_call_is_not_hedged()
     {
         _first.AnswerAlive = Saying("no-quorum");
         _first.Answer = http => Task.Delay(TimeSpan.FromMilliseconds(500), http.RequestAborted);

@@ -46,7 +46,7 @@ public sealed class RetryPolicyTests
     [InlineData(0.2, 25)]
     [InlineData(1, 25)]
     [InlineData(30, 1025)]
-    public void The_routine_retry_after_holds_only_if_the_patience_has_time_for_it(double patienceSeconds, int shortestPauseMs)
+    public void A_one_second_retry_after_is_honoured_only_if_it_fits_the_retry_timeout(double patienceSeconds, int shortestPauseMs)
     {
         var policy = Create(Repetition.Named, patienceSeconds);
 
@@ -57,7 +57,7 @@ public sealed class RetryPolicyTests
     }
 
     [Fact]
-    public void No_patience_means_one_attempt() => Assert.Null(Fail(Create(Repetition.Asks, patienceSeconds: 0), First, Failure.Transient));
+    public void Zero_retry_time_tries_once() => Assert.Null(Fail(Create(Repetition.Asks, patienceSeconds: 0), First, Failure.Transient));
 
     private static RetryPolicy Create(Repetition repetition, double patienceSeconds = 30) =>
         new(repetition, TimeSpan.FromSeconds(patienceSeconds), new Random(1));

@@ -61,11 +61,11 @@ public sealed class SickNodeSpec() : ClusterTest(ClusterSpec.Of(3, "production",
     }
 
     [SimulatedFact]
-    public Task A_slow_disk_costs_nothing_until_it_recovers() =>
+    public Task A_node_with_a_slow_disk_is_avoided_until_it_recovers() =>
         AssertSlowNodeIsAvoidedAsync(node => DelaySyncsAsync(node, milliseconds: 400), node => DelaySyncsAsync(node, milliseconds: 0));
 
     [SimulatedFact]
-    public Task A_slow_link_costs_nothing_until_it_recovers() => AssertSlowNodeIsAvoidedAsync(
+    public Task A_node_with_a_slow_link_is_avoided_until_it_recovers() => AssertSlowNodeIsAvoidedAsync(
         node => BreakAsync(new LinkFault.Slow(Delay: "200ms") { Only = Isolation(node) }),
         _ => new FaultSwitchLinks(() => Cluster.Nodes).HealAsync(Cancellation));
 

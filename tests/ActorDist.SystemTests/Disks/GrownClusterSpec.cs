@@ -33,7 +33,7 @@ public sealed class GrownClusterSpec() : ClusterTest(RealCluster.Of(3, Downing.O
     }
 
     [SimulatedFact]
-    public async Task With_join_only_it_accepts_no_write_until_it_has_found_its_cluster()
+    public async Task With_join_only_a_wiped_seed_accepts_no_write_until_it_has_found_its_cluster()
     {
         await StopAllAndWipeAsync();
         N1.Start(Home.Spec with { Settings = [.. Home.Spec.Settings, "actordist.node.join-only=on"] }, [N1.Spec]);
@@ -48,7 +48,7 @@ public sealed class GrownClusterSpec() : ClusterTest(RealCluster.Of(3, Downing.O
     }
 
     [SimulatedFact]
-    public Task Without_it_the_second_cluster_is_not_ready_once_the_first_asks_for_its_replica() => ReportsSecondClusterAsync([N1.Spec]);
+    public Task Without_join_only_a_wiped_seeds_new_cluster_turns_unready_once_it_meets_the_old() => ReportsSecondClusterAsync([N1.Spec]);
 
     [SimulatedFact]
     public async Task A_first_seed_that_is_no_longer_a_replica_learns_of_the_first_cluster_from_its_seeds()

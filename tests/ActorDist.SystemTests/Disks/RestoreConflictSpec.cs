@@ -53,7 +53,7 @@ public sealed class RestoreConflictSpec : RestoreTest
     }
 
     [SimulatedFact]
-    public async Task Early_writes_tear_no_set_transaction_or_keyed_request()
+    public async Task Existing_writes_block_a_restore_that_would_leave_a_set_transaction_or_request_half_restored()
     {
         await NewClusterAsync(1);
         await DoneAsync("PUT", "registers/town", "Ghent");

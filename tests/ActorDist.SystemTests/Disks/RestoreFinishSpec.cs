@@ -6,7 +6,9 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
 
-/// <summary>A restored cluster meets a cloud that has moved on. The cloud's ledger shows whether a server changed.</summary>
+/// <summary>
+/// Restores a cluster whose cloud servers have changed since the backup. The cloud's ledger shows whether a server changed.
+/// </summary>
 [FullTier]
 public sealed class RestoreFinishSpec : RestoreTest
 {
@@ -16,7 +18,7 @@ public sealed class RestoreFinishSpec : RestoreTest
     private string[] _settings = [];
 
     [SimulatedFact]
-    public async Task Resent_webhook_calls_meet_their_cooldown_again()
+    public async Task The_cooldown_still_applies_to_webhook_calls_that_are_resent_after_a_restore()
     {
         await using var host = await StartAsync();
         await PbmAsync("autoscale create -t default -n web --min 2 --max 100 --cooldown 600".Split(' '));
@@ -40,10 +42,10 @@ public sealed class RestoreFinishSpec : RestoreTest
     }
 
     [SimulatedFact]
-    public Task The_runbook_lists_each_difference_and_adopts_what_runs() => AdoptsAsync(AwaitRestore);
+    public Task The_runbook_lists_each_difference_and_adopts_the_running_servers() => AdoptsAsync(AwaitRestore);
 
     [SimulatedFact]
-    public Task A_plain_restore_waits_for_the_same_decision() => AdoptsAsync();
+    public Task A_plain_restore_also_waits_for_the_operator_to_adopt_the_running_servers() => AdoptsAsync();
 
     [SimulatedFact]
     public async Task Force_gives_the_groups_their_restored_sizes()

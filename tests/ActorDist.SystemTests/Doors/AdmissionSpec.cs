@@ -86,7 +86,7 @@ public sealed class AdmissionSpec() : ClusterTest(
     }
 
     [SimulatedFact]
-    public async Task The_wait_is_short_only_just_after_a_rejection()
+    public async Task The_queue_timeout_is_shortened_only_just_after_a_rejection()
     {
         using var http = new KeyedDoor([Cluster.Nodes[0]]);
         await PausePeersAsync();
@@ -105,7 +105,7 @@ public sealed class AdmissionSpec() : ClusterTest(
     }
 
     [SimulatedFact]
-    public async Task Waiters_take_no_place_and_renewals_need_none()
+    public async Task Waiting_for_a_lock_and_renewing_a_session_use_no_admission_slot()
     {
         using var http = new KeyedDoor([Cluster.Nodes[0]]);
         var (holder, waiter) = (await SessionAsync(), await SessionAsync());

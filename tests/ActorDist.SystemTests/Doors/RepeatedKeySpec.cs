@@ -155,7 +155,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_not_take_another_context_or_another_object_for_a_retry()
+    public async Task Should_not_treat_a_key_reused_with_another_context_or_object_as_a_retry()
     {
         using var door = new KeyedDoor(Cluster.Nodes);
         var route = $"v1/quorum/again/{_name}";

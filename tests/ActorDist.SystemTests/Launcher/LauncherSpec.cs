@@ -55,7 +55,7 @@ public sealed class LauncherSpec : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Simulated_servers_become_serving_processes_and_generated_load_takes_none()
+    public async Task Simulated_servers_become_real_processes_except_those_of_generated_load()
     {
         await _user.TypeAsync(Presenter.Up("1"));
         await _user.TypeAsync("pbm autoscale submit -i order-1 -g web -c 3");

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Page;
 
-/// <summary>The page in a real browser, while a node that it shows is killed, and then the node that serves it.</summary>
+/// <summary>Opens the dashboard in a real browser. Kills one of the other nodes, and then the node that serves the dashboard.</summary>
 [FullTier]
 public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
 {
@@ -33,7 +33,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_show_a_killed_node_and_outlive_its_own()
+    public async Task Should_show_a_killed_node_and_fail_over_if_the_dashboards_own_node_dies()
     {
         await using var browser = await Browser.StartAsync();
         var oldest = await Cluster.OldestAsync(Cancellation);
@@ -88,7 +88,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await CheckViewsAsync(page, "node-gone");
         await page.FillAsync("#contains", "");
         await PauseAndScrubAsync(page);
-        // While a node dies another may say that it cannot answer now, and the page asks the dying one for its view. The browser notes both.
+        // The browser logs two expected errors: a 503 from a survivor, and a failed connection to the dying node.
         Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_CONNECTION_|status of 503", complaint));
 
         var killedAt = Cluster.Clock.Elapsed;
@@ -100,12 +100,12 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await Browser.ShowsAsync(page, $"{own.Name} is seen unreachable by the others", $"() => {Told("member-unreachable", own.Name)}");
         await Browser.PictureAsync(page, "own-node-gone");
         TestContext.Current.TestOutputHelper?.WriteLine($"The page goes on with another node {gap.TotalMilliseconds:0} ms after the kill of its own.");
-        // Asking a dead node cannot succeed, which the browser itself notes; nothing else may go wrong.
+        // The browser logs the requests that failed because of the dead node. No other error is allowed.
         Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of 503", complaint));
     }
 
     [Fact]
-    public async Task Should_show_a_node_that_stands_still_as_unreachable()
+    public async Task Should_show_a_paused_node_as_unreachable()
     {
         await using var browser = await Browser.StartAsync();
         var oldest = await Cluster.OldestAsync(Cancellation);
@@ -127,7 +127,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await Cluster.MembersBecomeAsync(Cluster.Others(paused), Cluster.Others(paused), Cancellation);
     }
 
-    /// <summary>A shard that nobody asks for stays without a home. With so many requests the chance that one of fifty shards is missed is below one in a million.</summary>
+    /// <summary>Enough requests to reach all fifty shards. The probability of missing one is below one in a million.</summary>
     private const int EveryShard = 1000;
 
     private const string Owned = "Number(document.querySelector('[data-region=request]').dataset.owned)";
@@ -206,7 +206,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await Eventually.HoldsAsync(() => victim.State == NodeState.Ended, $"{victim.Name} is killed by the button");
     }
 
-    /// <summary>Writes while a replica is gone are kept for it, and the page says where.</summary>
+    /// <summary>Writes for a dead replica are stored as hints, and the dashboard shows which nodes hold them.</summary>
     private static async Task KeepHintsAsync(IPage page, NodeProcess node)
     {
         using var client = new HttpClient { BaseAddress = node.Spec.Http };

@@ -19,7 +19,7 @@ internal sealed partial class PrometheusText
 
     public IReadOnlyDictionary<string, string> Types => _types;
 
-    /// <exception cref="FormatException">A line is not as the format has it.</exception>
+    /// <exception cref="FormatException">A line is malformed.</exception>
     public static PrometheusText Parse(string text)
     {
         var parsed = new PrometheusText();

@@ -138,7 +138,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_deliver_every_item_at_least_once_though_takers_fall_silent_and_a_node_dies()
+    public async Task Should_deliver_every_item_at_least_once_although_a_consumer_stalls_and_a_node_dies()
     {
         const int Items = 60;
         var (name, victim) = (NewName(), Cluster.Nodes[^1]);

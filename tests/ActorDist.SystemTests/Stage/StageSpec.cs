@@ -176,7 +176,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     [Theory]
     [InlineData("quorum", "drop.2 duplicate.1 deliver.1", "deliver.4")]
     [InlineData("consensus", "drop.2 deliver.1 deliver.3 deliver.4", "deliver.6")]
-    public async Task Should_let_a_student_be_the_network_and_choose_again(string protocol, string moves, string last)
+    public async Task Should_let_a_student_act_as_the_network_and_undo_a_move(string protocol, string moves, string last)
     {
         const string Done = "#playground .sequence:has-text('\"A\": done')";
         var page = await stage.OpenAsync($"playground/{protocol}");
@@ -268,7 +268,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         return result;
     }
 
-    /// <summary>The picture, the words beside it and both stores under the same hand.</summary>
+    /// <summary>Partitions a node from the dashboard, and checks the diagram, its explanation and both stores.</summary>
     private static async Task BreakAsync(IPage page)
     {
         await Browser.ShowsAsync(page, "three nodes are up in the picture", "() => document.querySelectorAll('#ring .card[data-state=up]').length === 3");
@@ -295,7 +295,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         await Browser.ShowsAsync(page, "all is well again", "() => document.getElementById('story').textContent.includes('3 of 3 replicas are available. Available')");
     }
 
-    /// <summary>Who stood still writes with an old token, and is refused.</summary>
+    /// <summary>A lock holder that was paused writes with its stale fencing token, and is rejected.</summary>
     private static async Task FenceAsync(IPage page)
     {
         await page.ClickAsync("#lock-details summary");

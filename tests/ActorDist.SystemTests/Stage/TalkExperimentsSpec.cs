@@ -15,7 +15,7 @@ public sealed class TalkExperimentsSpec
     [InlineData("cap session-guarantees serializable-read bridge")]
     [InlineData("remove-two partition-of-a-set")]
     [InlineData("real-servers")]
-    public async Task Should_confirm_their_claims(string names)
+    public async Task Each_tour_experiment_confirms_its_claim(string names)
     {
         var cancellation = TestContext.Current.CancellationToken;
         var known = ExperimentCommand.Experiments.OfType<IClusterExperiment>().ToDictionary(each => each.Name, StringComparer.Ordinal);

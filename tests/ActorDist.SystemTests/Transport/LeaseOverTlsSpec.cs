@@ -32,7 +32,7 @@ public sealed class LeaseOverTlsSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Should_exclude_and_hand_over_after_the_granting_node_is_killed()
+    public async Task Should_keep_the_lease_exclusive_and_hand_it_over_after_the_granting_node_is_killed()
     {
         var (first, second) = (LeaseOf(_files.Tokens, _files.Authority), LeaseOf(_files.Tokens, _files.Authority));
         Assert.True(await first.Acquire());

@@ -89,7 +89,7 @@ public sealed class FormatTests
     }
 
     [Fact]
-    public void Times_are_used_only_where_every_event_has_one()
+    public void Times_are_used_only_if_every_event_has_one()
     {
         const string Timed = """
             {:process 0 :time 50 :type :invoke :f :get :key "k"}

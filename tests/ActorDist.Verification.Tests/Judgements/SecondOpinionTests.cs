@@ -10,7 +10,7 @@ public sealed class SecondOpinionTests
 {
     /// <summary>The example of the package's README and of <see cref="RegisterJudge"/>.</summary>
     [Fact]
-    public void A_read_that_misses_a_write_is_found_with_both_as_witness()
+    public void A_read_that_misses_a_write_is_a_violation_that_lists_both_operations()
     {
         var recorder = new HistoryRecorder<CasRegisterInput, CasRegisterOutput>(processes: 2);
         var write = recorder.Invoke(process: 0, key: "x", CasRegisterInput.Write(1), time: 10);

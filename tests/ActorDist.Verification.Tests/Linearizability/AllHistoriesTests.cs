@@ -11,7 +11,7 @@ namespace ActorDist.Verification.Tests.Linearizability;
 
 public sealed class AllHistoriesTests(ITestOutputHelper output)
 {
-    /// <summary>The first of them are the small ones.</summary>
+    /// <summary>The most basic operations come first, because longer histories use only a prefix of this list.</summary>
     private static readonly Operation[] Kinds =
     [
         Done(CasRegisterInput.Write(1), CasRegisterOutput.Done),
@@ -38,7 +38,7 @@ public sealed class AllHistoriesTests(ITestOutputHelper output)
     [InlineData(5, 6, 247_224)]
     [InlineData(6, 4, 544_848)]
     [FullTier]
-    public void Judge_and_brute_force_agree_on_every_history(int operations, int kinds, int histories)
+    public void The_checker_and_brute_force_agree_on_every_history(int operations, int kinds, int histories)
     {
         var model = new CasRegisterModel();
         var verdicts = new int[3];

@@ -15,15 +15,15 @@ public sealed class BruteForceAgreementTests
     private const int Histories = 20_000;
 
     [Fact]
-    public void Judges_agree_with_brute_force_on_the_cas_register() => Agree(new CasRegisterModel(), SmallHistories.CasRegister);
+    public void Checkers_agree_with_brute_force_on_the_cas_register() => Agree(new CasRegisterModel(), SmallHistories.CasRegister);
 
     [Fact]
-    public void Judges_agree_with_brute_force_on_the_key_value_store() => Agree(new KeyValueModel(), SmallHistories.KeyValue);
+    public void Checkers_agree_with_brute_force_on_the_key_value_store() => Agree(new KeyValueModel(), SmallHistories.KeyValue);
 
     [Theory]
     [InlineData(VersionRule.Consecutive)]
     [InlineData(VersionRule.ConsecutiveWhilePresent)]
-    public void Judges_agree_with_brute_force_on_the_versioned_register(VersionRule rule) =>
+    public void Checkers_agree_with_brute_force_on_the_versioned_register(VersionRule rule) =>
         Agree(new VersionedRegisterModel(rule, valueLimit: 2), SmallHistories.Register);
 
     private static void Agree<TState, TInput, TOutput>(

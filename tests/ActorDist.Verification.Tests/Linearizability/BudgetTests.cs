@@ -94,7 +94,7 @@ public sealed class BudgetTests
         new LinearizabilityJudge<long?, CasRegisterInput, CasRegisterOutput>(new CasRegisterModel(), budget)
             .Judge([.. Hard()], cancellation);
 
-    /// <summary>Thirty different writes at once and then a read of none of them: 2^30 sets of writes to look through.</summary>
+    /// <summary>Thirty concurrent writes, and then a read of a value that none of them wrote. The search has 2^30 subsets to try.</summary>
     private static IEnumerable<Operation<CasRegisterInput, CasRegisterOutput>> Hard()
     {
         for (var process = 0; process < 30; process++)

@@ -17,7 +17,7 @@ public sealed class CorporaTests(ITestOutputHelper output)
     [Theory]
     [InlineData(FailedCas.Observation)]
     [InlineData(FailedCas.NeverHappened)]
-    public void Porcupines_etcd_logs_get_their_labels_whatever_a_failed_cas_means(FailedCas failedCas)
+    public void Porcupines_etcd_logs_get_their_known_verdicts_with_either_meaning_of_a_failed_cas(FailedCas failedCas)
     {
         var folder = CorpusFolder.Find("porcupine", "jepsen");
         var judge = new LinearizabilityJudge<long?, CasRegisterInput, CasRegisterOutput>(new CasRegisterModel());
@@ -41,7 +41,7 @@ public sealed class CorporaTests(ITestOutputHelper output)
     [InlineData("c01-bad", Verdict.Violated)]
     [InlineData("c10-ok", Verdict.Held)]
     [InlineData("c10-bad", Verdict.Violated)]
-    public void Porcupines_key_value_logs_get_their_labels(string name, Verdict expected)
+    public void Porcupines_key_value_logs_get_their_known_verdicts(string name, Verdict expected)
     {
         using var log = new StreamReader(Path.Combine(CorpusFolder.Find("porcupine", "kv"), name + ".txt"));
         var operations = EventHistory.ToOperations(EdnHistory.Read(log), new KeyValueCodec());
@@ -52,7 +52,7 @@ public sealed class CorporaTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void Knossos_good_histories_hold_where_a_failed_operation_never_happened()
+    public void Knossos_good_histories_hold_if_failed_operations_are_ignored()
     {
         var judged = JudgeKnossos("good", FailedCas.NeverHappened);
         Assert.Equal(54, judged.Count);

@@ -156,7 +156,7 @@ public sealed class KnownHistoriesTests
         Ok(1, readCalledAt, 4, CasRegisterInput.Read(), CasRegisterOutput.Found(null))).Verdict);
 
     [Fact]
-    public void Keys_are_judged_apart_and_the_first_violated_key_of_the_history_is_reported()
+    public void Keys_are_checked_separately_and_the_first_violated_key_is_reported()
     {
         Assert.Equal(Verdict.Held, Judge(
             new CasRegisterModel(), Ok(0, 1, 2, CasRegisterInput.Write(1), Done, "x"), Read("y", 3, null)).Verdict);

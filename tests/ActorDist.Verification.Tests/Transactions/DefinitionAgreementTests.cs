@@ -4,7 +4,9 @@ using Xunit;
 
 namespace ActorDist.Verification.Tests.Transactions;
 
-/// <summary>The judge and the definitions of the models agree on small histories, at every level that the judge names, in both directions.</summary>
+/// <summary>
+/// At every isolation level, the checker must accept exactly the small histories that the level's formal definition allows.
+/// </summary>
 public sealed class DefinitionAgreementTests(ITestOutputHelper output)
 {
     /// <summary>All levels.</summary>
@@ -13,7 +15,7 @@ public sealed class DefinitionAgreementTests(ITestOutputHelper output)
     [Theory]
     [MemberData(nameof(Models))]
     [FullTier]
-    public void Judge_and_definition_agree(string model)
+    public void The_checker_agrees_with_the_formal_definition(string model)
     {
         const int Histories = 1_500;
         var judge = new ListAppendJudge(model);

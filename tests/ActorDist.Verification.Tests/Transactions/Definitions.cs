@@ -7,10 +7,10 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Tests.Transactions;
 
 /// <summary>
-/// The definitions of the models, executed without any cleverness on small histories: is there an order of the transactions (AR), and for
-/// the models that need it a choice of whom each of them sees (VIS), that explains every read? The axioms are those of Cerone, Bernardi and
-/// Gotsman, "A framework for transactional consistency models with atomic visibility" (CONCUR 2015); those models that are defined by
-/// phenomena (Adya 1999) forbid them for the same order. A transaction without a reply may have happened or not.
+/// Checks small histories against the definitions of the isolation levels, by brute force. It searches for an order of the transactions
+/// (AR) and, if the level needs one, a visibility relation (VIS) that explain every read. The axioms are from Cerone, Bernardi and Gotsman,
+/// "A framework for transactional consistency models with atomic visibility" (CONCUR 2015). Levels that are defined by forbidden phenomena
+/// (Adya 1999) are checked on the same order. An unanswered transaction may or may not have committed.
 /// </summary>
 internal static class Definitions
 {

@@ -90,7 +90,7 @@ public sealed class ListAppendJudgeTests
         Assert.Equal([0, 1, 2], found.Witness.Select(each => each.Process).Order());
     }
 
-    /// <summary>Both append to x and miss each other: in whichever order that was, snapshot isolation refuses one of them.</summary>
+    /// <summary>Both transactions append to x, and neither sees the other. Snapshot isolation forbids that in either order.</summary>
     [Fact]
     public void A_violation_is_found_although_no_read_shows_the_order_of_the_writes()
     {

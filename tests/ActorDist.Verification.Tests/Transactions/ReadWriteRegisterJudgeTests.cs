@@ -99,7 +99,7 @@ public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
     /// transaction: a list may show that it committed, while a register has been overwritten.
     /// </summary>
     [Fact]
-    public void Registers_with_versions_are_judged_as_lists_are()
+    public void Versioned_registers_get_the_same_verdicts_as_lists()
     {
         var compared = 0;
         for (var seed = 0; seed < 700; seed++)

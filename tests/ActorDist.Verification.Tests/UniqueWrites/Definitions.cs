@@ -40,8 +40,8 @@ internal static class Definitions
     }
 
     /// <summary>
-    /// CC: with the least causal order, what each read saw is explained by some order of its causal past. CCv: by one order of all
-    /// writes, the same for all reads.
+    /// Causal consistency (CC) requires that some order of each read's causal past explains that read. Causal convergence (CCv) requires
+    /// that one order of all writes explains every read.
     /// </summary>
     public static bool IsCausal(Operation[] history, bool isConvergent)
     {
@@ -59,8 +59,8 @@ internal static class Definitions
     }
 
     /// <summary>
-    /// Some order of all versions, the initial one first, satisfies the guarantee in every session; monotonic writes together with
-    /// monotonic reads.
+    /// Whether some order of the versions, starting with the initial one, satisfies the guarantee in every session. Monotonic writes are
+    /// checked together with monotonic reads.
     /// </summary>
     public static bool IsGuaranteed(Operation[] history, SessionGuarantee guarantee)
     {

@@ -30,7 +30,9 @@ internal static class UniqueHistories
         .Array[0, 6]
         .Select(operations => Numbered(operations, isTimed: false));
 
-    /// <summary>Every history of a number of operations: each order of calls and returns, writes, reads of every value, known or not.</summary>
+    /// <summary>
+    /// Generates every history of this length: all orders of calls and returns, with writes, unanswered writes and any reads.
+    /// </summary>
     public static IEnumerable<Operation[]> All(int count)
     {
         foreach (var times in Orders(new (int Call, int Return)[count], new int[count], 0))

@@ -21,13 +21,13 @@ public sealed class WeakModelTests
     private const int Histories = 4_000;
 
     [Fact]
-    public void The_sequential_judge_agrees_with_the_definition() => Agree(
+    public void The_sequential_checker_agrees_with_the_definition() => Agree(
         Definitions.IsSequential, history => Sequential(history).Verdict);
 
     [Theory]
     [InlineData(CausalModel.CausalConsistency)]
     [InlineData(CausalModel.CausalConvergence)]
-    public void The_causal_judge_agrees_with_the_definition(CausalModel model) => Agree(
+    public void The_causal_checker_agrees_with_the_definition(CausalModel model) => Agree(
         history => Definitions.IsCausal(history, model == CausalModel.CausalConvergence),
         history => new CausalJudge(model).Judge(history).Verdict);
 
@@ -36,7 +36,7 @@ public sealed class WeakModelTests
     [InlineData(SessionGuarantee.MonotonicReads)]
     [InlineData(SessionGuarantee.MonotonicWrites)]
     [InlineData(SessionGuarantee.WritesFollowReads)]
-    public void The_session_judge_agrees_with_the_definition(SessionGuarantee guarantee) => Agree(
+    public void The_session_checker_agrees_with_the_definition(SessionGuarantee guarantee) => Agree(
         history => Definitions.IsGuaranteed(history, guarantee),
         history =>
         {
@@ -136,7 +136,7 @@ public sealed class WeakModelTests
     }
 
     [Fact]
-    public void The_bounds_of_the_sequential_and_the_causal_judge_end_in_unknown()
+    public void The_sequential_and_causal_checkers_report_unknown_if_their_budget_runs_out()
     {
         var history = Linearizability.ZoneJudgeTests.AtomicRun(seed: 1, operations: 400, processes: 8);
         var sequential = new SequentialJudge<long?, CasRegisterInput, CasRegisterOutput>(
@@ -148,7 +148,7 @@ public sealed class WeakModelTests
     }
 
     [Fact]
-    public void A_run_of_an_atomic_register_is_causal_and_keeps_every_session()
+    public void A_run_of_an_atomic_register_is_causal_and_keeps_every_session_guarantee()
     {
         var history = Linearizability.ZoneJudgeTests.AtomicRun(seed: 3, operations: 20_000, processes: 10);
         Assert.Equal(Verdict.Held, new CausalJudge(CausalModel.CausalConvergence).Judge(history).Verdict);

@@ -7,7 +7,7 @@ namespace ActorDist.Verification.Tests.Workloads;
 public sealed class PermitJudgeTests
 {
     [Fact]
-    public void No_more_permits_are_held_than_there_are()
+    public void Holding_more_permits_than_the_limit_is_a_violation()
     {
         PermitHold[] full = [new(0, 2, 0, 10), new(1, 1, 5, 20), new(2, 2, 10, 30)];
         Assert.Equal(Verdict.Held, new PermitJudge(3).Judge(full).Verdict);

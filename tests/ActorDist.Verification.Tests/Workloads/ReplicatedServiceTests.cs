@@ -83,7 +83,7 @@ public sealed class ReplicatedServiceTests
         Expect(anomaly, new LogJudge().Judge([.. text.Split(' ').Select((each, index) => Step(each, 2 * index))]));
 
     [Fact]
-    public void A_message_sent_twice_cannot_be_judged() =>
+    public void A_log_with_a_message_that_was_sent_twice_cannot_be_checked() =>
         Assert.Equal(UnknownReason.NotJudgeable, new LogJudge().Judge([Step("0s5@0", 0), Step("1s5@1", 2)]).Reason);
 
     [Theory]

@@ -31,7 +31,7 @@ public sealed partial class OpenStackCloudSpec
     }
 
     [Fact]
-    public async Task A_server_that_no_listing_ever_showed_survives_a_restart()
+    public async Task A_server_that_was_never_listed_is_not_created_again_after_a_restart()
     {
         AddForeignServers();
         _openStack.CreatesInDownCell = true;

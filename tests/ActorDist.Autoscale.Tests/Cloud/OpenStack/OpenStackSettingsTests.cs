@@ -117,7 +117,7 @@ public sealed class OpenStackSettingsTests : IDisposable
     }
 
     [Fact]
-    public void Servers_live_in_one_cloud()
+    public void Configuring_two_clouds_is_rejected()
     {
         var both = ConfigurationFactory.ParseString(
             """

@@ -10,7 +10,7 @@ namespace ActorDist.Cluster.Tests.Crdts.Documents;
 public sealed class DocumentSerializerSpec : TestKit
 {
     [Fact]
-    public void Should_read_back_what_it_wrote()
+    public void A_presence_message_survives_serialization()
     {
         var serializer = new DocumentSerializer((ExtendedActorSystem)Sys);
         var present = new DocumentProtocol.Present("note", "n1", [new DocumentWriter("s", "Ada \u00e9", "n1", 7), new DocumentWriter("t", "", "n1", 0)]);

@@ -35,7 +35,7 @@ public sealed class DocumentUpdateSpec
     }
 
     [Fact]
-    public void A_late_delta_of_an_overlay_makes_an_edit_stale()
+    public void An_edit_is_stale_if_a_delayed_delta_has_changed_the_text()
     {
         var freezing = new CrdtChange("edit") { Insert = "<", WasTooLarge = true };
         var late = ((Replicated<ReplicatedText>)new TextType().Change(Text, freezing, Context with { MayFreezeText = true })).State;

@@ -106,7 +106,7 @@ public sealed class RecipePaletteSpec(RecipeNodes shared) : IClassFixture<Recipe
     }
 
     [Fact]
-    public async Task Members_divide_a_set_and_a_watch_shows_it()
+    public async Task The_partition_recipe_divides_items_among_members_and_a_watch_shows_the_owners()
     {
         var watch = await _pbm.StartAsync("recipe watch -k partition/default".Split(' '));
         var one = await _pbm.StartAsync("recipe partition -s a,b -n one".Split(' '));

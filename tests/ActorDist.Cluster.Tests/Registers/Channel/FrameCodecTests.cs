@@ -14,14 +14,14 @@ public sealed class FrameCodecTests
     private static readonly Ballot Known = new(4, new ReplicaId(1, 2), 3);
 
     [Fact]
-    public void The_Enough_ballot_of_a_read_survives_encoding()
+    public void The_optional_ballot_of_a_read_request_survives_encoding()
     {
         var read = new Read(Key, 7, Known) { Enough = Known.Next() };
         Assert.Equal(read, Arrived(read));
     }
 
     [Fact]
-    public void A_chosen_sample_survives_encoding()
+    public void A_read_reply_with_a_chosen_state_survives_encoding()
     {
         var sample = new ChosenSample(Key, 7, Known, "state"u8.ToArray());
         var arrived = Assert.IsType<ChosenSample>(Arrived(sample));

@@ -91,7 +91,7 @@ public sealed class ReplicasPaletteSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Progress_shows_a_change_at_its_driver_and_at_every_other_node()
+    public async Task Progress_shows_a_replica_change_on_its_coordinator_and_on_other_nodes()
     {
         await _pbm.AssertAsync("cluster c0ffee | epoch 3: {n1, n2, n3}\nno change is under way", "replicas", "progress");
 

@@ -64,7 +64,7 @@ internal sealed class DeskCluster : IReplicaChannel
         return (await operation.Task).Outcome;
     }
 
-    /// <summary>Runs a command on the third node, in a session of its own, so that it takes a place in the register's memory.</summary>
+    /// <summary>Runs a command on the third node in a new session, which uses up one of the register's operation records.</summary>
     public void Bystander(RegisterKey key, byte[] body) =>
         Submit(new RegisterRequest(key, RequestPurpose.Command, new Command(new OpId(++_sessions, 1), body) { Settled = 1 }, 0, null));
 

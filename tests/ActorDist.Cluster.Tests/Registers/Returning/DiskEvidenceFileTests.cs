@@ -24,7 +24,7 @@ public sealed class DiskEvidenceFileTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
-    public void Marks_generations_and_forks_survive_a_restart()
+    public void The_recorded_positions_generations_and_forks_of_disks_survive_a_restart()
     {
         Save();
         Assert.Equal(Marks, Disks.Load().Marks);
@@ -32,14 +32,14 @@ public sealed class DiskEvidenceFileTests : IDisposable
     }
 
     [Fact]
-    public void A_line_that_an_older_release_wrote_is_a_mark_of_the_first_generation()
+    public void A_disk_position_from_an_older_release_is_read_as_the_first_generation()
     {
         Disks.Save(["00000000000000000000000000000001 3 18446744073709551615 70"]);
         Assert.Equal([Marks[0]], Disks.Load().Marks);
     }
 
     [Fact]
-    public void A_damaged_file_accuses_no_disk()
+    public void A_damaged_file_is_treated_as_empty()
     {
         Save();
         var whole = File.ReadAllBytes(_directory["disks"]);

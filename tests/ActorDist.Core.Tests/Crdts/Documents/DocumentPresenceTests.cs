@@ -3,13 +3,13 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts.Documents;
 
-/// <summary>Who has a document open.</summary>
+/// <summary>Tracks the sessions that have a document open, and their cursors.</summary>
 public sealed class DocumentPresenceTests
 {
     private static readonly TimeSpan Start = TimeSpan.FromHours(1);
 
     [Fact]
-    public void Writer_ComesMovesAndGoes()
+    public void A_writer_can_join_move_its_cursor_and_leave()
     {
         var presence = new DocumentPresence("n1");
         Assert.True(presence.Put("s", "Ada", 0));
@@ -23,7 +23,7 @@ public sealed class DocumentPresenceTests
     }
 
     [Fact]
-    public void Writers_OfAnotherNode_AreReplacedByItsNextWord()
+    public void An_announcement_replaces_the_previous_writers_of_its_node()
     {
         var presence = new DocumentPresence("n2");
         presence.Put("s", "Ada", 0);
@@ -48,7 +48,7 @@ public sealed class DocumentPresenceTests
     }
 
     [Fact]
-    public void Word_OfAnotherNode_IsBoundAndSpeaksForItselfOnly()
+    public void An_announcement_is_limited_in_size_and_attributed_to_its_sender()
     {
         var presence = new DocumentPresence("n2");
         presence.Take("n1", [.. Enumerable.Range(0, 100).Select(i => new DocumentWriter($"s{i}", "Bob", "n3", 0))], Start);

@@ -7,7 +7,9 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts.Documents;
 
-/// <summary>Revisions of a text at a node, and three who write at two nodes with delays; a failing script is printed with its seed.</summary>
+/// <summary>
+/// Tests a document's revisions, and three writers on two nodes with delayed messages. A failure prints its steps and seed.
+/// </summary>
 public sealed class SharedDocumentTests
 {
     private const int Writers = 3;
@@ -33,7 +35,7 @@ public sealed class SharedDocumentTests
         (act, who, place, delete, insert) => new Step(act, who, place, delete, insert)).Array[0, 120];
 
     [Fact]
-    public void Writers_WithDelays_AlwaysMeet() => Scripts.Sample(script =>
+    public void Writers_converge_despite_delayed_messages() => Scripts.Sample(script =>
     {
         TestNode[] nodes = [new(0), new(1)];
         TestWriter[] writers = [new(nodes[0], "s0"), new(nodes[0], "s1"), new(nodes[1], "s2")];
@@ -59,7 +61,7 @@ public sealed class SharedDocumentTests
     });
 
     [Fact]
-    public void Changes_AreNumbered_AndGivenToWhoComesBack()
+    public void Changes_are_numbered_and_replayed_to_a_reader_that_reconnects()
     {
         var (document, state) = (new SharedDocument(7), ReplicatedText.Empty);
         var begin = document.Revision;
@@ -75,7 +77,7 @@ public sealed class SharedDocumentTests
     }
 
     [Fact]
-    public void Revision_OfAnotherOpening_OrTheFuture_GetsNoChanges()
+    public void A_reader_cannot_resume_from_a_future_revision_or_one_of_another_document_instance()
     {
         var document = new SharedDocument(7);
         document.Take(Edited(ReplicatedText.Empty, 0, 0, "ab").Known, "s", ["n1"]);
@@ -86,7 +88,7 @@ public sealed class SharedDocumentTests
     [Theory]
     [InlineData("a", SharedDocument.MaxKept)]
     [InlineData("0123456789012345678901234567890123456789", SharedDocument.MaxKept)]
-    public void Changes_BeyondTheWindow_AreNotKept(string insert, int kept)
+    public void The_oldest_changes_are_dropped_beyond_the_count_limit(string insert, int kept)
     {
         var (document, state) = (new SharedDocument(7), ReplicatedText.Empty);
         for (var i = 0; i < kept + 5; i++)
@@ -100,7 +102,7 @@ public sealed class SharedDocumentTests
     }
 
     [Fact]
-    public void Changes_TooLargeTogether_AreNotKept()
+    public void The_oldest_changes_are_dropped_beyond_the_size_limit()
     {
         var (document, state) = (new SharedDocument(7), ReplicatedText.Empty);
         for (var i = 0; i < 3; i++)
@@ -121,10 +123,10 @@ public sealed class SharedDocumentTests
     [InlineData("7.-1")]
     [InlineData("x.1")]
     [InlineData("7.99999999999999999999")]
-    public void Revision_Malformed_IsNone(string text) => Assert.Null(DocumentRevision.TryParse(text));
+    public void A_malformed_revision_parses_as_null(string text) => Assert.Null(DocumentRevision.TryParse(text));
 
     [Fact]
-    public void Revision_Text_IsReadBack() =>
+    public void A_revision_survives_formatting_and_parsing() =>
         Assert.Equal(new DocumentRevision(ulong.MaxValue, 12), DocumentRevision.TryParse(new DocumentRevision(ulong.MaxValue, 12).ToString()));
 
     private static void Do(Step step, TestNode[] nodes, TestWriter writer)

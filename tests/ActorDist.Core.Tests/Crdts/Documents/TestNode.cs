@@ -5,7 +5,7 @@ using ActorDist.Core.Crdts.Text;
 
 namespace ActorDist.Core.Tests.Crdts.Documents;
 
-/// <summary>A node with a replica of one text and the document that those at it see.</summary>
+/// <summary>A node with one replica of a text, and the document that its writers see.</summary>
 internal sealed class TestNode(int number)
 {
     private readonly Origin _origin = new(new ReplicaId(0, (ulong)number + 1), 1);
@@ -20,7 +20,7 @@ internal sealed class TestNode(int number)
     /// <summary>The text of a revision.</summary>
     public string TextOf(DocumentRevision revision) => revision.Number == 0 ? "" : _texts[revision];
 
-    /// <summary>Makes an edit of who has seen the last text.</summary>
+    /// <summary>Applies an edit only if it is based on the current revision.</summary>
     public bool Accept(DocumentRevision seen, TextSplice edit, string session)
     {
         if (seen != Document.Revision)

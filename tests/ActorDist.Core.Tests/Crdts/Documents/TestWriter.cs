@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts.Documents;
 
-/// <summary>Somebody who edits at a node as the page does it: one edit under way, and further writing as one splice over what was seen.</summary>
+/// <summary>Imitates the dashboard's editor. It has at most one edit in flight, and combines further typing into one splice.</summary>
 internal sealed class TestWriter
 {
     private readonly TestNode _node;
@@ -26,7 +26,7 @@ internal sealed class TestWriter
 
     public bool IsDone => !_isUnderWay && OnItsWay.Count == 0 && string.Equals(_base, Text, StringComparison.Ordinal);
 
-    /// <summary>Writes in place of what is there, without cutting a pair of surrogates.</summary>
+    /// <summary>Replaces a range of the local text, without splitting a surrogate pair.</summary>
     public void Write(int index, int delete, string insert)
     {
         var start = Whole(index % (Text.Length + 1));
@@ -41,7 +41,7 @@ internal sealed class TestWriter
         (_isUnderWay, _request) = (true, (_revision, edit));
     }
 
-    /// <summary>The node comes to the edit.</summary>
+    /// <summary>Delivers the pending edit to the node.</summary>
     public void Arrive()
     {
         if (_request is not { } request)
@@ -51,7 +51,7 @@ internal sealed class TestWriter
             _isUnderWay = false;
     }
 
-    /// <summary>The next change comes.</summary>
+    /// <summary>Receives the next change from the node.</summary>
     public void Take()
     {
         if (!OnItsWay.TryDequeue(out var change))
@@ -70,7 +70,7 @@ internal sealed class TestWriter
         Assert.Equal(_node.TextOf(_revision), _base);
     }
 
-    /// <summary>The connection breaks: what was on its way is lost and asked for again.</summary>
+    /// <summary>Simulates a reconnect: drops the changes in flight, and requests them again.</summary>
     public void Reconnect()
     {
         var missed = _node.Document.After(_revision);

@@ -12,7 +12,9 @@ using static ActorDist.Core.Tests.Crdts.Laws.History;
 
 namespace ActorDist.Core.Tests.Crdts.Laws;
 
-/// <summary>Every state-based type under the one law suite, each with its definition over the changes.</summary>
+/// <summary>
+/// Checks the CRDT laws for every state-based type. Each test has a model that computes the expected value from the updates.
+/// </summary>
 public sealed class CrdtLawTests
 {
     [Fact]
@@ -179,7 +181,7 @@ public sealed class CrdtLawTests
             : state.AddEdge(Pick(state, step.Act), Pick(state, step.B)),
         state =>
         {
-            // The definition is what must never be: a way back to where one was.
+            // The graph must never contain a cycle.
             Assert.DoesNotContain(state.Vertices, vertex => state.HasPath(vertex, vertex));
             Assert.All(state.Vertices.Where(vertex => vertex.Length > 1), vertex =>
                 Assert.True(state.HasPath(Core.Crdts.Graphs.AddOnlyDag.First, vertex) && state.HasPath(vertex, Core.Crdts.Graphs.AddOnlyDag.Last)));
@@ -212,7 +214,8 @@ public sealed class CrdtLawTests
             var removes = maps.Concat(history.Of(7)).ToArray();
             var count = Origins.Sum(origin =>
             {
-                // An origin's count stays or goes whole: with its last increment, back to the last remove that the origin knew of.
+                // A removal that saw a replica's last increment drops its whole count. Otherwise the count includes all increments since
+                // the last removal that this replica saw.
                 var (last, total) = ((Change?)null, 0);
                 foreach (var each in history.Of(5).Where(each => each.Origin == origin))
                 {
@@ -226,7 +229,9 @@ public sealed class CrdtLawTests
             return $"{Text(elements.Select(each => each.Step.X))}; {Text(values.Select(each => each.Step.X))}; {flag}; {count}";
         });
 
-    /// <summary>The definition is FugueMax itself, as the model has it: one node a character, each replica's in a copy of its own.</summary>
+    /// <summary>
+    /// The expected text comes from the naive FugueMax model. Each edit runs on its own copy, with the edits that it has seen.
+    /// </summary>
     [Fact]
     public void ReplicatedText() => LawSuite.Holds<ReplicatedText>(
         1,

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts.Laws;
 
-/// <summary>The laws of every state-based type, on random scripts of three replicas; a failing one is printed with its seed and replays.</summary>
+/// <summary>Checks the laws of a state-based CRDT with random steps on three replicas. A failure prints the seed that replays it.</summary>
 public static class LawSuite
 {
     private const int Iterations = 120;
@@ -15,10 +15,10 @@ public static class LawSuite
     public static Origin OriginOf(int replica) => new(new ReplicaId(7, (ulong)replica + 1), 1);
 
     /// <summary>Runs the suite.</summary>
-    /// <param name="acts">How many kinds of changes the type has.</param>
-    /// <param name="change">Makes a change: the delta, or null where the state does not allow it.</param>
-    /// <param name="view">The value of a state.</param>
-    /// <param name="model">The value by the type's definition.</param>
+    /// <param name="acts">The number of different operations that the type has.</param>
+    /// <param name="change">Runs an operation and returns its delta, or null if the state does not allow it.</param>
+    /// <param name="view">Returns the value of a state.</param>
+    /// <param name="model">Computes the expected value from the updates.</param>
     public static void Holds<T>(int acts, Func<T, Origin, Step, T?> change, Func<T, string> view, Func<History, string> model)
         where T : class, ICrdt<T> => Step.Scripts.Sample(script =>
     {
@@ -73,7 +73,7 @@ public static class LawSuite
         }
     }
 
-    /// <summary>Deltas alone, in any order and some of them again, give what whole states give; also in groups and through bytes.</summary>
+    /// <summary>Merging only the deltas must give the full state, even if they are reordered, duplicated, batched or serialized.</summary>
     private static void Deltas<T>(List<T> deltas, T all)
         where T : class, ICrdt<T>
     {

@@ -3,12 +3,12 @@ using CsCheck;
 
 namespace ActorDist.Core.Tests.Crdts.Laws;
 
-/// <summary>A step of a script: a replica merges another, or changes its own state.</summary>
-/// <param name="Replica">Whose state.</param>
-/// <param name="From">Whose state it merges; null for a change.</param>
-/// <param name="Act">Which of the type's changes, reduced by the type to those it has.</param>
-/// <param name="A">An element.</param>
-/// <param name="B">Another.</param>
+/// <summary>One random step: a replica merges the state of another replica, or updates its own.</summary>
+/// <param name="Replica">The replica that takes the step.</param>
+/// <param name="From">The replica to merge from, or null for an update.</param>
+/// <param name="Act">Selects the operation, modulo the number of operations that the type has.</param>
+/// <param name="A">The operation's first argument.</param>
+/// <param name="B">The operation's second argument.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Step(int Replica, int? From, int Act, int A, int B)
 {

@@ -12,15 +12,15 @@ using Xunit;
 namespace ActorDist.Core.Tests.Crdts.Operations;
 
 /// <summary>
-/// The laws of every operation-based type, on random scripts of three replicas: any order that respects causality gives the same state,
-/// through bytes too, and it is that of the state-based twin. A failing script is printed with its seed and replays.
+/// Checks every operation-based CRDT with random steps on three replicas. Any causal delivery order must give the same state, also after
+/// serialization. Its value must match the equivalent state-based type. A failure prints the seed that replays it.
 /// </summary>
 public sealed class OperationLawTests
 {
     private const int Iterations = 150;
 
     [Fact]
-    public void Counter() => Holds(
+    public void A_counter_converges_in_any_causal_order() => Holds(
         _ => new OperationCounter(),
         (_, _, step) => OperationCounter.Add(step.Act % 2 == 0 ? step.Act : -step.Act),
         type => $"{type.Value}",
@@ -31,7 +31,7 @@ public sealed class OperationLawTests
         twin => $"{twin.Value}");
 
     [Fact]
-    public void Set() => Holds(
+    public void A_set_converges_in_any_causal_order() => Holds(
         _ => new OperationSet(),
         (type, _, step) => step.Act % 2 == 0 ? type.Add(step.X) : type.Remove(step.X),
         type => string.Join(',', type.Elements),
@@ -41,7 +41,7 @@ public sealed class OperationLawTests
         twin => string.Join(',', twin.Elements));
 
     [Fact]
-    public void Register() => Holds(
+    public void A_register_converges_in_any_causal_order() => Holds(
         _ => new OperationRegister(),
         (type, _, step) => type.Set(step.X),
         type => string.Join(',', type.Values),
@@ -51,7 +51,7 @@ public sealed class OperationLawTests
         twin => string.Join(',', twin.Values));
 
     [Fact]
-    public void Text() => Holds(
+    public void A_text_converges_in_any_causal_order() => Holds(
         origin => new OperationText(origin),
         (type, _, step) => step.Act % 3 == 0 && type.Length > 0
             ? type.Delete(step.Act % type.Length, 1)
@@ -65,7 +65,7 @@ public sealed class OperationLawTests
         twin => twin.ToDocument(default).ToString());
 
     [Fact]
-    public void Deletion_wins() => Holds(
+    public void A_deletion_wins_over_concurrent_updates() => Holds(
         _ => new DeletableObject(() => new OperationSet()),
         (type, _, step) => type.IsDeleted || step.Act % 6 == 0 ? DeletableObject.Delete() : ((OperationSet)type.Object).Add(step.X),
         type => type.IsDeleted ? "deleted" : string.Join(',', ((OperationSet)type.Object).Elements),
@@ -75,7 +75,7 @@ public sealed class OperationLawTests
         twin => twin.IsDeleted ? "deleted" : string.Join(',', twin.Set.Elements));
 
     [Fact]
-    public void Should_take_a_state_in_the_place_of_a_deleted_one_and_the_other_way_round()
+    public void Installing_a_snapshot_can_delete_a_crdt_or_replace_a_deleted_one()
     {
         var (deleted, counter) = (new DeletableObject(() => new OperationCounter()), new DeletableObject(() => new OperationCounter()));
         deleted.Deliver(new Dot(LawSuite.OriginOf(0), 1), DeletableObject.Delete());
@@ -122,7 +122,7 @@ public sealed class OperationLawTests
     [Theory]
     [InlineData(0)]
     [InlineData(2)]
-    public void Should_count_wrong_where_an_operation_is_delivered_twice_or_not_at_all(int times)
+    public void A_counter_is_wrong_if_operations_are_duplicated_or_lost(int times)
     {
         var counter = new OperationCounter();
         var faulty = new FaultyDelivery(counter, LawSuite.OriginOf(0).Replica, times, every: 3);
@@ -195,7 +195,7 @@ public sealed class OperationLawTests
         }
     }, iter: Iterations);
 
-    /// <summary>An order that respects causality: again and again any operation all of whose causes are there.</summary>
+    /// <summary>Returns a random causal order, by repeatedly picking an operation whose predecessors have all been returned.</summary>
     private static IEnumerable<Operation> Shuffled(IEnumerable<Operation> operations, Random random)
     {
         var rest = operations.ToList();

@@ -13,7 +13,7 @@ public sealed class ObjectReturnTests
     [InlineData(0, false)]
     [InlineData(99, false)]
     [InlineData(100, true)]
-    public void ANodeIsBehind_WhenTheOthersUsedTheObjectsLongEnoughWithoutIt(long without, bool isBehind)
+    public void A_node_is_outdated_if_it_was_away_for_as_long_as_pruning_markers_are_kept(long without, bool isBehind)
     {
         var returning = new ObjectReturn(used: 1000, marksLast: 100);
         returning.Hear(Disks[1], 900);
@@ -23,7 +23,7 @@ public sealed class ObjectReturnTests
     }
 
     [Fact]
-    public void OnlyAMajorityKnowsWhetherAnybodyIsAhead()
+    public void A_returning_node_needs_a_majority_to_know_whether_it_is_outdated()
     {
         var returning = new ObjectReturn(used: 1000, marksLast: 100);
         Assert.False(returning.HasHeardEnough(Disks[0], Replicas));

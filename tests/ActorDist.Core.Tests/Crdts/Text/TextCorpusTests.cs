@@ -4,7 +4,7 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts.Text;
 
-/// <summary>The expected texts of others: 500 random concurrent histories, and recorded editing sessions.</summary>
+/// <summary>Replays public test data with known final texts: 500 random concurrent histories, and recorded editing sessions.</summary>
 public sealed class TextCorpusTests
 {
     [Fact]
@@ -20,7 +20,7 @@ public sealed class TextCorpusTests
                 Assert.Null(forward.Apply(update).Missing);
             Assert.True(string.Equals(trace.End, forward.ToString(), StringComparison.Ordinal), $"history {number}");
 
-            // The last that can come does, so that the order is as far from the first as causality lets it.
+            // Always apply the last update that is ready, so that this order differs from the first as much as causality allows.
             var backward = new TextDocument(TraceReplay.OriginOf(1000));
             var left = updates.ToList();
             while (left.Count > 0)
@@ -42,7 +42,7 @@ public sealed class TextCorpusTests
     [Theory]
     [InlineData("automerge-paper", 259_778)]
     [InlineData("sveltecomponent", 18_335)]
-    public void SequentialSessions_EndWithTheExpectedText_HereAndElsewhere(string name, int transactions)
+    public void A_sequential_session_gives_the_expected_text_also_after_encoding(string name, int transactions)
     {
         var trace = EditingTrace.Read(Path.Combine(CorpusFolder.Find("editing-traces", "sequential"), name + ".json.gz"));
         Assert.Equal(transactions, trace.Transactions.Length);
@@ -58,7 +58,7 @@ public sealed class TextCorpusTests
     }
 
     [Fact]
-    public void ConcurrentSession_EndsWithTheExpectedText_TransactionByTransactionAndAtOnce()
+    public void A_concurrent_session_gives_the_expected_text_also_after_encoding()
     {
         var trace = EditingTrace.Read(Path.Combine(CorpusFolder.Find("editing-traces", "concurrent"), "friendsforever.json.gz"));
         Assert.Equal(26_078, trace.Transactions.Length);

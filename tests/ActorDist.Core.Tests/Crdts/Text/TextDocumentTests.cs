@@ -34,7 +34,7 @@ public sealed class TextDocumentTests
     }
 
     [Fact]
-    public void APair_IsNotDivided()
+    public void An_edit_cannot_split_a_surrogate_pair()
     {
         Unchanged(document => Assert.Throws<ArgumentException>(() => document.Insert(2, "x")), "a😀b");
         Unchanged(document => Assert.Throws<ArgumentException>(() => document.Delete(0, 2)), "a😀b");
@@ -45,7 +45,7 @@ public sealed class TextDocumentTests
     }
 
     [Fact]
-    public void APasteLongerThanARun_IsWhole_WithItsPairs()
+    public void A_very_long_paste_keeps_its_text_and_surrogate_pairs_intact()
     {
         var paste = "a" + string.Concat(Enumerable.Repeat("😀", 10_000));
         var document = New(0, "[]");
@@ -73,7 +73,7 @@ public sealed class TextDocumentTests
     }
 
     [Fact]
-    public void AnOperationWithoutWhatItBuildsOn_IsRefusedWhole_AndNamesIt()
+    public void An_update_with_a_missing_dependency_changes_nothing_and_names_that_dependency()
     {
         var author = New(0, "ab");
         var first = author.Encode();
@@ -89,7 +89,7 @@ public sealed class TextDocumentTests
         Assert.Equal(new TextApplied(0, null), copy.Apply(second));
         Assert.Equal("xbzz", copy.ToString());
 
-        // Its own operations are all there, but not those of the one whose text it edits.
+        // This update has all operations of its own author, but it edits another author's text, which the receiver lacks.
         var third = new TextDocument(TraceReplay.OriginOf(2));
         third.Merge(author);
         var before = third.Version;
@@ -101,7 +101,7 @@ public sealed class TextDocumentTests
     }
 
     [Fact]
-    public void AnOperationThatIsKnownInPart_AppliesTheRest()
+    public void A_partly_known_update_applies_only_its_new_operations()
     {
         var author = New(0, "");
         author.Insert(0, "abc");
@@ -114,7 +114,7 @@ public sealed class TextDocumentTests
     }
 
     [Fact]
-    public void TypingAfterAnEditElsewhereOrARead_GoesOnInTheRightPlace() => Gen.Int[0, 3].Array[0, 200].Sample(acts =>
+    public void Typing_continues_at_the_right_position_after_a_read_or_an_edit_elsewhere() => Gen.Int[0, 3].Array[0, 200].Sample(acts =>
     {
         var document = New(0, "0123456789");
         var text = "0123456789";
@@ -150,7 +150,7 @@ public sealed class TextDocumentTests
     });
 
     [Fact]
-    public void ALongDocument_KeepsFewRuns_WhereItIsTypedInOneGo()
+    public void Consecutively_typed_characters_are_stored_in_few_runs()
     {
         var document = New(0, "");
         for (var i = 0; i < 20_000; i++)

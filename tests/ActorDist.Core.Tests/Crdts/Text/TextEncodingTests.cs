@@ -20,7 +20,7 @@ public sealed class TextEncodingTests
     }
 
     [Fact]
-    public void EveryDamagedOrCutByte_IsRefused_AndChangesNothing()
+    public void A_damaged_or_truncated_encoding_is_rejected_and_changes_nothing()
     {
         var encoded = Sample().Encode();
         Assert.True(encoded.Length > 200);
@@ -40,9 +40,9 @@ public sealed class TextEncodingTests
         Assert.Equal(Sample().ToString(), document.ToString());
     }
 
-    // With the right checksum, so that what is behind it is tested: whatever the bytes say, all is applied or nothing.
+    // The damaged body gets a valid checksum, so that the test reaches the decoder behind the checksum check.
     [Fact]
-    public void AForgedBody_IsRefusedOrApplied_ButNeverHalf()
+    public void A_damaged_body_is_applied_completely_or_not_at_all()
     {
         var body = TextEncoding.Body(Sample().Collect(default));
         var (refused, missing, applied) = (0, 0, 0);
@@ -79,7 +79,7 @@ public sealed class TextEncodingTests
     }
 
     [Fact]
-    public void AnyBytes_AreRefused() => Gen.Byte.Array[0, 200].Sample(bytes =>
+    public void Random_bytes_are_rejected() => Gen.Byte.Array[0, 200].Sample(bytes =>
     {
         Assert.Throws<FormatException>(() => TextDocument.Decode(bytes, TraceReplay.OriginOf(0)));
         if (bytes.Length > 0)
@@ -90,13 +90,13 @@ public sealed class TextEncodingTests
             }
             catch (FormatException)
             {
-                // Most are refused; a few bytes of zeros are an empty batch.
+                // Most random bodies are rejected, but a few zero bytes are a valid empty batch.
             }
         }
     });
 
     [Fact]
-    public void AForgedOrder_OfTheOrigins_IsRefused_AndUndone()
+    public void An_insertion_whose_neighbours_are_in_the_wrong_order_is_rejected_and_rolled_back()
     {
         var document = Sample();
         var (text, version) = (document.ToString(), document.Version);
@@ -115,7 +115,7 @@ public sealed class TextEncodingTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void AForgedHalf_OfAPair_IsRefused(bool isDeletion)
+    public void A_remote_edit_that_splits_a_surrogate_pair_is_rejected(bool isDeletion)
     {
         var document = new TextDocument(TraceReplay.OriginOf(0));
         document.Insert(0, "😀");
@@ -130,7 +130,7 @@ public sealed class TextEncodingTests
     }
 
     [Fact]
-    public void AnEditOfOneUnit_TakesFewBytes()
+    public void A_one_character_edit_encodes_to_few_bytes()
     {
         var document = Sample();
         var version = document.Version;

@@ -5,8 +5,8 @@ using Xunit;
 namespace ActorDist.Core.Tests.Crdts.Text;
 
 /// <summary>
-/// Two people write at once in the same place, each one unit at a time, forward or backward (each unit before the last): their words
-/// do not mix (Weidner and Kleppmann 2023, appendix A).
+/// Two users type concurrently at the same position, one character at a time, forwards or backwards. Their words must not interleave
+/// (Weidner and Kleppmann 2023, appendix A).
 /// </summary>
 public sealed class TextInterleavingTests
 {
@@ -24,7 +24,7 @@ public sealed class TextInterleavingTests
     [InlineData("<>", 0, true, true)]
     [InlineData("<>", 2, true, true)]
     [InlineData("<>", 2, false, true)]
-    public void TwoWriters_DoNotMix(string start, int place, bool isFirstBackward, bool isSecondBackward)
+    public void Concurrent_words_do_not_interleave(string start, int place, bool isFirstBackward, bool isSecondBackward)
     {
         var (one, other) = (new TextDocument(TraceReplay.OriginOf(0)), new TextDocument(TraceReplay.OriginOf(1)));
         one.Insert(0, start);
@@ -37,11 +37,11 @@ public sealed class TextInterleavingTests
         Assert.Equal(start.Insert(place, First + Second), one.ToString());
     }
 
-    // A tombstone between the two neighbours must not let them mix either.
+    // The words must not interleave even if deleted characters lie between their neighbours.
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void TwoWriters_DoNotMix_AroundWhatAThirdDeletes(bool isBackward)
+    public void Concurrent_words_do_not_interleave_around_deleted_text(bool isBackward)
     {
         var copies = Enumerable.Range(0, 3).Select(agent => new TextDocument(TraceReplay.OriginOf(agent))).ToArray();
         copies[2].Insert(0, "<gone>");

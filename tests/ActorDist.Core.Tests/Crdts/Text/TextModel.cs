@@ -3,10 +3,9 @@ using System.Text;
 namespace ActorDist.Core.Tests.Crdts.Text;
 
 /// <summary>
-/// FugueMax as its paper defines it, one node a character and no cleverness (Weidner and Kleppmann 2023, section 4): a tree in which a
-/// character is a right child of its left origin, or a left child of its right origin where that descends from the left one. Left
-/// children stand before their parent and right ones behind it; left ones in the order of ids, right ones by their right origins, the
-/// furthest first, then by id. Nothing of the implementation's list and its scanning is in it.
+/// A naive model of FugueMax (Weidner and Kleppmann 2023, section 4), independent of the implementation. Each character is a tree node. It
+/// is a left child of its right origin if that descends from its left origin, and otherwise a right child of its left origin. Left children
+/// precede their parent, in ID order. Right children follow it, ordered by right origin, furthest first, and then by ID.
 /// </summary>
 internal sealed class TextModel(int agent, int seq = 0)
 {
@@ -52,7 +51,7 @@ internal sealed class TextModel(int agent, int seq = 0)
         _nodes.Sort(Node.Compare);
     }
 
-    /// <summary>A character and its place in the tree; the root, which stands before all, is null.</summary>
+    /// <summary>A character and its position in the tree. Null represents the root, which precedes all characters.</summary>
     private sealed record Node(int Agent, int Seq, char Unit, Node? Parent, bool IsLeft, Node? RightOrigin)
     {
         public bool DescendsFrom(Node ancestor)

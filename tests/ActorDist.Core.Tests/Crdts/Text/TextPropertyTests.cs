@@ -5,7 +5,7 @@ using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts.Text;
 
-/// <summary>Laws, on random scripts of three replicas; a failing one is printed with its seed and replays.</summary>
+/// <summary>Checks the text CRDT with random edits on three replicas. A failure prints the seed that replays it.</summary>
 public sealed class TextPropertyTests
 {
     private const int Replicas = 3;
@@ -82,7 +82,7 @@ public sealed class TextPropertyTests
             var applied = copy.Apply(waiting[at]);
             if (applied.Missing is { } missing)
             {
-                // Refused as a whole: nothing changed, and what is named was not there.
+                // A rejected update must change nothing, and the dependency that it names must really be missing.
                 Assert.False(before.Contains(missing));
                 Assert.Equal(before, copy.Version);
                 Same(text, copy.ToString());
@@ -140,7 +140,7 @@ public sealed class TextPropertyTests
     }, iter: 100);
 
     [Fact]
-    public void ADecodedDocument_IsTheSame_AndGoesOnTheSame() => Scripts.Sample(script =>
+    public void A_decoded_document_equals_the_original_also_after_further_edits() => Scripts.Sample(script =>
     {
         var (documents, _) = Run(script);
         foreach (var document in documents)
@@ -157,7 +157,7 @@ public sealed class TextPropertyTests
     }, iter: 300);
 
     [Fact]
-    public void Splices_TurnTheTextBeforeIntoTheTextAfter() => Scripts.Sample(script =>
+    public void The_splices_that_a_merge_reports_turn_the_old_text_into_the_new_one() => Scripts.Sample(script =>
     {
         var (documents, _) = Run(script);
         var text = documents[0].ToString();
@@ -188,7 +188,7 @@ public sealed class TextPropertyTests
         return (documents, updates);
     }
 
-    /// <summary>What a step does: characters one by one, as people type and delete them.</summary>
+    /// <summary>Converts a step to patches. Typing and backspacing produce one patch per character.</summary>
     private static TextPatch[] Patches(Step step, int length, ref int cursor)
     {
         var place = step.Place % (length + 1);
@@ -220,7 +220,7 @@ public sealed class TextPropertyTests
 
     private sealed record Step(Act Act, int Replica, int Place, int Size)
     {
-        /// <summary>With whom a merge is.</summary>
+        /// <summary>The replica to merge from.</summary>
         public int Other => (Replica + 1 + Place % (Replicas - 1)) % Replicas;
     }
 }

@@ -29,7 +29,7 @@ public sealed class QuorumSimulationTests(ITestOutputHelper output)
     [Theory]
     [InlineData(BucketMode.Siblings)]
     [InlineData(BucketMode.PlainVectorClock)]
-    public void ManySeeds_AreHeld_WithEveryKindOfFaultSeen(BucketMode mode)
+    public void Many_seeds_pass_and_exercise_every_kind_of_fault(BucketMode mode)
     {
         var (puts, gets, kills, lost) = (0, 0, 0, 0);
         for (var seed = 1; seed <= Seeds; seed++)
