@@ -69,6 +69,8 @@ internal sealed class SimulatedProcessTable : ProcessTable
 
     public override void DelaySyncs(ProcessIdentity process, TimeSpan delay) => _processes[process].Machine.Disk.SyncDelay = delay;
 
+    public override void SetDiskFull(ProcessIdentity process, bool isFull) => _processes[process].Machine.Disk.Fillers = isFull ? 1 : 0;
+
     private sealed record Entry(Machine Machine)
     {
         public CancellationTokenSource Terminate { get; } = new();

@@ -39,4 +39,8 @@ internal abstract class ProcessTable
     /// <summary>Delays each fsync that the process begins from now on.</summary>
     public virtual void DelaySyncs(ProcessIdentity process, TimeSpan delay) =>
         throw new NotSupportedException("Only the syncs of a simulated process can be delayed.");
+
+    /// <summary>Fills the disk of the process, or frees it.</summary>
+    public virtual void SetDiskFull(ProcessIdentity process, bool isFull) =>
+        throw new NotSupportedException("Only the disk of a simulated process can be filled.");
 }
