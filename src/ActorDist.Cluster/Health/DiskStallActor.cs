@@ -44,6 +44,9 @@ internal sealed class DiskStallActor : ReceiveActor, IWithTimers
     public static Props Props(NodeStorage storage, ReplicaEngine engine, EngineOptions options, NodeDirectory nodes) =>
         Akka.Actor.Props.Create(() => new DiskStallActor(storage, engine, options, nodes)).WithDeploy(Deploy.Local);
 
+    /// <summary>Deleting an absent key needs a sync, but stores nothing.</summary>
+    public static StorageBatch TestWrite(INodeStorage storage) => new StorageBatch().Delete(storage.OpenColumnFamily("node"), ProbeKey);
+
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), new Tick(), Interval);
 
     private void OnTick()
@@ -85,11 +88,10 @@ internal sealed class DiskStallActor : ReceiveActor, IWithTimers
         WriteTest(onSynced: () => asker.Tell(new Synced(_options.Self, probe.SentAt), ActorRefs.NoSender));
     }
 
-    /// <summary>Deleting an absent key stores nothing. If the write fails, the storage itself stops the node.</summary>
+    /// <summary>If the write fails, the storage itself stops the node.</summary>
     private void WriteTest(Action? onSynced)
     {
-        var write = new StorageBatch().Delete(_storage.OpenColumnFamily("node"), ProbeKey);
-        _storage.TryCommit(write, failure =>
+        _storage.TryCommit(TestWrite(_storage), failure =>
         {
             if (failure is null)
                 onSynced?.Invoke();

@@ -32,6 +32,18 @@ internal sealed class HealthSerializer : ProtobufSerializer
             Schema.DiskSynced.Parser,
             (DiskStallActor.Synced m) => new Schema.DiskSynced { Disk = ReplicaWire.Encode(m.Disk), SentAt = m.SentAt },
             m => new DiskStallActor.Synced(ReplicaWire.Decode(m.Disk), m.SentAt));
+        Bind("ca", Schema.Ask.Parser, ConditionReporter.Ask.Instance);
+        Bind(
+            "cr",
+            Schema.Condition.Parser,
+            (ReplicaCondition m) => new Schema.Condition
+            {
+                Disk = ReplicaWire.Encode(m.Disk),
+                CanWrite = m.CanWrite,
+                IsRepaired = m.IsRepaired,
+                Intent = (int)m.Intent,
+            },
+            m => new ReplicaCondition(ReplicaWire.Decode(m.Disk), m.CanWrite, m.IsRepaired, (StopIntent)m.Intent));
     }
 
     public override int Identifier => 1749;

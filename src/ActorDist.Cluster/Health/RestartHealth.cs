@@ -1,16 +1,19 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Replicas;
+using ActorDist.Cluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Member = ActorDist.Core.Consensus.Member;
 
 namespace ActorDist.Cluster.Health;
 
-/// <summary>Applies <see cref="RestartRules"/> to this node. It sends no messages.</summary>
-internal sealed class RestartHealth(Member self, ActorSystem system, NodeDirectory directory, IReplicas replicas, RepairHealth repair)
+/// <summary>Collects the input of <see cref="RestartRules"/> from this node and its peers.</summary>
+internal sealed class RestartHealth(
+    Member self, ActorSystem system, NodeDirectory directory, IReplicas replicas, RepairHealth repair, INodeStorage storage)
 {
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
+    private readonly NodeSurvey _survey = new(system, ConditionReporter.Name);
     private volatile bool _hasCaughtUp;
 
     /// <summary>Why this node has not caught up since its start, or null. The node must already know the replica set.</summary>
@@ -26,16 +29,45 @@ internal sealed class RestartHealth(Member self, ActorSystem system, NodeDirecto
         return reason;
     }
 
-    public StopVerdict CheckStop()
+    /// <summary>Asks every replica. The failure detector would miss a full disk, and a crash in the last few seconds.</summary>
+    public async Task<StopVerdict> CheckStopAsync()
     {
-        var leaving = _cluster.State.Members
-            .Where(member => member.Status is MemberStatus.Leaving or MemberStatus.Exiting)
-            .Select(member => member.Address)
-            .ToHashSet();
-        var running = new ReachableNodes(_cluster, directory).Serving()
-            .Where(node => !leaving.Contains(Address.Parse(node.Value.Address)))
-            .Select(node => node.Key)
-            .ToHashSet();
-        return RestartRules.CheckStop(self, replicas.View.Configuration, running);
+        var nodes = ReplicaNodes.ByDisk(directory.Nodes).Where(node => replicas.View.Configuration.IndexOf(node.Key) >= 0);
+        var answers = await Task.WhenAll(nodes.Select(node => AskAsync(node.Value)));
+        return RestartRules.CheckStop(self.Id, replicas.View.Configuration, [.. answers.OfType<ReplicaCondition>()]);
+    }
+
+    /// <summary>This node's answer to <see cref="CheckStopAsync"/>.</summary>
+    public async Task<ReplicaCondition> ExamineAsync(StopIntent intent)
+    {
+        var view = replicas.View;
+        var canWrite = view.WaitingFor is null && await CanSyncAsync();
+        var isRepaired = RestartRules.IsRepaired(self, view.Configuration, repair.Status);
+        var isLeaving = _cluster.SelfMember.Status is MemberStatus.Leaving or MemberStatus.Exiting or MemberStatus.Down;
+        return new ReplicaCondition(self.Id, canWrite, isRepaired, isLeaving ? StopIntent.Stopping : intent);
+    }
+
+    private async Task<bool> CanSyncAsync()
+    {
+        var synced = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        try
+        {
+            var isAccepted = storage.TryCommit(DiskStallActor.TestWrite(storage), failure => synced.SetResult(failure is null));
+            return isAccepted && await synced.Task;
+        }
+        catch (StorageFailedException)
+        {
+            // The storage reports its own failure, and stops the node.
+            return false;
+        }
+    }
+
+    /// <summary>An older release has no reporter and could not decode the question, so Identify comes first.</summary>
+    private async Task<ReplicaCondition?> AskAsync(NodeDescription node)
+    {
+        var identity = await _survey.AskAsync<ActorIdentity>(node, new Identify(node.Name));
+        if (identity?.Subject is null)
+            return null;
+        return await _survey.AskAsync<ReplicaCondition>(node, ConditionReporter.Ask.Instance);
     }
 }

@@ -5,58 +5,76 @@ namespace ActorDist.Cluster.Health;
 /// <summary>Decides whether a node has recovered from its own start, and whether the cluster can do without it.</summary>
 internal static class RestartRules
 {
-    /// <summary>Why this node cannot yet stand in for another replica, or null if it can or is not meant to be a replica.</summary>
-    /// <remarks>
-    /// A comparison with a majority is enough, because every acknowledged write is on one of its disks. Requiring all replicas would keep
-    /// the survivors of an outage from passing.
-    /// </remarks>
+    private const string Changing = "The replica set is changing. Follow it with 'replicas progress', or run 'replicas cancel'.";
+
+    /// <summary>Why this node has not recovered from its start, or null if it has or is not meant to be a replica.</summary>
     public static string? WhyBehind(Member self, Configuration replicas, RepairStatus repair)
     {
         var isReplica = replicas.IndexOf(self.Id) >= 0;
-        if (!isReplica && HasName(replicas, self.Name))
-            return $"{self.Name} runs on a new disk, which is not a replica. Run 'replicas replace -o {self.Name}'.";
-        if (!isReplica)
-            return null;
-        if (replicas.IsJoint)
-            return "The replica set is changing. Follow it with 'replicas progress'.";
+        var hasLostDisk = replicas.Members.Any(
+            member => member.Id != self.Id && string.Equals(member.Name, self.Name, StringComparison.Ordinal));
+        if (hasLostDisk)
+            return isReplica ? Changing : $"{self.Name} runs on a new disk, which is not a replica. Run 'replicas replace -o {self.Name}'.";
 
+        // Repair pauses during a change, which can be blocked for long. The node serves meanwhile, and CheckStop holds every replica.
+        if (!isReplica || replicas.IsJoint)
+            return null;
+        return IsRepaired(self, replicas, repair) ? null : "The registers are being repaired. This is automatic.";
+    }
+
+    /// <summary>
+    /// A comparison with a majority is enough, because every acknowledged write is on one of its disks. Requiring all replicas would keep
+    /// the survivors of an outage from passing.
+    /// </summary>
+    public static bool IsRepaired(Member self, Configuration replicas, RepairStatus repair)
+    {
         var compared = repair.Peers.Where(peer => peer.CompleteAt is not null).Select(peer => peer.Name).ToHashSet(StringComparer.Ordinal);
-        var complete = VotesOf(replicas, member => member.Id == self.Id || compared.Contains(member.Name));
-        return replicas.IsMajority(complete) ? null : "The registers are being repaired. This is automatic.";
+        return IsMajority(replicas, member => member.Id == self.Id || compared.Contains(member.Name));
     }
 
     /// <summary>Whether the other replicas keep a majority if this node stops.</summary>
-    /// <param name="self">This node.</param>
+    /// <param name="self">This node's disk.</param>
     /// <param name="replicas">The replica set.</param>
-    /// <param name="running">The disks of the nodes that answer and are not leaving.</param>
-    public static StopVerdict CheckStop(Member self, Configuration replicas, IReadOnlySet<ReplicaId> running)
+    /// <param name="answers">The condition of each replica that has answered, including this one.</param>
+    public static StopVerdict CheckStop(ReplicaId self, Configuration replicas, IReadOnlyList<ReplicaCondition> answers)
     {
-        if (replicas.IndexOf(self.Id) < 0)
-            return StopVerdict.Allowed;
-        if (replicas.IsMajority(VotesOf(replicas, member => member.Id != self.Id && running.Contains(member.Id))))
-            return StopVerdict.Allowed;
+        if (replicas.IndexOf(self) < 0)
+            return StopVerdict.Safe;
+        if (replicas.Members.All(member => AnswerOf(member.Id) is { Intent: not StopIntent.None }))
+            return new(StopKind.Unavoidable, "Every replica was told to stop.");
+        if (!replicas.IsJoint && !IsMajority(replicas, member => member.Id != self))
+            return new(StopKind.Unavoidable, "The replica set is too small to keep a majority without this node. Run 'replicas add'.");
 
-        var missing = replicas.Members.Where(member => member.Id != self.Id && !running.Contains(member.Id)).ToList();
-        if (missing.Count == 0 && !replicas.IsJoint)
-            return new("The replica set is too small to keep a majority without this node. Run 'replicas add'.", IsWorthWaiting: false);
-        if (missing.Count == 0)
-            return new("The change of the replica set needs this node. Follow it with 'replicas progress'.", IsWorthWaiting: true);
+        var upholdsMajority = CanWrite(self) && IsMajority(replicas, member => CanWrite(member.Id));
+        var kind = upholdsMajority ? StopKind.Needed : StopKind.NotHelping;
+        if (replicas.IsJoint)
+            return new(kind, Changing);
+        if (IsMajority(replicas, member => member.Id != self && FaultOf(AnswerOf(member.Id)) is null))
+            return StopVerdict.Safe;
 
-        var names = string.Join(", ", missing.Select(member => member.Name).Order(StringComparer.Ordinal));
-        var hasMajority = replicas.IsMajority(VotesOf(replicas, member => !missing.Contains(member)));
-        return new($"The other replicas have no majority. Bring back or replace {names}.", IsWorthWaiting: hasMajority);
+        var faults =
+            from member in replicas.Members
+            let fault = FaultOf(AnswerOf(member.Id))
+            where member.Id != self && fault is not null
+            select $"{member.Name} {fault}";
+        var causes = string.Join(", ", faults.Order(StringComparer.Ordinal));
+        return new(kind, $"The other replicas have no majority: {causes}. If this lasts, run 'cluster doctor'.");
+
+        ReplicaCondition? AnswerOf(ReplicaId disk) => answers.FirstOrDefault(answer => answer.Disk == disk);
+
+        bool CanWrite(ReplicaId disk) => AnswerOf(disk) is { CanWrite: true };
     }
 
-    private static bool HasName(Configuration replicas, string name) =>
-        replicas.Members.Any(member => string.Equals(member.Name, name, StringComparison.Ordinal));
+    /// <summary>Why a replica cannot stand in for another, or null if it can.</summary>
+    private static string? FaultOf(ReplicaCondition? answer) => answer switch
+    {
+        null => "does not answer",
+        { Intent: StopIntent.Stopping } => "is stopping",
+        { CanWrite: false } => "cannot write",
+        { IsRepaired: false } => "is being repaired",
+        _ => null,
+    };
 
-    private static uint VotesOf(Configuration replicas, Func<Member, bool> votes) =>
-        replicas.Members.Where(votes).Aggregate(0u, (all, member) => all | 1u << replicas.IndexOf(member.Id));
-}
-
-/// <param name="Objection">Why the node should keep running, or null if it may stop.</param>
-/// <param name="IsWorthWaiting">Whether the node upholds a majority now, and can stop once other replicas are back.</param>
-internal sealed record StopVerdict(string? Objection, bool IsWorthWaiting)
-{
-    public static StopVerdict Allowed { get; } = new(Objection: null, IsWorthWaiting: false);
+    private static bool IsMajority(Configuration replicas, Func<Member, bool> votes) =>
+        replicas.IsMajority(replicas.Members.Where(votes).Aggregate(0u, (all, member) => all | replicas.BitOf(member.Id)));
 }

@@ -41,35 +41,72 @@ public sealed class RestartRulesTests
     {
         var replicas = Configuration.Stable(1, Members[..3]);
         Assert.Null(RestartRules.WhyBehind(Members[3], replicas, new RepairStatus([], 0, 0)));
-        Assert.Null(RestartRules.CheckStop(Members[3], replicas, Disks(Members[..2])).Objection);
-        Assert.Null(RestartRules.CheckStop(OnNewDisk, replicas, Disks(Members[1..3])).Objection);
+        Assert.Null(RestartRules.CheckStop(Members[3].Id, replicas, Healthy(Members[..2])).Objection);
+        Assert.Null(RestartRules.CheckStop(OnNewDisk.Id, replicas, Healthy(Members[1..3])).Objection);
     }
 
     [Theory]
-    [InlineData(3, 3, true, false)]
-    [InlineData(3, 2, false, true)]
-    [InlineData(3, 1, false, false)]
-    [InlineData(4, 4, true, false)]
-    [InlineData(4, 3, false, true)]
-    [InlineData(5, 4, true, false)]
-    [InlineData(5, 3, false, true)]
-    [InlineData(5, 2, false, false)]
-    [InlineData(1, 1, false, false)]
-    [InlineData(2, 5, false, false)]
-    public void A_replica_waits_only_while_it_stands_in_for_a_missing_one(int replicas, int running, bool mayStop, bool waits)
+    [InlineData(3, 3, nameof(StopKind.Safe))]
+    [InlineData(3, 2, nameof(StopKind.Needed))]
+    [InlineData(3, 1, nameof(StopKind.NotHelping))]
+    [InlineData(4, 4, nameof(StopKind.Safe))]
+    [InlineData(4, 3, nameof(StopKind.Needed))]
+    [InlineData(5, 4, nameof(StopKind.Safe))]
+    [InlineData(5, 3, nameof(StopKind.Needed))]
+    [InlineData(5, 2, nameof(StopKind.NotHelping))]
+    [InlineData(1, 1, nameof(StopKind.Unavoidable))]
+    [InlineData(2, 5, nameof(StopKind.Unavoidable))]
+    public void A_replica_is_needed_only_while_it_stands_in_for_a_missing_one(int replicas, int running, string kind)
     {
-        var verdict = RestartRules.CheckStop(Self, Configuration.Stable(1, Members[..replicas]), Disks(Members[..running]));
-        Assert.Equal((mayStop, waits), (verdict.Objection is null, verdict.IsWorthWaiting));
+        var verdict = RestartRules.CheckStop(Self.Id, Configuration.Stable(1, Members[..replicas]), Healthy(Members[..running]));
+        Assert.Equal(kind, verdict.Kind.ToString());
     }
 
     [Fact]
     public void A_new_disk_does_not_count_before_it_has_replaced_the_lost_one()
     {
         Member[] running = [OnNewDisk, .. Members[1..3]];
-        Assert.True(RestartRules.CheckStop(Members[2], Configuration.Stable(1, Members[..3]), Disks(running)).IsWorthWaiting);
-        Assert.True(RestartRules.CheckStop(Members[2], Configuration.Joint(2, Members[..3], running), Disks(running)).IsWorthWaiting);
-        Assert.Null(RestartRules.CheckStop(Members[2], Configuration.Stable(3, running), Disks(running)).Objection);
+        Assert.Equal(StopKind.Needed, KindIn(Configuration.Stable(1, Members[..3])));
+        Assert.Equal(StopKind.Needed, KindIn(Configuration.Joint(2, Members[..3], running)));
+        Assert.Equal(StopKind.Safe, KindIn(Configuration.Stable(3, running)));
+
+        StopKind KindIn(Configuration replicas) => RestartRules.CheckStop(Members[2].Id, replicas, Healthy(running)).Kind;
     }
 
-    private static HashSet<ReplicaId> Disks(Member[] members) => [.. members.Select(member => member.Id)];
+    [Fact]
+    public void A_peer_counts_only_if_it_writes_is_repaired_and_is_not_stopping()
+    {
+        var peer = Healthy(Members)[2];
+        Assert.Contains("n3 cannot write", ObjectionTo(peer with { CanWrite = false }), StringComparison.Ordinal);
+        Assert.Contains("n3 is being repaired", ObjectionTo(peer with { IsRepaired = false }), StringComparison.Ordinal);
+        Assert.Contains("n3 is stopping", ObjectionTo(peer with { Intent = StopIntent.Stopping }), StringComparison.Ordinal);
+        Assert.Null(ObjectionTo(peer with { Intent = StopIntent.Waiting }));
+
+        static string? ObjectionTo(ReplicaCondition third) =>
+            RestartRules.CheckStop(Self.Id, Configuration.Stable(1, Members[..3]), [.. Healthy(Members[..2]), third]).Objection;
+    }
+
+    [Fact]
+    public void Waiting_replicas_give_up_the_majority_only_if_all_replicas_wait()
+    {
+        var replicas = Configuration.Stable(1, Members[..3]);
+        var waiting = Healthy(Members).Select(each => each with { Intent = StopIntent.Waiting }).ToArray();
+        Assert.Equal(StopKind.Needed, RestartRules.CheckStop(Self.Id, replicas, waiting[..2]).Kind);
+        Assert.Equal(StopKind.Unavoidable, RestartRules.CheckStop(Self.Id, replicas, waiting[..3]).Kind);
+    }
+
+    [Fact]
+    public void During_a_change_a_restarted_replica_serves_and_no_working_replica_may_stop()
+    {
+        var growing = Configuration.Joint(2, Members[..3], Members);
+        var answers = Healthy(Members);
+        answers[4] = answers[4] with { CanWrite = false };
+
+        Assert.All(Members, member => Assert.Null(RestartRules.WhyBehind(member, growing, new RepairStatus([], 0, 0))));
+        Assert.Equal(StopKind.Needed, RestartRules.CheckStop(Self.Id, growing, answers).Kind);
+        Assert.Equal(StopKind.NotHelping, RestartRules.CheckStop(Members[4].Id, growing, answers).Kind);
+    }
+
+    private static ReplicaCondition[] Healthy(Member[] members) =>
+        [.. members.Select(member => new ReplicaCondition(member.Id, CanWrite: true, IsRepaired: true, StopIntent.None))];
 }

@@ -34,6 +34,7 @@ internal sealed class ClusterCapability(Config config) : Capability
         .AddSingleton<NodeHealth>()
         .AddSingleton<RepairHealth>()
         .AddSingleton(provider => ActivatorUtilities.CreateInstance<RestartHealth>(provider, MemberOf(node)))
+        .AddSingleton<StopGate>()
         .AddSingleton<ShardHealth>()
         .AddSingleton(provider => new LocalHealth(
             node.Settings.Name,
@@ -60,7 +61,8 @@ internal sealed class ClusterCapability(Config config) : Capability
                 HealthReporter.Props(
                     services.GetRequiredService<NodeClock>(),
                     async () => [.. await HealthRoutes.FindingsAsync(services), .. ProblemHealth.Check(system)]),
-                HealthReporter.Name));
+                HealthReporter.Name))
+            .WithActors((system, _) => system.ActorOf(ConditionReporter.Props(() => ExamineAsync(services)), ConditionReporter.Name));
     }
 
     /// <inheritdoc/>
@@ -77,6 +79,9 @@ internal sealed class ClusterCapability(Config config) : Capability
         routes.MapLogRoutes();
         routes.MapUpgradeRoutes();
     }
+
+    private static Task<ReplicaCondition> ExamineAsync(IServiceProvider services) =>
+        services.GetRequiredService<RestartHealth>().ExamineAsync(services.GetRequiredService<StopGate>().Intent);
 
     private static Member MemberOf(NodeFoundation node) => new(ReplicaId.From(node.Directory.Identity.DiskId.Value), node.Settings.Name);
 

@@ -5,25 +5,18 @@ using ActorDist.Node.Http.Description;
 namespace ActorDist.Node.Capabilities;
 
 /// <summary>The probes that pace rolling restarts and drains.</summary>
-internal static partial class RestartRoutes
+internal static class RestartRoutes
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
-
-    /// <summary>
-    /// If all nodes are told to stop at once, each must get its verdict before the first one leaves, or it would wait for that one.
-    /// </summary>
-    private static readonly TimeSpan StopDelay = TimeSpan.FromSeconds(3);
-
     public static void MapRestartRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapGet("/caught-up", CaughtUpAsync)
             .WithMetadata(new RouteDescription(
                 "cluster", "Returns 200 if the node is ready, has not lost its disk, and was repaired after its start, else 503.")
             { Answer = typeof(NodeJson.Readiness), OtherAnswers = [(503, typeof(NodeJson.Readiness))] });
-        routes.MapGet("/may-stop", RefusedRequestException.Answered<RestartHealth>(routes.ServiceProvider, MayStopAsync))
+        routes.MapGet("/may-stop", RefusedRequestException.Answered<StopGate>(routes.ServiceProvider, MayStopAsync))
             .WithMetadata(new RouteDescription(
                 "cluster", "Returns 200 if the replicas keep a majority without this node, else 503.",
-                RouteInput.Switch("wait", "Do not answer while the majority depends on this node. Then answer after 3 s."))
+                RouteInput.Switch("wait", "Tell the other replicas that this node is about to stop, and answer when it is its turn."))
             { Answer = typeof(NodeJson.Readiness), OtherAnswers = [(503, typeof(NodeJson.Readiness))] });
     }
 
@@ -34,35 +27,15 @@ internal static partial class RestartRoutes
         await AnswerAsync(http, obstacle);
     }
 
-    private static async Task MayStopAsync(HttpContext http, RestartHealth health)
+    private static async Task MayStopAsync(HttpContext http, StopGate gate)
     {
         var waits = QuerySwitch.Of(http.Request.Query["wait"])
             ?? throw RefusedRequestException.BadRequest($"wait must be true or false; it is '{http.Request.Query["wait"]}'.");
-        var verdict = waits ? await WaitAsync(http, health) : health.CheckStop();
+        var verdict = waits ? await gate.WaitAsync(http.RequestAborted) : await gate.CheckAsync();
         await AnswerAsync(http, verdict.Objection);
-    }
-
-    private static async Task<StopVerdict> WaitAsync(HttpContext http, RestartHealth health)
-    {
-        var stopping = http.RequestServices.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
-        var verdict = health.CheckStop();
-        if (verdict.IsWorthWaiting)
-            LogWait(http.RequestServices.GetRequiredService<ILogger<RestartHealth>>(), verdict.Objection);
-
-        while (verdict.IsWorthWaiting && !stopping.IsCancellationRequested)
-        {
-            await Task.Delay(PollInterval, http.RequestAborted);
-            verdict = health.CheckStop();
-        }
-
-        await Task.Delay(StopDelay, http.RequestAborted);
-        return verdict;
     }
 
     private static Task AnswerAsync(HttpContext http, string? obstacle) => obstacle is null
         ? NodeJson.WriteAsync(http, StatusCodes.Status200OK, new NodeJson.Readiness(true, []))
         : NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new NodeJson.Readiness(false, [obstacle]));
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "This node may not stop yet. {Objection}")]
-    private static partial void LogWait(ILogger log, string? objection);
 }
