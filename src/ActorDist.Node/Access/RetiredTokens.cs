@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Security;
+using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Tls;
 using ActorDist.Node.Configuration;
@@ -10,6 +11,23 @@ namespace ActorDist.Node.Access;
 /// <summary>Keeps an added node from reviving a token. <c>init</c> works offline, so its copy may predate a rotation.</summary>
 internal static class RetiredTokens
 {
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>Whether a running cluster can be expected to answer. Before a restore, every node starts on an empty disk.</summary>
+    public static bool ExpectsAnswer(NodeSettings settings)
+    {
+        var peers = settings.Peers;
+        var hasPeers = peers.Search is not null || peers.ConfiguredSeeds.Any(seed => !seed.Equals(peers.Self));
+        return hasPeers && peers.Tls is not null && !settings.Config.Switch("actordist.registers.await-restore");
+    }
+
+    /// <summary>Repeats <see cref="VerifyAsync"/> until a peer answers.</summary>
+    public static async Task WaitForAnswerAsync(NodeSettings settings, CancellationToken cancellation)
+    {
+        while (await VerifyAsync(settings, cancellation) is not null)
+            await Task.Delay(RetryInterval, cancellation);
+    }
+
     /// <summary>Asks the configured seeds and the discovered peers whether they accept each token of the token file.</summary>
     /// <returns>A warning if a token could not be verified, or else null.</returns>
     /// <exception cref="SettingException">Every peer that answers rejects one of this node's tokens.</exception>
@@ -17,8 +35,10 @@ internal static class RetiredTokens
     {
         var tokens = settings.HttpTokens.InFile;
         var file = settings.Config.GetString("actordist.token-file");
-        if (tokens.Length == 0)
+        if (!settings.HttpTokens.HasFile)
             return null;
+        if (tokens.Length == 0)
+            return Unverified(file, "the file is empty or unreadable");
         if (settings.Peers.Tls is not { } tls)
             return Unverified(file, "they are sent only over TLS");
 

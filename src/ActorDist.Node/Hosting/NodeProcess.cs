@@ -49,9 +49,9 @@ public static class NodeProcess
                 if (await RunOnceAsync(options, more, replace, isAgain, cancellation) is { } exitCode)
                     return exitCode;
             }
-            catch (OperationCanceledException) when (isAgain && cancellation.IsCancellationRequested)
+            catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
             {
-                // Cancelled while waiting for free disk space.
+                // Cancelled while waiting for free disk space, or for a peer to verify the tokens.
                 return 0;
             }
 
@@ -68,6 +68,7 @@ public static class NodeProcess
         try
         {
             var startup = await NodeStartup.ReadAsync(options, cancellation);
+            startup = await startup.WithVerifiedTokensAsync(cancellation);
             var (settings, standard, storageOptions, level) = startup;
             var given = HoconLayers.Given(options, Environment.GetEnvironmentVariables());
             IReadOnlyList<Capability> capabilities = [.. standard, .. more];

@@ -50,4 +50,19 @@ internal sealed record NodeStartup(
                 throw new SettingException($"{path} must be above 0; it is '{config.GetString(path)}'.");
         }
     }
+
+    /// <summary>
+    /// Delays the start until the tokens are verified. Call it before the data directory is created, because only a first start verifies.
+    /// </summary>
+    public async Task<NodeStartup> WithVerifiedTokensAsync(CancellationToken cancellation)
+    {
+        if (TokenWarning is null || !RetiredTokens.ExpectsAnswer(Settings))
+            return this;
+
+        await Console.Error.WriteLineAsync(
+            $"actordist is waiting for another node to answer on HTTPS port {Settings.Http.Port}. {TokenWarning}. "
+            + "To start without this check, set actordist.node.verify-tokens = off.");
+        await RetiredTokens.WaitForAnswerAsync(Settings, cancellation);
+        return this with { TokenWarning = null };
+    }
 }

@@ -6,6 +6,7 @@ using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Tls;
 using ActorDist.Node.Access;
 using ActorDist.Node.Configuration;
+using ActorDist.Node.Hosting;
 using ActorDist.Node.Http;
 using ActorDist.Node.Tests.Provisioning;
 using Microsoft.AspNetCore.Builder;
@@ -20,6 +21,7 @@ public sealed class RetiredTokensSpec : IAsyncDisposable
     private readonly TemporaryDirectory _folder = new();
     private WebApplication? _peer;
     private int _requests;
+    private volatile bool _isPeerSilent;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -69,6 +71,45 @@ public sealed class RetiredTokensSpec : IAsyncDisposable
         Assert.Equal(0, _requests);
     }
 
+    [Fact]
+    public async Task A_first_start_waits_for_a_silent_peer_and_then_refuses_a_retired_token()
+    {
+        var start = (await UnverifiedStartupAsync("retired")).WithVerifiedTokensAsync(Cancel);
+        await AnswerAfterRetriesAsync(start);
+        await Assert.ThrowsAsync<SettingException>(() => start.WaitAsync(Eventually.Patience, Cancel));
+    }
+
+    [Fact]
+    public async Task A_first_start_continues_once_a_peer_accepts_the_token()
+    {
+        var start = (await UnverifiedStartupAsync("current")).WithVerifiedTokensAsync(Cancel);
+        await AnswerAfterRetriesAsync(start);
+        Assert.Null((await start.WaitAsync(Eventually.Patience, Cancel)).TokenWarning);
+    }
+
+    [Fact]
+    public async Task A_node_that_awaits_a_restore_does_not_wait_for_the_lost_cluster()
+    {
+        var startup = await UnverifiedStartupAsync("current", "actordist.registers.await-restore=on");
+        Assert.NotNull((await startup.WithVerifiedTokensAsync(Cancel).WaitAsync(Eventually.Patience, Cancel)).TokenWarning);
+    }
+
+    private async Task<NodeStartup> UnverifiedStartupAsync(string token, params string[] settings)
+    {
+        _isPeerSilent = true;
+        await StartPeerAsync("cluster");
+        string[] overrides = ["akka.cluster.seed-nodes=[]", "actordist.node.verify-tokens=on", .. settings];
+        var options = await OptionsAsync(token, "dns:127.0.0.1", overrides);
+        return await NodeStartup.ReadAsync(options, Cancel);
+    }
+
+    private async Task AnswerAfterRetriesAsync(Task start)
+    {
+        await Eventually.HoldsAsync(() => Volatile.Read(ref _requests) >= 3 || start.IsCompleted);
+        Assert.False(start.IsCompleted);
+        _isPeerSilent = false;
+    }
+
     private static NodeSettings WithBrokenDiscovery(NodeSettings node) =>
         node with { Peers = node.Peers with { Search = new PeerSearch(new BrokenList(), 4054, AddressFamily.InterNetwork, 3) } };
 
@@ -86,7 +127,10 @@ public sealed class RetiredTokensSpec : IAsyncDisposable
         _peer.Use((http, next) =>
         {
             Interlocked.Increment(ref _requests);
-            return next(http);
+            if (!_isPeerSilent)
+                return next(http);
+            http.Abort();
+            return Task.CompletedTask;
         });
         _peer.UseTokenGuard("current");
         await _peer.StartAsync(Cancel);
@@ -94,15 +138,20 @@ public sealed class RetiredTokensSpec : IAsyncDisposable
 
     private async Task<NodeSettings> AddedNodeAsync(string tokens, string discovery, string seeds)
     {
+        var options = await OptionsAsync(tokens, discovery, [$"akka.cluster.seed-nodes={seeds}"]);
+        return NodeSettings.From(HoconLayers.Load(HoconLayers.Shipped, options, new Hashtable()), []);
+    }
+
+    private async Task<NodeOptions> OptionsAsync(string tokens, string discovery, string[] overrides)
+    {
         await File.WriteAllTextAsync(_folder["cluster/n2/tokens"], tokens, Cancel);
-        var options = new NodeOptions
+        return new NodeOptions
         {
             Config = _folder["cluster/n2/node.conf"],
             Http = new Uri(_peer!.Urls.First()).Port,
             Discovery = discovery,
-            Overrides = [$"akka.cluster.seed-nodes={seeds}"],
+            Overrides = overrides,
         };
-        return NodeSettings.From(HoconLayers.Load(HoconLayers.Shipped, options, new Hashtable()), []);
     }
 
     private sealed class BrokenList : IPeerList
