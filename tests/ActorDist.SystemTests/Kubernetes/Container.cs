@@ -7,7 +7,7 @@ using k8s.Models;
 namespace ActorDist.SystemTests.Kubernetes;
 
 /// <summary>
-/// A pod's container, with the command, environment, user and mounts of its specification. In place of the image, it has this build's
+/// A pod's container, with the command, environment, user and mounts of its specification. In place of the image, it has the built
 /// programs in a private /opt. Its /etc, /run and /var/lib are private too.
 /// </summary>
 internal sealed class Container(string folder, V1Pod pod, Sandbox sandbox, PodFiles files) : OwnedProcess(folder, pod.Metadata.Name)
@@ -88,7 +88,7 @@ internal sealed class Container(string folder, V1Pod pod, Sandbox sandbox, PodFi
             echo 'app:x:1654:1654::/home/app:' >etc/passwd
             touch etc/hosts
             mount -n --bind '{files.Hosts}' etc/hosts
-            {Bind(Path.GetDirectoryName(Machine.Executable)!, "/opt/node", isReadOnly: true)}
+            {Bind(Path.GetDirectoryName(files.Executable)!, "/opt/node", isReadOnly: true)}
             {Bind(Path.GetDirectoryName(Machine.Pbm)!, "/opt/pbm", isReadOnly: true)}
             {Bind(Dotnet, "/opt/dotnet", isReadOnly: true)}
             {string.Join('\n', volumes)}
@@ -99,6 +99,7 @@ internal sealed class Container(string folder, V1Pod pod, Sandbox sandbox, PodFi
     }
 }
 
+/// <param name="Executable">The node's executable.</param>
 /// <param name="Hosts">The file that the container sees as /etc/hosts.</param>
 /// <param name="Volumes">The folder of each volume, by the volume's name.</param>
-internal sealed record PodFiles(string Hosts, IReadOnlyDictionary<string, string> Volumes);
+internal sealed record PodFiles(string Executable, string Hosts, IReadOnlyDictionary<string, string> Volumes);

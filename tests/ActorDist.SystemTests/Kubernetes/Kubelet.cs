@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
+using ActorDist.SystemTests.Machines;
 using ActorDist.Testbed.Processes;
 using k8s.Models;
 
@@ -20,6 +21,12 @@ internal sealed class Kubelet(string home, PodNetwork network) : IAsyncDisposabl
     private readonly Lock _publishing = new();
 
     public IReadOnlyList<Pod> Pods => [.. _pods.Values.OrderBy(pod => pod.Name, StringComparer.Ordinal)];
+
+    /// <summary>The node's executable in the pods that start from now on. Its folder stands in for the image.</summary>
+    public string Executable { get; set; } = Machine.Executable;
+
+    /// <summary>A check that runs for each deleted pod, after its hook and before SIGTERM.</summary>
+    public Func<Pod, Task>? BeforeSignal { get; set; }
 
     public Pod this[string name] => _pods[name];
 
@@ -62,7 +69,7 @@ internal sealed class Kubelet(string home, PodNetwork network) : IAsyncDisposabl
 
         var sandbox = await network.AddAsync();
         var folder = Path.Combine(home, "pods", $"{spec.Metadata.Name}-{sandbox.Link}");
-        var pod = new Pod(spec, sandbox, new Container(folder, spec, sandbox, new PodFiles(_hosts, volumes)), _probes);
+        var pod = new Pod(spec, sandbox, new Container(folder, spec, sandbox, new PodFiles(Executable, _hosts, volumes)), _probes);
         _pods[pod.Name] = pod;
         PublishNames();
         pod.Start();
@@ -72,7 +79,7 @@ internal sealed class Kubelet(string home, PodNetwork network) : IAsyncDisposabl
     /// <summary>Stops a pod gracefully.</summary>
     public async Task DeleteAsync(Pod pod)
     {
-        await pod.TerminateAsync();
+        await pod.TerminateAsync(BeforeSignal);
         await Task.Delay(TeardownTime);
         await LoseAsync(pod);
     }

@@ -1,4 +1,3 @@
-using ActorDist.SystemTests.Machines;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -9,6 +8,9 @@ public abstract class KubernetesTest : IAsyncLifetime
 {
     public const string Page = "docs/operate/kubernetes.md";
 
+    /// <summary>The last release whose manifest had a secret for each pod.</summary>
+    protected const string Release = "86934b94";
+
     /// <summary>The limit for any one step. Five nodes can take long to start on a busy machine.</summary>
     internal static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
 
@@ -16,9 +18,8 @@ public abstract class KubernetesTest : IAsyncLifetime
 
     protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    /// <summary>The manifest of the last release, which had a secret for each pod.</summary>
     protected static string ReleasedManifest { get; } =
-        Path.Combine(Script.Root, "tests/ActorDist.SystemTests/Kubernetes/released-by-86934b94.yaml");
+        Path.Combine(Script.Root, $"tests/ActorDist.SystemTests/Kubernetes/released-by-{Release}.yaml");
 
     protected string Home { get; } = Directory.CreateTempSubdirectory("actordist-kubernetes-").FullName;
 
@@ -93,7 +94,7 @@ public abstract class KubernetesTest : IAsyncLifetime
         var script = $$"""
             cd '{{Home}}'
             export HOME='{{Home}}' KUBECONFIG='{{Home}}/kubeconfig'
-            actordist() { '{{Machine.Executable}}' "$@"; }
+            actordist() { '{{Kubelet.Executable}}' "$@"; }
             kubectl() { timeout {{Patience.TotalSeconds}} kubectl "$@"; }
             {{commands}}
             """;

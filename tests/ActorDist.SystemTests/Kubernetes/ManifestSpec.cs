@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
+using ActorDist.SystemTests.Machines;
 using Xunit;
 
 namespace ActorDist.SystemTests.Kubernetes;
@@ -19,6 +20,7 @@ public sealed class ManifestSpec : KubernetesTest
         var traffic = StartTraffic();
         await traffic.ProgressAsync();
 
+        await DeleteTwoAtOnceAsync();
         await LoseOldestMachineAsync(traffic);
         await TakeSnapshotAsync();
         await RollAsync();
@@ -36,6 +38,7 @@ public sealed class ManifestSpec : KubernetesTest
     [Fact]
     public async Task A_cluster_of_the_released_manifest_migrates_and_keeps_its_rotated_token()
     {
+        Kubelet.Executable = await BuildReleaseAsync();
         var header = File.ReadLines(ReleasedManifest)
             .Where(line => line.StartsWith("#   ", StringComparison.Ordinal))
             .Select(line => line[1..]);
@@ -53,6 +56,7 @@ public sealed class ManifestSpec : KubernetesTest
         traffic.Token = "rotated-in-the-secrets";
         await traffic.ProgressAsync();
 
+        await UpgradeImageAsync();
         await FollowAsync("Migrate from one secret per pod");
 
         await NamesResolveEverywhereAsync(traffic);
@@ -99,6 +103,36 @@ public sealed class ManifestSpec : KubernetesTest
             default:
                 throw new NotSupportedException($"The stand-in does not know '{line}'.");
         }
+    }
+
+    private async Task<string> BuildReleaseAsync()
+    {
+        Assert.SkipUnless(Path.Exists(Path.Combine(Script.Root, ".git")), "Building an older version requires a git clone.");
+        var isShallow = File.Exists(Path.Combine(Script.Root, ".git/shallow"));
+        Assert.SkipWhen(isShallow, "A shallow clone lacks the release. Run: git fetch --unshallow");
+        using var script = Script.Start("scripts/build-version.sh", Home, Release);
+        var result = await script.EndAsync(TimeSpan.FromMinutes(15));
+        Assert.True(result.ExitCode == 0, result.ToString());
+        return result.LastLine;
+    }
+
+    /// <summary>The released manifest replaces a pod only when it is deleted.</summary>
+    private async Task UpgradeImageAsync()
+    {
+        Kubelet.Executable = Machine.Executable;
+        foreach (var old in Kubelet.Pods.Reverse())
+        {
+            Assert.False((await old.GetAsync("/caught-up")).Passes, $"{old.Name} does not run the release, which lacks this route.");
+            var pod = await Set.ReplaceAsync(old);
+            await Eventually.HoldsAsync(async () => pod.IsReady && (await pod.GetAsync("/caught-up")).Passes, pod.ToString, Patience);
+        }
+    }
+
+    /// <summary>No budget applies to a deletion, so the hooks alone must make the pods take turns.</summary>
+    private async Task DeleteTwoAtOnceAsync()
+    {
+        await Task.WhenAll(Kubelet.Pods.Skip(1).Select(Set.ReplaceAsync));
+        await AllReadyAsync();
     }
 
     /// <summary>The first pod has bootstrapped the cluster, so it runs the shard coordinator.</summary>
@@ -169,7 +203,7 @@ public sealed class ManifestSpec : KubernetesTest
         await traffic.ProgressAsync();
         Assert.False(Set.AllowsEviction);
         await Eventually.HoldsAsync(async () =>
-            (await Kubelet["actordist-1"].GetAsync("/may-stop")).Answer.Contains("replace actordist-0", StringComparison.Ordinal));
+            (await Kubelet["actordist-1"].GetAsync("/may-stop")).Answer.Contains("actordist-0 does not answer", StringComparison.Ordinal));
 
         await Set.CreateAsync("actordist-0");
         await WaitAsync(() => Set.AllowsEviction, "the budget allows the next eviction");

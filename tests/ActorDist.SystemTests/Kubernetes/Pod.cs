@@ -14,6 +14,7 @@ internal sealed class Pod(V1Pod spec, Sandbox sandbox, Container container, Http
     private Task _supervision = Task.CompletedTask;
     private volatile bool _passesReadiness;
     private volatile bool _isTerminating;
+    private volatile bool _isReleased;
 
     public V1Pod Spec => spec;
 
@@ -25,6 +26,9 @@ internal sealed class Pod(V1Pod spec, Sandbox sandbox, Container container, Http
 
     /// <summary>Whether services send it requests, and disruption budgets count it.</summary>
     public bool IsReady => _passesReadiness && !_isTerminating;
+
+    /// <summary>Whether it was deleted and its hook has ended.</summary>
+    public bool IsReleased => _isReleased;
 
     public bool WasEverReady { get; private set; }
 
@@ -39,11 +43,14 @@ internal sealed class Pod(V1Pod spec, Sandbox sandbox, Container container, Http
     public void Start() => _supervision = SuperviseAsync();
 
     /// <summary>Calls the preStop hook, and then stops the container. As in Kubernetes, the hook's result does not matter.</summary>
-    public async Task TerminateAsync()
+    public async Task TerminateAsync(Func<Pod, Task>? beforeSignal)
     {
         StopRestarts();
         if (container.Spec.Lifecycle?.PreStop is { } hook)
             await GetAsync(hook.HttpGet, GracePeriod, _ended.Token);
+        _isReleased = true;
+        if (beforeSignal is not null)
+            await beforeSignal(this);
         await container.EndAsync(GracePeriod, _ended.Token);
     }
 

@@ -7,7 +7,7 @@ namespace ActorDist.SystemTests.Kubernetes;
 
 /// <summary>
 /// A client of the service <c>actordist-http</c>. It writes registers and sends scaling requests through the ready pods in turn, and
-/// retries each until it is acknowledged.
+/// retries each until it is acknowledged. While it runs, every deleted pod must pass the <see cref="MajorityCheck"/>.
 /// </summary>
 internal sealed class ServiceTraffic : IAsyncDisposable
 {
@@ -31,6 +31,7 @@ internal sealed class ServiceTraffic : IAsyncDisposable
         _kubelet = kubelet;
         _http = http;
         Token = token;
+        kubelet.BeforeSignal = new MajorityCheck(kubelet, this).RunAsync;
         _sending = SendAllAsync();
     }
 
@@ -55,6 +56,7 @@ internal sealed class ServiceTraffic : IAsyncDisposable
         await ProgressAsync();
         await _stop.CancelAsync();
         await _sending;
+        _kubelet.BeforeSignal = null;
         Assert.True(_outages.IsEmpty, $"The service had no backend:\n{_outages.FirstOrDefault()}");
 
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
@@ -69,14 +71,14 @@ internal sealed class ServiceTraffic : IAsyncDisposable
 
     /// <summary>Sends a GET, or a PUT if there is a body. The pod's certificate must be valid for the host.</summary>
     public async Task<(HttpStatusCode Status, string Body)> SendAsync(
-        Pod pod, string path, string? body = null, string host = Service, string? token = null)
+        Pod pod, string path, string? body = null, string host = Service, string? token = null, TimeSpan? timeout = null)
     {
         var method = body is null ? HttpMethod.Get : HttpMethod.Put;
         using var request = new HttpRequestMessage(method, $"https://{pod.Sandbox.Address}:8081{path}");
         request.Headers.Host = host;
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token ?? Token);
         request.Content = body is null ? null : new StringContent(body);
-        using var bound = new CancellationTokenSource(RequestTimeout);
+        using var bound = new CancellationTokenSource(timeout ?? RequestTimeout);
         try
         {
             using var response = await _http.SendAsync(request, bound.Token);
