@@ -14,6 +14,9 @@ public sealed class MayStopSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCras
 
     private static readonly TimeSpan GracePeriod = TimeSpan.FromMinutes(5);
 
+    /// <summary>A released node still answers its peers until the signal arrives.</summary>
+    private static readonly TimeSpan SignalDelay = TimeSpan.FromSeconds(2);
+
     private NodeProcess First => Home.Node("n1");
 
     private NodeProcess Second => Home.Node("n2");
@@ -129,6 +132,7 @@ public sealed class MayStopSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCras
     {
         var hook = await GetAsync(node, "may-stop?wait=true");
         Assert.True(hook.Status is 200 or 503, $"The hook of {node.Name} did not answer: {hook.Error}");
+        await Task.Delay(SignalDelay, Cancellation);
         await node.EndAsync(ClusterControl.LeaveTimeout, Cancellation);
     }
 
