@@ -181,6 +181,29 @@ public sealed class SimulatedProblemsSpec
     }
 
     [SimulatedFact]
+    public async Task A_nested_actor_is_listed_while_it_stays_stopped_unless_its_parent_starts_children_on_demand()
+    {
+        var database = SimulatedDatabase.Install();
+        database.FailureRate = 1;
+        await using var cluster = await StartAsync(1, (_, _) => { });
+        var system = ((HostedNode)cluster.First).System;
+        var billing = system.ActorOf(Props.Create<Parent>(), "billing");
+        var carts = system.ActorOf(Props.Create<Parent>(), "carts");
+        billing.Tell("ledger");
+        carts.Tell("apples");
+        await ShowsAsync(cluster, "/user/billing/ledger: The actor failed to recover");
+        await ShowsAsync(cluster, "/user/carts/apples: The actor failed to recover");
+
+        database.FailureRate = 0;
+        carts.Tell("pears");
+        await Task.Delay(300 * Second);
+
+        Assert.StartsWith("n1: /user/billing/ledger: ", Assert.Single(await cluster.ProblemsAsync()), StringComparison.Ordinal);
+        billing.Tell("ledger");
+        await cluster.MustHaveNoProblemsAsync();
+    }
+
+    [SimulatedFact]
     public async Task Nodes_that_form_separate_clusters_fail_the_assertion()
     {
         await using var cluster = await TestedCluster.StartAsync(2, (services, node) => services.AddAkka("shop", akka => akka
@@ -275,6 +298,11 @@ public sealed class SimulatedProblemsSpec
         }
 
         public override string PersistenceId { get; }
+    }
+
+    private sealed class Parent : ReceiveActor
+    {
+        public Parent() => Receive<string>(name => Context.ActorOf(CartProps(name), name));
     }
 
     private sealed class Slow : ReceiveActor

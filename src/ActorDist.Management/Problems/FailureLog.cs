@@ -84,7 +84,7 @@ internal sealed class FailureLog
             .. ByFamily(deadLetters.Where(IsSurge)).Select(DeadLetterSurge),
         ];
 
-        bool IsCurrent(Streak streak) => streak.IsOngoing(now, PersistenceQuiet) || staysStopped(streak.Actor);
+        bool IsCurrent(Streak streak) => staysStopped(streak.Actor) || streak.IsOngoing(now, PersistenceQuiet);
     }
 
     /// <summary>The last exception that one of these actors or their descendants has logged within a minute, or null.</summary>

@@ -21,6 +21,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     private readonly FailureLog _failures = new();
     private readonly MailboxWatch _mailboxes = new();
     private readonly ActorWalk _walk;
+    private readonly StoppedActors _stopped;
     private readonly ClusterWatch _cluster;
     private readonly long _startTimestamp = Stopwatch.GetTimestamp();
     private volatile IReadOnlyList<Problem> _problems = [];
@@ -30,6 +31,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     {
         _system = system;
         _walk = new ActorWalk(system);
+        _stopped = new StoppedActors(system);
         _cluster = new ClusterWatch(system);
         new FailureTap(system, this).Subscribe();
         _ = RunAsync();
@@ -120,13 +122,11 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
             _cluster.Visit(actor);
         }
 
-        Problem[] problems = [.. _failures.Problems(now, StaysStopped), .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
+        _stopped.BeginCheck();
+        var failures = _failures.Problems(now, _stopped.StaysStopped);
+        Problem[] problems = [.. failures, .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
         return [.. ProblemChecks.Sorted(Limit(problems).Select(problem => WithException(problem, now)))];
     }
-
-    /// <summary>The guardian never starts a top-level actor again. One with a generated name was not meant to last.</summary>
-    private bool StaysStopped(string actor) =>
-        actor.Split('/') is ["", "user", [not '$', ..] name] && _system.Guardian.GetChild([name]).IsNobody();
 
     private Problem WithException(Problem problem, DateTimeOffset now)
     {
