@@ -1,3 +1,5 @@
+using ActorDist.Testbed;
+using Akka.Actor;
 using Xunit;
 
 namespace ClusterTests;
@@ -9,4 +11,37 @@ public sealed partial class DurabilityTests
 {
     [Fact]
     public Task The_template_also_passes_in_real_time() => Acknowledged_values_survive_a_partition_and_a_crash();
+
+    [SimulatedTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_first_seed_joins_the_others_after_a_restart(bool isCutOff)
+    {
+        await using var cluster = await StartAsync(_ => Props.Empty);
+        await cluster.WaitUntilUpAsync();
+        if (isCutOff)
+            await cluster.IsolateAsync("n1");
+
+        await cluster.KillAsync("n1");
+        await cluster.StartAsync("n1");
+        await Task.Delay(TimeSpan.FromSeconds(60));
+        await cluster.HealAsync();
+
+        await cluster.WaitUntilUpAsync();
+    }
+
+    [SimulatedFact(Seeds = 2)]
+    public async Task The_nodes_form_one_cluster_after_random_kills_and_partitions()
+    {
+        await using var cluster = await StartAsync(_ => Props.Empty);
+        await cluster.WaitUntilUpAsync();
+
+        await cluster.BreakAtRandomAsync(
+            SimulatedCluster.Seed, TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(30), Nemesis.Kill, Nemesis.Partition);
+
+        // The resolver may still down a node after the last fault.
+        await Task.Delay(TimeSpan.FromSeconds(60));
+        await cluster.RecoverAsync();
+        await cluster.WaitUntilUpAsync();
+    }
 }

@@ -29,8 +29,10 @@ public sealed partial class DurabilityTests
             .AddHocon("akka.remote.retry-gate-closed-for = 200ms", HoconAddMode.Prepend)
             // If two nodes dial each other at once, Akka can leave one connection unread. Replies over it would be lost.
             .AddHocon("akka.remote.use-passive-connections = off", HoconAddMode.Prepend)
+            // After this timeout, the first seed forms a new cluster, even if it is only cut off. Make it wait for the others' answers.
+            .AddHocon($"akka.cluster.seed-node-timeout = {(node == node.Cluster.First ? "1d" : "1s")}", HoconAddMode.Prepend)
             .WithRemoting("127.0.0.1", node.Port)
-            .WithClustering(new ClusterOptions { SeedNodes = [TestedNode.AddressOf("app", node.Cluster.First)] })
+            .WithClustering(new ClusterOptions { SeedNodes = [.. node.Cluster.Nodes.Select(seed => TestedNode.AddressOf("app", seed))] })
             .AddFaults()
             .WithActors((system, _) => system.ActorOf(store(node), "store"))));
 
