@@ -125,8 +125,8 @@ public enum EventKind
     CrdtMerged,
 
     /// <summary>
-    /// A fault command took effect. Each node that took part records the same text. Subject: partition, cut, slow, mend, heal, clock, kill
-    /// or pause; to: the node, for the last three; detail: the links, the skew or the length of the pause.
+    /// A fault command took effect. Each node that took part records the same text. Subject: partition, cut, slow, mend, heal, clock, kill,
+    /// pause or resume; to: the node, for the last four; detail: the links, the skew or the length of the pause.
     /// </summary>
     InjectedFault,
 }

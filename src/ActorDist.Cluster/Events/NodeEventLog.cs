@@ -10,6 +10,8 @@ namespace ActorDist.Cluster.Events;
 /// </summary>
 public sealed class NodeEventLog
 {
+    private const int MaxReserve = 20;
+
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     private readonly Lock _gate = new();
@@ -20,6 +22,7 @@ public sealed class NodeEventLog
     private long _last;
     private long _second;
     private readonly int[] _sampled = new int[(int)Enum.GetValues<EventKind>().Max() + 1];
+    private readonly IdSeries _sampledIds = new();
     private long _suppressed;
     private long _suppressedEver;
 
@@ -79,7 +82,10 @@ public sealed class NodeEventLog
     /// cheap.
     /// </summary>
     /// <param name="kind">The kind of the first event. Each kind has its own budget.</param>
-    public bool TakesSample(EventKind kind)
+    public bool TakesSample(EventKind kind) => TakesSample(kind, id: null);
+
+    /// <summary>Also takes a few events beyond the budget if their IDs are rare, so that load does not hide a single request.</summary>
+    internal bool TakesSample(EventKind kind, string? id)
     {
         var now = _time.GetUtcNow();
         var second = now.Ticks / Second.Ticks;
@@ -89,13 +95,18 @@ public sealed class NodeEventLog
             {
                 _second = second;
                 _sampled.AsSpan().Clear();
+                _sampledIds.Clear();
                 if (_suppressed > 0)
                     Add(EventKind.EventsSuppressed, now, $"{_suppressed}", null, null, null, default);
                 _suppressed = 0;
             }
 
-            if (_sampled[(int)kind] < _sampledPerSecond)
+            var isRare = id is not null && _sampledIds.IsRare(id);
+            var reserve = isRare ? Math.Min(_sampledPerSecond, MaxReserve) : 0;
+            if (_sampled[(int)kind] < _sampledPerSecond + reserve)
             {
+                if (isRare)
+                    _sampledIds.Add(id!);
                 _sampled[(int)kind]++;
                 return true;
             }

@@ -72,6 +72,25 @@ public sealed class NodeEventLogSpec
         Assert.Equal((EventKind.EventsSuppressed, "7"), (events[0].Kind, events[0].Subject));
     }
 
+    [Theory]
+    [InlineData(50, 2, 18)]
+    [InlineData(0, 0, 0)]
+    public void A_single_request_and_its_retry_are_sampled_beside_load_from_a_bounded_reserve(int budget, int singles, int others)
+    {
+        var time = new ManualTime();
+        var log = new NodeEventLog("n1", 7, Small with { SampledPerSecond = budget }, time);
+        for (var second = 0; second < 5; second++)
+        {
+            Assert.Equal(budget, Sampled(1000, number => $"load-{number}"));
+            Assert.Equal(singles, Sampled(2, _ => "remove-1"));
+            Assert.Equal(others, Sampled(1000, number => $"{number}-unrelated"));
+            time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        int Sampled(int count, Func<int, string> idOf) =>
+            Enumerable.Range(0, count).Count(number => log.TakesSample(EventKind.RequestAccepted, idOf(number)));
+    }
+
     [Fact]
     public void Should_cut_long_texts()
     {

@@ -152,17 +152,16 @@ public sealed class TimelineSpec
     }
 
     [Fact]
-    public void A_timed_pause_ends_unless_the_node_was_killed()
+    public void A_timed_pause_ends_only_when_the_node_reports_that_it_runs_again()
     {
         _timeline.Add(new EventLine(At(10), "n1", "injected-fault", "pause", To: "n3", Detail: "100ms"));
+        _timeline.Add(new EventLine(At(150), "n3", "injected-fault", "resume", To: "n3"));
         _timeline.Add(new EventLine(At(200), "n1", "injected-fault", "pause", To: "n3", Detail: "300ms"));
-        _timeline.Add(new FaultRecord(At(300), "kill", ["n3"]));
 
         AssertSteps("""
             10 paused: n3 is paused (SIGSTOP)
-            110 resumed: n3 is running again (SIGCONT)
+            150 resumed: n3 is running again (SIGCONT)
             200 paused: n3 is paused (SIGSTOP)
-            300 killed: n3 is dead (SIGKILL)
             """);
     }
 

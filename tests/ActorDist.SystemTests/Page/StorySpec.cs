@@ -80,6 +80,30 @@ public sealed class StorySpec : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_timeline_keeps_a_write_across_a_reload_and_ends_a_pause_only_when_the_node_runs_again()
+    {
+        await using var browser = await Browser.StartAsync();
+        await _user.TypeAsync(Presenter.Up("3 --profile stage"));
+        Uri[] dashboards = [_user.Home.Dashboard!.Http, _user.Home.Nodes[0].Spec.Http];
+        foreach (var dashboard in dashboards)
+        {
+            const string Write = "#steps [data-kind=write][data-result=done]:has-text('green')";
+            _page = await browser.OpenAsync(new Uri(dashboard, "#key/register/color"));
+            await _page.FillAsync("#key-value", "green");
+            await _page.ClickAsync("#key-write");
+            await ShowsAsync(Write);
+            await _page.ReloadAsync();
+            await ShowsAsync(Write);
+        }
+
+        await _user.TypeAsync("pbm fault pause -n n2 --for 1s");
+        await ShowsAsync("#steps [data-kind=resumed]:has-text('n2')");
+        await _user.TypeAsync("pbm fault pause -n n3 --for 60s");
+        await ShowsAsync("#steps [data-kind=paused]:has-text('n3')");
+        Assert.Equal(1, await _page.Locator("#steps [data-kind=resumed]").CountAsync());
+    }
+
+    [Fact]
     public async Task The_committed_tour_is_small_and_opens_playing_the_story()
     {
         var tour = new FileInfo(Path.Combine(Script.Root, "docs/tour.html"));

@@ -92,7 +92,7 @@ public sealed class RequestTelemetry : IDisposable
             var events = telemetry._events;
             Message = new Submit(request)
             {
-                CausedBy = events.TakesSample(EventKind.RequestAccepted)
+                CausedBy = events.TakesSample(EventKind.RequestAccepted, request.RequestId)
                     ? events.Record(
                         EventKind.RequestAccepted, request.RequestId, detail: $"group {request.GroupId}, change {request.Change:+0;-0}")
                     : default,

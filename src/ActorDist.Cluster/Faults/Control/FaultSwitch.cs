@@ -60,7 +60,7 @@ public sealed partial class FaultSwitch(
         events.Record(EventKind.FaultMade, Node, detail: $"{fault}");
         Record(Node, fault);
         Broken(fault);
-        process.Begin(fault);
+        process.Begin(fault, onResumed: () => events.Record(EventKind.InjectedFault, "resume", to: Node));
     }
 
     /// <summary>Returns this node's active faults and traffic counters.</summary>

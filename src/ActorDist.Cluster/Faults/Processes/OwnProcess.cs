@@ -13,7 +13,10 @@ public sealed class OwnProcess
 
     /// <summary>Schedules the fault and returns.</summary>
     /// <exception cref="FaultRefusedException">A pause was requested on Windows.</exception>
-    public void Begin(ProcessFault fault)
+    public void Begin(ProcessFault fault) => Begin(fault, onResumed: () => { });
+
+    /// <summary>Schedules the fault, and calls back when this process runs again after a pause.</summary>
+    internal void Begin(ProcessFault fault, Action onResumed)
     {
         Check(fault);
         if (OperatingSystem.IsWindows())
@@ -23,7 +26,7 @@ public sealed class OwnProcess
         }
 
         var pid = Environment.ProcessId.ToString(CultureInfo.InvariantCulture);
-        using var shell = Process.Start(new ProcessStartInfo("/bin/sh")
+        var shell = Process.Start(new ProcessStartInfo("/bin/sh")
         {
             UseShellExecute = false,
             ArgumentList =
@@ -35,12 +38,21 @@ public sealed class OwnProcess
                 pid,
                 fault is ProcessFault.Pause pause ? pause.Time.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture) : "",
             },
-        });
+        })!;
+        _ = NotifyAsync(shell, onResumed);
     }
 
     internal static void Check(ProcessFault fault)
     {
         if (fault is ProcessFault.Pause && OperatingSystem.IsWindows())
             throw new FaultRefusedException("a node cannot pause itself on Windows. Use 'cluster.ps1 pause NAME' and 'cluster.ps1 resume NAME'");
+    }
+
+    /// <summary>The shell's last command sends SIGCONT, so its exit marks the end of the pause.</summary>
+    private static async Task NotifyAsync(Process shell, Action onResumed)
+    {
+        using (shell)
+            await shell.WaitForExitAsync();
+        onResumed();
     }
 }

@@ -1,5 +1,3 @@
-using ActorDist.Core;
-
 namespace ActorDist.Lab.Timelines;
 
 /// <summary>
@@ -92,14 +90,16 @@ internal sealed class Timeline
 
     private void AddCommand(EventLine line)
     {
-        Enqueue(line.Time, line.Subject is "kill" or "pause" ? ProcessFaultOf(line) : FaultCommands.StepOf(line));
-
-        // The end of a timed pause has no event.
-        if (line is { Subject: "pause", To: { } node, Detail: { } detail } && DurationText.TryParse(detail, out var duration))
-            Enqueue(line.Time + duration, new PauseEnd(node));
+        object input = line.Subject switch
+        {
+            "kill" or "pause" => ProcessFaultOf(line),
+            "resume" => new PauseEnd(line.To!),
+            _ => FaultCommands.StepOf(line),
+        };
+        Enqueue(line.Time, input);
     }
 
-    /// <summary>The process may have been killed or resumed during the pause.</summary>
+    /// <summary>The end of a timed pause is no news if the user has already resumed the process.</summary>
     private void Resume(DateTimeOffset at, string node)
     {
         var last = _steps.FindLast(step =>

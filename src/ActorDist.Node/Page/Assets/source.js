@@ -1,6 +1,7 @@
 import { Histories } from './history.js';
 import { Run } from './run.js';
 import { earlierMoves, markFirstSigns } from './steps.js';
+import { storedWrites, storeWrites } from './writes.js';
 
 // The data of the Cluster view. The lab records it for a local cluster. On a node's own dashboard, the page records it.
 
@@ -21,6 +22,8 @@ export class Source extends Run {
     super();
     this.model = model;
     this.#connection = connection;
+    this.writes = storedWrites(this.#scene);
+    addEventListener('pagehide', () => storeWrites(this.#scene, this.writes));
   }
 
   /** Takes the changes of the model. */
@@ -31,7 +34,7 @@ export class Source extends Run {
       this.histories = new Histories();
       this.seconds = [];
       this.steps = [];
-      this.writes = [];
+      this.writes = storedWrites(this.#scene);
       this.attempts = [];
       this.groups = [];
       this.replicaSets = [];
@@ -71,12 +74,8 @@ export class Source extends Run {
     const body = await this.#connection.get('/cluster/timeline').then(reply => reply.json()).catch(() => null);
     this.#isLoadingSteps = false;
     if (!body?.steps) return;
-    // The node also lists the scheduled end of a timed pause. Keep asking until it is due.
-    /** @type {import('./steps.js').Step[]} */
-    const steps = body.steps;
-    const due = steps.filter(({ kind, at }) => kind !== 'resumed' || at <= Date.now());
-    if (due.length === steps.length) this.#changes = changes;
-    this.steps = markFirstSigns(due);
+    this.#changes = changes;
+    this.steps = markFirstSigns(body.steps);
   }
 
   async #poll() {
