@@ -40,7 +40,7 @@ internal sealed class GroupWatch
         get
         {
             List<(string Group, List<LedgerEntry> Entries)> runs = [];
-            foreach (var (group, entry) in _entries.Where(each => each.Entry.At >= _startedAt))
+            foreach (var (group, entry) in _entries)
             {
                 var last = runs.Count > 0 ? runs[^1].Entries[^1] : null;
                 if (last is null || (last.Group, last.Action) != (entry.Group, entry.Action) || entry.At - last.At > StepGap)
@@ -125,7 +125,10 @@ internal sealed class GroupWatch
         if (news.Count > 0)
         {
             _positions[key] = news[^1].Seq;
-            var changes = news.Where(entry => entry.Action is "created" or "deleted").Select(entry => (frame.Name, entry));
+
+            // The ledger outlives a restart of the cluster, and the changes of earlier runs are not part of this story.
+            var changes = news.Where(entry => entry.At >= _startedAt && entry.Action is "created" or "deleted")
+                .Select(entry => (frame.Name, entry));
             _entries = [.. _entries.Concat(changes).TakeLast(KeptEntries)];
         }
 

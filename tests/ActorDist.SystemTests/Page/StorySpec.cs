@@ -77,6 +77,31 @@ public sealed class StorySpec : IAsyncDisposable
         Assert.Equal(4, (await _user.WebGroupAsync())!.State.DesiredCapacity);
         await CompareServersAsync(living: 4, deleted: 2);
         await _user.ServingAsync(4);
+
+        await _page.ClickAsync("#story-kill");
+        await ShowsAsync("#caption:has-text('no majority'):has-text('press Repair')");
+    }
+
+    [Fact]
+    public async Task A_stopped_run_can_be_saved_and_the_next_one_draws_only_its_own_deletions()
+    {
+        await using var browser = await Browser.StartAsync();
+        await _user.TypeAsync(Presenter.Up("1"));
+        _page = await browser.OpenAsync(_user.Home.Dashboard!.Http);
+        await PressAsync("remove", next: "kill");
+        await CompareServersAsync(living: 4, deleted: 2);
+
+        await _user.TypeAsync("cluster.sh down");
+        await ShowsAsync("#screen[data-time=stale]");
+        var download = await _page.RunAndWaitForDownloadAsync(() => _page.ClickAsync("#save"));
+        Assert.Contains("remove-1", await File.ReadAllTextAsync(await download.PathAsync(), Cancellation), StringComparison.Ordinal);
+        Assert.DoesNotContain("now press", await _page.InnerTextAsync("#caption"), StringComparison.Ordinal);
+
+        await _user.TypeAsync(Presenter.Up("1"));
+        _page = await browser.OpenAsync(_user.Home.Dashboard!.Http);
+        await PressAsync("remove", next: "kill");
+        await ShowsAsync("#caption:has-text('the cloud deleted 2 servers')");
+        Assert.Equal("2 deleted", await _page.InnerTextAsync("#deleted-count"));
     }
 
     [Fact]

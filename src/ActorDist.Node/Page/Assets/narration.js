@@ -21,6 +21,16 @@ const remedies = {
 
 /** @param {Run} run @param {import('./history.js').Moment} moment @param {number} time @returns {Narration} */
 export function narrate(run, moment, time) {
+  const narration = narrateLatest(run, moment, time);
+  const replicas = run.replicasAt(time);
+  const running = replicas.filter(name => !isAbsent(moment.states[name]) && moment.states[name] !== 'paused').length;
+  if (replicas.length === 0 || running * 2 > replicas.length) return narration;
+  const fact = `With ${running} of ${replicas.length} replicas running there is no majority, so no request can complete`;
+  return { ...narration, fact, next: 'Repair' };
+}
+
+/** @param {Run} run @param {import('./history.js').Moment} moment @param {number} time @returns {Narration} */
+function narrateLatest(run, moment, time) {
   const attempts = attemptsAt(run.attempts, time);
   const last = attempts.at(-1);
   const event = run.steps.findLast(step => step.at <= time && (step.isFault || ['joined', ...verdicts].includes(step.kind)));

@@ -17,6 +17,15 @@
 
 const placeholder = '<script id="run" type="application/json">null<';
 
+/** Loaded at once, so that a run can be saved after its server has stopped. If this fails, saving tries again and reports the error. */
+const preloadedPage = loadPage().catch(() => null);
+
+async function loadPage() {
+  const reply = await fetch('/saved-run.html', { priority: 'low' });
+  if (!reply.ok) throw new Error(`The server answered with status ${reply.status}.`);
+  return reply.text();
+}
+
 /** @param {import('./run.js').Run} run @param {import('./gossip.js').GossipRecord} gossip @param {SavedKey[]} keys */
 export async function saveRun(run, gossip, keys) {
   const { now, seconds, steps, traffic, attempts, groups, shardCount, isLab, replicaSets, writes } = run;
@@ -27,12 +36,11 @@ export async function saveRun(run, gossip, keys) {
     views: [...gossip.views.spans],
     detectors: [...gossip.detectors.spans],
   };
-  const reply = await fetch('/saved-run.html');
-  if (!reply.ok) throw new Error(`The server answered with status ${reply.status}.`);
+  const emptyPage = await preloadedPage ?? await loadPage();
 
   // Without angle brackets, no value can end the script element.
   const json = JSON.stringify(saved).replaceAll('<', '\\u003c');
-  const page = (await reply.text()).replace(placeholder, () => `${placeholder.slice(0, -'null<'.length)}${json}<`);
+  const page = emptyPage.replace(placeholder, () => `${placeholder.slice(0, -'null<'.length)}${json}<`);
   const href = URL.createObjectURL(new Blob([page], { type: 'text/html' }));
   const download = `actordist-run-${new Date(now).toISOString().slice(0, 19).replace(/[T:]/g, '-')}.html`;
   Object.assign(document.createElement('a'), { href, download }).click();
