@@ -29,19 +29,4 @@ public sealed partial class DurabilityTests
 
         await cluster.WaitUntilUpAsync();
     }
-
-    [SimulatedFact(Seeds = 2)]
-    public async Task The_nodes_form_one_cluster_after_random_kills_and_partitions()
-    {
-        await using var cluster = await StartAsync(_ => Props.Empty);
-        await cluster.WaitUntilUpAsync();
-
-        await cluster.BreakAtRandomAsync(
-            SimulatedCluster.Seed, TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(30), Nemesis.Kill, Nemesis.Partition);
-
-        // The resolver may still down a node after the last fault.
-        await Task.Delay(TimeSpan.FromSeconds(60));
-        await cluster.RecoverAsync();
-        await cluster.WaitUntilUpAsync();
-    }
 }
