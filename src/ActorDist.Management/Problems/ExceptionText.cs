@@ -1,5 +1,6 @@
 using System.Reflection;
 using Akka.Actor;
+using Akka.Pattern;
 
 namespace ActorDist.Cluster.Problems;
 
@@ -17,9 +18,13 @@ internal static class ExceptionText
         return ReferenceEquals(root, exception) ? Line(exception) : $"{Line(exception)} ({Line(root)})";
     }
 
-    /// <summary>Akka's wrappers describe the message that was being processed, or list the arguments of the actor's constructor.</summary>
+    /// <summary>
+    /// Akka's wrappers describe the message that was being processed, or list the arguments of the actor's constructor. An open circuit
+    /// breaker would hide the error that names the database.
+    /// </summary>
     private static bool IsWrapper(Exception exception) => exception
-        is ActorInitializationException or PreRestartException or TypeLoadException or AggregateException or TargetInvocationException;
+        is ActorInitializationException or PreRestartException or TypeLoadException or AggregateException or TargetInvocationException
+        or OpenCircuitException;
 
     private static string Line(Exception exception)
     {

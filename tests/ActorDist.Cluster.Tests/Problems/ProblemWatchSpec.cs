@@ -66,6 +66,16 @@ public sealed class ProblemWatchSpec : IAsyncDisposable
         Assert.Equal("IllegalActorStateException", ExceptionText.Of(new IllegalActorStateException("secret")));
     }
 
+    [Fact]
+    public void An_open_circuit_breaker_does_not_hide_the_error_that_names_the_database()
+    {
+        var cause = new IOException("no connection to db:5432", new TimeoutException("timed out"));
+
+        var text = ExceptionText.Of(new Akka.Pattern.OpenCircuitException("calls are failing fast", cause));
+
+        Assert.Equal("IOException: no connection to db:5432 (TimeoutException: timed out)", text);
+    }
+
     private sealed class FailingAtStart : ReceiveActor
     {
         protected override void PreStart() => throw new IOException("offline");
