@@ -77,6 +77,55 @@ public sealed class StorySpec : IAsyncDisposable
         Assert.Equal(4, (await _user.WebGroupAsync())!.State.DesiredCapacity);
         await CompareServersAsync(living: 4, deleted: 2);
         await _user.ServingAsync(4);
+
+        await _page.ClickAsync("#story-kill");
+        await ShowsAsync("#caption:has-text('no majority'):has-text('press Repair')");
+    }
+
+    [Fact]
+    public async Task A_stopped_run_can_be_saved_and_the_next_one_draws_only_its_own_deletions()
+    {
+        await using var browser = await Browser.StartAsync();
+        await _user.TypeAsync(Presenter.Up("1"));
+        _page = await browser.OpenAsync(_user.Home.Dashboard!.Http);
+        await PressAsync("remove", next: "kill");
+        await CompareServersAsync(living: 4, deleted: 2);
+
+        await _user.TypeAsync("cluster.sh down");
+        await ShowsAsync("#screen[data-time=stale]");
+        var download = await _page.RunAndWaitForDownloadAsync(() => _page.ClickAsync("#save"));
+        Assert.Contains("remove-1", await File.ReadAllTextAsync(await download.PathAsync(), Cancellation), StringComparison.Ordinal);
+        Assert.DoesNotContain("now press", await _page.InnerTextAsync("#caption"), StringComparison.Ordinal);
+
+        await _user.TypeAsync(Presenter.Up("1"));
+        _page = await browser.OpenAsync(_user.Home.Dashboard!.Http);
+        await PressAsync("remove", next: "kill");
+        await ShowsAsync("#caption:has-text('the cloud deleted 2 servers')");
+        Assert.Equal("2 deleted", await _page.InnerTextAsync("#deleted-count"));
+    }
+
+    [Fact]
+    public async Task The_timeline_keeps_a_write_across_a_reload_and_ends_a_pause_only_when_the_node_runs_again()
+    {
+        await using var browser = await Browser.StartAsync();
+        await _user.TypeAsync(Presenter.Up("3 --profile stage"));
+        Uri[] dashboards = [_user.Home.Dashboard!.Http, _user.Home.Nodes[0].Spec.Http];
+        foreach (var dashboard in dashboards)
+        {
+            const string Write = "#steps [data-kind=write][data-result=done]:has-text('green')";
+            _page = await browser.OpenAsync(new Uri(dashboard, "#key/register/color"));
+            await _page.FillAsync("#key-value", "green");
+            await _page.ClickAsync("#key-write");
+            await ShowsAsync(Write);
+            await _page.ReloadAsync();
+            await ShowsAsync(Write);
+        }
+
+        await _user.TypeAsync("pbm fault pause -n n2 --for 1s");
+        await ShowsAsync("#steps [data-kind=resumed]:has-text('n2')");
+        await _user.TypeAsync("pbm fault pause -n n3 --for 60s");
+        await ShowsAsync("#steps [data-kind=paused]:has-text('n3')");
+        Assert.Equal(1, await _page.Locator("#steps [data-kind=resumed]").CountAsync());
     }
 
     [Fact]
