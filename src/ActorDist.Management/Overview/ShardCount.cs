@@ -4,7 +4,7 @@ using Akka.Cluster.Sharding;
 
 namespace ActorDist.Cluster.Overview;
 
-/// <summary>Asks one region for its shards. The reply has no sender, so each query needs its own actor.</summary>
+/// <summary>Asks one region for its shards, and sends them to its parent if the region answers in time.</summary>
 internal sealed class ShardCount : ReceiveActor
 {
     private readonly IActorRef _region;
@@ -24,13 +24,14 @@ internal sealed class ShardCount : ReceiveActor
             Context.Stop(Self);
         });
         Receive<ReceiveTimeout>(_ => Context.Stop(Self));
-        SetReceiveTimeout(RegionSurvey.Patience);
     }
 
     public static Props Props(string type, IActorRef region) =>
         Akka.Actor.Props.Create(() => new ShardCount(type, region)).WithDeploy(Deploy.Local);
 
-    protected override void PreStart() => _region.Tell(GetShardRegionStats.Instance);
+    // If the region replied to Self, Akka.Remote's cache of recipients would keep this actor in memory after it stops.
+    protected override void PreStart() => _ = _region.Ask<ShardRegionStats>(GetShardRegionStats.Instance, RegionSurvey.Patience)
+        .PipeTo(Self, failure: _ => ReceiveTimeout.Instance);
 
     /// <summary>The shards of a type that live in that region.</summary>
     internal sealed record Counted(string Type, IReadOnlyList<ShardReport> Shards) : INoSerializationVerificationNeeded;

@@ -75,7 +75,9 @@ public sealed class EntitySearch : ReceiveActor, IWithTimers
             _states[address] = Unknown;
             var region = LocalRegions.Of(Context.System).PathAt(address, _region);
             var path = $"{region}/{Uri.EscapeDataString(_shard)}/{Uri.EscapeDataString(_entity)}";
-            Context.ActorSelection(path).Tell(new Identify(address.ToString()));
+            // A reply to Self would leave this actor in Akka.Remote's cache of recipients.
+            _ = Context.ActorSelection(path).Ask<ActorIdentity>(new Identify(address.ToString()), RegionSurvey.Patience * 2)
+                .PipeTo(Self, failure: _ => Deadline.Instance);
         }
 
         if (_states.Count == 0)

@@ -61,6 +61,7 @@ public static class NodeTelemetry
                     .AddMeter("ActorDist.*", "System.Runtime", "Microsoft.AspNetCore.Hosting", "Microsoft.AspNetCore.Server.Kestrel")
                     .AddView("http.server.request.duration", Histogram(0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5))
                     .AddView("actordist.*.duration", Histogram(0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5))
+                    .AddView(SeriesLimits.ViewOf)
                     .AddPrometheusExporter();
                 if (Has(Endpoint) || Has(MetricsEndpoint))
                 {
