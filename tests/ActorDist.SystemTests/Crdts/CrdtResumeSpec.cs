@@ -106,6 +106,95 @@ public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
         }
     }
 
+    [SimulatedFact]
+    public async Task A_forwarded_stream_warns_and_continues_if_its_replica_dies_with_an_update()
+    {
+        using var http = new HttpClient();
+        var forwarded = await WatchUnreplicatedUpdatesAsync(http);
+
+        await Home.Node(forwarded.Replica).KillAsync(Cancellation);
+
+        await Task.WhenAll(forwarded.Watches.Select(async watch =>
+        {
+            await using var stream = watch.Stream;
+            Assert.Equal((watch.Type.Name, "behind"), (watch.Type.Name, (await NextAsync(stream)).EventType));
+            await AssertNextValueAsync(stream, watch.ReplicatedValue);
+
+            await UpdateAsync(http, watch.Type, 3, "local", "n4");
+            await AssertNextValueAsync(stream, await ReadAsync(http, watch.Type, "n4"));
+        }));
+    }
+
+    [SimulatedFact]
+    public async Task A_forwarded_stream_waits_without_a_warning_until_its_next_replica_has_caught_up()
+    {
+        using var http = new HttpClient();
+        var forwarded = await WatchUnreplicatedUpdatesAsync(http);
+        var links = new FaultSwitchLinks(() => Cluster.Nodes);
+        var cut = new LinkFault.Partition(["n4"], [forwarded.Replica]);
+
+        // A poll times out after 6 s of virtual time. The watch then finds the next replica behind, and gives it 5 s.
+        await links.BreakAsync(cut, Cancellation);
+        await Task.Delay(TimeSpan.FromSeconds(7), Cancellation);
+        foreach (var watch in forwarded.Watches)
+            Assert.Equal(watch.ReplicatedValue, await ReadAsync(http, watch.Type, "n4"));
+        await links.HealAsync(Cancellation);
+        await links.BreakAsync(cut, Cancellation);
+
+        await Task.WhenAll(forwarded.Watches.Select(async watch =>
+        {
+            await using var stream = watch.Stream;
+            await UpdateAsync(http, watch.Type, 3, "local", forwarded.Replica);
+            await AssertNextValueAsync(stream, await ReadAsync(http, watch.Type, forwarded.Replica));
+        }));
+    }
+
+    private static async Task<SseItem<string>> NextAsync(IAsyncEnumerator<SseItem<string>> stream)
+    {
+        Assert.True(await stream.MoveNextAsync().AsTask().WaitAsync(RealCluster.Deadline, Cancellation), "The stream has ended.");
+        return stream.Current;
+    }
+
+    private static async Task AssertNextValueAsync(IAsyncEnumerator<SseItem<string>> stream, string expected)
+    {
+        var next = await NextAsync(stream);
+        Assert.Equal("message", next.EventType);
+        Assert.Equal(expected, ValueOf(next.Data));
+    }
+
+    /// <summary>Watches each operation-based type through n4, until it has shown an update that only n4's replica has.</summary>
+    private async Task<ForwardedWatches> WatchUnreplicatedUpdatesAsync(HttpClient http)
+    {
+        await Cluster.JoinAsync("n4", Cancellation);
+        await Cluster.MembersBecomeAsync(Cluster.Nodes, Cluster.Nodes, Cancellation);
+        List<Watch> watches = [];
+        foreach (var type in (await TypesAsync(http)).Where(type => type.Name.StartsWith("op-", StringComparison.Ordinal)))
+        {
+            await UpdateAsync(http, type, 1, "all");
+            var stream = StreamAsync(http, "n4", type, after: "").GetAsyncEnumerator(Cancellation);
+            watches.Add(new Watch(type, stream, ValueOf((await NextAsync(stream)).Data)));
+        }
+
+        var links = new FaultSwitchLinks(() => Cluster.Nodes);
+        await links.BreakAsync(new LinkFault.Partition(["n1"], ["n2", "n3"]), Cancellation);
+        await links.BreakAsync(new LinkFault.Partition(["n2"], ["n3"]), Cancellation);
+        foreach (var watch in watches)
+        {
+            await UpdateAsync(http, watch.Type, 2, "local", "n4");
+            await AssertNextValueAsync(watch.Stream, await ReadAsync(http, watch.Type, "n4"));
+        }
+
+        List<string> updated = [];
+        foreach (var replica in (string[])["n1", "n2", "n3"])
+        {
+            var value = await ReadAsync(http, watches[0].Type, replica);
+            if (!value.Equals(watches[0].ReplicatedValue, StringComparison.Ordinal))
+                updated.Add(replica);
+        }
+
+        return new ForwardedWatches(Assert.Single(updated), watches);
+    }
+
     private static string ValueOf(string body) => JsonNode.Parse(body)!["value"]!.ToJsonString();
 
     private static bool HasMajority(SseItem<string> warning) => (bool)JsonNode.Parse(warning.Data)!["hasMajority"]!;
@@ -118,14 +207,14 @@ public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
 
     private Uri Route(string node, CrdtType type, string rest) => new(Home.Node(node).Spec.Http, $"v1/crdts/{type.Name}/{type.Name}{rest}");
 
-    private async Task UpdateAsync(HttpClient http, CrdtType type, int number, string level)
+    private async Task UpdateAsync(HttpClient http, CrdtType type, int number, string level, string node = "n1")
     {
-        using var reply = await http.PostAsJsonAsync(Route("n1", type, $"?w={level}"), type.Update(number), Cancellation);
+        using var reply = await http.PostAsJsonAsync(Route(node, type, $"?w={level}"), type.Update(number), Cancellation);
         reply.EnsureSuccessStatusCode();
     }
 
-    private async Task<string> ReadAsync(HttpClient http, CrdtType type) =>
-        ValueOf(await http.GetStringAsync(Route("n1", type, ""), Cancellation));
+    private async Task<string> ReadAsync(HttpClient http, CrdtType type, string node = "n1") =>
+        ValueOf(await http.GetStringAsync(Route(node, type, ""), Cancellation));
 
     private async IAsyncEnumerable<SseItem<string>> StreamAsync(HttpClient http, string node, CrdtType type, string after)
     {
@@ -133,6 +222,10 @@ public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
         await foreach (var message in SseParser.Create(body).EnumerateAsync(Cancellation))
             yield return message;
     }
+
+    private sealed record Watch(CrdtType Type, IAsyncEnumerator<SseItem<string>> Stream, string ReplicatedValue);
+
+    private sealed record ForwardedWatches(string Replica, IReadOnlyList<Watch> Watches);
 
     private sealed record TypeList(CrdtType[] Types);
 

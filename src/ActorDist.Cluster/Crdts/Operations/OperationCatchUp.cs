@@ -55,14 +55,16 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
     public static async Task<Shown> ShowAfterAsync(
         CrdtName name, IOperationCrdts source, VectorClock required, TimeSpan timeout, CancellationToken cancellation)
     {
+        // The first read does not count, because a forwarded one can spend the whole timeout on a silent replica before it tries the next.
+        var shown = await ShowOrEmptyAsync(name, source, cancellation);
         var start = Stopwatch.GetTimestamp();
         while (true)
         {
-            var shown = await ShowOrEmptyAsync(name, source, cancellation);
             var isStillBehind = shown.Delivered is { } delivered && !delivered.Descends(required);
             if (!isStillBehind || Stopwatch.GetElapsedTime(start) >= timeout)
                 return shown;
             await Task.Delay(PollInterval, cancellation);
+            shown = await ShowOrEmptyAsync(name, source, cancellation);
         }
     }
 
