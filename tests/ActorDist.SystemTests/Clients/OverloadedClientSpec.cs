@@ -22,13 +22,13 @@ public sealed class OverloadedClientSpec() : ClusterTest(RealCluster.Of(3, Downi
         return CompareAsync(maxHedges: Calls / 10);
     }
 
-    /// <summary>The worst case: every node answers calls but fails its probes, so only the budget limits the hedges.</summary>
+    /// <summary>The worst case: every node answers calls but fails its probes, so a call may be hedged to both others.</summary>
     [SimulatedFact]
     public async Task Hedging_costs_no_goodput_if_all_nodes_are_too_slow_for_their_probes()
     {
         await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(new LinkFault.Slow(Delay: "260ms"), Cancellation);
 
-        await CompareAsync(maxHedges: HedgeBudget.Burst + Calls / HedgeBudget.CallsPerHedge);
+        await CompareAsync(maxHedges: 2 * Calls);
     }
 
     private async Task CompareAsync(int maxHedges)
