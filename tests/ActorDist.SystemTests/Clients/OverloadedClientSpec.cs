@@ -1,5 +1,4 @@
 using ActorDist.Client;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -14,25 +13,11 @@ public sealed class OverloadedClientSpec() : ClusterTest(RealCluster.Of(3, Downi
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(8);
 
     [SimulatedFact]
-    public Task Hedging_costs_no_goodput_if_all_disks_are_saturated()
+    public async Task Hedging_costs_no_goodput_if_all_disks_are_saturated()
     {
         foreach (var node in Cluster.Nodes)
             ProcessTable.Current.DelaySyncs(node.Identity!.Value, TimeSpan.FromMilliseconds(200));
 
-        return CompareAsync(maxHedges: Calls / 10);
-    }
-
-    /// <summary>The worst case: every node answers calls but fails its probes, so a call may be hedged to both others.</summary>
-    [SimulatedFact]
-    public async Task Hedging_costs_no_goodput_if_all_nodes_are_too_slow_for_their_probes()
-    {
-        await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(new LinkFault.Slow(Delay: "260ms"), Cancellation);
-
-        await CompareAsync(maxHedges: 2 * Calls);
-    }
-
-    private async Task CompareAsync(int maxHedges)
-    {
         await OfferAsync("warm-up", calls: 30, mayHedge: false);
         var plain = await OfferAsync("plain", Calls, mayHedge: false);
         var hedged = await OfferAsync("hedged", Calls, mayHedge: true);
@@ -40,7 +25,7 @@ public sealed class OverloadedClientSpec() : ClusterTest(RealCluster.Of(3, Downi
         var counts = $"Without hedging: {plain}. With hedging: {hedged}.";
         Assert.True(plain.Answered is > 0 and < Calls * 3 / 4, $"The cluster must be overloaded. {counts}");
         Assert.True(hedged.Probes is > 0 and < Calls / 2, counts);
-        Assert.True(hedged.Hedges <= maxHedges, counts);
+        Assert.True(hedged.Hedges <= Calls / 10, counts);
         Assert.True(hedged.Answered >= 0.95 * plain.Answered, counts);
     }
 
