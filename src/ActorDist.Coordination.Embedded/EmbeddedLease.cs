@@ -1,3 +1,4 @@
+using ActorDist.Coordination.Embedded;
 using Akka.Actor;
 using Akka.Coordination;
 

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Hosting;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
+using ActorDist.Coordination.Embedded;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.DependencyInjection;

@@ -7,7 +7,7 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.DependencyInjection;
 
-namespace ActorDist.Coordination;
+namespace ActorDist.Coordination.Embedded;
 
 /// <summary>The node in this process. Its operations cannot be cancelled, and end after their own timeout.</summary>
 internal sealed class EmbeddedLockNode(ActorSystem system) : ILockNode

@@ -7,7 +7,7 @@ using Akka.Cluster;
 using Akka.Event;
 using Replica = ActorDist.Core.Consensus.Member;
 
-namespace ActorDist.Coordination;
+namespace ActorDist.Coordination.Embedded;
 
 /// <summary>
 /// Replaces replicas that leave the cluster with spares: members that are not replicas. Membership only triggers the change. Consensus

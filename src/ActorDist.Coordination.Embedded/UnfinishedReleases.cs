@@ -5,7 +5,7 @@ using Akka;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Coordination;
+namespace ActorDist.Coordination.Embedded;
 
 /// <summary>
 /// The last members of a stopping cluster have no majority to release their leases. They save those sessions in the data directory, and

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorDist.Management.Files;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab;

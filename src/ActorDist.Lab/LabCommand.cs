@@ -20,11 +20,12 @@ using ActorDist.Lab.Cloud.Servers;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.KillMatrix;
+using ActorDist.Lab.Launcher;
+using ActorDist.Lab.LocalDashboard;
 using ActorDist.Lab.Maelstrom;
 using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Processes;
 using ActorDist.Lab.Recipes;
-using ActorDist.Lab.Runs;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Simulation;
 using ActorDist.Lab.Soak;
 using ActorDist.Lab.Stage;
@@ -46,7 +47,10 @@ public static class LabCommand
         (string Title, Command[] Commands)[] groups =
         [
             ("Run a cluster",
-                [DemoCommand.Create(), StageCommand.Create(), ClusterCommand.Create(), CloudCommand.Create(), WebServerCommand.Create()]),
+                [
+                    DemoCommand.Create(NodeMutant.All.Select(mutant => mutant.Name)), StageCommand.Create(), ClusterWithDashboard(),
+                    CloudCommand.Create(), WebServerCommand.Create(),
+                ]),
             ("Run experiments", [.. experiments[true], .. RunFolderCommands.Create(), NemesesCommand.Create(), HoldLockCommand.Create()]),
             ("Test your own system", [NodeCommand.Create(), CheckHistoryCommand.Create()]),
             ("Test ActorDist", [SoakCommand.Create(), SimulateCommand.Create(), KillMatrixCommand.Create(), UpgradeCommand.Create()]),
@@ -89,5 +93,12 @@ public static class LabCommand
             symbol.Description = installation.Hint(description);
         foreach (var child in (symbol as Command)?.Children ?? [])
             AdaptHints(child, installation);
+    }
+
+    private static Command ClusterWithDashboard()
+    {
+        var cluster = ClusterCommand.Create();
+        cluster.Add(DashboardCommand.Create());
+        return cluster;
     }
 }

@@ -1,8 +1,8 @@
 using System.CommandLine;
-using ActorDist;
 using ActorDist.Bench.Commands;
 using ActorDist.Lab;
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Launcher;
+using ActorDist.Node;
 using ActorDist.Testbed.Processes;
 
 DirectLoopback.Install();

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace ActorDist;
+namespace ActorDist.Node;
 
 /// <summary>
 /// Bypasses the system proxy for loopback addresses. If http_proxy is set, .NET would otherwise send requests for 127.0.0.1 to the proxy.

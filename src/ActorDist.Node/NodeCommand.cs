@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorDist.Node.Capabilities.Backups;
 using ActorDist.Node.Provisioning;
 
 namespace ActorDist.Node.Configuration;
@@ -85,7 +86,7 @@ public static class NodeCommand
         }
 
         command.Subcommands.Add(InitCommand.Create());
-        command.Subcommands.Add(Capabilities.BackupCommand.Create());
+        command.Subcommands.Add(BackupCommand.Create());
         command.Subcommands.Add(CheckCommand.Create(options, Read));
         command.Subcommands.Add(Recovery.RecoverCommand.Create(options.Where(option => option != AwaitRestore), Read));
         command.SetAction((parsed, cancellation) => run(Read(parsed), cancellation));

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace ActorDist;
+namespace ActorDist.Pbm;
 
 /// <summary>Finds the local cluster's folder from any working directory. The lab and pbm share this file.</summary>
 internal static class DefaultHome

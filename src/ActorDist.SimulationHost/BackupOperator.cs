@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Backups;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.SimulationHost.Checks;
 using ActorDist.Testbed.Processes;
 

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.Lab.Verdicts;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
 

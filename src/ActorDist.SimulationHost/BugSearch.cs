@@ -1,7 +1,7 @@
 using System.Text.Json;
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Simulation.Failover;
 using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.Lab.Verdicts;
 
 namespace ActorDist.SimulationHost;
 

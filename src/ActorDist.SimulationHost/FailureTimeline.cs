@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Soak;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Verification.Judgements;
 
 namespace ActorDist.SimulationHost;

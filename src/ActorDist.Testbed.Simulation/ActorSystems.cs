@@ -1,10 +1,11 @@
-using ActorDist.Cluster.Problems;
+using ActorDist.Management.Problems;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
+using ActorDist.Testbed.Simulation.AkkaBindings;
 using Akka.Actor;
 using Akka.Dispatch;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation;
 
 /// <summary>Keeps each actor in the process that created its system, even if the test sends it a message directly.</summary>
 internal static class ActorSystems

@@ -1,4 +1,4 @@
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation;
 
 /// <summary>The options that simulated facts and theories share.</summary>
 internal interface ISimulatedTest

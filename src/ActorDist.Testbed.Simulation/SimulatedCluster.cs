@@ -1,5 +1,6 @@
 using System.Reflection;
 using ActorDist.Simulation;
+using ActorDist.Testbed.Simulation;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Testbed;

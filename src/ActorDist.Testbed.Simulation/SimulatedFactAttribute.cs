@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using ActorDist.Simulation;
+using ActorDist.Testbed.Simulation;
 using Xunit;
 using Xunit.v3;
 

@@ -5,7 +5,7 @@ using ActorDist.Simulation.Networking;
 using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation;
 
 /// <summary>Applies the testbed's rule for a link to all TCP traffic from one machine to another.</summary>
 internal sealed class SimulatedLink(Machine from, Machine to)

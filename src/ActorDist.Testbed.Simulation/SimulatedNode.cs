@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.ExceptionServices;
 using ActorDist.Cluster.Faults.Links;
-using ActorDist.Cluster.Problems;
 using ActorDist.Faults;
+using ActorDist.Management.Problems;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Running;
 using ActorDist.Testbed.Processes;
@@ -12,7 +12,7 @@ using Akka.Remote;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation;
 
 /// <summary>A node on a simulated machine. The test can reach its services, and yet kills and pauses act as on a real process.</summary>
 internal sealed class SimulatedNode : HostedNode

@@ -2,7 +2,7 @@ using ActorDist.Simulation.Runtime;
 using Xunit.Sdk;
 using Xunit.v3;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation;
 
 /// <summary>Wraps an ordinary test case, and hands its tests to <see cref="XunitScenario"/> instead of calling them.</summary>
 internal sealed class SimulatedTestCase : XunitTestCase, ISelfExecutingXunitTestCase

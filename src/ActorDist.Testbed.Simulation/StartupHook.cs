@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.Loader;
 using ActorDist.Testbed;
+using ActorDist.Testbed.Simulation;
 
 /// <summary>Connects the testbed to the simulator. The runtime calls it in a simulation process, before the scenario.</summary>
 [SuppressMessage("Design", "MA0047", Justification = "The runtime requires this name, outside any namespace.")]

@@ -2,9 +2,10 @@ using System.Diagnostics;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
+using ActorDist.Testbed.Simulation.AkkaBindings;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation;
 
 /// <inheritdoc/>
 internal sealed class TestbedSimulator : ISimulator

@@ -8,7 +8,7 @@ using Xunit;
 using Xunit.Sdk;
 using Xunit.v3;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation;
 
 /// <summary>An xunit test method with its class and fixtures, as a scenario for the simulator.</summary>
 internal sealed record XunitScenario(string Class, string Method, IReadOnlyList<string> Arguments)

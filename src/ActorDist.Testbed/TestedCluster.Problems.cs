@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Cluster.Problems;
+using ActorDist.Management.Problems;
 
 namespace ActorDist.Testbed;
 

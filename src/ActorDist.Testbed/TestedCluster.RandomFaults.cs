@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorDist.Testbed.Nodes;
 
 namespace ActorDist.Testbed;
 

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults;
+using ActorDist.Testbed.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Testbed;

@@ -36,7 +36,7 @@ public sealed class DependencySpec
         { Autoscale, [Cluster, Management, Faults, Core] },
         { "actordist", [Autoscale, Cluster, Dashboard, Management, Faults, Core] },
         { "pbm", [] },
-        { "lab", [Bench, Testbed, Client, Verification, Core] },
+        { "lab", [Bench, Testbed, Client, Verification, Management, Core] },
     };
 
     [Theory]

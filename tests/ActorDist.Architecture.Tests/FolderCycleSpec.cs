@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Mono.Cecil;
 using Xunit;
 
@@ -8,24 +7,18 @@ namespace ActorDist.Architecture.Tests;
 /// The top-level folders of a project form no dependency cycle. Namespaces cannot show this, because a released type keeps its
 /// namespace when its file moves. The sources give each type's folder, and the assembly gives the types that it uses.
 /// </summary>
-public sealed partial class FolderCycleSpec
+public sealed class FolderCycleSpec
 {
-    [GeneratedRegex(@"^namespace (?<name>[\w.]+);", RegexOptions.Multiline, 10_000)]
-    private static partial Regex Namespace { get; }
-
-    [GeneratedRegex(
-        @"^(?:public|internal) [a-z ]*(?:class|record|struct|interface|enum|delegate \S+) (?<name>\w+)", RegexOptions.Multiline, 10_000)]
-    private static partial Regex Declaration { get; }
-
     [Theory]
     [InlineData("ActorDist.Autoscale", "ActorDist.Autoscale")]
     [InlineData("ActorDist.Cluster", "ActorDist.Cluster")]
     [InlineData("ActorDist.Dashboard", "ActorDist.Dashboard")]
+    [InlineData("ActorDist.Lab", "lab")]
     [InlineData("ActorDist.Management", "ActorDist.Management")]
     [InlineData("ActorDist.Node", "actordist")]
     public void Folders_form_no_cycle(string project, string assembly)
     {
-        var folders = FoldersOfTypes(Path.GetFullPath($"../../../../src/{project}", AppContext.BaseDirectory));
+        var folders = FoldersOfTypes(project);
         using var module = ModuleDefinition.ReadModule(Path.Combine(AppContext.BaseDirectory, $"{assembly}.dll"));
         var uses = module.GetTypes()
             .SelectMany(type => UsedBy(type).SelectMany(TypesIn).OfType<TypeDefinition>().Distinct()
@@ -52,11 +45,10 @@ public sealed partial class FolderCycleSpec
     private static Dictionary<string, string> FoldersOfTypes(string project)
     {
         var folders = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var file in Directory.EnumerateFiles(project, "*.cs", SearchOption.AllDirectories))
+        foreach (var file in SourceFile.In(project))
         {
-            var (text, folder) = (File.ReadAllText(file), Path.GetRelativePath(project, file).Split(Path.DirectorySeparatorChar)[0]);
-            foreach (Match type in Declaration.Matches(text))
-                folders[$"{Namespace.Match(text).Groups["name"]}.{type.Groups["name"]}"] = folder;
+            foreach (var type in file.Types)
+                folders[type] = file.PathParts[0];
         }
 
         return folders;

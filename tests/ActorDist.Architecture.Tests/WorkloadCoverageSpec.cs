@@ -1,8 +1,8 @@
 using System.Text.Json;
 using ActorDist.Architecture.Tests.Compatibility;
 using ActorDist.Cluster.Crdts.Types;
-using ActorDist.Lab.Soak.Workloads;
-using ActorDist.Lab.Soak.Workloads.Crdts;
+using ActorDist.Lab.Workloads;
+using ActorDist.Lab.Workloads.Crdts;
 using Xunit;
 
 namespace ActorDist.Architecture.Tests;

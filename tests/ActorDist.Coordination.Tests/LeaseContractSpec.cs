@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Hosting;
 using ActorDist.Cluster.Recipes;
+using ActorDist.Coordination.Embedded;
 using ActorDist.Core.Recipes;
 using ActorDist.Testbed;
 using Akka.Actor;

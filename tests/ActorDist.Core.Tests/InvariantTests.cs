@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Repair;
 using ActorDist.Core.Quorum;
 using ActorDist.Core.Tests.Consensus;
 using ActorDist.Core.Tests.Quorum;

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Launcher;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;

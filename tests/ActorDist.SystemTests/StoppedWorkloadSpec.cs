@@ -1,6 +1,5 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;

@@ -1,7 +1,8 @@
+using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 
-namespace ActorDist.Autoscale.Doors;
+namespace ActorDist.Autoscale.GroupAccess;
 
 /// <summary>Finds out whether protection is the reason that a group is not empty. The reply to a rejected deletion does not say.</summary>
 internal static class GroupProtection

@@ -2,6 +2,7 @@ using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Convergence.Schedules;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Doors.Palettes;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Commands;

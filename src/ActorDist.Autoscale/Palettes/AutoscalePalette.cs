@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Palettes;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Events.Tracing;
 using ActorDist.Cluster.Registers.Receipts;

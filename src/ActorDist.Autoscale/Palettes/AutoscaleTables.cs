@@ -2,6 +2,7 @@ using System.Text.Json;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Commands;
 using ActorDist.Core;
 

@@ -1,6 +1,9 @@
 using System.Diagnostics;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Compatibility;
+using ActorDist.Autoscale.Requests.Records;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 

@@ -1,6 +1,8 @@
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Records;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;

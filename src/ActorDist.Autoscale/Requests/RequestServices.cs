@@ -2,6 +2,8 @@ using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Bypass;
+using ActorDist.Autoscale.Requests.Compatibility;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Hurry;
 using ActorDist.Cluster.Registers;

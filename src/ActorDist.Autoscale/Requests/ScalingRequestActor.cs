@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Events;
 using Akka.Actor;
 using Akka.Cluster.Sharding;

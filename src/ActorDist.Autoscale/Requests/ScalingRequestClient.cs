@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using ActorDist.Autoscale.Requests.Bypass;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Membership.Hurry;
 using Akka.Actor;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;

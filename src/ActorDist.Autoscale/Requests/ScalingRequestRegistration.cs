@@ -1,4 +1,7 @@
 using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.Requests.Bypass;
+using ActorDist.Autoscale.Requests.Compatibility;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
 using ActorDist.Cluster.Membership;

@@ -6,7 +6,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Core.StateMachines.Receipts;

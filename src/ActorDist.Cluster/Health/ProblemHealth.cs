@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Problems;
+using ActorDist.Management.Problems;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Health;

@@ -12,6 +12,7 @@ using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;

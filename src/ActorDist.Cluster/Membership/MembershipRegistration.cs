@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Membership.Acceleration;
 using ActorDist.Cluster.Membership.Evidence;
-using ActorDist.Cluster.Membership.Hurry;
 using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.Configuration;

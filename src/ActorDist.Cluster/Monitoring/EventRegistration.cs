@@ -2,6 +2,7 @@ using ActorDist.Cluster.Events.Gathering;
 using ActorDist.Cluster.Events.Tracing;
 using ActorDist.Cluster.Events.Watching;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Monitoring;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Storage;

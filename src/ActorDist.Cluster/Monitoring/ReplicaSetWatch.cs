@@ -1,7 +1,8 @@
+using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Events.Watching;
+namespace ActorDist.Cluster.Monitoring;
 
 /// <summary>Records an event when this node learns of a new replica set.</summary>
 internal sealed class ReplicaSetWatch : ReceiveActor, IWithTimers

@@ -3,6 +3,7 @@ using System.Globalization;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Telemetry;

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Membership.Joining;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Reports;
 using ActorDist.Core.Consensus;

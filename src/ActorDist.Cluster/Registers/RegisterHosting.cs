@@ -9,6 +9,7 @@ using ActorDist.Cluster.Registers.Channel;
 using ActorDist.Cluster.Registers.Collection;
 using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.HandingOver;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Cluster.Registers.Replication;

@@ -1,5 +1,6 @@
 using System.Collections.ObjectModel;
 using System.Text;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;

@@ -1,7 +1,7 @@
 using System.Collections.ObjectModel;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Fairness;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.Transactions;

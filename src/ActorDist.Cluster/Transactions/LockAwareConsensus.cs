@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Fairness;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;

@@ -1,3 +1,4 @@
+using ActorDist.Core.Consensus.Accepting;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Core.Consensus;

@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Coordinating;
 
 namespace ActorDist.Core.Quorum;
 

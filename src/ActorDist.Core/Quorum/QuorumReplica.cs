@@ -1,4 +1,8 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Coordinating;
+using ActorDist.Core.Quorum.HandingOff;
+using ActorDist.Core.Quorum.Repairing;
+using ActorDist.Core.Quorum.Storing;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
 namespace ActorDist.Core.Quorum;

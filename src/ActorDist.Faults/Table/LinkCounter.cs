@@ -1,4 +1,6 @@
-namespace ActorDist.Cluster.Faults.Table;
+using ActorDist.Cluster.Faults.Table;
+
+namespace ActorDist.Faults.Table;
 
 /// <summary>Thread-safe frame counters for one direction of a link on one channel, since start-up.</summary>
 internal sealed class LinkCounter

@@ -1,3 +1,5 @@
+using ActorDist.Faults.Table;
+
 namespace ActorDist.Cluster.Faults.Table;
 
 /// <summary>The rules and frame counters for one channel to one peer.</summary>

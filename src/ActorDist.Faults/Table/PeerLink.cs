@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Faults.Links;
 
-namespace ActorDist.Cluster.Faults.Table;
+namespace ActorDist.Faults.Table;
 
 /// <summary>The two directions between this node and another, with the rule of each.</summary>
 /// <param name="name">The other node's name.</param>

@@ -1,7 +1,7 @@
 using System.Reflection;
 using Akka.Actor;
 
-namespace ActorDist.Faults;
+namespace ActorDist.Faults.Tested;
 
 /// <summary>
 /// Runs ActorDist.Management's search for problems in a tested process. It is loaded by name, so that applications need not ship it.
@@ -11,7 +11,7 @@ internal static class ProblemSource
     /// <summary>The variable with the path of the test's own copy of the assembly.</summary>
     public const string Variable = "ACTORDIST_TESTBED_MANAGEMENT";
 
-    private const string Watch = "ActorDist.Cluster.Problems.ProblemWatch";
+    private const string Watch = "ActorDist.Management.Problems.ProblemWatch";
 
     /// <summary>Starts the search, and returns a function that lists its results. If it cannot start, that is the one result.</summary>
     public static Func<string[]> Start(ActorSystem system)

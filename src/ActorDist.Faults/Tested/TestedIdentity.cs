@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Table;
+using ActorDist.Faults.Tested;
 using Akka.Actor;
 using Akka.Actor.Setup;
 

@@ -5,7 +5,7 @@ using System.Text;
 using System.Text.Json;
 using Akka.Actor;
 
-namespace ActorDist.Faults;
+namespace ActorDist.Faults.Tested;
 
 /// <summary>
 /// The application's end of a test's control connection. It reports the node's address and applies the test's link rules. If the connection

@@ -11,12 +11,12 @@ namespace ActorDist.Faults;
 /// <c>akka.remote.dot-netty.tcp.transport-class = "ActorDist.Faults.TestedTransport, ActorDist.Faults"</c>.
 /// Outside a test, it hands out the connections of Akka's TCP transport unchanged.
 /// </summary>
-public sealed class TestedTransport : Transport
+public sealed class TestedTransport : Akka.Remote.Transport.Transport
 {
     internal const string Hocon = "akka.remote.dot-netty.tcp.transport-class = \"ActorDist.Faults.TestedTransport, ActorDist.Faults\"";
 
     private readonly TestedIdentity? _identity;
-    private readonly Transport _inner;
+    private readonly Akka.Remote.Transport.Transport _inner;
 
     /// <summary>Called by Akka.Remote.</summary>
     public TestedTransport(ActorSystem system, Config config)

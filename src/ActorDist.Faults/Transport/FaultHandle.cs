@@ -4,7 +4,7 @@ using Akka.Event;
 using Akka.Remote.Transport;
 using Google.Protobuf;
 
-namespace ActorDist.Cluster.Faults.Transport;
+namespace ActorDist.Faults.Transport;
 
 /// <summary>
 /// Applies the fault table to one association. A cut link drops frames but keeps the socket open, so only missing heartbeats reveal it.

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Faults.AkkaBindings;
+using ActorDist.Faults.Transport;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;

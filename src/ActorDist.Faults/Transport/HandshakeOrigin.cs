@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Google.Protobuf;
 
-namespace ActorDist.Cluster.Faults.Transport;
+namespace ActorDist.Faults.Transport;
 
 /// <summary>Reads the peer's listening address from an inbound handshake. The socket's ephemeral port does not identify the peer.</summary>
 internal static class HandshakeOrigin

@@ -1,5 +1,5 @@
 using ActorDist.Lab.Cloud.Servers;
-using ActorDist.Lab.Stage;
+using ActorDist.Lab.Web;
 using ActorDist.Testbed.Cloud;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

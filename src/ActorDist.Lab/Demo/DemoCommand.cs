@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
-using ActorDist.Lab.KillMatrix;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Demo;
@@ -14,7 +15,7 @@ internal static class DemoCommand
     private const int ExitUnknown = 3;
 
     /// <summary>Builds the command.</summary>
-    public static Command Create()
+    public static Command Create(params IEnumerable<string> mutants)
     {
         var nodes = new Option<int>("--nodes") { Description = "Number of nodes.", DefaultValueFactory = _ => DefaultNodes };
         nodes.Validators.Add(Range(nodes, DemoOptions.MinNodes, NodeSpec.MaxNodes, "so that a majority is left when one dies"));
@@ -49,7 +50,7 @@ internal static class DemoCommand
             Description = "Run deliberately broken nodes, such as apply-twice or retry-applies-again. Requires a source checkout.",
             HelpName = "NAME",
         };
-        mutant.AcceptOnlyFromAmong([.. NodeMutant.All.Select(each => each.Name)]);
+        mutant.AcceptOnlyFromAmong([.. mutants]);
         var keep = new Option<bool>("--keep") { Description = "Leave the cluster running at the end." };
         var json = new Option<bool>("--json") { Description = "Print only the report, as JSON." };
 

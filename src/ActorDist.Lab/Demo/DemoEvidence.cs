@@ -1,4 +1,4 @@
-using ActorDist.Lab.Demo.Groups;
+using ActorDist.Lab.Workloads.Groups;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Requests;
 

@@ -4,6 +4,8 @@ using ActorDist.Lab.LocalDashboard;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Timelines;
+using ActorDist.Lab.Verdicts;
+using ActorDist.Management.Timelines;
 using ActorDist.Node.Page;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;

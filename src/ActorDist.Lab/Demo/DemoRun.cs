@@ -1,6 +1,8 @@
 using System.Diagnostics;
-using ActorDist.Lab.Demo.Groups;
+using ActorDist.Lab.Runs;
 using ActorDist.Lab.Timelines;
+using ActorDist.Lab.Verdicts;
+using ActorDist.Lab.Workloads.Groups;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;

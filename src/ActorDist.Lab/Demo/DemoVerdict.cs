@@ -1,3 +1,4 @@
+using ActorDist.Lab.Verdicts;
 using Checked = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.Lab.Demo;

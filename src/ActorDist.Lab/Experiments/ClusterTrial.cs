@@ -1,5 +1,6 @@
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 

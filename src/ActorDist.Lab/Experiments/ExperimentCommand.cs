@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Text.Json;
 using ActorDist.Bench.Commands;
 using ActorDist.Core.Transactions;
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments.Clocks;
 using ActorDist.Lab.Experiments.Consensus;
 using ActorDist.Lab.Experiments.Crdts;
@@ -18,8 +17,10 @@ using ActorDist.Lab.Experiments.Quorum;
 using ActorDist.Lab.Experiments.Scaling;
 using ActorDist.Lab.Experiments.Stores;
 using ActorDist.Lab.Experiments.Transactions;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Soak.Workloads.Streams;
+using ActorDist.Lab.Verdicts;
+using ActorDist.Lab.Workloads.Streams;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 
@@ -131,7 +132,7 @@ internal static class ExperimentCommand
         yield return new Command("list", "List the experiments with their worlds and claims.").WithAction((_, _) =>
         {
             foreach (var experiment in Experiments)
-                Console.WriteLine($"{experiment.Name,-22} {string.Join('|', Worlds.Of(experiment)),-20} {experiment.Claim}");
+                Console.WriteLine($"{experiment.Name,-22} {string.Join('|', SupportedWorlds.Of(experiment)),-20} {experiment.Claim}");
             return Task.FromResult(CommandAction.Done);
         });
         foreach (var experiment in Experiments)
@@ -154,7 +155,7 @@ internal static class ExperimentCommand
             experiment = isolated.At(IsolationLevels.Parse(level));
         }
 
-        var worlds = Worlds.Of(experiment);
+        var worlds = SupportedWorlds.Of(experiment);
         var world = parsed.GetValue(World) ?? worlds[0];
         if (!worlds.Contains(world, StringComparer.Ordinal))
         {

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 

@@ -1,3 +1,5 @@
+using ActorDist.Lab.Runs;
+
 namespace ActorDist.Lab.Experiments;
 
 /// <summary>An experiment's result and the cluster that produced it.</summary>

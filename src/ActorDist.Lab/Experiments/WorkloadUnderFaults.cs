@@ -1,4 +1,6 @@
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;
 

@@ -1,6 +1,6 @@
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.KillMatrix.Replicas;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 
 namespace ActorDist.Lab.KillMatrix;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Launcher;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
 using ActorDist.Testbed.Links;

@@ -4,6 +4,7 @@ using ActorDist.Client;
 using ActorDist.Lab.Stage;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
+using ActorDist.Management.Timelines;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Launcher;
 using ActorDist.Lab.Timelines;
 using ActorDist.Testbed.Processes;
 using Microsoft.Extensions.Hosting;

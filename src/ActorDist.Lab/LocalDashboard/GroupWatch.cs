@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Stage;
-using ActorDist.Lab.Timelines;
+using ActorDist.Management.Timelines;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;

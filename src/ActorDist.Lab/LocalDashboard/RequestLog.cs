@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
+using ActorDist.Management.Timelines;
 
 namespace ActorDist.Lab.LocalDashboard;
 

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Timelines;
+using ActorDist.Management.Timelines;
 
 namespace ActorDist.Lab.LocalDashboard;
 

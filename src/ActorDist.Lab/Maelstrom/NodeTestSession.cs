@@ -1,6 +1,5 @@
 using System.Globalization;
 using ActorDist.Bench.Commands;
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Maelstrom.Nodes;
 using ActorDist.Lab.Maelstrom.Output;
 using ActorDist.Lab.Maelstrom.Protocol;

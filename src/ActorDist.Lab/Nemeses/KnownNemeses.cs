@@ -1,9 +1,9 @@
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses.Clocks;
 using ActorDist.Lab.Nemeses.Disks;
 using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Nemeses.Machines;
 using ActorDist.Lab.Nemeses.Nodes;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Links;
 
 namespace ActorDist.Lab.Nemeses;

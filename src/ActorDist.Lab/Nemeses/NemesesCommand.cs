@@ -1,6 +1,6 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
-using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.Nemeses;
 

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Verdicts;
 
 namespace ActorDist.Lab.Runs;
 

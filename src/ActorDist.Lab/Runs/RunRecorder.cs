@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using ActorDist.Lab.Demo;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 

@@ -10,6 +10,6 @@ internal static class RunVerdicts
         coverage, (covered, fault) => covered.Fault(fault.What, fault is { NotMade: null, Evidence.Count: > 0 }, fault.NotMade));
 
     /// <summary>The verdict of a run without a violation. The reason is the first gap, which usually causes the others.</summary>
-    public static (Demo.Verdict Verdict, string? Reason) Conclude(this RunCoverage coverage) =>
-        coverage.Decide(Verdict.Held) == Verdict.Held ? (Demo.Verdict.Held, null) : (Demo.Verdict.Unknown, coverage.Gaps[0].TrimEnd('.'));
+    public static (Verdicts.Verdict Verdict, string? Reason) Conclude(this RunCoverage coverage) =>
+        coverage.Decide(Verdict.Held) == Verdict.Held ? (Verdicts.Verdict.Held, null) : (Verdicts.Verdict.Unknown, coverage.Gaps[0].TrimEnd('.'));
 }

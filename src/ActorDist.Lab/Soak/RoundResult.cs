@@ -1,5 +1,5 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 using Judged = ActorDist.Verification.Judgements.Verdict;
 using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 

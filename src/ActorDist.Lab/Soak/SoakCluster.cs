@@ -1,6 +1,7 @@
 using System.Diagnostics;
-using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Machines;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 

@@ -2,10 +2,10 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using ActorDist.Bench.Commands;
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 

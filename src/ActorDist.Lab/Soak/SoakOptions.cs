@@ -1,4 +1,4 @@
-using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.Soak;
 

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Verdicts;
 using Spectre.Console;
 
 namespace ActorDist.Lab.Soak;
@@ -54,8 +54,8 @@ internal sealed class SoakProgress : IProgress<string>
     {
         var color = verdict switch
         {
-            Demo.Verdict.Held => "green",
-            Demo.Verdict.Violated => "red",
+            Verdicts.Verdict.Held => "green",
+            Verdicts.Verdict.Violated => "red",
             _ => "yellow",
         };
         _console.MarkupLine(

@@ -1,6 +1,7 @@
 using System.Globalization;
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 
 namespace ActorDist.Lab.Soak;
 

@@ -1,7 +1,7 @@
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Soak;

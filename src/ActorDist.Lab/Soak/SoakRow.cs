@@ -1,4 +1,4 @@
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Verdicts;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Soak;

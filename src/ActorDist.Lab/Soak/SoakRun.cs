@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Soak;

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Soak;

@@ -1,5 +1,5 @@
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 

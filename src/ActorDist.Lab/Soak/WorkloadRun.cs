@@ -1,9 +1,8 @@
 using System.Diagnostics;
 using System.Text.Json;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;
 

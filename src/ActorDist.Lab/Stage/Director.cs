@@ -1,4 +1,3 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
@@ -157,7 +156,8 @@ internal sealed class Director(ClusterHome standing, string reports, bool withCl
     private async Task RunAsync(IExperiment experiment, CancellationToken stop)
     {
         var seed = ++_runs;
-        var run = new ExperimentRun(experiment, Worlds.Of(experiment)[0], seed, new DemoTimeline(silent: true)) { Shown = home => Show(home ?? standing) };
+        var world = SupportedWorlds.Of(experiment)[0];
+        var run = new ExperimentRun(experiment, world, seed, new DemoTimeline(silent: true)) { Shown = home => Show(home ?? standing) };
         run.Recorder.Seen = Feed.Take;
         var act = _act = new Act(experiment.Name, run.Recorder, seed);
         await _play.EndAsync();

@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Experiments.Stores;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Runs;
 using ActorDist.Lab.Stage.Steps;
 using ActorDist.Testbed.Processes;
 using Microsoft.Extensions.Hosting;

@@ -1,4 +1,5 @@
 using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Stage.Steps;
 using ActorDist.Testbed.Links;

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Experiments.Consensus;
 using ActorDist.Lab.Experiments.Overload;
+using ActorDist.Lab.Runs;
 using ActorDist.Lab.Stage.Steps;
 
 namespace ActorDist.Lab.Stage;

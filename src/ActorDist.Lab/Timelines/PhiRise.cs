@@ -1,3 +1,4 @@
+using ActorDist.Management.Timelines;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Timelines;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
+using ActorDist.Management.Timelines;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;

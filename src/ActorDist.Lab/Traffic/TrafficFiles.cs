@@ -1,3 +1,4 @@
+using ActorDist.Management.Files;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Traffic;

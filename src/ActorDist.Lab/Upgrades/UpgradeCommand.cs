@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Upgrades;

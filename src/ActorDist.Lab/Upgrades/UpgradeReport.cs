@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Verdicts;
 
 namespace ActorDist.Lab.Upgrades;
 

@@ -1,4 +1,5 @@
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Checked = ActorDist.Verification.Judgements.Verdict;

@@ -3,7 +3,7 @@ using Akka.Actor;
 using Akka.Dispatch.SysMsg;
 using Akka.Event;
 
-namespace ActorDist.Cluster.AkkaBindings;
+namespace ActorDist.Management.AkkaBindings;
 
 /// <summary>
 /// Reads failures and dead letters from the event stream. It has no mailbox, so a flood of them costs no memory. Akka.Persistence

@@ -2,7 +2,7 @@ using System.Reflection;
 using Akka.Actor;
 using Akka.Remote;
 
-namespace ActorDist.Cluster.Membership;
+namespace ActorDist.Management.AkkaBindings;
 
 /// <summary>
 /// Reads phi from the cluster's failure detectors by reflection. Akka.NET 1.5 keeps phi, the per-member detector and the last heartbeat

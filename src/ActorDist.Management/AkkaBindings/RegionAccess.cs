@@ -3,7 +3,7 @@ using System.Reflection;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
-namespace ActorDist.Cluster.AkkaBindings;
+namespace ActorDist.Management.AkkaBindings;
 
 /// <summary>
 /// Reads a shard region's registration and buffers by reflection. No public query returns the buffers. The only one that shows the

@@ -1,6 +1,7 @@
+using ActorDist.Cluster.Commands;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands;
+namespace ActorDist.Management.Commands;
 
 /// <summary>
 /// Represents one invocation as the sender of its command. Handlers watch it to detect cancellation. It also keeps late responses from

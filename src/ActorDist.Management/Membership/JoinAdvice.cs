@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Configuration;
 
-namespace ActorDist.Cluster.Membership;
+namespace ActorDist.Management.Membership;
 
 /// <summary>Why a node is in no cluster, and what to check. Both depend on how the node is set up to join.</summary>
 internal sealed record JoinAdvice(string Reason, string Remedy)

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership.Evidence;
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 using Akka.Remote;
 using AkkaCluster = Akka.Cluster.Cluster;

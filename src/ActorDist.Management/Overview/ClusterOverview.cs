@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
-using ActorDist.Cluster.Overview.Gossip;
-using ActorDist.Cluster.Problems;
+using ActorDist.Management.Overview;
+using ActorDist.Management.Overview.Gossip;
+using ActorDist.Management.Problems;
 using Akka.Actor;
 using Akka.Cluster;
 

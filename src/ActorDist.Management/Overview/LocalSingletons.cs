@@ -1,8 +1,9 @@
+using ActorDist.Cluster.Overview;
 using ActorDist.Cluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Tools.Singleton;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>Finds singleton managers and proxies in the actor hierarchy, because Akka keeps no list of them.</summary>
 internal sealed class LocalSingletons(ExtendedActorSystem system)

@@ -1,8 +1,9 @@
+using ActorDist.Cluster.Overview;
 using ActorDist.Cluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>
 /// Gets one member's reports and sends them to its parent. Until the member is known to have a <see cref="NodeReporter"/>, it gets

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using ActorDist.Cluster.Problems;
+using ActorDist.Management.Problems;
 
 namespace ActorDist.Cluster.Overview;
 

@@ -1,12 +1,14 @@
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Problems;
+using ActorDist.Cluster.Overview;
+using ActorDist.Management.AkkaBindings;
+using ActorDist.Management.Problems;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 using Akka.Event;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>Replies with this node's <see cref="NodeReport"/>. Shards are counted only on demand, at most every 500 ms.</summary>
 internal sealed class NodeReporter : ReceiveActor

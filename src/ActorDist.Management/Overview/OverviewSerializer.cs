@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Overview.Gossip;
-using ActorDist.Cluster.Problems;
 using ActorDist.Cluster.Serialization;
+using ActorDist.Management.Overview.Gossip;
+using ActorDist.Management.Problems;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Overview;

@@ -1,6 +1,7 @@
-using ActorDist.Cluster.Problems;
+using ActorDist.Cluster.Overview;
+using ActorDist.Management.Problems;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>The problems of a whole cluster, as the dashboard and the doctor show them.</summary>
 /// <param name="Problems">Causes come before their symptoms.</param>

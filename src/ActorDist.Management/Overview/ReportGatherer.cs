@@ -1,8 +1,9 @@
+using ActorDist.Cluster.Overview;
 using Akka.Actor;
 using Akka.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>Polls every member for its report while the overview has readers.</summary>
 internal sealed class ReportGatherer : ReceiveActor, IWithTimers

@@ -1,8 +1,9 @@
+using ActorDist.Cluster.Overview;
 using ActorDist.Cluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>Asks one region for its shards, and sends them to its parent if the region answers in time.</summary>
 internal sealed class ShardCount : ReceiveActor

@@ -1,6 +1,8 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>
 /// Serves <see cref="ActorPalette"/>. It walks the local actor cells instead of sending Identify, so it never waits for a busy actor.

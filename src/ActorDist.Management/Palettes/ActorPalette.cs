@@ -1,3 +1,4 @@
+using ActorDist.Management.Palettes;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands.Palettes;

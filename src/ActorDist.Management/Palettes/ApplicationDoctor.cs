@@ -1,11 +1,13 @@
+using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Overview;
-using ActorDist.Cluster.Problems;
+using ActorDist.Management.Overview;
+using ActorDist.Management.Problems;
 using Akka.Actor;
 using Akka.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Answers <c>cluster doctor</c> in an application's cluster, with the problems of all its members.</summary>
 internal sealed class ApplicationDoctor(ActorSystem system, Func<Member, string> nameOf)

@@ -1,9 +1,11 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Overview.Gossip;
 using Akka.Actor;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Serves <see cref="ClusterPalette"/>.</summary>
 internal sealed class ClusterCommands : CommandHandlerActor

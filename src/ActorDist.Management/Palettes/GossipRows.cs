@@ -1,7 +1,9 @@
+using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Management.Overview.Gossip;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Answers <c>cluster gossip</c> with one row for each node's own view.</summary>
 internal static class GossipRows

@@ -1,6 +1,8 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Serves <see cref="LogPalette"/>.</summary>
 internal sealed class LogCommands : CommandHandlerActor

@@ -1,7 +1,9 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Keeps the last log events of the actor system, INFO and above, in a ring.</summary>
 internal sealed class LogMemory : ReceiveActor

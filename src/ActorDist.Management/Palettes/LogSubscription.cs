@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Subscribes to log events at INFO and above. Debug events are excluded even if they are enabled.</summary>
 internal static class LogSubscription

@@ -1,7 +1,9 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Streams the log events at or above a level to a client.</summary>
 internal sealed class LogTail : ReceiveActor

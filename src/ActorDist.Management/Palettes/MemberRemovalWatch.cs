@@ -1,9 +1,11 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>
 /// Serves <c>cluster leave --wait</c>: reports a member's status changes until it is removed. A node stops getting membership events during

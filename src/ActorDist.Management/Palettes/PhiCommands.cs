@@ -1,8 +1,10 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Serves <see cref="PhiPalette"/>.</summary>
 internal sealed class PhiCommands : CommandHandlerActor

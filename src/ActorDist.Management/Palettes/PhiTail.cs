@@ -1,7 +1,8 @@
+using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Membership;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Periodically sends phi readings to a client, until it cancels or disconnects.</summary>
 internal sealed class PhiTail : ReceiveActor, IWithTimers

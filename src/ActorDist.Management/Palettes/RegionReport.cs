@@ -1,7 +1,8 @@
+using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Sharding;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Runs one <see cref="RegionSurvey"/> and sends the formatted result to a client.</summary>
 internal sealed class RegionReport : ReceiveActor

@@ -1,9 +1,11 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Serves <see cref="ShardingPalette"/>.</summary>
 internal sealed class ShardingCommands : CommandHandlerActor

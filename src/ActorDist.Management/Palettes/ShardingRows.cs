@@ -1,8 +1,10 @@
 using System.Globalization;
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Sharding;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Writes a <see cref="RegionSurvey.Result"/> as rows. A node or shard that did not answer has a row that says so.</summary>
 internal static class ShardingRows

@@ -1,8 +1,10 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>Serves <see cref="SystemPalette"/>.</summary>
 internal sealed class SystemCommands : CommandHandlerActor

@@ -1,6 +1,6 @@
 using System.IO.Pipelines;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>A pbm client's connection, from Kestrel or from a plain socket.</summary>
 /// <param name="Client">The client's name in logs and actor paths.</param>

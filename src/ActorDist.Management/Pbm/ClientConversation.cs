@@ -1,10 +1,11 @@
 using System.Net.Sockets;
 using System.Text.Json;
 using ActorDist.Cluster.Commands;
+using ActorDist.Node.Commands;
 using Akka.Actor;
-using static ActorDist.Node.Commands.CommandFrames;
+using static ActorDist.Management.Pbm.CommandFrames;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>Handles one pbm connection, from handshake to disconnect.</summary>
 internal sealed class ClientConversation(ClientConnection connection, ListenerSettings options, CommandDoorIdentity identity)

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Threading.Channels;
 using ActorDist.Cluster.Commands;
-using static ActorDist.Node.Commands.CommandFrames;
+using static ActorDist.Management.Pbm.CommandFrames;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>
 /// The outgoing frame queue of one client. It never blocks an actor: a client that exceeds the byte limit is disconnected. Progress frames

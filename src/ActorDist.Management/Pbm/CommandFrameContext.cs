@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>Source-generated JSON of <see cref="CommandFrames"/>.</summary>
 [JsonSourceGenerationOptions(

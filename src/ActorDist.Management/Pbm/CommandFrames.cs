@@ -1,6 +1,7 @@
 using System.Text.Json;
+using ActorDist.Node.Commands;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>
 /// The pbm protocol: one UTF-8 JSON object per line, in both directions. The client sends <c>hello {protocol, token?}</c> and gets <c>hello

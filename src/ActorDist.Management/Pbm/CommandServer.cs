@@ -1,7 +1,8 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Node.Commands;
 using Akka.Actor;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>Gives each pbm client a session of the <see cref="CommandHost"/>. Bad input or slow reading affects only that client.</summary>
 internal sealed class CommandServer(ListenerSettings options, CommandDoorIdentity identity, Func<CancellationToken, Task<IActorRef>> host)

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>
 /// Splits a byte stream into lines with bounded buffering. An oversized line is discarded as it arrives, so the connection stays usable.

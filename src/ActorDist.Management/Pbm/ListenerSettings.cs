@@ -1,4 +1,4 @@
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>The access rules and limits of a pbm listener.</summary>
 internal sealed class ListenerSettings

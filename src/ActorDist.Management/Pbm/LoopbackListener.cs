@@ -5,7 +5,7 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>
 /// Accepts pbm clients until the actor system terminates. It has its own socket, because the application may have no Kestrel, and an

@@ -1,7 +1,7 @@
 using ActorDist.Cluster.Commands;
-using static ActorDist.Node.Commands.CommandFrames;
+using static ActorDist.Management.Pbm.CommandFrames;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>Writes palettes as the frames that a client downloads in the hello.</summary>
 internal static class PaletteFrames

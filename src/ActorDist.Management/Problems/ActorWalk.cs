@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Visits all local actors over and over, a bounded number at a time.</summary>
 internal sealed class ActorWalk(ExtendedActorSystem system)

@@ -1,12 +1,13 @@
-using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership;
+using ActorDist.Management.AkkaBindings;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 using Akka.Event;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Finds the problems of a node's membership, shard regions and singletons.</summary>
 internal sealed class ClusterWatch(ActorSystem system)

@@ -2,7 +2,7 @@ using System.Reflection;
 using Akka.Actor;
 using Akka.Pattern;
 
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Summarizes an exception in one short line.</summary>
 internal static class ExceptionText

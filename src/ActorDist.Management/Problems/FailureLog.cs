@@ -1,4 +1,4 @@
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Turns one node's failures and dead letters into problems. It has no clock, is bounded in memory, and is thread-safe.</summary>
 internal sealed class FailureLog

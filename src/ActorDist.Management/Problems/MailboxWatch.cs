@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Follows long mailboxes, to tell one that grows from a burst that its actor works off.</summary>
 internal sealed class MailboxWatch

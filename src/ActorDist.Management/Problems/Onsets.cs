@@ -1,4 +1,4 @@
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Remembers since when each of a set of conditions has held without a break.</summary>
 internal sealed class Onsets

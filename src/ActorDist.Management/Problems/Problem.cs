@@ -1,4 +1,4 @@
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Something that is wrong on one node now. It never holds the contents of a message.</summary>
 /// <param name="Check">One of <see cref="ProblemChecks"/>.</param>

@@ -1,10 +1,10 @@
 using System.Diagnostics;
-using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Sharding;
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Keeps the list of one actor system's problems. The dashboard, the doctor and the testbed all read it.</summary>
 internal sealed class ProblemWatch : IExtension, IFailureSink

@@ -1,8 +1,8 @@
-using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Finds the problems of one local shard region or proxy. While all its shards run, it sends no message.</summary>
 internal sealed class RegionWatch(ActorRefWithCell region)

@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Tools.Singleton;
 
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Checks that a singleton exists where Akka must run it: on the oldest member with its role.</summary>
 internal sealed class SingletonWatch(ActorSystem system, string manager, string name, string? role)

@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>
 /// Decides whether a failed actor has stopped for good. That is not so if its parent starts children on demand, because the next message

@@ -1,4 +1,4 @@
-namespace ActorDist.Cluster.Problems;
+namespace ActorDist.Management.Problems;
 
 /// <summary>Counts recurring events by key, in bounded memory. Not thread-safe.</summary>
 /// <param name="maxGap">A streak ends after this long without an event.</param>

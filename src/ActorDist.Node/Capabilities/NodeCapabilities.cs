@@ -1,3 +1,18 @@
+using ActorDist.Node.Capabilities.Autoscale;
+using ActorDist.Node.Capabilities.Backups;
+using ActorDist.Node.Capabilities.Cluster;
+using ActorDist.Node.Capabilities.Crdts;
+using ActorDist.Node.Capabilities.DistributedData;
+using ActorDist.Node.Capabilities.Events;
+using ActorDist.Node.Capabilities.Faults;
+using ActorDist.Node.Capabilities.Names;
+using ActorDist.Node.Capabilities.Overview;
+using ActorDist.Node.Capabilities.Playgrounds;
+using ActorDist.Node.Capabilities.Quorum;
+using ActorDist.Node.Capabilities.Recipes;
+using ActorDist.Node.Capabilities.Registers;
+using ActorDist.Node.Capabilities.Transactions;
+using ActorDist.Node.Capabilities.Watch;
 using Akka.Configuration;
 
 namespace ActorDist.Node.Capabilities;

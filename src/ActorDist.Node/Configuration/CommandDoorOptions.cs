@@ -3,6 +3,7 @@ using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Names;
 using ActorDist.Cluster.Tls;
+using ActorDist.Management.Pbm;
 using ActorDist.Node.Access;
 using Akka.Configuration;
 

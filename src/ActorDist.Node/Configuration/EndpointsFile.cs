@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorDist.Management.Files;
 
 namespace ActorDist.Node.Hosting;
 
@@ -14,7 +15,7 @@ public sealed class EndpointsFile(string directory)
 
     /// <summary>Writes the file atomically.</summary>
     public void Write(Endpoints endpoints) =>
-        Testbed.Processes.AtomicFile.WriteAllText(_path, JsonSerializer.Serialize(endpoints, EndpointsJson.Default.Endpoints));
+        AtomicFile.WriteAllText(_path, JsonSerializer.Serialize(endpoints, EndpointsJson.Default.Endpoints));
 
     /// <summary>The endpoints, or null if the node has not written them.</summary>
     internal Endpoints? Read() =>

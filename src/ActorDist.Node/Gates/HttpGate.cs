@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Node.Http;
-using ActorDist.Node.Http.Autoscale;
+using ActorDist.Node.Http.Bodies;
 
 namespace ActorDist.Node.Gates;
 

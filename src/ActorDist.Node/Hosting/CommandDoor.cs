@@ -1,9 +1,11 @@
 using System.Net;
+using ActorDist.Management.Pbm;
+using ActorDist.Node.Commands;
 using Akka.Actor;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Node.Hosting;
 
 /// <summary>The node's pbm listener. It passes Kestrel's connections to a <see cref="CommandServer"/>.</summary>
 internal sealed partial class CommandDoor(

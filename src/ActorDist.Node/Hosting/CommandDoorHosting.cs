@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Node.Hosting;
 using ActorDist.Node.Http;
 using Akka.Hosting;
 using Microsoft.AspNetCore.Connections;

@@ -11,6 +11,7 @@ using ActorDist.Cluster.Tls;
 using ActorDist.Core.StateMachines;
 using ActorDist.Node.Access;
 using ActorDist.Node.Capabilities;
+using ActorDist.Node.Capabilities.Cluster;
 using ActorDist.Node.Commands;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Gates;

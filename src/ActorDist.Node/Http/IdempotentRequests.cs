@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using ActorDist.Cluster.Backups.Snapshots;
 using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using Microsoft.Extensions.Primitives;

@@ -10,7 +10,7 @@ using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Overview;
-using ActorDist.Node.Http.Autoscale;
+using ActorDist.Node.Http.Bodies;
 
 namespace ActorDist.Node.Http;
 

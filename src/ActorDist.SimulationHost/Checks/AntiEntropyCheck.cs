@@ -1,4 +1,4 @@
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using ActorDist.SimulationHost.Faults;
 using ActorDist.Verification.Histories;
 

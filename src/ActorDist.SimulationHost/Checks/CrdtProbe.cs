@@ -1,4 +1,4 @@
-using ActorDist.Lab.Soak.Workloads.Crdts;
+using ActorDist.Lab.Workloads.Crdts;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 

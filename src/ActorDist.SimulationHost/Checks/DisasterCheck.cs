@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Backups;
 using ActorDist.Lab.Soak;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost.Checks;

@@ -1,6 +1,6 @@
 using System.Text;
 using ActorDist.Client;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Experiments.Quorum;
 using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.Lab.Workloads;
 using ActorDist.SimulationHost.Faults;
 using ActorDist.Verification.Histories;
 

@@ -1,4 +1,4 @@
-using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Compatibility;
 using ActorDist.Cluster.Quorum.Storing;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;

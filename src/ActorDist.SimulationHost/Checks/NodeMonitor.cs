@@ -1,5 +1,5 @@
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Node.Logging;
 using ActorDist.Simulation;
 using ActorDist.SimulationHost.Checks.Failover;

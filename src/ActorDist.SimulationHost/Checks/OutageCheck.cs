@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.WholeNode;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.SimulationHost.Faults;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;

@@ -2,7 +2,7 @@ using ActorDist.Cluster.Quorum.Storing;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 
 namespace ActorDist.SimulationHost.Checks;
 

@@ -1,7 +1,7 @@
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Cloud;
 
 namespace ActorDist.SimulationHost.Checks;

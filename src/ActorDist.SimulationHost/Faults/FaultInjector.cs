@@ -1,7 +1,7 @@
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Lab.Soak;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 
 namespace ActorDist.SimulationHost.Faults;
 

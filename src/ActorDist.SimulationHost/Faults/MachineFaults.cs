@@ -1,6 +1,6 @@
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.WholeNode;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Networking;
 using ActorDist.Testbed.Processes;

@@ -3,7 +3,7 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Dispatch;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation.AkkaBindings;
 
 /// <summary>The private fields of Akka that the simulator uses.</summary>
 internal static class AkkaFields

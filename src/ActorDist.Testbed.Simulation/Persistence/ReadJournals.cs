@@ -5,7 +5,7 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Persistence.Query;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation.Persistence;
 
 /// <summary>
 /// Answers an application's requests for a read journal. For Akka.Persistence.Sql, it returns an empty shell of the real class, whose

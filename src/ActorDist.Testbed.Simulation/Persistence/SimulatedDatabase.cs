@@ -2,6 +2,9 @@ using ActorDist.Simulation;
 using ActorDist.Simulation.Isolation;
 using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
+using ActorDist.Testbed.Simulation;
+using ActorDist.Testbed.Simulation.AkkaBindings;
+using ActorDist.Testbed.Simulation.Persistence;
 using Akka.Actor;
 using Akka.Configuration;
 

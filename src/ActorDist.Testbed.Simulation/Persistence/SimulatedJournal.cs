@@ -3,7 +3,7 @@ using Akka.Actor;
 using Akka.Persistence;
 using Akka.Persistence.Journal;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation.Persistence;
 
 /// <summary>The journal plugin of <see cref="SimulatedDatabase"/>. As in SQL journals, a sequence number can be written only once.</summary>
 internal sealed class SimulatedJournal : AsyncWriteJournal

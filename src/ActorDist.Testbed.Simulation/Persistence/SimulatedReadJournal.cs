@@ -1,13 +1,12 @@
 using Akka;
 using Akka.Actor;
 using Akka.Configuration;
-using Akka.Persistence;
 using Akka.Persistence.Journal;
 using Akka.Persistence.Query;
 using Akka.Streams.Dsl;
 using Akka.Util;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation.Persistence;
 
 /// <summary>
 /// The queries of Akka.Persistence.Sql on the <see cref="SimulatedDatabase"/>. As in that plugin, a query reads in batches, a live one
@@ -24,7 +23,7 @@ internal sealed class SimulatedReadJournal(ActorSystem system, string writePlugi
     ICurrentAllEventsQuery
 {
     private readonly SimulatedDatabase _database = SimulatedDatabase.Current!;
-    private readonly EventAdapters _adapters = Persistence.Instance.Apply(system).AdaptersFor(writePlugin);
+    private readonly EventAdapters _adapters = Akka.Persistence.Persistence.Instance.Apply(system).AdaptersFor(writePlugin);
     private readonly TimeSpan _refreshInterval = settings.GetTimeSpan("refresh-interval", TimeSpan.FromSeconds(1));
     private readonly int _batchSize = settings.GetInt("max-buffer-size", 500);
 

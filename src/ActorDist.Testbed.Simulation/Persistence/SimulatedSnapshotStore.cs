@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Persistence;
 using Akka.Persistence.Snapshot;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation.Persistence;
 
 /// <summary>The snapshot plugin of <see cref="SimulatedDatabase"/>.</summary>
 internal sealed class SimulatedSnapshotStore : SnapshotStore

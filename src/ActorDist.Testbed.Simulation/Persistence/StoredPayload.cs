@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Serialization;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Simulation.Persistence;
 
 /// <summary>An event or snapshot as a database keeps it, so that no object survives its node.</summary>
 internal sealed record StoredPayload(byte[] Bytes, int Serializer, string Manifest)

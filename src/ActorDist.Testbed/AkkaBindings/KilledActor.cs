@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using Akka.Actor;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.AkkaBindings;
 
 /// <summary>
 /// Replaces an actor of a killed node. Akka cannot stop an actor without calling its PostStop and Dispose, so the instance in the actor's

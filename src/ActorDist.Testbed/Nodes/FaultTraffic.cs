@@ -1,4 +1,4 @@
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Nodes;
 
 /// <summary>The operations during one run of random faults. It decides whether the faults met a working cluster. Thread-safe.</summary>
 /// <param name="duration">The planned length of the run. All times count from its start.</param>

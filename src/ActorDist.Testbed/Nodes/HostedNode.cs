@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Faults.Links;
-using ActorDist.Cluster.Problems;
 using ActorDist.Faults;
+using ActorDist.Management.Problems;
+using ActorDist.Testbed.AkkaBindings;
 using Akka.Actor;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Nodes;
 
 /// <summary>Restarts nodes that exit by themselves, as Kubernetes or systemd would, and measures how long each node is down.</summary>
 internal sealed class NodeSupervisor : IAsyncDisposable

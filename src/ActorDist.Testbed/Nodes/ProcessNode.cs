@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using ActorDist.Cluster.Faults.Links;
-using ActorDist.Cluster.Problems;
 using ActorDist.Faults;
+using ActorDist.Faults.Tested;
+using ActorDist.Management.Problems;
+using ActorDist.Testbed.Nodes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed;

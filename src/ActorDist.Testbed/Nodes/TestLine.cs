@@ -6,7 +6,7 @@ using System.Text.Json;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Nodes;
 
 /// <summary>The test's control channel to its node processes. It listens on 127.0.0.1 and requires a shared secret.</summary>
 internal sealed class TestLine : IDisposable

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using ActorDist.Management.Files;
 
 namespace ActorDist.Testbed.Processes;
 

@@ -1,3 +1,5 @@
+using ActorDist.Management.Files;
+
 namespace ActorDist.Testbed.Processes;
 
 /// <summary>

@@ -1,3 +1,5 @@
+using ActorDist.Management.Files;
+
 namespace ActorDist.Testbed.Processes;
 
 /// <summary>Records a cloud's server processes beside its ledger, so that they can be ended after the cloud was killed.</summary>

@@ -11,7 +11,7 @@ namespace ActorDist.Architecture.Tests.Compatibility;
 /// </summary>
 public sealed class CompatibilitySpec
 {
-    private static readonly string Released =
+    internal static readonly string Released =
         Path.GetFullPath("../../../../tests/ActorDist.Architecture.Tests/Compatibility/Released", AppContext.BaseDirectory);
 
     /// <summary>The snapshots count too, so that a package cannot disappear unnoticed.</summary>
@@ -87,7 +87,7 @@ public sealed class CompatibilitySpec
         return [.. PublicApi.Of(module).BreaksSince(before)];
     }
 
-    private static ModuleDefinition Read(string assembly)
+    internal static ModuleDefinition Read(string assembly)
     {
         var module = ModuleDefinition.ReadModule(Path.Combine(AppContext.BaseDirectory, $"{assembly}.dll"));
         ((BaseAssemblyResolver)module.AssemblyResolver).AddSearchDirectory(AppContext.BaseDirectory);

@@ -4,6 +4,8 @@ using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Convergence.Schedules;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Expiry;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Tests.Requests;
 using Akka.Event;
 using Xunit;

@@ -2,6 +2,7 @@ using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;

@@ -1,4 +1,6 @@
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Expiry;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.StateMachines.Receipts;

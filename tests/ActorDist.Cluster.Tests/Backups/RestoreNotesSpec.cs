@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Tests.Backups;
 public sealed class RestoreNotesSpec
 {
     [Fact]
-    public async Task A_restore_note_with_an_unknown_outcome_is_retried_a_limited_number_of_times()
+    public async Task A_write_of_restore_progress_with_an_unknown_outcome_is_retried_a_limited_number_of_times()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, TestContext.Current.CancellationToken);
         var registers = new LostAnswers(nodes["n1"].Consensus) { Left = 1 };

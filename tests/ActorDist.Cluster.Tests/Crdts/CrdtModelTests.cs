@@ -34,7 +34,7 @@ public sealed class CrdtModelTests
     [InlineData("pncounter-map", """{"k":1,"other":7}""")]
     [InlineData("multimap", """{"k":["new"],"other":["kept"]}""")]
     [InlineData("lww-map", """{"k":"new","other":"kept"}""")]
-    public void A_key_written_by_Akka_alone_is_recreated_without_its_old_value(string name, string expected)
+    public void A_removed_key_that_stock_Akka_wrote_is_recreated_without_its_old_value(string name, string expected)
     {
         var type = (ReplicatedDataType)CrdtTypes.Named(name);
         var stored = CorrectedState.Wrap(name switch

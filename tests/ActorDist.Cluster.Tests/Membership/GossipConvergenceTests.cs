@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Management.Overview.Gossip;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Membership;

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.AkkaBindings;
-using ActorDist.Cluster.Membership.Hurry;
+using ActorDist.Cluster.Membership.Acceleration;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;

@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Membership;
+using ActorDist.Management.Membership;
 using Akka.Configuration;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Health;
-using ActorDist.Cluster.Problems;
+using ActorDist.Management.Problems;
 using Akka.Actor;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;

@@ -2,7 +2,7 @@ using System.Text;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Transactions;

@@ -8,6 +8,7 @@ using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.StateMachines;
+using ActorDist.Management.Palettes;
 using Akka.Actor;
 using Akka.Event;
 using Xunit;

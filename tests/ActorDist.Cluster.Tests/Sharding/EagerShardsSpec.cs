@@ -1,6 +1,6 @@
-using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Sharding;
 using ActorDist.Cluster.Tests.Commands;
+using ActorDist.Management.Palettes;
 using Akka.Cluster;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers.Fairness;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Tests.Backups;
 using ActorDist.Cluster.Transactions;

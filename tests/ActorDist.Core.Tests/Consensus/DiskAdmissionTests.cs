@@ -163,7 +163,7 @@ public sealed class DiskAdmissionTests
         return admission;
     }
 
-    /// <summary>Restarts and restores a disk, while its marks arrive late, twice or second-hand. Returns the last verdict.</summary>
+    /// <summary>Restarts and restores a disk, while its positions reach peers late, twice or relayed. Returns the last verdict.</summary>
     private bool RunRandomHistory(int seed)
     {
         var random = new Random(seed);

@@ -1,5 +1,6 @@
 using System.Text;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Repair;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;

@@ -29,7 +29,7 @@ public sealed class DiskStallRuleTests
         Assert.False(LeavesWithin(seconds: 600, write: 1, workingPeers));
 
     [Fact]
-    public void The_last_disk_to_recover_from_a_common_stall_stays()
+    public void If_all_disks_stall_the_last_node_to_recover_keeps_running()
     {
         Assert.False(LeavesWithin(seconds: 600, write: 1, workingPeers: []));
         Assert.False(LeavesWithin(seconds: 9, write: 1, workingPeers: [2, 3]));

@@ -1,6 +1,7 @@
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using Xunit;
 
 namespace ActorDist.Core.Tests.Quorum;

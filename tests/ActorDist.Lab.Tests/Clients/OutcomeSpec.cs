@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Client;
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.VersionedRegister;

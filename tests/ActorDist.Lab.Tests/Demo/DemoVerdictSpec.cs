@@ -1,10 +1,10 @@
 using ActorDist.Lab.Demo;
-using ActorDist.Lab.Demo.Groups;
+using ActorDist.Lab.Workloads.Groups;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Requests;
 using ActorDist.Verification.Judgements;
 using Xunit;
-using Verdict = ActorDist.Lab.Demo.Verdict;
+using Verdict = ActorDist.Lab.Verdicts.Verdict;
 
 namespace ActorDist.Lab.Tests.Demo;
 

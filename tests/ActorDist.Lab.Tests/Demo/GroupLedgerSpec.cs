@@ -1,4 +1,4 @@
-using ActorDist.Lab.Demo.Groups;
+using ActorDist.Lab.Workloads.Groups;
 using ActorDist.Testbed.Cloud;
 using Xunit;
 

@@ -1,6 +1,6 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
-using ActorDist.Lab.Runs;
+using ActorDist.Lab.Reports;
+using ActorDist.Lab.Verdicts;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;

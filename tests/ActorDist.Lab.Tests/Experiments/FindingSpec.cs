@@ -1,6 +1,5 @@
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 using Xunit;
 using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 

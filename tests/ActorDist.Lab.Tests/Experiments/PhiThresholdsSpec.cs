@@ -1,5 +1,5 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments.FailureDetection;
+using ActorDist.Lab.Verdicts;
 using Akka.Remote;
 using Xunit;
 

@@ -1,4 +1,3 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Runs;
 using Xunit;

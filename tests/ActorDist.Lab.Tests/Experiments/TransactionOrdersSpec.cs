@@ -1,5 +1,5 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments.Transactions.Orders;
+using ActorDist.Lab.Verdicts;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Maelstrom;
 using ActorDist.Lab.Maelstrom.Workloads;
 using ActorDist.Lab.Runs;

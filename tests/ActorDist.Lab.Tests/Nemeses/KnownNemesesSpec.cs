@@ -1,5 +1,5 @@
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Nemeses;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using ActorDist.Corpora;
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Launcher;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;

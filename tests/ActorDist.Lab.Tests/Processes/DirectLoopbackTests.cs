@@ -1,4 +1,5 @@
 using System.Net;
+using ActorDist.Node;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;

@@ -1,5 +1,5 @@
 using ActorDist.Lab.LocalDashboard;
-using ActorDist.Lab.Timelines;
+using ActorDist.Management.Timelines;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;

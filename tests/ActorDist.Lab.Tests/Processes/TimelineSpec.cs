@@ -1,4 +1,4 @@
-using ActorDist.Lab.Timelines;
+using ActorDist.Management.Timelines;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;

@@ -22,7 +22,7 @@ public sealed class SteadyStateReportTests
     }
 
     [Fact]
-    public void The_generated_table_shows_both_forms_of_each_system_and_marks_a_trend()
+    public void The_generated_table_shows_plain_and_idempotent_writes_and_marks_a_trend()
     {
         var options = new BenchOptions(new LoadOptions(5, TimeSpan.Zero, TimeSpan.Zero), 5, [], LeaderOnly: false, "production", []);
         var json = new BenchReport(BenchMachine.Here(), options, Rows(), Kills: null, Memory: null).ToJson();

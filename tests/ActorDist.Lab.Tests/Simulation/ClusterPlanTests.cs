@@ -1,7 +1,7 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Simulation.WholeNode;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Verdicts;
+using ActorDist.Lab.Workloads;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Simulation;

@@ -153,7 +153,7 @@ public sealed class FailoverRuleTests
     }
 
     [Fact]
-    public void A_link_that_flaps_outside_the_majority_does_not_extend_the_bound()
+    public void A_link_that_flaps_outside_the_majority_does_not_extend_the_failover_deadline()
     {
         for (var flap = 0; flap < 4; flap++)
         {

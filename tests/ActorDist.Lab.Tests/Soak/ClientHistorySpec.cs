@@ -1,6 +1,5 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Verification.Histories;
 using Xunit;
 

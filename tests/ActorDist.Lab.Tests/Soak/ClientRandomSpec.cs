@@ -1,4 +1,4 @@
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Soak;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ActorDist.Lab.Soak.Workloads;
-using ActorDist.Lab.Soak.Workloads.Crdts;
+using ActorDist.Lab.Workloads;
+using ActorDist.Lab.Workloads.Crdts;
 using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 using Xunit;

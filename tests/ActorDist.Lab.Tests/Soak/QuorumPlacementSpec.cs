@@ -1,4 +1,4 @@
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Soak;

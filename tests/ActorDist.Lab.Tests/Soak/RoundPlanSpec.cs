@@ -1,6 +1,6 @@
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Soak;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Soak;

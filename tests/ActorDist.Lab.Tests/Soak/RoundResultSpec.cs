@@ -1,10 +1,10 @@
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Soak;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using Xunit;
-using Verdict = ActorDist.Lab.Demo.Verdict;
+using Verdict = ActorDist.Lab.Verdicts.Verdict;
 
 namespace ActorDist.Lab.Tests.Soak;
 

@@ -1,6 +1,6 @@
-using ActorDist.Lab.Soak.Workloads.Groups;
+using ActorDist.Lab.Workloads.Groups;
 using Xunit;
-using static ActorDist.Lab.Soak.Workloads.Groups.GroupOperation;
+using static ActorDist.Lab.Workloads.Groups.GroupOperation;
 using static ActorDist.Lab.Tests.Soak.GroupModelTests;
 
 namespace ActorDist.Lab.Tests.Soak;

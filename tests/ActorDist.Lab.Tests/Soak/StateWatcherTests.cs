@@ -1,6 +1,5 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Soak.Workloads.Streams;
+using ActorDist.Lab.Workloads.Streams;
 using ActorDist.Verification.Workloads.Streams;
 using Xunit;
 

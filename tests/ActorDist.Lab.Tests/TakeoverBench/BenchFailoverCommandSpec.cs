@@ -25,7 +25,7 @@ public sealed class BenchFailoverCommandSpec
         Assert.Empty(BenchFailoverCommand.Create().Parse(arguments).Errors);
 
     [Fact]
-    public void Should_give_percentiles_by_nearest_rank_and_count_what_was_not_seen()
+    public void Should_give_percentiles_by_nearest_rank_and_count_missing_measurements()
     {
         var spread = Spread.Of([.. Enumerable.Range(1, 20).Select(i => (double?)i), null]);
 

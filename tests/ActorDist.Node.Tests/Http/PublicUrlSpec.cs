@@ -1,6 +1,6 @@
 using System.Net;
+using ActorDist.Node.Capabilities.Autoscale;
 using ActorDist.Node.Http;
-using ActorDist.Node.Http.Autoscale;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Xunit;

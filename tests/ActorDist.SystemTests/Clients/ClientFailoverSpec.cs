@@ -29,7 +29,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     [Theory]
     [InlineData("another")]
     [InlineData(null)]
-    public async Task The_token_does_not_go_to_an_address_that_cannot_show_the_cluster(string? clusterId)
+    public async Task The_token_does_not_go_to_an_address_that_does_not_report_the_cluster_id(string? clusterId)
     {
         _first.ClusterId = "ours";
         _first.Members = [_first.Address, _second.Address];
@@ -71,7 +71,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_client_follows_its_own_address_to_a_restored_cluster_and_forgets_the_old_members()
+    public async Task The_client_follows_its_configured_address_to_a_restored_cluster_and_forgets_the_old_members()
     {
         _first.ClusterId = "old";
         _second.ClusterId = "old";

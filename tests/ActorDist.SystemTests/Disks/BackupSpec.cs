@@ -6,7 +6,7 @@ using System.Text.Json;
 using ActorDist.Bench.Curves;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;

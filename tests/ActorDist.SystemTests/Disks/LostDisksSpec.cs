@@ -1,5 +1,5 @@
 using System.Globalization;
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Machines;
 using ActorDist.Testbed.Processes;
 using Xunit;

@@ -50,7 +50,7 @@ public sealed class OlderStoredDataSpec : StoredDataTest
     [Theory]
     [InlineData("fd468a0a")]
     [InlineData("346c75ae")]
-    public async Task Should_keep_scale_keys_and_schedules(string release)
+    public async Task Should_keep_scaling_idempotency_keys_and_schedules(string release)
     {
         await StartAsync(release);
         await AssertScaleKeysAndSchedulesAsync();

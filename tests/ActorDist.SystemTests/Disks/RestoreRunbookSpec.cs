@@ -1,4 +1,4 @@
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;

@@ -1,5 +1,5 @@
 using ActorDist.Lab.Cloud;
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Cloud;

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

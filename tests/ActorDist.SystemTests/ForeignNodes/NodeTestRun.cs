@@ -1,4 +1,5 @@
 using ActorDist.Lab.Maelstrom;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorDist.Client;
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Launcher;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;

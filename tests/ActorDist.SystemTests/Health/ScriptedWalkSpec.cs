@@ -1,5 +1,5 @@
 using System.Text.Json;
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Launcher;
 using ActorDist.SystemTests.Page;
 using ActorDist.Testbed.Processes;
 using Microsoft.Playwright;

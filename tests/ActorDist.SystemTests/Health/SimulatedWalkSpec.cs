@@ -1,5 +1,5 @@
 using System.CommandLine;
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Launcher;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Processes;
 using Xunit;

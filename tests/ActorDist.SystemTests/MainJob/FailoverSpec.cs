@@ -1,5 +1,5 @@
 using System.Net;
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
-using ActorDist.Lab.Processes;
+using ActorDist.Lab.Launcher;
 using ActorDist.Lab.Traffic;
 using ActorDist.Testbed.Clients;
 using Xunit;

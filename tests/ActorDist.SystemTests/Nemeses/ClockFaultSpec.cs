@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Clocks;
 using ActorDist.Lab.Runs;

@@ -1,5 +1,3 @@
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Disks;
 using ActorDist.Lab.Runs;

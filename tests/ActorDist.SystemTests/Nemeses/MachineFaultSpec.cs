@@ -1,8 +1,7 @@
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Experiments.Quorum;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Machines;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Links;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Registers;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;
 using Xunit;

@@ -74,7 +74,7 @@ public sealed class RunningStage : IAsyncDisposable
         return listener;
     }
 
-    /// <summary>As beside a running local cluster, the tour must find other ports for itself and for its cluster.</summary>
+    /// <summary>Occupies the default ports, as a running local cluster would, so that the tour must find others.</summary>
     private async Task<Uri> StartOnTakenPortsAsync()
     {
         using var balancer = Occupy(RealServerSpec.DefaultBalancerPort);

@@ -1,6 +1,7 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Verdicts;
 using ActorDist.Testbed.Links;
 using Xunit;
 

@@ -4,7 +4,7 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 
-namespace ActorDist.Autoscale.GroupAccess;
+namespace ActorDist.Autoscale.GroupAccess.Naming;
 
 /// <summary>
 /// Resolves group, policy and webhook names to IDs. Idempotency records are kept per group, and a name can be reassigned or deleted before

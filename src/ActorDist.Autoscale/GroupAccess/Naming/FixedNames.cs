@@ -3,7 +3,7 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Autoscale.GroupAccess;
+namespace ActorDist.Autoscale.GroupAccess.Naming;
 
 /// <summary>
 /// Remembers the names of groups that were never renamed, so that a search need not read those groups again. A rename first marks its

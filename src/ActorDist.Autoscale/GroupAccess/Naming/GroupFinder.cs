@@ -2,7 +2,7 @@ using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
 
-namespace ActorDist.Autoscale.GroupAccess;
+namespace ActorDist.Autoscale.GroupAccess.Naming;
 
 /// <summary>
 /// Finds a group by name or ID. It tries the index first, and reads all candidates if that yields no unique, verified match.

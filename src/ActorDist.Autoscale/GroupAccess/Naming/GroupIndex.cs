@@ -2,7 +2,7 @@ using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
 
-namespace ActorDist.Autoscale.GroupAccess;
+namespace ActorDist.Autoscale.GroupAccess.Naming;
 
 /// <summary>
 /// This node's index from group names to IDs. Creating, configuring and removing a group raises its tenant's version, so one read

@@ -1,6 +1,6 @@
 using ActorDist.Autoscale.Tenants;
 
-namespace ActorDist.Autoscale.GroupAccess;
+namespace ActorDist.Autoscale.GroupAccess.Naming;
 
 /// <summary>Lists the groups of all tenants as <c>TENANT/ID</c>, with a bounded number of keys from each.</summary>
 /// <remarks>

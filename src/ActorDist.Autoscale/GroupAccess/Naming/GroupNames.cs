@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Core.Consensus;

@@ -1,6 +1,6 @@
 using ActorDist.Core.StateMachines;
 
-namespace ActorDist.Autoscale.GroupAccess;
+namespace ActorDist.Autoscale.GroupAccess.Naming;
 
 /// <summary>The register <c>autoscale-renamed/TENANT/ID</c> exists if that group may have been renamed.</summary>
 internal sealed class RenameMarkStateMachine : IStateMachine

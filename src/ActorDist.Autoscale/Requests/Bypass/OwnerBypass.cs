@@ -1,7 +1,7 @@
 using Akka.Actor;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Bypass;
 
 /// <summary>
 /// Runs a request on this node if its owner is silent, slow or has a full disk. A stand-in is the same entity as on the owner, and the

@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Bypass;
 
 /// <summary>Tells a silent owner from a busy one, by probes that cost far less than a request. Thread-safe.</summary>
 /// <remarks>A probe takes the path of a request, so it also stays unanswered while the shard has no owner or no coordinator.</remarks>

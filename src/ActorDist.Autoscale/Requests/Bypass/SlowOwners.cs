@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using ActorDist.Cluster.Membership.Latency;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Bypass;
 
 /// <summary>Knows the shards whose owner is one of the <see cref="SlowNodes"/>. It learns the owners from replies. Thread-safe.</summary>
 internal sealed class SlowOwners(SlowNodes slowNodes, int shards)

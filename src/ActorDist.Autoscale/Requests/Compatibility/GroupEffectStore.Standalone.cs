@@ -1,4 +1,5 @@
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Compatibility;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using Akka.Actor;

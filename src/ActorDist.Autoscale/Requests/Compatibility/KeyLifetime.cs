@@ -1,8 +1,9 @@
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Compatibility;
 
 /// <summary>
 /// Checks whether a keyed request's idempotency record may have expired. Records expire by cluster uptime, but a

@@ -1,10 +1,11 @@
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Compatibility;
 
 /// <summary>
 /// The legacy request protocol, for older nodes and their records. It changes the group with the request ID as the idempotency key, and

@@ -1,9 +1,10 @@
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using Akka.Actor;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Compatibility;
 
 /// <summary>The parts of the request protocol that this cluster can use. Some become available during a rolling upgrade.</summary>
 /// <param name="MayClaim">Whether every node can finish a <see cref="RequestClaim"/>.</param>

@@ -3,7 +3,7 @@ using ActorDist.Cluster.Registers;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Compatibility;
 
 /// <summary>
 /// Records the outcomes of interrupted requests whenever an older node joins. Such a node rejects a claim that has no effect, which is

@@ -1,8 +1,9 @@
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using Akka.Actor;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Compatibility;
 
 /// <summary>
 /// Tells whether every node can finish a request with a <see cref="RequestClaim"/>. A wrong answer cannot execute a request twice.

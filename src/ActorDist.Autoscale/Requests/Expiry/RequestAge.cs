@@ -1,4 +1,6 @@
-namespace ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
+
+namespace ActorDist.Autoscale.Requests.Expiry;
 
 /// <summary>
 /// Decides when a request expires. The wall clock can step, so a request must also have lived for enough periods of the idempotency

@@ -1,9 +1,10 @@
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Expiry;
 
 /// <summary>On the cluster's leader, removes scaling requests that are older than the retention. Two leaders at once do no harm.</summary>
 internal sealed class RequestExpiry : ReceiveActor, IWithTimers

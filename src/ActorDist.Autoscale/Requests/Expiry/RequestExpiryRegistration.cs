@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.Requests.Expiry;
 using ActorDist.Cluster.Registers;
 using Akka.Actor;
 using Akka.Hosting;

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using ActorDist.Core.StateMachines;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Expiry;
 
 /// <summary>The command that removes a request's effect or target if its register still has the given version.</summary>
 internal static class RequestRemoval

@@ -1,3 +1,5 @@
+using ActorDist.Autoscale.Requests.Records;
+
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>Encodes the commands of kind <c>request</c>: one format byte, one operation byte, then the effect to record.</summary>

@@ -1,4 +1,4 @@
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 internal enum EffectOperation : byte
 {

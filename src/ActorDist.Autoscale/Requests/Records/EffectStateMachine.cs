@@ -1,3 +1,5 @@
+using ActorDist.Autoscale.Requests.Expiry;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Encoding;

@@ -1,7 +1,8 @@
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Expiry;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>
 /// The idempotency record in <c>request-target/ID</c> of a request that goes through its group's <see cref="RequestLedger"/>. Older

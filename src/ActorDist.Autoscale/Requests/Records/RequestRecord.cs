@@ -1,4 +1,4 @@
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>The content of a request's registers.</summary>
 /// <param name="Effect">Set if the request was executed.</param>

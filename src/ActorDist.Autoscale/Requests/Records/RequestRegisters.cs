@@ -2,7 +2,7 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Receipts;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>Reads and writes a request's registers. A failed or unknown outcome throws <see cref="QuorumUnavailableException"/>.</summary>
 internal sealed class RequestRegisters(IConsensus consensus)

@@ -1,4 +1,4 @@
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>The durable state of a request ID. docs/internals/scaling-requests.md has the transitions.</summary>
 internal enum RequestState

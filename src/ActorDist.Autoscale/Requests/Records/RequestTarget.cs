@@ -1,5 +1,6 @@
 using System.Text;
-using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Requests;

@@ -1,4 +1,6 @@
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Expiry;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Encoding;

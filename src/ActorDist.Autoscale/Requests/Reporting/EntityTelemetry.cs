@@ -3,7 +3,7 @@ using ActorDist.Cluster.Events;
 using Akka.Actor;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Reporting;
 
 /// <summary>Records one request entity's work as events, as an OpenTelemetry span and for <c>--trace</c>.</summary>
 internal sealed class EntityTelemetry(string requestId, NodeEventLog events) : IDisposable

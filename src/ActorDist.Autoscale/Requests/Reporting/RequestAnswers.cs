@@ -1,10 +1,11 @@
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Reporting;
 
 /// <summary>Serves the routes that answer a scaling request with its group's reply.</summary>
 internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, TimeProvider time)

@@ -1,7 +1,7 @@
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Tracing;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Reporting;
 
 /// <summary>Summarizes a scaling request's trace as route, claim, decide and record. Every line comes from recorded messages.</summary>
 internal static class RequestPhases

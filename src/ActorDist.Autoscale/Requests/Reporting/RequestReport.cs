@@ -1,7 +1,7 @@
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Reporting;
 
 /// <summary>The details of a submitted request, read from its registers. Values that cannot be determined are null.</summary>
 /// <param name="Answer">The group's answer.</param>

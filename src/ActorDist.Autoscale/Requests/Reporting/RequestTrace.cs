@@ -1,10 +1,11 @@
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tracing;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Reporting;
 
 /// <summary>Describes a scaling request's messages and registers for traces.</summary>
 internal static class RequestTrace

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;

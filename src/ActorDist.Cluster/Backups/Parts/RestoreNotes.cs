@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;

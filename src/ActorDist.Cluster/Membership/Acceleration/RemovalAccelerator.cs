@@ -2,7 +2,7 @@ using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorDist.Cluster.Membership.Hurry;
+namespace ActorDist.Cluster.Membership.Acceleration;
 
 /// <summary>
 /// Removes a member downed for a proven crash in three round trips, instead of several gossip and leader intervals. It gossips to all

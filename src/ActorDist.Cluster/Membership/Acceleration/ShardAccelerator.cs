@@ -1,10 +1,11 @@
 using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Membership.Hurry;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Membership.Hurry;
+namespace ActorDist.Cluster.Membership.Acceleration;
 
 /// <summary>
 /// After a member's removal, makes local shard regions and coordinators retry with exponential backoff. Each learns of the removal

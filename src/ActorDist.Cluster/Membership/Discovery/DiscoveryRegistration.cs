@@ -1,3 +1,4 @@
+using ActorDist.Management.Membership;
 using Akka.Cluster.Hosting;
 using Akka.Hosting;
 

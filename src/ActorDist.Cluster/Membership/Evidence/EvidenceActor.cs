@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Net;
-using ActorDist.Cluster.Membership.Hurry;
+using ActorDist.Cluster.Membership.Acceleration;
 using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.Cluster;

@@ -1,5 +1,6 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Coordinating;
 using Akka.Actor;
 using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 

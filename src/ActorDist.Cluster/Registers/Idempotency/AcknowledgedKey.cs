@@ -1,7 +1,8 @@
 using System.Globalization;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.StateMachines.Acknowledgements;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>
 /// Parses keys of the form <c>actordist-auto.EPOCH.ack.CLIENT.NUMBER.OPEN</c>. Each is also a short-lived <see cref="GeneratedKey"/>, and

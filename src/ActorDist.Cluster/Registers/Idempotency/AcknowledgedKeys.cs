@@ -4,7 +4,7 @@ using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Acknowledgements;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>The node's side of acknowledged keys. See docs/internals/acknowledged-keys.md.</summary>
 internal sealed class AcknowledgedKeys(ConsensusClient registers, EngineOptions options, ActorSystem system)

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>Lets the engine notify the receipt keeper of registers that hold many idempotency records.</summary>
 internal sealed class ArchiveCandidates

@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>Moves idempotency records out of their registers into receipts, before the registers run out of space.</summary>
 internal sealed class IdempotencyArchiver : ReceiveActor

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
@@ -7,7 +8,7 @@ using ActorDist.Core.Transactions;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>
 /// Ends periods and removes expired idempotency records. Every replica does both, because any replica may be down or may have missed

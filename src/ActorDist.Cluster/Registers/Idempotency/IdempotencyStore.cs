@@ -1,10 +1,11 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.StateMachines.Receipts;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>Reads and writes idempotency records, and decides for every kind of keyed request whether a new key is admitted.</summary>
 internal sealed class IdempotencyStore(

@@ -3,7 +3,7 @@ using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>Identifies an operation with an idempotency key, identically on every node.</summary>
 /// <param name="Id">A hash of the register and the key.</param>

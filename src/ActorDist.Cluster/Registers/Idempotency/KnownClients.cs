@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using ActorDist.Core.StateMachines.Acknowledgements;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>This node's key clock, and the newest report of each recent client that uses acknowledged keys. Thread-safe.</summary>
 internal sealed class KnownClients : IKnownClients

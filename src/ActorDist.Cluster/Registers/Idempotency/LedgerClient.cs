@@ -2,7 +2,7 @@ using System.Diagnostics;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Receipts;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>This node's view of one <see cref="ReceiptLedger"/>: the current period and the number of records.</summary>
 internal sealed class LedgerClient(ConsensusClient registers, RegisterKey key, TimeSpan periodLength)

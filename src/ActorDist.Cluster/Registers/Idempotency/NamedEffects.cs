@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using ActorDist.Cluster.Engines;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 

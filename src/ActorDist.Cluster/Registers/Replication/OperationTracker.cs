@@ -1,6 +1,6 @@
 using System.Globalization;
 using ActorDist.Cluster.Events;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;

@@ -2,7 +2,7 @@ using ActorDist.Cluster.Engines;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Membership.Latency;
 using ActorDist.Cluster.Registers.Channel;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Core.Consensus;
 

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Accepting;
 
 /// <summary>Records that a register's ballot was chosen.</summary>
 /// <param name="Ballot">Known to be chosen.</param>

@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Accepting;
 
 /// <summary>
 /// Persists the fact that an idle register's state is chosen. Until the next accept, that fact is otherwise only in memory, and stale reads

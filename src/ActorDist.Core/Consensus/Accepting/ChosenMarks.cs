@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Accepting;
 
 /// <summary>
 /// A bounded in-memory cache of each register's latest chosen ballot. It keeps two generations and drops the older when the newer is full.

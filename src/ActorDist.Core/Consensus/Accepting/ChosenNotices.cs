@@ -1,6 +1,6 @@
 using static ActorDist.Core.Consensus.RegisterProtocol;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Accepting;
 
 /// <summary>
 /// Notifies other replicas of chosen ballots to keep their stale reads fresh. Notices are delayed and batched, because the next accept of a

@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Accepting;
 
 /// <summary>
 /// Starts a quorum read after a stale read of a state that was not confirmed recently, so that the next stale read is current. A missed

@@ -1,6 +1,6 @@
 using ActorDist.Core.StateMachines;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Accepting;
 
 /// <summary>
 /// Serves reads locally from the newest state known to be chosen. The chosen ballot is persisted before replying, so that stale reads stay

@@ -1,7 +1,8 @@
+using ActorDist.Core.Consensus.Proposing;
 using ActorDist.Core.StateMachines;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Collection;
 
 /// <summary>
 /// Garbage-collects tombstones without letting deleted values return. First, every replica accepts the tombstone under one ballot. Next,

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>
 /// Decides whether a busy register's next round waits for clients that resubmit as soon as they get a reply. Waiting lets them share one

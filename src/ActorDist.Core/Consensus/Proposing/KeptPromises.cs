@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>
 /// Recovers a prepared ballot from the local acceptor's record, so that a write takes one round trip even if the register is not cached.

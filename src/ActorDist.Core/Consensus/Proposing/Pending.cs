@@ -1,6 +1,6 @@
 using ActorDist.Core.StateMachines;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>A request that a proposer has not answered yet.</summary>
 internal sealed class Pending(RegisterRequest request, bool isRead)

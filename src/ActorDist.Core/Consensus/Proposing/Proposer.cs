@@ -1,7 +1,7 @@
 using ActorDist.Core.StateMachines;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>
 /// A node's proposer. It owns the active rounds, a bounded cache of prepared registers, the ballot counter and the timers.

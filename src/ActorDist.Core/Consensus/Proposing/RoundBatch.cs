@@ -1,6 +1,6 @@
 using ActorDist.Core.StateMachines;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>The requests for one register that share a round: commands apply one after the other, each to the result of the last.</summary>
 internal sealed class RoundBatch(ReplicaOptions options)

@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 internal enum RoundPhase
 {

@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>The replies to one phase of a round. Votes are bits by position in the configuration.</summary>
 internal struct VoteTally

@@ -1,6 +1,6 @@
 using static ActorDist.Core.Consensus.RepairProtocol;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Repair;
 
 /// <summary>The evidence that this replica has everything that one peer had. Buckets may match in different comparisons.</summary>
 internal sealed class PeerComparison(RegisterDigest own)

@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Repair;
 
 /// <summary>
 /// A fixed-size summary of the ballots that a replica has accepted. Each bucket is the exclusive or of the hashes of its registers,

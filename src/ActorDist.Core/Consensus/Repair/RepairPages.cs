@@ -1,7 +1,8 @@
+using ActorDist.Core.Consensus.Accepting;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 using static ActorDist.Core.Consensus.RepairProtocol;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Repair;
 
 /// <summary>Reads the disk for repair. Client operations wait meanwhile, so each read is one bounded page.</summary>
 internal sealed class RepairPages(IAcceptorStore store, ReplicaOptions options)

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ActorDist.Core.Consensus.Repair;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Core.Consensus;

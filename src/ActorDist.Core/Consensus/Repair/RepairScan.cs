@@ -1,7 +1,9 @@
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Reconfiguring;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 using static ActorDist.Core.Consensus.RepairProtocol;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Repair;
 
 /// <summary>
 /// One pass over all keys that fetches the states which this replica lacks. A state that a majority reports is chosen, so it is stored

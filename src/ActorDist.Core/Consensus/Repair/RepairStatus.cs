@@ -1,3 +1,5 @@
+using ActorDist.Core.Consensus.Repair;
+
 namespace ActorDist.Core.Consensus;
 
 /// <summary>How a replica compares with its peers. Times are milliseconds on the replica's clock.</summary>

@@ -1,6 +1,8 @@
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Reconfiguring;
 using static ActorDist.Core.Consensus.RepairProtocol;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Repair;
 
 /// <summary>
 /// Anti-entropy for registers. A replica periodically compares its <see cref="RegisterDigest"/> with each peer's, which reads no disk.

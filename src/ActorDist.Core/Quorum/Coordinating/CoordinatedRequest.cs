@@ -1,6 +1,6 @@
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>
 /// A request in progress at its coordinator. It is answered once a quorum has replied. It then lingers and retries silent replicas, so that

@@ -1,7 +1,7 @@
 using ActorDist.Core.Consensus;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>Tracks the client requests that this node is coordinating.</summary>
 internal sealed class Coordinator(ICoordinatorPort port, QuorumReplicaOptions options)

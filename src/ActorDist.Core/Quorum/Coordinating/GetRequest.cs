@@ -1,7 +1,8 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Objects;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>
 /// Coordinates a get. It asks all replicas and returns the merge of a quorum's replies. Stale replicas are repaired once all have replied

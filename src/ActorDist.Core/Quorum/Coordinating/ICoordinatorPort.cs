@@ -1,6 +1,6 @@
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>The inputs and outputs of a coordinator.</summary>
 internal interface ICoordinatorPort

@@ -1,8 +1,9 @@
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Objects;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>
 /// A put or delete. One replica gives the write its dot, then the others merge that replica's object. The first is the coordinator's own

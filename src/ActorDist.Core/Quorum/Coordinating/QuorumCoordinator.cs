@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Coordinating;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
 namespace ActorDist.Core.Quorum;

@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>A request's quorum sizes on one ring.</summary>
 /// <param name="N">Replicas of the key.</param>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>A request's effective settings, after applying the bucket's defaults.</summary>
 /// <param name="Bucket">The key's bucket.</param>

@@ -1,6 +1,6 @@
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>A replica that takes part in a request.</summary>
 internal sealed class Target(Member replica, Member? standsFor, uint rings)

@@ -1,6 +1,6 @@
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>
 /// The replicas of a request: the primaries that can be reached and, if the quorum is sloppy, a fallback for each that cannot. No replica

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Objects;
 
 /// <summary>The binary format of context and session tokens: header, bucket mode, scope (cluster and key), history and checksum.</summary>
 internal static class CausalTokenEncoding

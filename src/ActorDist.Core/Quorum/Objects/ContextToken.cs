@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using ActorDist.Core.Quorum.Objects;
 
 namespace ActorDist.Core.Quorum;
 

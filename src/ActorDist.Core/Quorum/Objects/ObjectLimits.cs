@@ -1,6 +1,6 @@
 using ActorDist.Core.Clocks;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Objects;
 
 /// <summary>
 /// Size warnings and limits for an object. They apply only to new client writes. Data acknowledged by another replica is always accepted.

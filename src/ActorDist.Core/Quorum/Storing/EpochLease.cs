@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Storing;
 
 /// <summary>
 /// Allocates origin epochs that this disk has never used. It reserves them in blocks, and a restart skips the rest of the last block.

@@ -1,8 +1,10 @@
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Repairing;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Storing;
 
 /// <summary>
 /// Reads and writes this replica's objects and hints. Each reply waits for the commit of the object's last change. Otherwise a crash could

@@ -1,6 +1,6 @@
 using ActorDist.Core.Clocks;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Storing;
 
 /// <summary>The hybrid clock of a replica, with its high-water mark in the store.</summary>
 internal sealed class PersistentClock(IQuorumStore store, QuorumReplicaOptions options)

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Storing;
 
 /// <summary>
 /// Remembers recent writes in memory to deduplicate resent messages. A resend across a crash may add an identical sibling, which loses no

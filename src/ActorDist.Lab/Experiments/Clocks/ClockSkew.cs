@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Lab.Experiments.Stores;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;

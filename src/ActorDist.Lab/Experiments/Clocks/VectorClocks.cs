@@ -1,6 +1,7 @@
 using System.Globalization;
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Clocks;

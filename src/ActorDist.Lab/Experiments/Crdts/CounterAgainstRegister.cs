@@ -1,4 +1,6 @@
 using System.Globalization;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;

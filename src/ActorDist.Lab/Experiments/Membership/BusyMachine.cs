@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using ActorDist.Bench.Failover;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;

@@ -1,3 +1,4 @@
+using ActorDist.Lab.Nemeses;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 

@@ -1,3 +1,4 @@
+using ActorDist.Lab.Nemeses;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;

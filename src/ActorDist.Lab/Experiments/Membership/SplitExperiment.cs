@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
 

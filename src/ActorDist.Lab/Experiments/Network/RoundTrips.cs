@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Network;

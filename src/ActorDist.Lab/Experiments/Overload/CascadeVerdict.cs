@@ -1,3 +1,5 @@
+using ActorDist.Lab.Runs;
+
 namespace ActorDist.Lab.Experiments.Overload;
 
 /// <summary>Compares the same rising load with admission control on and off.</summary>

@@ -1,5 +1,8 @@
 using System.Globalization;
 using System.Net;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;

@@ -1,3 +1,6 @@
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;

@@ -1,3 +1,5 @@
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Quorum;

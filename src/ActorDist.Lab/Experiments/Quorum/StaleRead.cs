@@ -1,3 +1,6 @@
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Quorum;

@@ -1,4 +1,6 @@
 using ActorDist.Lab.Cloud.Servers;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Disks;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;

@@ -1,3 +1,4 @@
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.CasRegister;

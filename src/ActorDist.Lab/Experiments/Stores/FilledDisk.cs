@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Disks;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.CasRegister;

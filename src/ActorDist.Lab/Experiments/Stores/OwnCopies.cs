@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.CasRegister;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Verification.Models.CasRegister;
 

@@ -1,4 +1,6 @@
 using ActorDist.Core.Transactions;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Transactions;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Core.Transactions;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;

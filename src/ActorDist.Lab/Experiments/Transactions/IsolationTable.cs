@@ -1,4 +1,5 @@
 using ActorDist.Core.Transactions;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 

@@ -1,4 +1,5 @@
 using ActorDist.Core.Transactions;
+using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.Experiments.Transactions;
 

@@ -1,5 +1,5 @@
 using ActorDist.Lab.Experiments.Transactions.Orders;
-using ActorDist.Lab.Soak.Workloads.Transactions;
+using ActorDist.Lab.Workloads.Transactions;
 
 namespace ActorDist.Lab.Experiments.Transactions;
 

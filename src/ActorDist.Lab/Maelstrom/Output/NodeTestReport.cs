@@ -74,10 +74,10 @@ internal static class NodeTestReport
     }
 
     /// <summary>Converts a checker verdict to a run verdict.</summary>
-    public static Demo.Verdict Word(Verdict verdict) => verdict switch
+    public static Verdicts.Verdict Word(Verdict verdict) => verdict switch
     {
-        Verdict.Held => Demo.Verdict.Held,
-        Verdict.Violated => Demo.Verdict.Violated,
-        _ => Demo.Verdict.Unknown,
+        Verdict.Held => Verdicts.Verdict.Held,
+        Verdict.Violated => Verdicts.Verdict.Violated,
+        _ => Verdicts.Verdict.Unknown,
     };
 }

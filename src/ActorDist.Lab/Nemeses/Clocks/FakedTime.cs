@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Management.Files;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 

@@ -1,4 +1,3 @@
-using ActorDist.Lab.Experiments;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 

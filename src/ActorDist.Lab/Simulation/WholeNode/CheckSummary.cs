@@ -1,5 +1,5 @@
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Verdicts;
+using ActorDist.Lab.Workloads;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 

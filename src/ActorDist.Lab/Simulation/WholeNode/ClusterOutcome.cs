@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Verdicts;
+using ActorDist.Lab.Workloads;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorDist.Lab.Simulation.Failover;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Simulation.WholeNode;

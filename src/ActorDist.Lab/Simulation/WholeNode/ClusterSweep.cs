@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Verdicts;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 

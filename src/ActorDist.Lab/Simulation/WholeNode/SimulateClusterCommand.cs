@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.Json;
 using ActorDist.Bench.Commands;
-using ActorDist.Lab.Demo;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Verdicts;
+using ActorDist.Lab.Workloads;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 

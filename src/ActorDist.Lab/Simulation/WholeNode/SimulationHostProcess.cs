@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using ActorDist.Lab.Demo;
+using ActorDist.Lab.Verdicts;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 

@@ -1,6 +1,6 @@
 using System.Net;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Experiments.Stores;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;

@@ -1,4 +1,3 @@
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;

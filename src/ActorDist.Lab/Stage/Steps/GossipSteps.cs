@@ -1,4 +1,4 @@
-using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Lab.Stage.Steps;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses.Nodes;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Links;

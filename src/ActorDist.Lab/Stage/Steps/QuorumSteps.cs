@@ -1,4 +1,3 @@
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses.Clocks;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Links;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;

@@ -1,6 +1,6 @@
-using ActorDist.Lab.Experiments;
-using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;

@@ -1,4 +1,6 @@
-namespace ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Cluster.Overview.Gossip;
+
+namespace ActorDist.Management.Overview.Gossip;
 
 /// <summary>Applies Akka's convergence rule to the public cluster state. Akka's own result is internal.</summary>
 internal static class Convergence

@@ -1,4 +1,7 @@
-namespace ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Cluster.Overview.Gossip;
+using Schema = ActorDist.Cluster.Overview.Schema;
+
+namespace ActorDist.Management.Overview.Gossip;
 
 /// <summary>Converts a <see cref="GossipReport"/> to and from Protobuf.</summary>
 internal static class GossipCodec

@@ -1,10 +1,12 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using static Akka.Cluster.ClusterEvent;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Overview.Gossip;
+namespace ActorDist.Management.Overview.Gossip;
 
 /// <summary>
 /// Keeps this node's recent views of the membership. Gossip spreads faster than a page can poll, so each change is recorded as Akka

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Management.Overview.Gossip;
 using Akka.Actor;
 using Akka.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;

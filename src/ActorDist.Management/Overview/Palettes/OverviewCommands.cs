@@ -1,6 +1,8 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Overview;
+using ActorDist.Cluster.Overview.Palettes;
 
-namespace ActorDist.Cluster.Overview.Palettes;
+namespace ActorDist.Management.Overview.Palettes;
 
 /// <summary>Serves <see cref="OverviewPalette"/>.</summary>
 internal sealed class OverviewCommands : CommandHandlerActor

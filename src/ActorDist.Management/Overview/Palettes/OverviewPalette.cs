@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Overview.Palettes;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Overview.Palettes;

@@ -1,9 +1,10 @@
 using System.Globalization;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Overview;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Overview.Palettes;
+namespace ActorDist.Management.Overview.Palettes;
 
 /// <summary>Periodically sends one row per node to a client, until it cancels or disconnects.</summary>
 internal sealed class OverviewTail : ReceiveActor, IWithTimers

@@ -3,7 +3,7 @@ using ActorDist.Autoscale.Cloud.Palettes;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Doors.Palettes;
-using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Tenants;
@@ -19,7 +19,7 @@ using ActorDist.Node.Http.Autoscale;
 using Akka.Configuration;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>Adds scaling requests, scaling groups and the cloud provider.</summary>
 internal sealed class AutoscaleCapability(Config config) : Capability

@@ -6,7 +6,7 @@ using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Registers;
 using Akka.Actor;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>Reports the autoscaler to the doctor and the metrics. Every node reports its cloud calls, and the leader the groups.</summary>
 internal sealed class AutoscaleHealth(IServiceProvider services, CloudSettings cloud, CloudCalls calls, TimeProvider time) : IDisposable

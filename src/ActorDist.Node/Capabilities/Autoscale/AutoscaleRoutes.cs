@@ -1,11 +1,13 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
-using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Node.Access;
+using ActorDist.Node.Capabilities.Autoscale;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http.Autoscale;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Groups;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>Serializes groups and their parts in the JSON format of Otter's API.</summary>
 internal static class DefinitionJson

@@ -3,8 +3,9 @@ using System.Text.Json;
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Schedules;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Node.Http;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>Parses configurations, policies and webhooks according to Otter's JSON schemas. Unknown fields are rejected.</summary>
 internal static class DefinitionReader

@@ -1,11 +1,15 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Membership;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Autoscale;
+using ActorDist.Node.Http.Bodies;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>The routes for groups, their configuration and their history.</summary>
 internal static class GroupRoutes

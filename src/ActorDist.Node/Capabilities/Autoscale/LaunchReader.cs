@@ -5,8 +5,9 @@ using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Cloud.OpenStack;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Palettes;
+using ActorDist.Node.Http;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>Validates a launch configuration against the node's cloud before it is saved.</summary>
 internal sealed class LaunchReader(ScalingGroups groups, ICloud? cloud = null) : ILaunchReader

@@ -2,8 +2,9 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Node.Http;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>
 /// Writes autoscale responses. Otter clients, recognized by their X-Auth-Token header, get absolute URLs in links. Other clients get paths,

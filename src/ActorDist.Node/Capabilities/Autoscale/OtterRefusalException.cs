@@ -1,6 +1,6 @@
 using ActorDist.Autoscale.Groups;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>A rejected request, with a status code and an error type of Otter's API.</summary>
 internal sealed class OtterRefusalException(int status, string type, string message) : Exception(message)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>
 /// Otter-style pagination. <c>limit</c> is clamped to the allowed range, and <c>marker</c> is the last ID of the previous page. The next

@@ -1,9 +1,11 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Autoscale;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>The policies of a group.</summary>
 internal static class PolicyRoutes

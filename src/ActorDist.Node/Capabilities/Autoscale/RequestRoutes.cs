@@ -3,6 +3,7 @@ using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Overview;
 using ActorDist.Cluster.Registers;
+using ActorDist.Node.Capabilities.Registers;
 using ActorDist.Node.Http.Description;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 

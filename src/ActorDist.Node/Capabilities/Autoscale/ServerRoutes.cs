@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Node.Http.Autoscale;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>
 /// The routes for a group's servers. Reads return the servers recorded in the group's register, whereas Otter returns 501.

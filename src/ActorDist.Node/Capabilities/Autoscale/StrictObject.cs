@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>Reads a JSON object field by field and tracks the fields read, so that unknown fields can be rejected.</summary>
 internal sealed class StrictObject

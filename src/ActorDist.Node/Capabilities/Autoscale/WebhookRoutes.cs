@@ -2,9 +2,11 @@ using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Core.Consensus;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Autoscale;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>The webhooks of a policy, and the URLs that execute it without other credentials.</summary>
 internal static class WebhookRoutes

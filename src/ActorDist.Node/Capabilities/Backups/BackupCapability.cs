@@ -8,7 +8,7 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Node.Http;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>Adds backup and restore of all cluster data, as one file.</summary>
 internal sealed class BackupCapability : Capability

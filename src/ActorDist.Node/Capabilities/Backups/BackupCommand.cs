@@ -3,7 +3,7 @@ using System.Text.Json;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Storage;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary><c>actordist backup</c>: writes a backup from the data directory of a stopped node.</summary>
 internal static class BackupCommand

@@ -8,7 +8,7 @@ using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Registers;
 using Akka.Event;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>Compares groups with the cloud. If either does not answer, every method throws a <see cref="BackupException"/>.</summary>
 internal sealed partial class CloudComparison(IConsensus consensus, ConvergenceSettings settings, TimeProvider time, ICloud? cloud = null)

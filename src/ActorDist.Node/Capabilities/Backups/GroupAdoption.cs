@@ -4,7 +4,7 @@ using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>The work of <c>backup finish</c>: finds where held groups differ from the cloud, and adopts the servers that run.</summary>
 internal sealed class GroupAdoption(RestoredGroups holds, CloudComparison comparison, ScalingGroups groups, ICloud? cloud = null)

@@ -1,11 +1,11 @@
-using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Membership;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>Keeps a restore from storing groups that this cluster could not read after a rollback.</summary>
 internal sealed class GroupFormatCheck(ActorSystem system) : IRestoreCheck

@@ -3,7 +3,7 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>Lists the servers that a restored scaling group would create and delete, using the planner that reconciliation uses.</summary>
 internal sealed class GroupRestorePreview(ConvergenceExplainer explainer) : IRestorePreview

@@ -6,7 +6,7 @@ using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Health;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>
 /// Shows restored scaling groups to their owners as paused until <c>backup finish</c>, because their desired size is outdated until the

@@ -17,7 +17,7 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>Adds cluster membership: discovery, health checks and failover.</summary>
 internal sealed class ClusterCapability(Config config) : Capability

@@ -2,7 +2,7 @@ using ActorDist.Autoscale.Requests;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>
 /// Keeps a node out of service until its shard region has found the coordinator once. The coordinator runs on the oldest node, so asking

@@ -2,6 +2,9 @@ using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
+using ActorDist.Node.Capabilities.Autoscale;
+using ActorDist.Node.Capabilities.Backups;
+using ActorDist.Node.Capabilities.Cluster;
 using ActorDist.Node.Http.Description;
 using Akka.Actor;
 using Akka.Cluster;
@@ -47,10 +50,10 @@ public static class HealthRoutes
             ? new HealthFinding("ready", HealthStatus.Critical, notReady, Remedy(services))
             : new HealthFinding("ready", HealthStatus.Ok, "Requests are served."),
         .. services.GetRequiredService<NodeHealth>().Check(),
-        .. await services.GetRequiredService<Capabilities.RestoredGroups>().FindingsAsync(),
+        .. await services.GetRequiredService<RestoredGroups>().FindingsAsync(),
         .. services.GetRequiredService<RepairHealth>().Check(),
         .. PartitionHealth.Check(services.GetRequiredService<ActorSystem>()),
-        .. await services.GetRequiredService<Capabilities.AutoscaleHealth>().FindingsAsync(isReady: notReady is null),
+        .. await services.GetRequiredService<AutoscaleHealth>().FindingsAsync(isReady: notReady is null),
     ];
 
     internal static async Task<HealthProbe> ProbeAsync(IServiceProvider services)

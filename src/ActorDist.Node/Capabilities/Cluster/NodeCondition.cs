@@ -1,7 +1,8 @@
 using ActorDist.Cluster.Membership.Latency;
+using ActorDist.Node.Http;
 using Akka.Actor;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>The response header that tells clients and load balancers to prefer another node. A healthy node does not send it.</summary>
 internal static class NodeCondition

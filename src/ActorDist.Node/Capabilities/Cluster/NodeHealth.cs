@@ -2,15 +2,14 @@ using System.Security.Cryptography.X509Certificates;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
 using ActorDist.Node.Access;
-using ActorDist.Node.Capabilities;
 using Akka.Actor;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>This node's own checks, for both /ready and the doctor. They send no messages.</summary>
 internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node, TimeProvider time)

@@ -2,7 +2,7 @@ using ActorDist.Cluster.Health;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>The probes that pace rolling restarts and drains.</summary>
 internal static class RestartRoutes

@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Health;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>Holds a node that was told to stop until the cluster can do without it.</summary>
 /// <remarks>

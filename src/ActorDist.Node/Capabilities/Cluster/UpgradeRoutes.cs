@@ -1,8 +1,9 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Health;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>The route that finalizes a rolling upgrade.</summary>
 internal static class UpgradeRoutes

@@ -6,7 +6,7 @@ using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Crdts;
 
 /// <summary>Adds CRDTs and collaboratively edited documents.</summary>
 internal sealed class CrdtCapability(Config config) : Capability

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Crdts;
+using ActorDist.Node.Http;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Crdts;
 
 /// <summary>Maps CRDT errors to HTTP status codes.</summary>
 internal static class CrdtRefusals

@@ -2,6 +2,7 @@ using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Core.Consensus;
+using ActorDist.Node.Capabilities.Crdts;
 using ActorDist.Node.Http.Description;
 using Microsoft.Extensions.Primitives;
 

@@ -1,8 +1,9 @@
 using System.Buffers;
 using System.Text;
 using ActorDist.Cluster.Crdts.Watching;
+using ActorDist.Node.Http;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Crdts;
 
 /// <summary>Writes a CRDT's watch as server-sent events. Each message has the whole value, so a client can resume on any node.</summary>
 internal static class CrdtStream

@@ -3,6 +3,7 @@ using System.Text;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Documents;
+using ActorDist.Node.Capabilities.Crdts;
 using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;

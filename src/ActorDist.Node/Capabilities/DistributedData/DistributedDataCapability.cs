@@ -2,7 +2,7 @@ using ActorDist.Cluster.Hocon;
 using ActorDist.Node.Http;
 using Akka.Configuration;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.DistributedData;
 
 /// <summary>Optionally exposes Akka.DistributedData over HTTP, as a benchmark baseline for the quorum store.</summary>
 internal sealed class DistributedDataCapability(Config config) : Capability

@@ -7,7 +7,7 @@ using ActorDist.Node.Logging;
 using Akka.Configuration;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Events;
 
 /// <summary>Adds the live stream of cluster events, and request traces.</summary>
 internal sealed class EventCapability(Config config) : Capability

@@ -4,11 +4,12 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Tracing;
 using ActorDist.Node.Gates;
 using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 using Akka.Actor;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Events;
 
 /// <summary>Runs a pbm command with <c>--trace</c> for the dashboard and the lab.</summary>
 internal static class TraceRoutes

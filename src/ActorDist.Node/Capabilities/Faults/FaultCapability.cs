@@ -7,7 +7,7 @@ using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Faults;
 
 /// <summary>Adds fault injection for links, clocks and processes, if it is enabled.</summary>
 internal sealed class FaultCapability(Config config) : Capability

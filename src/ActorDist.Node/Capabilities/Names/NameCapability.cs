@@ -5,7 +5,7 @@ using ActorDist.Cluster.Names;
 using ActorDist.Cluster.Names.Palettes;
 using Akka.Actor;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Names;
 
 /// <summary>Adds the pbm palette that lists the names of existing resources.</summary>
 internal sealed class NameCapability : Capability

@@ -3,7 +3,7 @@ using ActorDist.Cluster.Overview;
 using ActorDist.Cluster.Overview.Palettes;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Overview;
 
 /// <summary>Adds the cluster overview. Its route is mapped with the dashboard, because the response lists the enabled panels.</summary>
 internal sealed class OverviewCapability : Capability

@@ -4,8 +4,9 @@ using System.Text.Unicode;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Node.Http;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Quorum;
 
 /// <summary>Writes the HTTP response for a quorum store operation.</summary>
 internal static class QuorumAnswer

@@ -5,7 +5,7 @@ using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Quorum;
 
 /// <summary>Adds the quorum store.</summary>
 internal sealed class QuorumCapability(Config config) : Capability

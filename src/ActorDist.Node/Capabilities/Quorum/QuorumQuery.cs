@@ -1,9 +1,10 @@
 using ActorDist.Cluster.Quorum;
 using ActorDist.Core;
 using ActorDist.Core.Quorum;
+using ActorDist.Node.Http;
 using Microsoft.Extensions.Primitives;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Quorum;
 
 /// <summary>Parses per-request quorum options, such as <c>?r=2&amp;sloppy=off&amp;timeout=500ms</c>.</summary>
 internal static class QuorumQuery

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Quorum;
+using ActorDist.Node.Capabilities.Quorum;
 using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;

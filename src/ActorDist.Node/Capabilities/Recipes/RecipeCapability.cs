@@ -7,7 +7,7 @@ using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Recipes;
 
 /// <summary>Adds sessions and coordination recipes, such as locks, elections and queues.</summary>
 internal sealed class RecipeCapability(Config config) : Capability

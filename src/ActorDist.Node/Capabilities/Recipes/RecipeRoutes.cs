@@ -8,6 +8,7 @@ using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Gathering;
 using ActorDist.Core.Recipes.Sessions;
+using ActorDist.Node.Capabilities.Registers;
 using ActorDist.Node.Gates;
 using ActorDist.Node.Http.Description;
 

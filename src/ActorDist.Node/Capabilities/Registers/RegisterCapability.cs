@@ -11,7 +11,7 @@ using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Registers;
 
 /// <summary>Adds the consensus registers, which run the state machines of all capabilities.</summary>
 internal sealed class RegisterCapability(Config config) : Capability

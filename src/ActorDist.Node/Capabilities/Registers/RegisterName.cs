@@ -1,6 +1,7 @@
+using ActorDist.Node.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Registers;
 
 /// <summary>Decodes a name from the request path, such as a register name or a request ID.</summary>
 internal static class RegisterName

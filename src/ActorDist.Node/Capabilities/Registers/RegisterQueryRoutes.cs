@@ -2,9 +2,10 @@ using System.Globalization;
 using ActorDist.Cluster.Names;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Registers;
 
 /// <summary>Lists and watches registers, and lists the recipes that are stored in them.</summary>
 internal static class RegisterQueryRoutes

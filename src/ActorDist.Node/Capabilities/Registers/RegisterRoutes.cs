@@ -3,6 +3,7 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Node.Capabilities.Registers;
 using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;

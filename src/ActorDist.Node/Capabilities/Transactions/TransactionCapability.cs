@@ -4,7 +4,7 @@ using ActorDist.Cluster.Transactions;
 using ActorDist.Cluster.Transactions.Palettes;
 using ActorDist.Node.Http;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Transactions;
 
 /// <summary>Adds atomic transactions over several registers.</summary>
 internal sealed class TransactionCapability : Capability

@@ -1,9 +1,10 @@
 using System.Text;
 using System.Text.Unicode;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
+using ActorDist.Node.Capabilities.Registers;
 using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;

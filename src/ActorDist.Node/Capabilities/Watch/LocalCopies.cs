@@ -14,9 +14,9 @@ using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Node.Http;
 using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
-using static ActorDist.Node.Http.WatchJson;
+using static ActorDist.Node.Http.Bodies.WatchJson;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Watch;
 
 /// <summary>Reads this node's own copy of a key. Unlike a client's read, it contacts no other node and so repairs nothing.</summary>
 internal sealed class LocalCopies(

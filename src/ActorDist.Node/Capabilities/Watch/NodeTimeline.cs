@@ -1,10 +1,10 @@
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
-using ActorDist.Lab.Timelines;
+using ActorDist.Management.Timelines;
 using ActorDist.Node.Http;
-using static ActorDist.Node.Http.WatchJson;
+using static ActorDist.Node.Http.Bodies.WatchJson;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Watch;
 
 /// <summary>Runs the lab's <see cref="Timeline"/> on the events that this node has gathered, for the node's own dashboard.</summary>
 internal sealed class NodeTimeline(GatheredEvents gathered)

@@ -2,11 +2,13 @@ using System.Globalization;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Node.Capabilities.Crdts;
 using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 using Akka.Configuration;
 
-namespace ActorDist.Node.Capabilities;
+namespace ActorDist.Node.Capabilities.Watch;
 
 /// <summary>Serves the dashboard's Membership and Key layers and its timeline. It does no work between requests.</summary>
 internal sealed class WatchCapability(Config config) : Capability

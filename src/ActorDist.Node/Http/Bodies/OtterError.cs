@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Groups;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>
 /// Writes errors in Otter's format: <c>{"error": {"type", "code", "message", "details"}}</c>. The message names the resource, and the

@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Tracing;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The playground after some moves. <c>History</c> describes each move.</summary>
 internal sealed record PlaygroundBody(

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using ActorDist.Cluster.Tracing;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The words of a pbm command, without <c>--trace</c>.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]

@@ -1,7 +1,7 @@
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Overview.Gossip;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON responses that the dashboard draws.</summary>
 internal static class WatchJson

@@ -1,6 +1,6 @@
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.Failover;
-using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Workloads;
 using ActorDist.SimulationHost.Faults;
 using ActorDist.Testbed.Clients;
 

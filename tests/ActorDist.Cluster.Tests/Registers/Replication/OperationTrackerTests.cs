@@ -1,7 +1,7 @@
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Channel;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Reflection;
 using System.Text;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Repair;
 
 namespace ActorDist.Core.Tests.Consensus.Search;
 

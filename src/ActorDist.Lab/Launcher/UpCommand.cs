@@ -1,0 +1,202 @@
+using System.CommandLine;
+using System.Diagnostics;
+using ActorDist.Bench.Commands;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Traffic;
+using ActorDist.Pbm;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Launcher;
+
+/// <summary><c>lab cluster up N</c>.</summary>
+internal sealed class UpCommand
+{
+    private const int DefaultNodes = 5;
+
+    private readonly Argument<int?> _nodes = new("nodes")
+    {
+        Description = $"Number of nodes, 1 to {NodeSpec.MaxNodes}. They are named n1, n2 and so on. "
+            + "Omit it to start the existing cluster as it was.",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private readonly Option<bool> _fresh = new("--fresh")
+    {
+        Description = "Stop this folder's cluster and delete its data and logs first. On its own, it keeps the nodes and options.",
+    };
+
+    private readonly UpOptions _options = new();
+
+    /// <summary>Makes the nodes recommend this command.</summary>
+    public static string StartCommandSetting => $"actordist.node.start-command={ClusterHealth.QuotedStartCommand}";
+
+    public static Command Create()
+    {
+        var up = new UpCommand();
+        var command = new Command("up", "Start a cluster, a simulated cloud and a dashboard, and wait until every node is ready. "
+            + "If the cluster is running, start its ended nodes and resume its paused ones. Example: cluster.sh up 5")
+        {
+            up._nodes, up._fresh,
+        };
+        foreach (var option in up._options.All)
+            command.Add(option);
+        return command.WithAction(up.RunAsync);
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
+    {
+        var count = parsed.GetValue(_nodes);
+        var isFresh = parsed.GetValue(_fresh);
+        if (count is < 1 or > NodeSpec.MaxNodes)
+            throw new ClusterException($"A cluster has 1 to {NodeSpec.MaxNodes} nodes; {count} were asked for.");
+
+        var mayCreate = isFresh || count is not null;
+        var home = ClusterCommand.OpenHome(parsed, mayCreate);
+        if (!mayCreate)
+            _ = home.Spec;
+
+        using (await home.LockAsync(cancellation))
+        {
+            var saved = File.Exists(home.SpecFile) ? home.Spec : null;
+            if (isFresh)
+                return await ReplaceAsync(home, FreshSpec(parsed, saved), cancellation);
+
+            var reused = home.Nodes.Any(node => Directory.Exists(node.DataFolder)) ? saved : null;
+            _ = _options.Replicas(parsed, count, reused);
+            var isRepair = count is null && home.Alive.Count > 0;
+            if (!isRepair && HomeContents.HasData(home))
+                await Console.Error.WriteLineAsync($"note: reusing the data in {home.Folder}. To start without it, add --fresh.");
+            if (count is not null && home.Alive.Count == 0)
+                return await StartAsync(home, _options.SpecOf(parsed, count.Value, reused), saved, cancellation);
+        }
+
+        return await CompleteAsync(home, count, _options.Differences(parsed, home.Spec), cancellation);
+    }
+
+    private ClusterSpec FreshSpec(ParseResult parsed, ClusterSpec? saved)
+    {
+        var count = parsed.GetValue(_nodes);
+        if (saved is not null && count is null && _options.AreAllOmitted(parsed))
+            return saved;
+
+        return _options.SpecOf(parsed, count ?? saved?.Nodes.Count ?? DefaultNodes, reused: null);
+    }
+
+    private static async Task<int> ReplaceAsync(ClusterHome home, ClusterSpec spec, CancellationToken cancellation)
+    {
+        StartCheck.RequirePorts(home, spec);
+        HomeContents.RequireNoForeignData(home, spec);
+        HomeContents.RequireOwnData(home);
+        var hasData = HomeContents.HasData(home);
+        if (hasData)
+            await StartCheck.RequireValidSettingsAsync(spec, cancellation);
+        if (File.Exists(home.SpecFile))
+        {
+            if (home.Cloud is null && CloudChoice.Describe(home.Spec) is not "none")
+                Warn("The old cluster used an outside cloud. Any servers that it still has there keep running until you delete them.");
+
+            // End the dashboard first, so that there is no wait for the audit of its traffic.
+            var control = new ClusterControl(home);
+            await control.EndDashboardAsync(cancellation);
+            await TrafficFiles.StopAsync(home, cancellation);
+            HomeContents.RecordShutdown(home);
+            await control.KillAllAsync();
+        }
+
+        HomeContents.Delete(home);
+        if (hasData)
+            await Console.Error.WriteLineAsync($"note: deleted the old cluster in {home.Folder}.");
+        return await StartAsync(home, spec, saved: null, cancellation);
+    }
+
+    /// <summary>Starts all processes with new options. If that fails, the <paramref name="saved"/> options stay in effect.</summary>
+    private static async Task<int> StartAsync(ClusterHome home, ClusterSpec spec, ClusterSpec? saved, CancellationToken cancellation)
+    {
+        StartCheck.RequirePorts(home, spec);
+        HomeContents.RequireNoForeignData(home, spec);
+
+        // A cloud or dashboard that outlived the nodes would keep its old options.
+        var control = new ClusterControl(home);
+        if (home.Processes.Any(process => process.State != NodeState.Ended))
+            await StartCheck.RequireValidSettingsAsync(spec, cancellation);
+        await control.KillAllAsync();
+
+        spec = SideProcesses.WithFreeBalancerPort(spec);
+        var clock = Stopwatch.StartNew();
+        try
+        {
+            await StartProgress.ShowAsync($"starting {spec.Nodes.Count} nodes", shown => control.StartAllAsync(spec, shown, cancellation));
+        }
+        catch (ClusterException) when (File.Exists(home.SpecFile))
+        {
+            if (saved is not null)
+                home.Save(saved);
+            else if (!HomeContents.HasData(home))
+                File.Delete(home.SpecFile);
+            throw;
+        }
+
+        DefaultHome.Remember(home.Folder);
+        Console.WriteLine($"{spec.Nodes.Count} nodes are up after {clock.Elapsed.TotalSeconds:0.0} s.");
+        await IntroduceAsync(home, cancellation);
+        return CommandAction.Done;
+    }
+
+    private static async Task IntroduceAsync(ClusterHome home, CancellationToken cancellation)
+    {
+        foreach (var node in home.Nodes)
+            Console.WriteLine($"  {node.Name}  {node.Spec.Http}  pbm {node.Spec.Host}:{node.Spec.PbmPort}");
+        Console.WriteLine($"  cloud  {CloudChoice.Describe(home.Spec)}");
+        if (home.Cloud?.Spec.Servers is { } real)
+        {
+            Console.WriteLine($"  load balancer  {real.Balancer}  for up to {real.Limit} real servers");
+
+            // The simulated servers of an older release's traffic would otherwise become processes, and use up that limit.
+            await new TrafficTenant(() => home.Nodes[0].Client).DeleteGroupsAsync(cancellation);
+        }
+
+        Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
+        await SideProcesses.StartDashboardAsync(home, cancellation);
+        if (!File.Exists(home.SpecFile))
+        {
+            await new ClusterControl(home).KillAllAsync();
+            throw new ClusterException($"{home.Folder} was deleted during the start, so the cluster was stopped.");
+        }
+
+        SideProcesses.PrintDashboard(home);
+        Console.WriteLine(
+            Installation.Current.Hint("Inspect: cluster.sh status   Kill a node: cluster.sh kill n2   Stop: cluster.sh down"));
+    }
+
+    /// <summary>Brings back n1 to n<paramref name="count"/>, or all nodes, with the options that the cluster was started with.</summary>
+    private static async Task<int> CompleteAsync(ClusterHome home, int? count, string[] ignored, CancellationToken cancellation)
+    {
+        if (ignored.Length > 0)
+        {
+            Warn($"{Names.Of(ignored)} cannot change the existing cluster. "
+                + $"Run cluster.sh down and then cluster.sh up {count ?? home.Nodes.Count} with your options. The data is kept.");
+        }
+
+        var extra = home.Alive.Where(node => node.Spec.Number > count).Select(node => node.Name).ToList();
+        if (extra.Count > 0)
+            Warn($"up {count} does not stop {Names.Of(extra)}. Use: cluster.sh stop {extra[0]}");
+
+        var repair = new ClusterRepair(home, count);
+        foreach (var name in await repair.ResumeAsync(cancellation))
+            Console.WriteLine($"Resumed {name}.");
+
+        var starter = await repair.LaunchAsync(cancellation);
+        DefaultHome.Remember(home.Folder);
+        var isReady = false;
+        await StartProgress.ShowAsync("up", async progress => isReady = await starter.WaitAsync(progress, cancellation));
+        if (starter.Started.Count > 0)
+            Console.WriteLine($"Started {Names.Of(starter.Started)}.");
+        SideProcesses.PrintDashboard(home);
+        var running = Names.Of(home.Running.Select(node => node.Name));
+        Console.WriteLine(isReady ? $"The cluster is up: {running}." : "The nodes are running, but not all are ready.");
+        Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
+        return isReady ? CommandAction.Done : CommandAction.Failed;
+    }
+
+    private static void Warn(string text) => Console.Error.WriteLine(Installation.Current.Hint($"Warning: {text}"));
+}

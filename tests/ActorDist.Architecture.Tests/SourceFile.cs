@@ -1,0 +1,36 @@
+using System.Text.RegularExpressions;
+
+namespace ActorDist.Architecture.Tests;
+
+/// <summary>A C# file of a project in src.</summary>
+/// <param name="PathParts">Its folders below the project, and its name.</param>
+/// <param name="Namespace">Its namespace, or empty if it has none.</param>
+/// <param name="Types">The full names of its top-level types.</param>
+/// <param name="HasPublicType">Whether any of them is public.</param>
+internal sealed partial record SourceFile(string[] PathParts, string Namespace, string[] Types, bool HasPublicType)
+{
+    public static string Root { get; } = Path.GetFullPath("../../../../src", AppContext.BaseDirectory);
+
+    [GeneratedRegex(@"^namespace (?<name>[\w.]+);", RegexOptions.Multiline, 10_000)]
+    private static partial Regex NamespaceLine { get; }
+
+    [GeneratedRegex(
+        @"^(?:public|internal) [a-z ]*(?:class|record|struct|interface|enum|delegate \S+) (?<name>\w+)", RegexOptions.Multiline, 10_000)]
+    private static partial Regex Declaration { get; }
+
+    public static IEnumerable<SourceFile> In(string project)
+    {
+        var folder = Path.Combine(Root, project);
+        foreach (var path in Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories))
+        {
+            var text = File.ReadAllText(path);
+            var name = NamespaceLine.Match(text).Groups["name"].Value;
+            var types = Declaration.Matches(text);
+            yield return new SourceFile(
+                Path.GetRelativePath(folder, path).Split(Path.DirectorySeparatorChar),
+                name,
+                [.. types.Select(type => $"{name}.{type.Groups["name"]}")],
+                types.Any(type => type.Value.StartsWith("public", StringComparison.Ordinal)));
+        }
+    }
+}
