@@ -61,7 +61,16 @@ internal static class BenchmarkTablesCommand
                 await File.WriteAllTextAsync(page, Updated(page, table, text), CancellationToken.None);
         }
 
+        if (string.Equals(page, Path.Combine(Checkout, "docs", "reference", "benchmarks.md"), StringComparison.Ordinal))
+            UpdateReadme(page!);
+
         return failed is [] ? CommandAction.Done : throw new ClusterException($"Some tables were not measured. Repeat with: --only {string.Join(" --only ", failed)}");
+    }
+
+    private static void UpdateReadme(string page)
+    {
+        var readme = Path.Combine(Checkout, "README.md");
+        File.WriteAllText(readme, Headlines.Update(File.ReadAllText(readme), File.ReadAllText(page)));
     }
 
     private static async Task<JsonNode?> RunBenchmarkAsync(BenchmarkTable table, CancellationToken cancellation)

@@ -54,6 +54,17 @@ public sealed class BenchmarkTableTests
     }
 
     [Fact]
+    public void The_figures_of_the_readme_follow_the_benchmarks_page()
+    {
+        var readme = File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "README.md"));
+        var page = File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "docs/reference/benchmarks.md"));
+        var remeasured = $"| Put, 64 clients | 12 (1, 2) | 34 (3, 4) |\n{page}";
+
+        Assert.Equal(readme, Headlines.Update(readme, page));
+        Assert.Contains("idempotency keys | 12 | 34 |", Headlines.Update(readme, remeasured), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_page_has_only_these_tables_and_at_most_33_rows()
     {
         var page = File.ReadAllText(Path.Combine(CorpusFolder.RepositoryRoot(), "docs/reference/benchmarks.md"));
