@@ -82,6 +82,8 @@ export class ClusterView {
   }
 
   #pollLayer() {
+    // The first overview only names the cluster. New layers would discard what the user has already typed.
+    this.#layers.scene ??= this.#source.model.scene;
     if (this.#source.model.scene !== this.#layers.scene) this.#layers = this.#createLayers();
     const { gossip, key } = this.#layers;
     ({ membership: gossip, key })[this.#screen.tabs.current]?.poll(this.#running);
