@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Sharding;
 using ActorDist.Cluster.Tests.Commands;
 using Akka.Actor;
+using Akka.Cluster.Sharding;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Sharding;
@@ -33,6 +34,20 @@ public sealed class RegionSurveySpec
 
         Assert.Empty(result.Answers);
         Assert.Empty(result.Silent);
+    }
+
+    [Fact]
+    public async Task A_stuck_region_is_named_and_the_other_is_still_reported()
+    {
+        await using var nodes = await TwoNodes.StartAsync(TestContext.Current.CancellationToken);
+        var stuck = (IInternalActorRef)ClusterSharding.Get(nodes.Second).ShardRegion("item");
+
+        stuck.Suspend();
+        var result = await nodes.First.SurveyRegionsAsync("item");
+        stuck.Resume();
+
+        Assert.Equal(TwoNodes.AddressOf(nodes.First), Assert.Single(result.Answers).Member.Address.ToString());
+        Assert.Equal(TwoNodes.AddressOf(nodes.Second), Assert.Single(result.Silent).Address.ToString());
     }
 
     private static async Task<WeakReference> SurveyAsync(ActorSystem system) => new(await system.SurveyRegionsAsync("item"));
