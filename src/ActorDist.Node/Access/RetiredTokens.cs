@@ -11,6 +11,9 @@ namespace ActorDist.Node.Access;
 /// <summary>Keeps an added node from reviving a token. <c>init</c> works offline, so its copy may predate a rotation.</summary>
 internal static class RetiredTokens
 {
+    /// <summary>A starting peer opens its HTTP port within this time after its cluster port.</summary>
+    private const int PeerStartMs = 15_000;
+
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Whether a running cluster can be expected to answer. Before a restore, every node starts on an empty disk.</summary>
@@ -21,11 +24,30 @@ internal static class RetiredTokens
         return hasPeers && peers.Tls is not null && !settings.Config.Switch("actordist.registers.await-restore");
     }
 
-    /// <summary>Repeats <see cref="VerifyAsync"/> until a peer answers.</summary>
-    public static async Task WaitForAnswerAsync(NodeSettings settings, CancellationToken cancellation)
+    /// <summary>
+    /// Repeats <see cref="VerifyAsync"/> while the peers are down or starting, so that the node could not join anyway. If a firewall or
+    /// another port hides only their HTTP listeners, no answer will ever come, and the node must still start.
+    /// </summary>
+    /// <returns>The warning in that case, or else null.</returns>
+    public static async Task<string?> WaitForAnswerAsync(NodeSettings settings, CancellationToken cancellation)
     {
-        while (await VerifyAsync(settings, cancellation) is not null)
+        var couldJoinBefore = false;
+        var nextCheck = Environment.TickCount64;
+        while (await VerifyAsync(settings, cancellation) is { } warning)
+        {
+            if (Environment.TickCount64 >= nextCheck)
+            {
+                var couldJoin = await ClusterPorts.IsAnyOpenAsync(settings, cancellation);
+                if (couldJoin && couldJoinBefore)
+                    return warning;
+                couldJoinBefore = couldJoin;
+                nextCheck = Environment.TickCount64 + PeerStartMs;
+            }
+
             await Task.Delay(RetryInterval, cancellation);
+        }
+
+        return null;
     }
 
     /// <summary>Asks the configured seeds and the discovered peers whether they accept each token of the token file.</summary>

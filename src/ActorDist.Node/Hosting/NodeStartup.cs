@@ -62,7 +62,6 @@ internal sealed record NodeStartup(
         await Console.Error.WriteLineAsync(
             $"actordist is waiting for another node to answer on HTTPS port {Settings.Http.Port}. {TokenWarning}. "
             + "To start without this check, set actordist.node.verify-tokens = off.");
-        await RetiredTokens.WaitForAnswerAsync(Settings, cancellation);
-        return this with { TokenWarning = null };
+        return this with { TokenWarning = await RetiredTokens.WaitForAnswerAsync(Settings, cancellation) };
     }
 }

@@ -94,6 +94,22 @@ public sealed class RetiredTokensSpec : IAsyncDisposable
         Assert.NotNull((await startup.WithVerifiedTokensAsync(Cancel).WaitAsync(Eventually.Patience, Cancel)).TokenWarning);
     }
 
+    [Fact]
+    [FullTier]
+    public async Task A_node_that_reaches_only_the_cluster_port_of_its_peer_starts_with_a_warning()
+    {
+        using var clusterPort = new TcpListener(IPAddress.Loopback, port: 0);
+        clusterPort.Start();
+        var port = ((IPEndPoint)clusterPort.LocalEndpoint).Port;
+        var startup = await UnverifiedStartupAsync("current");
+        var peers = startup.Settings.Peers with { Search = startup.Settings.Peers.Search! with { HelloPort = port } };
+        startup = startup with { Settings = startup.Settings with { Peers = peers } };
+
+        var started = await startup.WithVerifiedTokensAsync(Cancel).WaitAsync(TimeSpan.FromMinutes(2), Cancel);
+
+        Assert.Contains("were not verified", started.TokenWarning, StringComparison.Ordinal);
+    }
+
     private async Task<NodeStartup> UnverifiedStartupAsync(string token, params string[] settings)
     {
         _isPeerSilent = true;
