@@ -1,4 +1,5 @@
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Hosting;
 
+using var trimming = NativeHeap.TrimPeriodically();
 return await NodeCommand.InvokeAsync(NodeCommand.Create(NodeProcess.RunAsync), args);
