@@ -11,5 +11,7 @@ internal static class RunVerdicts
 
     /// <summary>The verdict of a run without a violation. The reason is the first gap, which usually causes the others.</summary>
     public static (Verdicts.Verdict Verdict, string? Reason) Conclude(this RunCoverage coverage) =>
-        coverage.Decide(Verdict.Held) == Verdict.Held ? (Verdicts.Verdict.Held, null) : (Verdicts.Verdict.Unknown, coverage.Gaps[0].TrimEnd('.'));
+        coverage.Decide(Verdict.Held) == Verdict.Held
+            ? (Verdicts.Verdict.Held, null)
+            : (Verdicts.Verdict.Unknown, coverage.Gaps[0].TrimEnd('.'));
 }

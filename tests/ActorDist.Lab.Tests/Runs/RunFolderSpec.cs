@@ -160,7 +160,8 @@ public sealed partial class RunFolderSpec : IDisposable
     }
 
     private static RunRecord Run(string claim) => new(
-        "cap", claim, "processes", 7, "lab.sh run cap", DateTimeOffset.UnixEpoch, ["n1", "n2"], ["a=b"], ActorDist.Lab.Verdicts.Verdict.Held, Reason: null,
+        "cap", claim, "processes", 7, "lab.sh run cap", DateTimeOffset.UnixEpoch, ["n1", "n2"], ["a=b"],
+        ActorDist.Lab.Verdicts.Verdict.Held, Reason: null,
         new Dictionary<string, long>(StringComparer.Ordinal) { ["asked"] = 4 },
         [new RunEvent(0.5, "up", "n1, n2")],
         [new RunPhase("set-up", 0, 1)],
