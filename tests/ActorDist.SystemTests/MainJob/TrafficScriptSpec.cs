@@ -62,6 +62,25 @@ public sealed class TrafficScriptSpec
         Assert.True(LedgerTally.Of(await cloud.LedgerAsync(group: null, Cancellation)).Spoiled > 0, "No fault hit a server.");
     }
 
+    [Fact]
+    public async Task The_verdict_says_if_the_rate_was_not_reached()
+    {
+        await using var cluster = await StartAsync(1, mutant: null);
+        var node = cluster.Node("n1");
+        using var stop = new CancellationTokenSource(RealCluster.Deadline);
+        var running = new TrafficRun(cluster.Home, new TrafficOptions(Rate: 20)).RunAsync(report: null, stop.Token);
+        await Eventually.HoldsAsync(() => TrafficFiles.Read(cluster.Home)?.Audit.Checked > 0);
+
+        // A fast machine reaches any allowed rate, so the node is paused until the generator has skipped a request.
+        await node.PauseAsync(Cancellation);
+        await Eventually.HoldsAsync(() => TrafficFiles.Read(cluster.Home)?.Samples.Any(sample => sample.Skipped > 0) is true);
+        await node.ResumeAsync(Cancellation);
+        await stop.CancelAsync();
+
+        var audit = (await running).Audit;
+        Assert.Contains("The rate of 20 requests/s was not reached", audit.Sentence, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("apply-twice", false)]
     [InlineData("ack-without-write", true)]
