@@ -10,7 +10,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests;
 
-/// <summary>The lab's own web servers, for a cluster whose node is not running.</summary>
+/// <summary>The lab's dashboard and tour servers must send no cacheable response. No cluster node is started.</summary>
 public sealed class LabCacheSpec : IDisposable
 {
     private readonly TemporaryDirectory _folder = new();

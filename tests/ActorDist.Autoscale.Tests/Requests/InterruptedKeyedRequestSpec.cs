@@ -18,7 +18,7 @@ public sealed class InterruptedKeyedRequestSpec
     [Theory]
     [InlineData(0)]
     [InlineData(200)]
-    public async Task A_lookup_finds_exactly_the_applied_request(int laterRequests)
+    public async Task A_lookup_by_ID_finds_a_request_only_if_it_changed_the_group(int laterRequests)
     {
         await using var nodes = await RegisterNodes.StartAsync(
             1, TestContext.Current.CancellationToken, settings: null,

@@ -167,7 +167,7 @@ public sealed class RequestScriptTests
     }
 
     [Fact]
-    public void A_scale_command_checks_the_name_but_its_retry_does_not()
+    public void After_a_rename_a_new_scale_command_for_the_old_name_fails_but_a_retry_succeeds()
     {
         Assert.Equal(GroupOutcome.Done, ScaleByName("before"));
         Replace(deletes: false);

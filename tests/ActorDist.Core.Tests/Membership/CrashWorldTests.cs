@@ -131,7 +131,8 @@ public sealed class CrashWorldTests
             var random = new Random(seed);
             var world = new CrashWorld(Members, seed) { LongestDelay = TimeSpan.FromMilliseconds(random.Next(1, 40)) };
             var liars = random.Next(2) == 0;
-            // At most one member also loses messages, because a veto counts only if it reaches the decider.
+            // A peer that still reaches a suspected member vetoes its downing. The veto must reach the node that decides, so only one
+            // member's links also drop messages.
             var cut = random.Next(Members);
             for (var victim = 0; liars && victim < Members; victim++)
             {

@@ -96,7 +96,8 @@ public sealed class PartitionViewTests
     [InlineData(3, true, true)]
     [InlineData(3, false, false)]
     [InlineData(5, false, true)]
-    public void A_member_stops_early_if_it_needs_a_joining_replica_that_has_not_reached_it(int count, bool isIntroduced, bool continues)
+    public void A_partitioned_member_stops_early_if_its_majority_needs_a_joining_replica_known_only_from_gossip(
+        int count, bool isIntroduced, bool continues)
     {
         var view = View(count, replicas: (1 << count) - 1, [(0, 1)], self: 0, MemberPhase.Joining, isIntroduced);
 

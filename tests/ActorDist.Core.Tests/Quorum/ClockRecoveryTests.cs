@@ -25,7 +25,7 @@ public sealed class ClockRecoveryTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void TheNode_WritesAgain(bool isRestarted)
+    public void A_node_whose_clock_was_corrected_can_write_again(bool isRestarted)
     {
         if (isRestarted)
             _cluster.Restart(1);

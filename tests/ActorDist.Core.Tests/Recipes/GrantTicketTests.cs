@@ -17,7 +17,7 @@ public sealed class GrantTicketTests
     [InlineData(1, true)]
     [InlineData(ContenderEncoding.MaxTicketAge, true)]
     [InlineData(ContenderEncoding.MaxTicketAge + 1, false)]
-    public void A_grant_goes_to_the_latest_acquire_or_after_a_long_wait_to_the_first_that_claims_it(int age, bool keepsTicket)
+    public void If_one_contender_acquires_twice_the_later_call_gets_the_lock_unless_its_ticket_expired(int age, bool keepsTicket)
     {
         Do(Acquire with { Name = "holder" });
         var (earlier, latest) = (Draw(), Draw());

@@ -13,7 +13,7 @@ public sealed class CompilerSettingsTests
     [InlineData("soak", "lab.sh")]
     [InlineData("bench-curves", "short-lived.env")]
     [InlineData("bench-scaling --first-load pbm", "local-cluster.env")]
-    public void An_installed_command_has_the_settings_of_its_script(string command, string script)
+    public void An_installed_command_has_the_JIT_settings_that_its_script_exports(string command, string script)
     {
         var text = Read(script) + string.Concat(Find(Read(script), @"[\w-]+\.env").Select(Read));
         var exported = Find(text, @"DOTNET_\w+:-\w+").ToHashSet(StringComparer.Ordinal);

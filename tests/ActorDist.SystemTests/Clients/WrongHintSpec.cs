@@ -118,7 +118,7 @@ public sealed class WrongHintSpec : IAsyncLifetime
         AssertNoRoutingAsync(Options with { Patience = Options.Timeout });
 
     [Fact]
-    public async Task Other_operations_stay_on_their_node()
+    public async Task A_register_read_is_not_routed_to_the_owner_of_scaling_requests()
     {
         await AwaitRoutingAsync();
         _receivers.Clear();

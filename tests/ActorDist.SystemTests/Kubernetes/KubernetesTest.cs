@@ -146,7 +146,8 @@ public abstract class KubernetesTest : IAsyncLifetime
         var empty = Kubelet[name];
         await Eventually.HoldsAsync(async () => (await empty.GetAsync("/ready")).Passes, $"{name} can serve", Patience);
 
-        // The first of these may have begun earlier, and the third begins only after the second has counted.
+        // Wait for three more readiness probes. The first may have started before /ready passed. The result of the second is certain
+        // to be recorded only once the third has started.
         var probes = empty.ReadinessProbes + 3;
         await WaitAsync(() => empty.ReadinessProbes >= probes, $"{name} is probed again");
         Assert.False(empty.WasEverReady, $"{name} was ready on an empty volume.");

@@ -65,7 +65,7 @@ public sealed class SimulatedTimelineSpec() : ClusterTest(RealCluster.Of(5, Down
 
         foreach (var kind in new[] { "crash-refused", "crash-decided", "member-down", "member-removed" })
         {
-            // The simulator's wall clocks agree, so the earliest report is the source.
+            // The simulator's wall clocks agree, so the earliest report of an event caused the others.
             var reports = events.Where(row => string.Equals(row.Kind, kind, StringComparison.Ordinal)).OrderBy(row => row.Time).ToList();
             Assert.True(reports.Count > 1, kind);
             Assert.All(reports, effect =>

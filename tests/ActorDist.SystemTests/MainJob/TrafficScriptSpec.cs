@@ -84,7 +84,7 @@ public sealed class TrafficScriptSpec
     [Theory]
     [InlineData("apply-twice", false)]
     [InlineData("ack-without-write", true)]
-    public async Task Should_stop_by_itself_on_broken_nodes(string mutant, bool loses)
+    public async Task Traffic_stops_with_a_violation_if_a_node_loses_or_repeats_requests(string mutant, bool loses)
     {
         await using var cluster = await StartAsync(1, mutant);
 

@@ -33,7 +33,10 @@ public sealed class SimulatedClusterSpec : SimulationTest
         Assert.Equal((string?)runs[0]["traceHash"], (string?)runs[1]["traceHash"]);
     }
 
-    /// <summary>In about one seed of seven, the first grants stay below the semaphore's limit. The build decides in which.</summary>
+    /// <summary>
+    /// In about one seed of seven, the clients do not fill the semaphore at first, so the run must continue. Those seeds differ between
+    /// builds, so the test runs several.
+    /// </summary>
     [Fact]
     [FullTier]
     public async Task A_run_with_slow_clients_continues_until_its_checker_has_something_to_test()

@@ -7,7 +7,10 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Stage;
 
-/// <summary>The full experiments behind the tour's steps. Those of one row share a cluster, because starting nodes is most of their cost.</summary>
+/// <summary>
+/// Runs the full experiments behind the tour's steps. The experiments of one test case share a cluster, because starting nodes is most of
+/// their cost.
+/// </summary>
 [FullTier]
 public sealed class TalkExperimentsSpec
 {
