@@ -133,6 +133,55 @@ public sealed class AcknowledgedKeyTests
     }
 
     [Fact]
+    public void A_late_copy_does_not_recreate_a_collected_register_that_was_deleted_without_a_key()
+    {
+        var late = AcknowledgedIncrement();
+        _proposer.Now += 2 * CallHistory.Lag;
+        WriteWithoutKey(RegisterCommand.Delete());
+        var tombstone = Tombstone.Of(TestCluster.Key, _state)!.Value;
+        _state = RegisterState.Absent(tombstone.Version);
+
+        Assert.Equal(Evaluation.Outdated, Apply(late with { CollectedHorizon = tombstone.CallHorizon }, hasLookedUp: true));
+    }
+
+    [Theory]
+    [InlineData(0, Evaluation.Settled)]
+    [InlineData(2 * CallHistory.Lag, Evaluation.Outdated)]
+    public void An_overwritten_register_still_rejects_late_copies_of_its_own_calls(long delay, Evaluation expected)
+    {
+        var late = AcknowledgedIncrement();
+        _proposer.Now += delay;
+        WriteWithoutKey(RegisterCommand.Increment(1));
+
+        OverwriteFromBackup();
+
+        Assert.Equal(expected, Apply(late, hasLookedUp: true));
+    }
+
+    [Fact]
+    public void An_overwritten_register_still_requires_a_lookup_for_its_archived_calls()
+    {
+        var archived = NewAttempt(client: 1);
+        Apply(archived);
+        Change(evaluation => evaluation.Release([_state.Keyed.Single().Id]));
+
+        OverwriteFromBackup();
+        Assert.Equal(Evaluation.Applied, Apply(NewAttempt(client: 2), hasLookedUp: true));
+
+        Assert.Equal(Evaluation.LookAgain, Apply(archived));
+    }
+
+    [Fact]
+    public void An_overwritten_register_requires_a_lookup_because_the_lost_cluster_may_have_collected_it()
+    {
+        Increment(client: 1);
+
+        OverwriteFromBackup();
+
+        Assert.Equal(Evaluation.LookAgain, Increment(client: 2));
+    }
+
+    [Fact]
     public void An_attempt_that_took_effect_is_not_reported_as_failed_once_the_horizon_has_passed_it()
     {
         var cluster = new TestCluster(customize: (_, options) => options with { Clients = _proposer });
@@ -184,20 +233,54 @@ public sealed class AcknowledgedKeyTests
         Assert.Empty(unseen);
     }
 
-    private Evaluation Increment(ulong client, long? lowestOpen = null)
+    private CallAttempt NewAttempt(ulong client, long? lowestOpen = null)
     {
         var number = ++_proposer.Now;
-        return Apply(new CallAttempt(number, new ClientProgress(client, number, lowestOpen ?? number)));
+        return new CallAttempt(number, new ClientProgress(client, number, lowestOpen ?? number));
     }
 
-    private Evaluation Apply(CallAttempt attempt)
+    private Evaluation Increment(ulong client, long? lowestOpen = null) => Apply(NewAttempt(client, lowestOpen));
+
+    /// <summary>Applies a call, and lets the register drop its record.</summary>
+    private CallAttempt AcknowledgedIncrement()
+    {
+        var attempt = NewAttempt(client: 1);
+        Apply(attempt);
+        _proposer.Learn(NewAttempt(client: 1).Progress);
+        WriteWithoutKey(RegisterCommand.Increment(1));
+        Assert.Empty(_state.Keyed);
+        return attempt;
+    }
+
+    private void WriteWithoutKey(byte[] body)
+    {
+        var command = new Command(new OpId(100, (ulong)++_proposer.Now), body) { Settled = 1 };
+        Change(evaluation => evaluation.Apply(command, since: null));
+    }
+
+    private void OverwriteFromBackup()
+    {
+        var backup = new RegisterState(version: 1, forgotten: -1, exists: true, "7"u8.ToArray(), []);
+        Change(evaluation => evaluation.Replace(backup, _state.Version, minVersion: 0));
+    }
+
+    private Evaluation Apply(CallAttempt attempt, bool hasLookedUp = false)
     {
         _proposer.Learn(attempt.Progress);
         var id = new OpId(attempt.Progress.Client, (ulong)attempt.Number);
         var command = new Command(id, RegisterCommand.Increment(1)) { Settled = KeyedRequest.ShortLived(0), Attempt = attempt };
-        var evaluation = new StateEvaluation(_state, new RegisterStateMachine()) { Clients = _proposer };
-        var result = evaluation.Apply(command, since: null);
-        _state = RegisterState.Decode(evaluation.Result().Encode());
+        if (hasLookedUp)
+            command = command with { Releases = _state.Releases, MinVersion = _state.Version };
+
+        Evaluated result = default;
+        Change(evaluation => result = evaluation.Apply(command, since: null));
         return result.Kind;
+    }
+
+    private void Change(Action<StateEvaluation> change)
+    {
+        var evaluation = new StateEvaluation(_state, new RegisterStateMachine()) { Clients = _proposer };
+        change(evaluation);
+        _state = RegisterState.Decode(evaluation.Result().Encode());
     }
 }
