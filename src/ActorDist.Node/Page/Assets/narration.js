@@ -41,7 +41,8 @@ function narrateLatest(run, moment, time) {
     return { fact: 'Generated requests add and remove servers, and an auditor checks each one', next: 'Kill' };
   }
 
-  const isAboutOwner = event?.kind === 'killed' && event.node === (last?.owner ?? last?.via);
+  const isOwnerKilled = event?.kind === 'killed' && event.node === (last?.owner ?? last?.via);
+  const isAboutOwner = isOwnerKilled && last?.outcome !== 'failed';
   const isDuringAttempt = event && !verdicts.includes(event.kind) && event.at <= (last?.endedAt ?? Infinity);
   if (last && (!event || isAboutOwner || isDuringAttempt)) {
     return { ...narrateAttempt(last, attempts, moment, groupAt(run.groups, time)), attempt: last };
@@ -79,11 +80,19 @@ function narrateAttempt(attempt, attempts, { states, owners }, group) {
 
   // The count comes from the cloud, so it would also show a cluster that repeats requests.
   const first = attempts.find(other => other.id === (original ?? attempt.id)) ?? attempt;
-  const deleted = change < 0 && group?.name === attempt.group ? group.deleted.filter(({ at }) => at >= first.at).length : 0;
+  const drawn = change < 0 && group?.name === attempt.group ? group : undefined;
+  const { deleted, requested, ids } = removalsSince(first.at, attempts, drawn);
   const servers = `${deleted} server${deleted === 1 ? '' : 's'}`;
   if (outcome === 'repeat' || isRetry(attempt, attempts)) {
-    const total = deleted > 0 ? `, and the cloud has deleted ${servers} in all` : '';
     const verb = outcome === 'repeat' ? 'recognized the ID' : 'completed the retry of';
+
+    // The cloud may have deleted servers late, for a request before this one.
+    const overall = removalsSince(0, attempts, drawn);
+    if (deleted > requested && overall.deleted > overall.requested) {
+      return { fact: `${owner} ${verb} ${id}, but the cloud has deleted ${servers}, where the customer asked for ${requested}` };
+    }
+    const causes = ids > 1 ? `, for ${ids} different IDs` : '';
+    const total = deleted > 0 ? `, and the cloud has deleted ${servers} in all${causes}` : '';
     return { fact: `${owner} ${verb} ${id}${total}`, next: 'Retry with a new ID' };
   }
   if (original) {
@@ -94,4 +103,19 @@ function narrateAttempt(attempt, attempts, { states, owners }, group) {
   }
   if (change > 0) return { fact: `${owner} executed ${id}, which asks the cloud for ${change} more`, next: 'Remove two' };
   return { fact: `${owner} owns ${id} and executed it${deleted > 0 ? `, and the cloud deleted ${servers}` : ''}`, next: 'Kill its owner' };
+}
+
+/**
+ * How many of a group's servers the cloud has deleted since a time, and how many the clients have asked for. Each ID counts once.
+ * @param {number} since @param {Attempt[]} attempts @param {import('./fleet.js').GroupFrame} [group]
+ */
+function removalsSince(since, attempts, group) {
+  if (!group) return { deleted: 0, requested: 0, ids: 0 };
+  const removals = attempts.filter(each => each.at >= since && each.group === group.name && each.change < 0 && each.outcome !== 'failed');
+  const sizes = new Map(removals.map(({ id, change }) => [id, -change]));
+  return {
+    deleted: group.deleted.filter(({ at }) => at >= since).length,
+    requested: [...sizes.values()].reduce((sum, size) => sum + size, 0),
+    ids: sizes.size,
+  };
 }
