@@ -63,7 +63,7 @@ public sealed class TrafficScriptSpec
     }
 
     [Fact]
-    public async Task The_verdict_says_if_the_rate_was_not_reached()
+    public async Task Traffic_reports_its_own_queue_and_a_rate_that_it_did_not_reach()
     {
         await using var cluster = await StartAsync(1, mutant: null);
         var node = cluster.Node("n1");
@@ -77,8 +77,9 @@ public sealed class TrafficScriptSpec
         await node.ResumeAsync(Cancellation);
         await stop.CancelAsync();
 
-        var audit = (await running).Audit;
-        Assert.Contains("The rate of 20 requests/s was not reached", audit.Sentence, StringComparison.Ordinal);
+        var status = await running;
+        Assert.Contains("The rate of 20 requests/s was not reached", status.Audit.Sentence, StringComparison.Ordinal);
+        Assert.Contains(status.Samples, sample => sample.Queued > 0);
     }
 
     [Theory]
