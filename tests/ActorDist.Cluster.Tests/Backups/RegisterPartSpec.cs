@@ -84,6 +84,7 @@ public sealed class RegisterPartSpec
     }
 
     [Fact]
+    [FullTier]
     public async Task Freeing_many_locks_does_not_overflow_the_queue_of_their_session_register()
     {
         await using var nodes = await RegisterNodes.StartAsync(

@@ -18,6 +18,7 @@ public sealed class CrdtLossSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
     [Fact]
+    [FullTier]
     public async Task A_removed_node_is_pruned_from_crdts_and_their_values_survive_a_full_restart()
     {
         var (set, counter) = (new CrdtName(CrdtTypes.Named("aw-graph"), "graph"), new CrdtName(CrdtTypes.Named("bounded-counter"), "stock"));
@@ -95,6 +96,7 @@ public sealed class CrdtLossSpec : IAsyncLifetime
     }
 
     [Fact]
+    [FullTier]
     public async Task With_a_stopped_replicator_an_update_is_unknown_and_a_read_fails()
     {
         var name = new CrdtName(CrdtTypes.Named("pncounter"), "silent");

@@ -7,6 +7,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Crdts;
 
 /// <summary>Three nodes with too many keys for DistributedData to scan at every tick. Its own gossip never runs in this test.</summary>
+[FullTier]
 public sealed class ManyObjectsSpec : IAsyncLifetime
 {
     private readonly CrdtNodes _nodes = new() { Gossip = "1h" };

@@ -150,6 +150,7 @@ public sealed class FaultTransportSpec : IAsyncLifetime
     }
 
     [Fact]
+    [FullTier]
     public async Task A_restarted_node_without_fault_rules_stays_isolated_until_its_peers_heal()
     {
         Make(new FaultShape.Isolate(["n3"]));

@@ -7,6 +7,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Membership;
 
+[FullTier]
 public sealed class ReachabilityRepairSpec : IAsyncDisposable
 {
     private readonly List<Akka.Cluster.Cluster> _nodes = [];

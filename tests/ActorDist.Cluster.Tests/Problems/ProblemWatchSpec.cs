@@ -13,6 +13,7 @@ public sealed class ProblemWatchSpec : IAsyncDisposable
     public async ValueTask DisposeAsync() => await _system.Terminate();
 
     [Fact]
+    [FullTier]
     public async Task A_walk_reaches_100000_entities_in_bounded_steps()
     {
         const int Shards = 100;

@@ -8,6 +8,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Quorum;
 
 /// <summary>A change of the replica set loses no objects, because it completes only after the new replicas have them all.</summary>
+[FullTier]
 public sealed class QuorumReplicaChangeSpec
 {
     private const int Objects = 200;

@@ -170,6 +170,7 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
     }
 
     [Fact]
+    [FullTier]
     public async Task Anti_entropy_brings_back_what_a_node_missed_and_nothing_else()
     {
         var keys = Enumerable.Range(0, 300).Select(_ => nodes.KeyWithPrimary("n4")).ToArray();

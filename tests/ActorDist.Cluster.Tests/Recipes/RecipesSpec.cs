@@ -88,6 +88,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     }
 
     [Fact]
+    [FullTier]
     public async Task Sessions_expire_although_their_sweeper_has_crashed_and_is_still_a_member()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel, machines: [.. RecipeMachines.All]);

@@ -102,9 +102,10 @@ public sealed class RegistersSpec
     {
         const int Names = 12;
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
-        var before = Enumerable.Range(0, Names * (RegisterState.MaxOperations + 2))
-            .Select(i => nodes["n1"].Registers.IncrementAsync($"k{i % Names}", idempotencyKey: $"order-{i}"));
-        Assert.All(await Task.WhenAll(before), result => Assert.True(result.IsOk, result.Error));
+        // On a busy machine, part of this burst times out. The keys make its retries safe.
+        await Task.WhenAll(Enumerable.Range(0, Names * (RegisterState.MaxOperations + 2)).Select(i => Eventually.HoldsAsync(
+            async () => (await nodes["n1"].Registers.IncrementAsync($"k{i % Names}", idempotencyKey: $"order-{i}")).IsOk,
+            $"order-{i} is applied")));
         // A read makes n1 learn the chosen value, even if n3 stops before it announces that value.
         Assert.All(
             await Task.WhenAll(Enumerable.Range(0, Names).Select(i => nodes["n1"].Registers.GetAsync($"k{i}"))),

@@ -14,6 +14,7 @@ public sealed class ReplicaChangeSpec
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
+    [FullTier]
     public async Task A_wiped_node_returns_as_a_non_replica_and_can_replace_its_old_disk()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
@@ -126,6 +127,7 @@ public sealed class ReplicaChangeSpec
     }
 
     [Fact]
+    [FullTier]
     public async Task A_change_whose_new_node_has_died_can_be_cancelled()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);

@@ -8,6 +8,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 namespace ActorDist.Cluster.Tests.Sharding;
 
 [Slow]
+[FullTier]
 public sealed class StrayShardStopperSpec
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);

@@ -73,6 +73,7 @@ public sealed class JournalSpec : IDisposable
     }
 
     [Fact]
+    [FullTier]
     public void A_journal_file_is_reused_only_after_RocksDB_has_its_records()
     {
         const int each = 10_000;

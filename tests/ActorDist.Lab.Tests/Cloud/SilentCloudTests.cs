@@ -19,6 +19,7 @@ public sealed class SilentCloudTests : IDisposable
     private Uri Address => new($"http://{_listener.LocalEndpoint}/");
 
     [Fact]
+    [FullTier]
     [Slow]
     public async Task A_timeout_counts_as_no_answer() => Assert.False(await new CloudClient(Address).AnswersAsync(Cancellation));
 

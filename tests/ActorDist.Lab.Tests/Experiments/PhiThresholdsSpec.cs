@@ -5,6 +5,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;
 
+[FullTier]
 public sealed class PhiThresholdsSpec
 {
     [Fact]

@@ -4,6 +4,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;
 
+[FullTier]
 public sealed class TransactionOrdersSpec
 {
     /// <summary><see cref="MutantsSpec"/> checks that the search catches each broken rule.</summary>

@@ -19,6 +19,7 @@ public sealed class SimulatedRunTests
     public void OtherSeeds_GiveOtherRuns() => Assert.NotEqual(Trace(1), Trace(2));
 
     [Fact]
+    [FullTier]
     public void Many_seeds_pass_and_exercise_every_kind_of_fault()
     {
         var summary = SeedSweep.Run(1, 1500, () => ReplicaFactory.Correct, _ => { }, TestContext.Current.CancellationToken);

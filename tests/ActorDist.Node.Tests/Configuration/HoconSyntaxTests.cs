@@ -56,6 +56,7 @@ public sealed class HoconSyntaxTests : IDisposable
         Assert.Throws<SettingException>(() => Load("", $"actordist.http.token={value}"));
 
     [Fact]
+    [FullTier]
     public void Should_read_to_the_end_or_fail_after_random_typos()
     {
         const string Typos = "{}[]\",=:#/\\$. \n";

@@ -64,6 +64,7 @@ public sealed class DistributedDataRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
+    [FullTier]
     public async Task A_silent_replicator_causes_503()
     {
         System.Stop(DistributedData.Get(System).Replicator);

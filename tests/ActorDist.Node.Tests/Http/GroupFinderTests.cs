@@ -95,6 +95,7 @@ public sealed class GroupFinderTests : IAsyncLifetime
     }
 
     [Fact]
+    [FullTier]
     public async Task A_bare_name_is_found_in_every_tenant_whatever_its_size()
     {
         var sizes = new Dictionary<string, int>(StringComparer.Ordinal)

@@ -21,6 +21,7 @@ public sealed class BruteForceAgreementTests
     public void Checkers_agree_with_brute_force_on_the_key_value_store() => Agree(new KeyValueModel(), SmallHistories.KeyValue);
 
     [Theory]
+    [FullTier]
     [InlineData(VersionRule.Consecutive)]
     [InlineData(VersionRule.ConsecutiveWhilePresent)]
     public void Checkers_agree_with_brute_force_on_the_versioned_register(VersionRule rule) =>

@@ -35,6 +35,7 @@ public sealed class BudgetTests
         new RegisterJudge(initial: 0, Ample with { Steps = 100 }).Judge([.. Hard()], TestContext.Current.CancellationToken).Reason);
 
     [Theory]
+    [FullTier]
     [InlineData(Verdict.Held)]
     [InlineData(Verdict.Violated)]
     public void A_long_history_with_repeated_values_needs_linear_memory_and_steps(Verdict expected)

@@ -99,6 +99,7 @@ public sealed class ReadWriteRegisterJudgeTests(ITestOutputHelper output)
     /// transaction: a list may show that it committed, while a register has been overwritten.
     /// </summary>
     [Fact]
+    [FullTier]
     public void Versioned_registers_get_the_same_verdicts_as_lists()
     {
         var compared = 0;

@@ -8,6 +8,7 @@ namespace ActorDist.Core.Tests.Crdts.Text;
 public sealed class TextCorpusTests
 {
     [Fact]
+    [FullTier]
     public void Histories_EndWithTheExpectedText_InAnyCausalOrder()
     {
         var folder = CorpusFolder.Find("eg-walker");
@@ -58,6 +59,7 @@ public sealed class TextCorpusTests
     }
 
     [Fact]
+    [FullTier]
     public void A_concurrent_session_gives_the_expected_text_also_after_encoding()
     {
         var trace = EditingTrace.Read(Path.Combine(CorpusFolder.Find("editing-traces", "concurrent"), "friendsforever.json.gz"));
