@@ -65,8 +65,9 @@ internal sealed class RequestClients : ISoakWorkload
     /// <inheritdoc/>
     public long Answered => _flow.Acknowledged.Count;
 
+    /// <summary>A request that was given up is never resent, so it must have no effect after a restore either.</summary>
     private IEnumerable<IGrouping<string, (ScalingRequest Request, TimeSpan At)>> SentByGroup =>
-        _sent.GroupBy(each => each.Request.GroupId, StringComparer.Ordinal);
+        _sent.Where(each => !_flow.IsGivenUp(each.Request)).GroupBy(each => each.Request.GroupId, StringComparer.Ordinal);
 
     private NodeClient Node => _place.Nodes[0].Client;
 

@@ -23,11 +23,11 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
 
     private readonly ConcurrentDictionary<string, Acknowledgement> _acknowledged = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<string> _wrongAnswers = new();
+    private readonly ConcurrentDictionary<string, bool> _givenUp = new(StringComparer.Ordinal);
     private volatile NodeClient[] _targets = [.. nodes];
     private int _turn;
     private int _retries;
     private int _failed;
-    private int _givenUp;
 
     /// <summary>The timeout of each retry. If it is shorter than the cluster's latency, retries pile up and add load.</summary>
     public TimeSpan RetryTimeout { get; init; } = AttemptTimeout;
@@ -39,7 +39,7 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     public Predicate<ScalingRequest>? GivesUpAtFailure { get; init; }
 
     /// <summary>How many were given up for that reason.</summary>
-    public int GivenUp => _givenUp;
+    public int GivenUp => _givenUp.Count;
 
     /// <summary>Called after each attempt, with the node that it went to and its duration.</summary>
     public Action<ScalingRequest, NodeClient, SubmitReply, TimeSpan>? Attempted { get; init; }
@@ -58,6 +58,9 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
 
     /// <summary>The number of attempts that failed definitely and were retried.</summary>
     public int Failed => _failed;
+
+    /// <summary>Whether a request was given up at its first failure.</summary>
+    public bool IsGivenUp(ScalingRequest request) => _givenUp.ContainsKey(request.RequestId);
 
     /// <summary>Adds a target node.</summary>
     public void Use(NodeClient joined) => _targets = [.. _targets, joined];
@@ -146,7 +149,7 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
                     _wrongAnswers.Enqueue($"{request.RequestId} was refused: {reply.Error}");
                     return OperationOutcome.Failed;
                 case SubmitOutcome.Failed when notDone == OperationOutcome.Failed && GivesUpAtFailure?.Invoke(request) == true:
-                    Interlocked.Increment(ref _givenUp);
+                    _givenUp[request.RequestId] = true;
                     return OperationOutcome.Failed;
                 case SubmitOutcome.Failed or SubmitOutcome.Unknown when clock.Elapsed - firstSentAt >= GiveUpAfter:
                     return notDone;

@@ -52,6 +52,17 @@ public sealed class SimulatedClusterSpec : SimulationTest
 
     [Fact]
     [FullTier]
+    public async Task A_request_that_was_given_up_is_not_expected_after_a_recovery()
+    {
+        var plan = Path.Combine(Script.Root, "tests/ActorDist.SystemTests/Simulation/recover-after-failed-request.json");
+
+        var run = await SimulateAsync([], 0, "--plan", plan);
+
+        Assert.Equal("held", (string?)run["verdict"]);
+    }
+
+    [Fact]
+    [FullTier]
     public async Task A_sweep_reports_each_seed()
     {
         var runs = (await SimulateAsync([], 0, "--seed", "3", "--count", "2", "--batch", "2", "--minimize", "false"))["runs"]!.AsArray();
