@@ -121,6 +121,7 @@ public sealed class NodeDirectory : INodeNames
         private readonly ClusterVersion _clusterVersion = ClusterVersion.Get(Context.System);
         private readonly NodeDirectory _directory;
         private readonly HashSet<string> _refused = new(StringComparer.Ordinal);
+        private readonly DeadCopies _deadCopies = new();
         private NodeDescription? _self;
 
         /// <summary>Created through <see cref="Props"/>.</summary>
@@ -157,6 +158,7 @@ public sealed class NodeDirectory : INodeNames
                     break;
                 case ClusterEvent.MemberRemoved { Member: var member }:
                     _directory.Remove(member.Address.ToString());
+                    _deadCopies.Forget(member.Address.ToString());
                     break;
                 case NodeDescription node when string.Equals(node.Address, _cluster.SelfAddress.ToString(), StringComparison.Ordinal):
                     Describe(node);
@@ -177,7 +179,7 @@ public sealed class NodeDirectory : INodeNames
                 case NodeDescription node:
                     if (IsMember(node) && ClusterVersion.MayAdopt(node, ReplicaMembership.Get(Context.System).ClusterId, _directory.Nodes))
                         _clusterVersion.Raise(node.OldestWire);
-                    _directory.Put(node);
+                    Store(node);
                     break;
                 case ClusterEvent.IMemberEvent or Tick or ClusterVersion.Raised:
                     break;
@@ -185,6 +187,13 @@ public sealed class NodeDirectory : INodeNames
                     Unhandled(message);
                     break;
             }
+        }
+
+        private void Store(NodeDescription node)
+        {
+            _directory.Put(node);
+            foreach (var address in _deadCopies.Hear(node, _directory.Members, Environment.TickCount64))
+                _directory.Remove(address);
         }
 
         private bool IsMember(NodeDescription node) => _cluster.State.Members.Any(one => one.UniqueAddress.Uid == node.Uid);
@@ -200,7 +209,7 @@ public sealed class NodeDirectory : INodeNames
                 OldestWire = Math.Max(self.OldestWire, _clusterVersion.Current),
                 ClusterId = ReplicaMembership.Get(Context.System).ClusterId,
             };
-            _directory.Put(_self);
+            Store(_self);
             foreach (var member in _cluster.State.Members)
             {
                 Introduce(member);

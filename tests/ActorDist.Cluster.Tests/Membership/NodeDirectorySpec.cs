@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Replicas;
 using Akka.Actor;
 using Akka.Configuration;
 using Xunit;
@@ -56,6 +57,28 @@ public sealed class NodeDirectorySpec : IAsyncLifetime
         Assert.DoesNotContain(directory.Nodes, node => node.Name is "n2");
         Assert.Equal("n2 runs a version that is too new for n1: upgrade n1", self.Refusal(newer with { OldestWire = self.NewestWire + 1 }));
         Assert.EndsWith("upgrade n1", (newer with { OldestWire = self.NewestWire + 1 }).Refusal(self), StringComparison.Ordinal);
+    }
+
+    /// <summary>Akka cannot remove the copy while another member is unreachable.</summary>
+    [Fact]
+    public async Task Peers_address_the_original_again_after_a_copy_of_its_disk_has_exited()
+    {
+        var directory = new NodeDirectory();
+        var keeper = Start("n2").ActorOf(NodeDirectory.Keeper.Props(directory), NodeDirectory.Keeper.Name);
+        var original = new NodeDescription("n1", "akka.tcp://directory@127.0.0.1:1", "", "", "", $"{Guid.NewGuid():N}", 1);
+        var copy = original with { Address = "akka.tcp://directory@127.0.0.1:2", Incarnation = 2 };
+        keeper.Tell(copy);
+        await Eventually.HoldsAsync(() => Addressed() == copy, "the copy is addressed");
+
+        await Eventually.HoldsAsync(
+            () =>
+            {
+                keeper.Tell(original);
+                return Addressed() == original;
+            },
+            "the original is addressed");
+
+        NodeDescription? Addressed() => ReplicaNodes.ByDisk(directory.Nodes).Values.SingleOrDefault();
     }
 
     /// <summary>Stands in for the peer's previous process, and drops its messages.</summary>
