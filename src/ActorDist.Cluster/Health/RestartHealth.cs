@@ -5,6 +5,7 @@ using ActorDist.Cluster.Storage;
 using Akka.Actor;
 using Akka.Cluster;
 using Member = ActorDist.Core.Consensus.Member;
+using ReplicaId = ActorDist.Core.Consensus.ReplicaId;
 
 namespace ActorDist.Cluster.Health;
 
@@ -32,9 +33,13 @@ internal sealed class RestartHealth(
     /// <summary>Asks every replica. The failure detector would miss a full disk, and a crash in the last few seconds.</summary>
     public async Task<StopVerdict> CheckStopAsync()
     {
-        var nodes = ReplicaNodes.ByDisk(directory.Nodes).Where(node => replicas.View.Configuration.IndexOf(node.Key) >= 0);
-        var answers = await Task.WhenAll(nodes.Select(node => AskAsync(node.Value)));
-        return RestartRules.CheckStop(self.Id, replicas.View.Configuration, [.. answers.OfType<ReplicaCondition>()]);
+        var nodes = ReplicaNodes.ByDisk(directory.Nodes);
+        var replicaNodes = nodes.Where(node => IsReplica(node.Key));
+        var answers = await Task.WhenAll(replicaNodes.Select(node => AskAsync(node.Value)));
+        var outsiders = nodes.Where(node => !IsReplica(node.Key)).Select(node => node.Value.Name);
+        return RestartRules.CheckStop(self.Id, replicas.View.Configuration, [.. answers.OfType<ReplicaCondition>()], [.. outsiders]);
+
+        bool IsReplica(ReplicaId disk) => replicas.View.Configuration.IndexOf(disk) >= 0;
     }
 
     /// <summary>This node's answer to <see cref="CheckStopAsync"/>.</summary>

@@ -36,7 +36,9 @@ internal static class RestartRules
     /// <param name="self">This node's disk.</param>
     /// <param name="replicas">The replica set.</param>
     /// <param name="answers">The condition of each replica that has answered, including this one.</param>
-    public static StopVerdict CheckStop(ReplicaId self, Configuration replicas, IReadOnlyList<ReplicaCondition> answers)
+    /// <param name="outsiders">The names of the known nodes whose disk is not in the replica set.</param>
+    public static StopVerdict CheckStop(
+        ReplicaId self, Configuration replicas, IReadOnlyList<ReplicaCondition> answers, params IReadOnlyList<string> outsiders)
     {
         if (replicas.IndexOf(self) < 0)
             return StopVerdict.Safe;
@@ -54,7 +56,8 @@ internal static class RestartRules
 
         var faults =
             from member in replicas.Members
-            let fault = FaultOf(AnswerOf(member.Id))
+            let hasNewDisk = AnswerOf(member.Id) is null && outsiders.Contains(member.Name, StringComparer.Ordinal)
+            let fault = hasNewDisk ? "has a new disk, which is not a replica" : FaultOf(AnswerOf(member.Id))
             where member.Id != self && fault is not null
             select $"{member.Name} {fault}";
         var causes = string.Join(", ", faults.Order(StringComparer.Ordinal));

@@ -87,6 +87,14 @@ public sealed class RestartRulesTests
     }
 
     [Fact]
+    public void A_peer_that_runs_on_a_new_disk_is_not_reported_as_silent()
+    {
+        var verdict = RestartRules.CheckStop(Self.Id, Configuration.Stable(1, Members[..3]), Healthy([Self]), outsiders: ["n3", "n4"]);
+
+        Assert.Contains(": n2 does not answer, n3 has a new disk, which is not a replica. If", verdict.Objection, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Waiting_replicas_give_up_the_majority_only_if_all_replicas_wait()
     {
         var replicas = Configuration.Stable(1, Members[..3]);
