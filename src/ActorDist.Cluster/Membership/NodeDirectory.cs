@@ -156,7 +156,7 @@ public sealed class NodeDirectory : INodeNames
                 case ClusterEvent.MemberUp { Member: var member }:
                     Introduce(member);
                     break;
-                case ClusterEvent.MemberRemoved { Member: var member }:
+                case ClusterEvent.MemberRemoved { Member: var member } when !PreviousProcess.Is(member, _cluster.SelfUniqueAddress):
                     _directory.Remove(member.Address.ToString());
                     _deadCopies.Forget(member.Address.ToString());
                     break;

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Dispatch;
@@ -21,6 +22,9 @@ internal sealed class MemberGossipMailbox(Settings settings, Config config)
     {
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
+            if (PreviousProcess.IsRemovedBy(envelope.Message, cluster.SelfUniqueAddress))
+                return;
+
             if (ReplicatorWire.KindOf(envelope.Message) is not ReplicatorWire.Kind.Status || IsMember(envelope.Sender.Path.Address))
                 Enqueue(receiver, envelope);
         }

@@ -50,7 +50,8 @@ public sealed class WalkPaceTests
         foreach (var key in Enumerable.Range(0, DurableKeys.Few + 1))
             keys.Note(new DurableKeyChanged($"{key}", GCounter.Empty, IsLoaded: true));
         keys.Loaded();
-        IMessageQueue queue = new PacedGossipMailbox.PacedQueue(new GossipPace(), keys);
+        var self = new Akka.Cluster.UniqueAddress(new Address("akka.tcp", "test", "127.0.0.1", 1), 1);
+        IMessageQueue queue = new PacedGossipMailbox.PacedQueue(self, new GossipPace(), keys);
         var tick = MessagesOfAkka().First(message => PacedGossipMailbox.WalkOf(message) is Walk.Deltas);
 
         Assert.Equal([false, true, true, true], ((object[])[tick, new Update(new ReplicatorKey("k"), WriteLocal.Instance, state => state), tick, tick]).Select(message =>

@@ -1,8 +1,11 @@
+using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Joining;
+using ActorDist.Cluster.Sharding;
 using Akka.Actor;
 using Akka.Actor.Dsl;
 using Akka.Cluster;
+using Akka.DistributedData;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Membership;
@@ -53,6 +56,54 @@ public sealed class DoubleJoinSpec : IAsyncLifetime
         Assert.Equal(["last"], received);
     }
 
+    [Fact]
+    public async Task A_node_keeps_its_own_description_when_its_previous_incarnation_is_removed()
+    {
+        var directory = new NodeDirectory();
+        var keeper = _cluster.System.ActorOf(NodeDirectory.Keeper.Props(directory));
+
+        await DeliverAsync(keeper, new NodeDescription("n1", $"{_cluster.SelfAddress}", "", "", "", "disk", 1));
+        await DeliverAsync(keeper, RemovalOf(_previous));
+
+        Assert.Equal("n1", Assert.Single(directory.Nodes).Name);
+    }
+
+    [Theory]
+    [InlineData(nameof(MemberGossipMailbox))]
+    [InlineData(nameof(PacedGossipMailbox))]
+    [InlineData(nameof(CorrectingMailbox))]
+    public async Task A_replicator_survives_the_removal_of_the_previous_incarnation_and_stops_at_its_own(string dispatcher)
+    {
+        var replicator = StartReplicator(dispatcher);
+
+        replicator.Tell(RemovalOf(_previous));
+        await replicator.Ask<GetKeysIdsResult>(Dsl.GetKeyIds, Eventually.Patience, Cancel);
+
+        replicator.Tell(RemovalOf(_cluster.SelfMember));
+        Assert.True(await replicator.WatchAsync(Cancel).WaitAsync(Eventually.Patience, Cancel));
+    }
+
+    /// <summary>If this fails, Akka is fixed, and the mailboxes can deliver the event.</summary>
+    [Fact]
+    public async Task A_replicator_with_the_default_mailbox_stops_at_the_removal_of_the_previous_incarnation()
+    {
+        var replicator = StartReplicator(Akka.Dispatch.Dispatchers.DefaultDispatcherId);
+
+        replicator.Tell(RemovalOf(_previous));
+
+        Assert.True(await replicator.WatchAsync(Cancel).WaitAsync(Eventually.Patience, Cancel));
+    }
+
+    private static ClusterEvent.MemberRemoved RemovalOf(Member member) =>
+        new(member.Copy(MemberStatus.Down).Copy(MemberStatus.Removed), MemberStatus.Down);
+
+    private IActorRef StartReplicator(string dispatcher)
+    {
+        var defaults = DistributedData.DefaultConfig().GetConfig("akka.cluster.distributed-data");
+        var replicator = typeof(DistributedData).Assembly.GetType("Akka.DistributedData.Replicator", throwOnError: true);
+        return _cluster.System.ActorOf(Props.Create(replicator, ReplicatorSettings.Create(defaults)).WithDispatcher(dispatcher));
+    }
+
     private static async Task DeliverAsync(IActorRef actor, object message)
     {
         actor.Tell(message);
@@ -64,6 +115,9 @@ public sealed class DoubleJoinSpec : IAsyncLifetime
         var cluster = Akka.Cluster.Cluster.Get(ActorSystem.Create("twice", $$"""
             akka { loglevel = OFF, actor.provider = cluster, coordinated-shutdown.run-by-actor-system-terminate = off }
             akka.remote.dot-netty.tcp { hostname = "127.0.0.1", port = {{port}} }
+            {{nameof(MemberGossipMailbox)}}.mailbox-type = "{{typeof(MemberGossipMailbox).AssemblyQualifiedName}}"
+            {{nameof(PacedGossipMailbox)}}.mailbox-type = "{{typeof(PacedGossipMailbox).AssemblyQualifiedName}}"
+            {{nameof(CorrectingMailbox)}}.mailbox-type = "{{typeof(CorrectingMailbox).AssemblyQualifiedName}}"
             """));
         cluster.Join(cluster.SelfAddress);
         await Eventually.HoldsAsync(() => cluster.SelfMember.Status is MemberStatus.Up);

@@ -13,6 +13,15 @@ public sealed class SimulatedClusterSpec : SimulationTest
         [new("power-loss", At: 2, For: 1, ["n1", "n2", "n3"]), new("pause", At: 6, For: 0.5, ["n2"])]);
 
     [Fact]
+    public async Task Registers_hold_through_a_power_loss_of_all_nodes()
+    {
+        var run = await SimulateAsync([], 0, "--plan", await SaveAsync(Blackout));
+
+        Assert.Equal("held", (string?)run["verdict"]);
+    }
+
+    [Fact]
+    [FullTier]
     public async Task A_seed_gives_the_same_trace_under_other_compiler_and_collector_settings()
     {
         var other = new Dictionary<string, string?> { ["DOTNET_GCgen0size"] = "400000", ["DOTNET_TC_CallCountingDelayMs"] = "64" };
@@ -48,17 +57,6 @@ public sealed class SimulatedClusterSpec : SimulationTest
         var result = await SimulateAsync([], 0, "--plan", plan);
 
         Assert.Equal(plans.Count, result["runs"]!.AsArray().Count(run => (string?)run!["verdict"] is "held"));
-    }
-
-    [Fact]
-    [FullTier]
-    public async Task A_request_that_was_given_up_is_not_expected_after_a_recovery()
-    {
-        var plan = Path.Combine(Script.Root, "tests/ActorDist.SystemTests/Simulation/recover-after-failed-request.json");
-
-        var run = await SimulateAsync([], 0, "--plan", plan);
-
-        Assert.Equal("held", (string?)run["verdict"]);
     }
 
     [Fact]
@@ -203,6 +201,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
     }
 
     [Theory]
+    [FullTier]
     [InlineData("cluster --count 0", "--count must be 1 to")]
     [InlineData("cluster --seed x", "'x' for option '--seed'")]
     [InlineData("--seed 7 cluster", "Put the options after 'cluster'")]

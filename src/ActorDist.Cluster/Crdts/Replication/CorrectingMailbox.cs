@@ -1,7 +1,9 @@
 using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Crdts.Merging;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Membership;
 using Akka.Actor;
+using Akka.Cluster;
 using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Dispatch.MessageQueues;
@@ -32,7 +34,8 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
     private const int MaxDeltaBytes = 16 * 1024;
 
     /// <inheritdoc/>
-    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new CorrectingQueue(new ReplicatorTrace(owner, system));
+    public override IMessageQueue Create(IActorRef owner, ActorSystem system) =>
+        new CorrectingQueue(Akka.Cluster.Cluster.Get(system).SelfUniqueAddress, new ReplicatorTrace(owner, system));
 
     /// <summary>Warns if the application has given the replicator a dispatcher with another mailbox.</summary>
     public static void WarnIfUnused(ActorSystem system)
@@ -79,10 +82,13 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
     private static ReplicatedDataType? AkkaTypeOf(string key) =>
         CrdtName.OfKey(key)?.Type is ReplicatedDataType { Family: CrdtFamily.Akka } type ? type : null;
 
-    internal sealed class CorrectingQueue(ReplicatorTrace trace) : UnboundedDequeMessageQueue, IMessageQueue
+    internal sealed class CorrectingQueue(UniqueAddress self, ReplicatorTrace trace) : UnboundedDequeMessageQueue, IMessageQueue
     {
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
+            if (PreviousProcess.IsRemovedBy(envelope.Message, self))
+                return;
+
             trace.Received(envelope);
             Enqueue(receiver, new Envelope(Correct(envelope.Message), envelope.Sender));
         }

@@ -1,6 +1,8 @@
 using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Storage;
 using Akka.Actor;
+using Akka.Cluster;
 using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Dispatch.MessageQueues;
@@ -15,8 +17,11 @@ namespace ActorDist.Cluster.Crdts.Replication;
 internal sealed class PacedGossipMailbox(Settings settings, Config config) : MailboxType(settings, config), IProducesMessageQueue<PacedGossipMailbox.PacedQueue>
 {
     /// <inheritdoc/>
-    public override IMessageQueue Create(IActorRef owner, ActorSystem system) =>
-        new PacedQueue(GossipPace.Get(system), DurableKeys.Get(system), new ReplicatorTrace(owner, system));
+    public override IMessageQueue Create(IActorRef owner, ActorSystem system)
+    {
+        var self = Akka.Cluster.Cluster.Get(system).SelfUniqueAddress;
+        return new PacedQueue(self, GossipPace.Get(system), DurableKeys.Get(system), new ReplicatorTrace(owner, system));
+    }
 
     /// <summary>Scheduled messages must be unwrapped first.</summary>
     internal static Walk? WalkOf(object message) => ReplicatorWire.KindOf(WrappedMessage.Unwrap(message)) switch
@@ -27,12 +32,16 @@ internal sealed class PacedGossipMailbox(Settings settings, Config config) : Mai
         _ => null,
     };
 
-    internal sealed class PacedQueue(GossipPace pace, DurableKeys keys, ReplicatorTrace? trace = null) : UnboundedDequeMessageQueue, IMessageQueue
+    internal sealed class PacedQueue(UniqueAddress self, GossipPace pace, DurableKeys keys, ReplicatorTrace? trace = null)
+        : UnboundedDequeMessageQueue, IMessageQueue
     {
         private readonly WalkPace _walks = new();
 
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
+            if (PreviousProcess.IsRemovedBy(envelope.Message, self))
+                return;
+
             trace?.Received(envelope);
             if (WalkOf(envelope.Message) is not { } walk || (walk is not Walk.Gossip || pace.Tick()) && _walks.Admits(walk, keys.Count))
                 Enqueue(receiver, new Envelope(CorrectingMailbox.Correct(envelope.Message), envelope.Sender));

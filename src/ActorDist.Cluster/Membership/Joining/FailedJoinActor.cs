@@ -67,7 +67,7 @@ internal sealed class FailedJoinActor : ReceiveActor, IWithTimers
     }
 
     private bool IsPreviousProcess(Member member) => member.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up
-        && member.Address.Equals(_cluster.SelfAddress) && !member.UniqueAddress.Equals(_cluster.SelfUniqueAddress);
+        && PreviousProcess.Is(member, _cluster.SelfUniqueAddress);
 
     private bool IsIgnored()
     {
