@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the C# analyzers, shellcheck, Pyflakes, ESLint on JavaScript, and tsc --checkJs on JavaScript outside tests/.
+# Runs the C# format check and analyzers, shellcheck, Pyflakes, ESLint on JavaScript, and tsc --checkJs on JavaScript outside tests/.
 #   lint.sh           the solution, and every script of ours that tests/lint/exempt.txt does not list
 #   lint.sh FILE...   these scripts or .csproj files, by their paths from the repository root
 # install-test-tools.sh installs the tools. Exit code 0: clean. 1: findings. 2: a tool or file is missing.
@@ -69,6 +69,7 @@ echo "Linted ${#shell[@]} shell, ${#python[@]} Python and ${#javascript[@]} Java
 # A Debug build leaves the programs of the other scripts as they are.
 for file in "${projects[@]}"; do
   echo "Analyzing $file ..."
+  dotnet format whitespace "$(dirname "$file")" --folder --exclude artifacts --verify-no-changes || status=1
   dotnet build "$file" -c Debug -v quiet -nologo -tl:off -nodeReuse:false -p:RunAnalyzers=true || status=1
 done
 exit "$status"

@@ -30,8 +30,7 @@ for log in "$results"/ActorDist.*.log; do
   project=${log%.log} tests='' status=missing
   [[ ! -e $project.xml ]] || tests=$(tests_of "$project.xml")
   [[ ! -e $project.status ]] || status=$(<"$project.status")
-  # The format check is not a test runner, so it writes no report.
-  [[ -s $project.xml || $project == *.Format ]] || status+=', no report'
+  [[ -s $project.xml ]] || status+=', no report'
   [[ -z $tests ]] || echo "$tests"
   # The runner crashed or timed out, or the cleanup of a fixture failed. A failed test explains only the exit code 2.
   if [[ $status != 0 && ($status != 2 || $tests != *$'\tFail\t'*) ]] || grep -qsE '<assembly [^>]*errors="[1-9]' "$project.xml"; then

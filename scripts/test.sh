@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds in Release and runs tests.
-#   test.sh                             the default tier and the format check; needs only the .NET SDK
+#   test.sh                             the default tier; needs only the .NET SDK
 #   test.sh --full                      the full tier: every test that the default tier leaves out
 #   test.sh --full --shard 2/4          the second quarter of the full tier, by the times that test-shards.sh has recorded
 #   test.sh --full --install            first installs the tools that the full tier uses (apt-get as root, and npm)
@@ -192,12 +192,6 @@ done
   for name in ${computing[@]+"${computing[@]}"}; do
     niceness=19 run_quietly "$name"
   done
-  [[ $tier == default ]] || exit 0
-  # The report counts a failed format check as one failed test.
-  status=0
-  nice -n 19 dotnet format whitespace . --folder --exclude artifacts --verify-no-changes >"$results/ActorDist.Format.log" 2>&1 || status=$?
-  echo "$status" >"$results/ActorDist.Format.status"
-  step "format check finished"
 ) &
 (
   for name in ${with_timers[@]+"${with_timers[@]}"}; do

@@ -8,6 +8,7 @@ namespace ActorDist.Pbm.Tests;
 
 /// <summary>Runs pbm in shell pipelines.</summary>
 [Slow]
+[FullTier]
 public sealed class PipeSpec
 {
     private static readonly string Pbm = Path.Combine(AppContext.BaseDirectory, "pbm");

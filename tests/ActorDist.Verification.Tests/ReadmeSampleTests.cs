@@ -22,6 +22,7 @@ public sealed class ReadmeSampleTests
         """;
 
     [Fact]
+    [FullTier]
     public void The_sample_compiles_as_printed_and_finds_the_violation()
     {
         var sample = File.ReadAllText(Path.Combine(Here(), "..", "..", "src", "ActorDist.Verification", "README.md"))

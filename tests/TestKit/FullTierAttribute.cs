@@ -3,8 +3,8 @@ using Xunit.v3;
 namespace ActorDist.Testing;
 
 /// <summary>
-/// Runs only with <c>test.sh --full</c>. Use it for tests that start their own node processes, need more than the .NET SDK, or search
-/// for a long time.
+/// Runs only with <c>test.sh --full</c>. Use it for tests that start their own node processes, need more than the .NET SDK, or take
+/// more than a few seconds.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 internal sealed class FullTierAttribute : Attribute, ITraitAttribute

@@ -12,6 +12,7 @@ public sealed class ConvergerInvariantTests
     private const int Steps = 1300;
 
     [Fact]
+    [FullTier]
     public void The_invariants_hold_with_late_lost_and_duplicated_calls()
     {
         var (lost, refused, crashes, created, drained) = (0, 0, 0, 0, 0);

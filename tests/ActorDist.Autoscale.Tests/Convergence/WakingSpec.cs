@@ -17,6 +17,7 @@ using Xunit;
 namespace ActorDist.Autoscale.Tests.Convergence;
 
 /// <summary>Which groups are woken, and when, with real registers on three nodes. The test records the wakes and delivers none.</summary>
+[FullTier]
 public sealed class WakingSpec : IAsyncLifetime, IConsensus
 {
     /// <summary>More than a page of a listing.</summary>

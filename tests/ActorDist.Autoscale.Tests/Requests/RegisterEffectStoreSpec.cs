@@ -9,6 +9,7 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Tests.Requests;
 
 /// <summary>The store and the entity over real nodes in this process, with their disks.</summary>
+[FullTier]
 public sealed class RegisterEffectStoreSpec
 {
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(20);

@@ -26,6 +26,7 @@ public sealed class BackupFileFuzzTests
     }
 
     [Theory]
+    [FullTier]
     [InlineData(0)]
     [InlineData(8)]
     public async Task A_damaged_file_never_yields_other_entries(int cut)

@@ -19,6 +19,7 @@ public sealed class SnapshotSpec
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    [FullTier]
     public async Task Transfers_and_their_idempotency_records_are_all_in_or_all_out()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancellation);

@@ -10,6 +10,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Cluster.Tests.Commands;
 
+[FullTier]
 public sealed class PalettesOnTwoNodesSpec : IAsyncLifetime
 {
     private TwoNodes _nodes = null!;
@@ -80,7 +81,6 @@ public sealed class PalettesOnTwoNodesSpec : IAsyncLifetime
     }
 
     [Fact]
-    [FullTier]
     public async Task A_node_that_does_not_answer_is_named_and_never_counted_as_empty()
     {
         await ClusterSharding.Get(_nodes.First).ShardRegion("item").Ask<string>("e1", TimeSpan.FromSeconds(20), Cancel);

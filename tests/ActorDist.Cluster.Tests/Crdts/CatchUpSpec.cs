@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Crdts;
 
 /// <summary>A joining node fetches the CRDTs of the others, even if DistributedData's own gossip does not run for minutes.</summary>
+[FullTier]
 public sealed class CatchUpSpec : IAsyncLifetime
 {
     /// <summary>More than a page.</summary>

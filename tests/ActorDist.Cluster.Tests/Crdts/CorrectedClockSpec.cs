@@ -7,6 +7,7 @@ namespace ActorDist.Cluster.Tests.Crdts;
 /// <summary>
 /// The nodes do not gossip, so their local updates are concurrent. Operation-based types are left out, because they are given no clock.
 /// </summary>
+[FullTier]
 public sealed class CorrectedClockSpec : IAsyncLifetime
 {
     private readonly CrdtNodes _nodes = new() { Gossip = "1h" };

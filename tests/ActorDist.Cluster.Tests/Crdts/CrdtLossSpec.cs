@@ -7,6 +7,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Crdts;
 
 /// <summary>CRDTs when nodes go away: the entries of a removed node are pruned, and values survive a restart of all nodes.</summary>
+[FullTier]
 public sealed class CrdtLossSpec : IAsyncLifetime
 {
     private readonly CrdtNodes _nodes = new();
@@ -18,7 +19,6 @@ public sealed class CrdtLossSpec : IAsyncLifetime
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
     [Fact]
-    [FullTier]
     public async Task A_removed_node_is_pruned_from_crdts_and_their_values_survive_a_full_restart()
     {
         var (set, counter) = (new CrdtName(CrdtTypes.Named("aw-graph"), "graph"), new CrdtName(CrdtTypes.Named("bounded-counter"), "stock"));
@@ -96,7 +96,6 @@ public sealed class CrdtLossSpec : IAsyncLifetime
     }
 
     [Fact]
-    [FullTier]
     public async Task With_a_stopped_replicator_an_update_is_unknown_and_a_read_fails()
     {
         var name = new CrdtName(CrdtTypes.Named("pncounter"), "silent");

@@ -21,6 +21,7 @@ public sealed class CrdtModelTests
     public static TheoryData<string> Types => [.. CrdtTypes.All.OfType<ReplicatedDataType>().Select(type => type.Name)];
 
     [Theory]
+    [FullTier]
     [MemberData(nameof(Types))]
     public void Every_replica_shows_the_value_of_the_updates_that_it_knows(string name)
     {

@@ -10,6 +10,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Faults;
 
 /// <summary>Three members in this process whose links are cut and slowed under Akka.Remote.</summary>
+[FullTier]
 public sealed class FaultTransportSpec : IAsyncLifetime
 {
     private static readonly string[] Names = ["n1", "n2", "n3"];
@@ -150,7 +151,6 @@ public sealed class FaultTransportSpec : IAsyncLifetime
     }
 
     [Fact]
-    [FullTier]
     public async Task A_restarted_node_without_fault_rules_stays_isolated_until_its_peers_heal()
     {
         Make(new FaultShape.Isolate(["n3"]));

@@ -61,6 +61,7 @@ public sealed class NodeDirectorySpec : IAsyncLifetime
 
     /// <summary>Akka cannot remove the copy while another member is unreachable.</summary>
     [Fact]
+    [FullTier]
     public async Task Peers_address_the_original_again_after_a_copy_of_its_disk_has_exited()
     {
         var directory = new NodeDirectory();

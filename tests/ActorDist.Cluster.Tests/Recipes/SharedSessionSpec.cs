@@ -12,6 +12,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Recipes;
 
 /// <summary>Several callers use one lock session.</summary>
+[FullTier]
 public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
 {
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(60);
@@ -34,7 +35,6 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
     }
 
     [Fact]
-    [FullTier]
     public async Task An_acquire_that_arrives_after_its_session_was_forgotten_is_undone()
     {
         await using var session = await StartAsync();
@@ -262,7 +262,6 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
     public Task Random_calls_with_lost_messages_match_the_model() => Random_calls_match_the_model(seed: 3, percentLost: 15);
 
     [Theory]
-    [FullTier]
     [InlineData(1, 0)]
     [InlineData(2, 0)]
     [InlineData(4, 30)]
@@ -272,7 +271,6 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
     public Task Random_commands_with_lost_replies_get_each_grant_once() => Random_commands_get_each_grant_once(seed: 5, percentLost: 20);
 
     [Theory]
-    [FullTier]
     [InlineData(6, 0)]
     [InlineData(7, 10)]
     [InlineData(8, 40)]

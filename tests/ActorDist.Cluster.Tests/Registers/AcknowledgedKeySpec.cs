@@ -62,6 +62,7 @@ public sealed class AcknowledgedKeySpec
     }
 
     [Theory]
+    [FullTier]
     [MemberData(nameof(InTransaction))]
     public async Task A_late_copy_does_not_recreate_a_collected_register_after_the_clock_went_back(bool inTransaction)
     {
@@ -102,6 +103,7 @@ public sealed class AcknowledgedKeySpec
     }
 
     [Fact]
+    [FullTier]
     public async Task Nodes_follow_the_key_clock_that_is_furthest_ahead()
     {
         await using var nodes = await StartAsync(3);
@@ -140,6 +142,7 @@ public sealed class AcknowledgedKeySpec
     }
 
     [Theory]
+    [FullTier]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_late_copy_does_not_recreate_a_register_that_the_lost_cluster_had_collected(bool isOfflineBackup)
@@ -226,6 +229,7 @@ public sealed class AcknowledgedKeySpec
     }
 
     [Theory]
+    [FullTier]
     [MemberData(nameof(InTransaction))]
     public async Task After_a_collection_every_node_rejects_old_attempts_on_a_new_register(bool inTransaction)
     {
@@ -254,6 +258,7 @@ public sealed class AcknowledgedKeySpec
     }
 
     [Fact]
+    [FullTier]
     public async Task A_tombstone_is_collected_only_once_its_horizon_is_old_and_stored()
     {
         await using var nodes = await StartAsync(2, RegisterNodes.Settings with { OperationTimeout = TimeSpan.FromSeconds(2) });

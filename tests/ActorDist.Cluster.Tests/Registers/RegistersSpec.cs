@@ -98,6 +98,7 @@ public sealed class RegistersSpec
     }
 
     [Fact]
+    [FullTier]
     public async Task Operations_forwarded_to_a_dead_node_complete_even_if_the_registers_operation_history_is_full()
     {
         const int Names = 12;
@@ -135,6 +136,7 @@ public sealed class RegistersSpec
     }
 
     [Fact]
+    [FullTier]
     public async Task Stale_reads_of_a_node_that_was_away_catch_up_though_nothing_changes()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
@@ -147,6 +149,7 @@ public sealed class RegistersSpec
     }
 
     [Fact]
+    [FullTier]
     public async Task A_node_that_is_not_a_replica_forwards_stale_reads_to_the_replicas()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);

@@ -5,6 +5,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Registers;
 
 /// <summary>Nodes of one cluster that have formed two separate Akka clusters.</summary>
+[FullTier]
 public sealed class RejoiningSpec
 {
     /// <summary>
@@ -23,7 +24,6 @@ public sealed class RejoiningSpec
     }
 
     [Fact]
-    [FullTier]
     public async Task A_restarted_node_joins_a_peer_that_does_not_answer_the_rejoining_protocol()
     {
         var cancel = TestContext.Current.CancellationToken;

@@ -87,6 +87,7 @@ public sealed class ReplicaChangeSpec
     }
 
     [Fact]
+    [FullTier]
     public async Task A_change_without_a_live_majority_is_rejected_before_it_begins()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
@@ -161,6 +162,7 @@ public sealed class ReplicaChangeSpec
     }
 
     [Fact]
+    [FullTier]
     public async Task A_change_completes_although_the_node_that_started_it_stops()
     {
         var store = new HeldStore();
@@ -183,6 +185,7 @@ public sealed class ReplicaChangeSpec
     }
 
     [Fact]
+    [FullTier]
     public async Task Deleted_registers_are_collected_and_stay_deleted()
     {
         var settings = RegisterNodes.Settings with

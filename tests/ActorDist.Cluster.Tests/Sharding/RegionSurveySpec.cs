@@ -7,6 +7,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Sharding;
 
 [Slow]
+[FullTier]
 public sealed class RegionSurveySpec
 {
     [Fact]

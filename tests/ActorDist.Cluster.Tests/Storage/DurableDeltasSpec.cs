@@ -168,6 +168,7 @@ public sealed class DurableDeltasSpec : TestKit
     }
 
     [Theory]
+    [FullTier]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

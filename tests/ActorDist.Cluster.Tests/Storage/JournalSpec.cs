@@ -20,6 +20,7 @@ public sealed class JournalSpec : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Theory]
+    [FullTier]
     [InlineData(1, true)]
     [InlineData(2, true)]
     [InlineData(3, false)]

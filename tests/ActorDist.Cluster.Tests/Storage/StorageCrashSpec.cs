@@ -28,6 +28,7 @@ public sealed class StorageCrashSpec : IDisposable
 
     /// <summary>A journal file holds 1,023 commits of one writer, and is then written to RocksDB.</summary>
     [Theory]
+    [FullTier]
     [InlineData(1024)]
     [InlineData(2047)]
     [InlineData(3300)]

@@ -179,6 +179,7 @@ public sealed class StorageDamageSpec : IDisposable
     }
 
     [Fact]
+    [FullTier]
     public async Task Should_never_lose_a_record_silently_wherever_a_byte_flips()
     {
         await FillTables();

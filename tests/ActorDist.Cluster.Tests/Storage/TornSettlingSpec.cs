@@ -8,6 +8,7 @@ namespace ActorDist.Cluster.Tests.Storage;
 /// <summary>
 /// A full journal file is moved to RocksDB in one large write. These tests interrupt that write with a power loss or a disk failure.
 /// </summary>
+[FullTier]
 public sealed class TornSettlingSpec : IDisposable
 {
     private const int Page = 4096;

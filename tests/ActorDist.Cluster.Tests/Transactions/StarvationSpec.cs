@@ -8,6 +8,7 @@ using Xunit;
 namespace ActorDist.Cluster.Tests.Transactions;
 
 /// <summary>An operation must not starve while other clients keep changing its registers.</summary>
+[FullTier]
 public sealed class StarvationSpec(StarvationSpec.Nodes nodes) : IClassFixture<StarvationSpec.Nodes>
 {
     private const int Pairs = 4;

@@ -29,6 +29,7 @@ public sealed class CrashWorldTests
     ];
 
     [Theory]
+    [FullTier]
     [InlineData(0)]
     [InlineData(150)]
     public void Should_down_the_dead_and_nobody_else_in_every_order_of_four_faults(int gapMilliseconds)

@@ -16,6 +16,7 @@ public sealed class HistoryCheckersSpec
     public static TheoryData<string> Names => [.. HistoryCheckers.Names];
 
     [Theory]
+    [FullTier]
     [MemberData(nameof(Names))]
     public void Should_end_with_a_verdict(string name)
     {

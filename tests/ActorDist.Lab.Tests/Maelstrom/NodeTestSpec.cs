@@ -28,6 +28,7 @@ public sealed class NodeTestSpec
     }
 
     [Theory]
+    [FullTier]
     [MemberData(nameof(Defects))]
     public void Should_catch_a_defect_on_any_one_node(string workload, string defect) => Assert.All(FirstMiddleLast, node =>
     {

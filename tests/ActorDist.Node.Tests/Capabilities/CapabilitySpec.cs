@@ -14,6 +14,7 @@ using Xunit;
 namespace ActorDist.Node.Tests.Capabilities;
 
 /// <summary>As CONTRIBUTING.md promises, registering one capability class makes the feature available through every API.</summary>
+[FullTier]
 public sealed class CapabilitySpec : IDisposable
 {
     private readonly TemporaryDirectory _folder = new();
@@ -69,7 +70,6 @@ public sealed class CapabilitySpec : IDisposable
     }
 
     [Fact]
-    [FullTier]
     public async Task A_capability_whose_actor_keeps_failing_shows_in_the_doctor_and_the_summary()
     {
         var cancel = TestContext.Current.CancellationToken;

@@ -11,6 +11,7 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Commands;
 
+[FullTier]
 public sealed class CommandDoorSpec
 {
     private const string Show = """{"type":"run","id":7,"words":["cluster","leader"]}""";

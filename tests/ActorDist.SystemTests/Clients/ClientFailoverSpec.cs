@@ -157,6 +157,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     }
 
     [Fact]
+    [FullTier]
     public async Task A_slow_probe_does_not_move_the_client_off_a_node_that_answers_other_calls()
     {
         _first.Answer = StubNode.StaySilentAsync;

@@ -33,6 +33,7 @@ public sealed class ClusterIdentitySpec(ThreeNodes cluster) : ClusterTest(cluste
     }
 
     [Fact]
+    [FullTier]
     public async Task A_given_address_of_another_cluster_is_used_only_after_the_first_cluster_is_gone()
     {
         await using var entry = await StubNode.StartAsync();
@@ -53,6 +54,7 @@ public sealed class ClusterIdentitySpec(ThreeNodes cluster) : ClusterTest(cluste
     }
 
     [Fact]
+    [FullTier]
     public async Task An_event_stream_moves_to_another_cluster_only_after_the_first_cluster_is_gone()
     {
         await using var entry = await StubNode.StartAsync();

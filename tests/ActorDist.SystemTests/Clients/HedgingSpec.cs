@@ -94,6 +94,7 @@ public sealed class HedgingSpec : IAsyncLifetime
     }
 
     [Theory]
+    [FullTier]
     [InlineData(503)]
     [InlineData(401)]
     [InlineData(429)]
@@ -144,6 +145,7 @@ public sealed class HedgingSpec : IAsyncLifetime
     }
 
     [Theory]
+    [FullTier]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_retry_uses_no_discovered_address_that_is_silent_or_not_wanted(bool discovers)

@@ -51,6 +51,7 @@ public sealed class WrongHintSpec : IAsyncLifetime
     }
 
     [Theory]
+    [FullTier]
     [InlineData(BrokenConnection)]
     [InlineData(400)]
     [InlineData(401)]
@@ -68,6 +69,7 @@ public sealed class WrongHintSpec : IAsyncLifetime
     }
 
     [Fact]
+    [FullTier]
     public async Task A_lost_reply_from_the_owner_makes_the_outcome_unknown()
     {
         Reconnect(Options with { Timeout = TimeSpan.FromSeconds(2), Patience = TimeSpan.FromSeconds(4) });
@@ -89,6 +91,7 @@ public sealed class WrongHintSpec : IAsyncLifetime
     }
 
     [Fact]
+    [FullTier]
     public async Task A_busy_owner_causes_no_resend()
     {
         await AwaitRoutingAsync();
@@ -99,6 +102,7 @@ public sealed class WrongHintSpec : IAsyncLifetime
     }
 
     [Fact]
+    [FullTier]
     public async Task An_invalid_request_does_not_end_the_routing_to_its_owner()
     {
         await AwaitRoutingAsync();

@@ -8,6 +8,7 @@ namespace ActorDist.SystemTests.MainJob;
 public sealed class RebalanceSpec(ThreeNodes cluster) : ClusterTest(cluster)
 {
     [Fact]
+    [FullTier]
     public async Task Killing_the_coordinator_restarts_its_shards_without_traffic_and_reports_the_moves()
     {
         var victim = await Cluster.OldestAsync(Cancellation);

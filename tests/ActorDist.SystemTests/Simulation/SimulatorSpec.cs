@@ -6,6 +6,7 @@ namespace ActorDist.SystemTests.Simulation;
 public sealed class SimulatorSpec : SimulationTest
 {
     [Theory]
+    [FullTier]
     [InlineData("Time", "72 hours; 2030-01-14\n")]
     [InlineData("Faults", "healthy: echo after 0 s; paused: echo after 5 s; partitioned: echo after 9 s; killed: closed after 0 s; "
         + "ConnectionRefused; no power: ConnectionReset after 9 s; ")]

@@ -47,6 +47,7 @@ public sealed class QuorumSimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [FullTier]
     public void ReplicasThatChange_LoseNothing()
     {
         var (puts, gets, moves) = (0, 0, 0);
