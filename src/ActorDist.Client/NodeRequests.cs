@@ -26,12 +26,16 @@ internal sealed class NodeRequests : IDisposable
             throw new ArgumentException("A client needs the address of at least one node.", nameof(options));
 
         _options = options;
+        DiscoversMembers = options.DiscoversMembers;
         _nodes = new KnownNodes(options.Nodes, hasToken: options.Token is not null);
         _attempts = new Attempts(options, _nodes);
         _owners = new ShardOwners(options.Nodes);
         _probes = new NodeProbes(_attempts, _nodes);
         _shared = new CallAttempts.Parts(options.Patience, _nodes, _probes, _keys, new HedgeBudget(), AttemptAsync);
     }
+
+    /// <summary>Overrides the option of the same name. The last release's tests set it, and they run with this client.</summary>
+    public bool DiscoversMembers { get; init; }
 
     /// <summary>How long a node may hold a long poll, so that it answers well within the request timeout.</summary>
     public long LongPollMilliseconds => _options.Timeout > TimeSpan.Zero
@@ -205,7 +209,7 @@ internal sealed class NodeRequests : IDisposable
     /// <summary>Periodically fetches the member list from a node that has just responded. If that fails, the old list stays.</summary>
     private async Task RefreshMembersAsync(Uri node, Lane lane, CancellationToken cancellation)
     {
-        if (!_options.DiscoversMembers || !_nodes.TakeDueRefresh(Environment.TickCount64))
+        if (!DiscoversMembers || !_nodes.TakeDueRefresh(Environment.TickCount64))
             return;
 
         var call = Call.Get(MemberList.Route) with { Lane = lane };
