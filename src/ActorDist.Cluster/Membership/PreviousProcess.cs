@@ -11,8 +11,13 @@ internal static class PreviousProcess
     public static bool Is(Member member, UniqueAddress self) => member.Address.Equals(self.Address) && !member.UniqueAddress.Equals(self);
 
     /// <summary>
-    /// Akka's replicator must not receive this event. It compares only the address, takes the removal for its own, and stops.
+    /// Akka's replicator must not receive these events, because it compares only the address. It would take a removal for its own, and
+    /// stop. It would also count its own address as unreachable for good, and stop pruning.
     /// </summary>
-    public static bool IsRemovedBy(object message, UniqueAddress self) =>
-        message is ClusterEvent.MemberRemoved removed && Is(removed.Member, self);
+    public static bool IsSubjectOf(object message, UniqueAddress self) => message switch
+    {
+        ClusterEvent.IMemberEvent change => Is(change.Member, self),
+        ClusterEvent.ReachabilityEvent change => Is(change.Member, self),
+        _ => false,
+    };
 }

@@ -22,7 +22,7 @@ internal sealed class MemberGossipMailbox(Settings settings, Config config)
     {
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
-            if (PreviousProcess.IsRemovedBy(envelope.Message, cluster.SelfUniqueAddress))
+            if (PreviousProcess.IsSubjectOf(envelope.Message, cluster.SelfUniqueAddress))
                 return;
 
             if (ReplicatorWire.KindOf(envelope.Message) is not ReplicatorWire.Kind.Status || IsMember(envelope.Sender.Path.Address))

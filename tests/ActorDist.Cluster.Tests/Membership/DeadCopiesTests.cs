@@ -47,5 +47,23 @@ public sealed class DeadCopiesTests
         Assert.Empty(Hear(replaced, DeadCopies.Silence));
     }
 
+    [Fact]
+    public void A_copy_is_dead_also_if_the_original_has_restarted_and_reached_its_incarnation()
+    {
+        var restarted = Original with { Incarnation = Copy.Incarnation };
+        Hear(restarted, now: 0);
+
+        Assert.Equal([Copy.Address], Hear(restarted, DeadCopies.Silence));
+    }
+
+    [Fact]
+    public void The_silence_of_a_removed_copy_does_not_count_for_the_next_process_at_its_address()
+    {
+        Hear(Original, now: 0);
+        _copies.Forget(Copy.Address);
+
+        Assert.Empty(Hear(Original, DeadCopies.Silence));
+    }
+
     private List<string> Hear(NodeDescription node, long now) => _copies.Hear(node, [Original, Copy], now);
 }

@@ -83,6 +83,17 @@ public sealed class DoubleJoinSpec : IAsyncLifetime
         Assert.True(await replicator.WatchAsync(Cancel).WaitAsync(Eventually.Patience, Cancel));
     }
 
+    /// <summary>Only the removal would clear the mark "unreachable", and no replicator prunes while a node has that mark.</summary>
+    [Fact]
+    public void A_replicator_is_not_told_that_the_previous_incarnation_is_unreachable()
+    {
+        var unreachable = new ClusterEvent.UnreachableMember(_previous);
+        var peer = new UniqueAddress(_cluster.SelfAddress.WithPort(1), 1);
+
+        Assert.True(PreviousProcess.IsSubjectOf(unreachable, _cluster.SelfUniqueAddress));
+        Assert.False(PreviousProcess.IsSubjectOf(unreachable, peer));
+    }
+
     /// <summary>If this fails, Akka is fixed, and the mailboxes can deliver the event.</summary>
     [Fact]
     public async Task A_replicator_with_the_default_mailbox_stops_at_the_removal_of_the_previous_incarnation()

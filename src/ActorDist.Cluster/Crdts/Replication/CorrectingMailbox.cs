@@ -86,7 +86,7 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
     {
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
-            if (PreviousProcess.IsRemovedBy(envelope.Message, self))
+            if (PreviousProcess.IsSubjectOf(envelope.Message, self))
                 return;
 
             trace.Received(envelope);

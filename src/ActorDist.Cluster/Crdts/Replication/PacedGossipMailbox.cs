@@ -39,7 +39,7 @@ internal sealed class PacedGossipMailbox(Settings settings, Config config) : Mai
 
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
-            if (PreviousProcess.IsRemovedBy(envelope.Message, self))
+            if (PreviousProcess.IsSubjectOf(envelope.Message, self))
                 return;
 
             trace?.Received(envelope);
