@@ -102,6 +102,34 @@ public sealed class FailoverRuleTests
         Assert.Equal(mayExit, string.Concat("abcd".Where(node => _stays.MayExit($"{node}"))));
     }
 
+    [Theory]
+    [InlineData("abc", "bc ab")]
+    [InlineData("ac", "bc")]
+    public void A_node_may_yield_to_a_peer_whose_faults_are_too_short_to_detect(string runningInFault, string brokenInFault)
+    {
+        for (var flap = 0; flap < 3; flap++)
+        {
+            Run(seconds: 1, "abc", "bc");
+            Run(seconds: 3, runningInFault, brokenInFault);
+        }
+
+        Assert.True(_stays.MayExit("c"));
+        Assert.False(_stays.MayExit("a"));
+    }
+
+    [Theory]
+    [InlineData("abc", "bc ab")]
+    [InlineData("ac", "bc")]
+    public void A_node_may_not_yield_to_a_peer_that_failed_for_good_within_the_tolerance(string running, string broken)
+    {
+        Run(seconds: 4, "abc", "bc");
+        for (var second = 0; second < 30; second++)
+        {
+            Run(seconds: 1, running, broken);
+            Assert.False(_stays.MayExit("c"));
+        }
+    }
+
     [Fact]
     public void Waiting_for_the_bootstrap_does_not_permit_a_node_to_exit()
     {

@@ -1,16 +1,18 @@
 namespace ActorDist.Lab.Simulation.Failover;
 
 /// <summary>A node that stayed inside the only connected majority of the replicas does not exit.</summary>
+/// <remarks>
+/// No node can know of a fault that is too short to detect. If one end of a broken link keeps stalling briefly, it still appears to form
+/// a majority, and the other end may yield to it. So a node has stayed only if it did both in truth and by the detectable faults.
+/// </remarks>
 /// <param name="toleratedSeconds">A node that was outside for less than this still counts as having stayed.</param>
 internal sealed class MajorityStaysRule(double toleratedSeconds)
 {
     public const string Check = "exit";
 
-    /// <summary>An absence explains no exit once the node has been back for this long.</summary>
-    private const double MemorySeconds = 15;
-
-    private readonly Dictionary<string, Absence> _absences = new(StringComparer.Ordinal);
-    private double _sampledAt;
+    private readonly DetectedFaults _detected = new(detectionSeconds: toleratedSeconds);
+    private readonly MajorityAbsences _trueAbsences = new();
+    private readonly MajorityAbsences _detectedAbsences = new();
 
     /// <summary>The manual's times. They are not read from the nodes, so a wrong setting is a violation too.</summary>
     public static MajorityStaysRule Of(string profile) => profile switch
@@ -22,50 +24,10 @@ internal sealed class MajorityStaysRule(double toleratedSeconds)
 
     public void Observe(ClusterSample sample)
     {
-        foreach (var node in sample.Nodes.Where(node => _absences.GetValueOrDefault(node.Name)?.Start != node.Start))
-            _absences[node.Name] = new Absence(node.Start);
-
-        var inside = Inside(sample).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
-        foreach (var (name, absence) in _absences)
-        {
-            if (!inside.Contains(name))
-            {
-                absence.Seconds += sample.At - _sampledAt;
-                absence.EndedAt = sample.At;
-            }
-            else if (sample.At - absence.EndedAt > MemorySeconds)
-            {
-                absence.Seconds = 0;
-            }
-        }
-
-        _sampledAt = sample.At;
+        _trueAbsences.Observe(sample);
+        _detectedAbsences.Observe(_detected.Observe(sample));
     }
 
-    public bool MayExit(string node) => _absences.TryGetValue(node, out var absence) && absence.Seconds >= toleratedSeconds;
-
-    /// <summary>If majorities overlap, only the nodes in all of them are inside, because the product may choose any one.</summary>
-    private static IEnumerable<NodeSample> Inside(ClusterSample sample)
-    {
-        // The bootstrap must not use up the tolerance for the first fault.
-        if (sample.ReplicaSets.Count == 0)
-            return sample.Nodes;
-
-        var replicas = sample.Majorities(sample.AreLinked).SelectMany(majority => majority).ToList();
-        if (replicas.Count == 0)
-            return [];
-
-        // Of two non-replicas with a broken link between them, either may have to go.
-        var linked = sample.Nodes.Where(node => replicas.TrueForAll(replica => sample.AreLinked(node, replica))).ToList();
-        return linked.Where(node => sample.IsReplica(node) || linked.TrueForAll(other => sample.AreLinked(node, other)));
-    }
-
-    private sealed class Absence(int start)
-    {
-        public int Start => start;
-
-        public double Seconds { get; set; }
-
-        public double EndedAt { get; set; }
-    }
+    /// <summary>The two absences are not added, because both count the same long fault.</summary>
+    public bool MayExit(string node) => Math.Max(_trueAbsences.SecondsOf(node), _detectedAbsences.SecondsOf(node)) >= toleratedSeconds;
 }
