@@ -103,29 +103,36 @@ public sealed class FailoverRuleTests
     }
 
     [Theory]
-    [InlineData("abc", "bc ab")]
-    [InlineData("ac", "bc")]
-    public void A_node_may_yield_to_a_peer_whose_faults_are_too_short_to_detect(string runningInFault, string brokenInFault)
+    [InlineData("isolated", true)]
+    [InlineData("paused", true)]
+    [InlineData("dead", false)]
+    public void A_node_may_yield_to_a_flapping_peer_only_if_the_faults_are_too_short_to_detect(string fault, bool mayYield)
     {
-        for (var flap = 0; flap < 3; flap++)
+        Run(seconds: 1, "abc");
+        for (var flap = 0; flap < 4; flap++)
         {
             Run(seconds: 1, "abc", "bc");
-            Run(seconds: 3, runningInFault, brokenInFault);
+            RunWithFaultyPeer(seconds: 3, fault);
         }
 
-        Assert.True(_stays.MayExit("c"));
+        Assert.Equal(mayYield, _stays.MayExit("c"));
         Assert.False(_stays.MayExit("a"));
     }
 
     [Theory]
-    [InlineData("abc", "bc ab")]
-    [InlineData("ac", "bc")]
-    public void A_node_may_not_yield_to_a_peer_that_failed_for_good_within_the_tolerance(string running, string broken)
+    [InlineData("isolated", "isolated")]
+    [InlineData("paused", "paused")]
+    [InlineData("dead", "dead")]
+    [InlineData("paused", "isolated")]
+    [InlineData("isolated", "paused")]
+    [InlineData("dead", "isolated")]
+    public void A_node_may_not_yield_to_a_peer_that_fell_silent_for_good_within_the_tolerance(string firstFault, string secondFault)
     {
+        Run(seconds: 1, "abc");
         Run(seconds: 4, "abc", "bc");
         for (var second = 0; second < 30; second++)
         {
-            Run(seconds: 1, running, broken);
+            RunWithFaultyPeer(seconds: 1, second < 10 ? firstFault : secondFault);
             Assert.False(_stays.MayExit("c"));
         }
     }
@@ -233,12 +240,21 @@ public sealed class FailoverRuleTests
         return new ClusterSample(_now, [.. nodes], links.ToHashSet(), [["a", "b", "c"]]);
     }
 
-    private void Run(int seconds, string running, string broken = "", string owners = "", int start = 1)
+    /// <summary>The link between b and c is broken, and b has the fault.</summary>
+    private void RunWithFaultyPeer(int seconds, string fault)
+    {
+        if (fault is "isolated")
+            Run(seconds, "abc", "bc ab");
+        else
+            Run(seconds, "ac", "bc", paused: fault is "paused" ? "b" : "");
+    }
+
+    private void Run(int seconds, string running, string broken = "", string owners = "", int start = 1, string paused = "")
     {
         for (var second = 0; second < seconds; second++)
         {
             _now++;
-            var sample = Sample(running, broken, owners, start);
+            var sample = Sample(running, broken, owners, start) with { Stalled = [.. paused.Select(node => $"{node}")] };
             _history.Observe(sample);
             _stays.Observe(sample);
             _lastMajority.Observe(sample);

@@ -1,22 +1,31 @@
 namespace ActorDist.Lab.Simulation.Failover;
 
-/// <summary>The cluster as a failure detector can know it: a fault shows only after it has lasted for some time.</summary>
-/// <param name="detectionSeconds">A link that broke more recently still works, and a process that stopped more recently still runs.</param>
+/// <summary>The cluster as a failure detector can know it. A dead process is gone at once, but a silence shows only after a time.</summary>
+/// <param name="detectionSeconds">Two processes count as connected until they have been silent for this long, for any reason.</param>
 internal sealed class DetectedFaults(double detectionSeconds)
 {
-    private readonly Dictionary<string, (NodeSample Node, double At)> _lastRunning = new(StringComparer.Ordinal);
-    private Dictionary<(string From, string To), double> _brokenSince = [];
+    private readonly Dictionary<string, NodeSample> _lastSamples = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string From, string To), double> _lastConnected = [];
 
-    /// <summary>Returns the sample without the faults that are too recent.</summary>
+    /// <summary>Returns the sample without the stalls and broken links that are too recent.</summary>
     public ClusterSample Observe(ClusterSample sample)
     {
         foreach (var node in sample.Nodes)
-            _lastRunning[node.Name] = (node, sample.At);
-        _brokenSince = sample.BrokenLinks.ToDictionary(link => link, link => _brokenSince.GetValueOrDefault(link, sample.At));
+        {
+            _lastSamples[node.Name] = node;
+            foreach (var peer in sample.Nodes.Where(peer => sample.AreLinked(node, peer)))
+                _lastConnected[(node.Name, peer.Name)] = sample.At;
+        }
 
-        var detectedUntil = sample.At - detectionSeconds;
-        var running = _lastRunning.Values.Where(last => last.At > detectedUntil).Select(last => last.Node);
-        var broken = sample.BrokenLinks.Where(link => _brokenSince[link] <= detectedUntil);
-        return sample with { Nodes = [.. running], BrokenLinks = broken.ToHashSet() };
+        var unnoticedStalls = sample.Stalled.Where(name => IsRecent(name, name)).Select(name => _lastSamples[name]);
+        List<NodeSample> nodes = [.. sample.Nodes, .. unnoticedStalls];
+        var silentLinks =
+            from sender in nodes
+            from receiver in nodes
+            where !IsRecent(sender.Name, receiver.Name)
+            select (sender.Name, receiver.Name);
+        return sample with { Nodes = nodes, BrokenLinks = silentLinks.ToHashSet() };
+
+        bool IsRecent(string from, string to) => _lastConnected.TryGetValue((from, to), out var at) && sample.At - at < detectionSeconds;
     }
 }

@@ -23,6 +23,7 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
         // A node that is shutting down, or whose disk is full, is not expected to serve or to vote.
         var running = nodes.Where(node => node is { Services: not null, Machine: { IsPaused: false, Disk.Fillers: 0 } });
         var samples = running.Select(Read).ToList();
+        var stalled = nodes.Where(node => node.Services is not null).Except(running).Select(node => node.Name);
         var broken =
             from sender in nodes
             from receiver in nodes
@@ -31,7 +32,7 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
             where link is not { IsUp: true, Shaper: null } || link.Delay > TimeSpan.FromSeconds(MajorityAnswersRule.LatencySeconds)
             select (sender.Name, receiver.Name);
         string[][] replicaSets = _replicas.Epoch == 0 ? [] : [Disks(_replicas.Old), Disks(_replicas.New)];
-        return new ClusterSample(now, samples, broken.ToHashSet(), replicaSets);
+        return new ClusterSample(now, samples, broken.ToHashSet(), replicaSets) { Stalled = [.. stalled] };
     }
 
     private static string[] Disks(IEnumerable<Member> replicas) => [.. replicas.Select(replica => replica.Id.ToString())];
