@@ -1,8 +1,10 @@
 #!/usr/bin/env bash
 # Tests a rolling upgrade and rollback under load. No acknowledged write may be lost, and requests may fail only while a node
 # is restarting.
-#   upgrade.sh OLD [NEW] [--one-way]   OLD and NEW are commits, branches or tags. NEW defaults to the working tree
-# --one-way skips the rollback, for an older version that cannot read the newer one's data. Builds are kept in ~/.cache/actordist.
+#   upgrade.sh OLD [NEW]    OLD and NEW are commits, branches or tags. NEW defaults to the working tree
+#   --one-way               skip the rollback, for an older version that cannot read the newer one's data
+#   --finalize              end with a finalized upgrade. OLD must have older formats than NEW
+# Builds are kept in ~/.cache/actordist.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 usage() { sed -n '2,/^set /{s/^# \{0,1\}//p}' scripts/upgrade.sh; }
