@@ -24,21 +24,36 @@ public sealed class FolderCycleSpec
             .SelectMany(type => UsedBy(type).SelectMany(TypesIn).OfType<TypeDefinition>().Distinct()
                 .Select(used => (User: NameOf(type), Used: NameOf(used))))
             .Where(use => folders.ContainsKey(use.User) && folders.ContainsKey(use.Used))
-            .Select(use => (From: folders[use.User], To: folders[use.Used], Example: $"{use.User} uses {use.Used}"))
+            .Select(use => new Use(folders[use.User], folders[use.Used], $"{use.User} uses {use.Used}"))
             .Where(use => !string.Equals(use.From, use.To, StringComparison.Ordinal))
             .DistinctBy(use => (use.From, use.To))
             .ToList();
         Assert.NotEmpty(uses);
 
-        // Repeatedly dropping the edges that have no predecessor or no successor leaves the cycles.
-        for (var dropped = 1; dropped > 0;)
+        var cycles = uses.Select(use => ShortestCycleThrough(use, uses)).Where(cycle => cycle.Length > 0);
+        var steps = (cycles.MinBy(cycle => cycle.Length) ?? []).Select(use => $"{use.From} -> {use.To}: {use.Example}").ToList();
+        Assert.True(
+            steps.Count == 0,
+            $"Folder cycle:\n{string.Join('\n', steps)}\nRemove one of these uses, or move its type to a folder that both may depend on.");
+    }
+
+    /// <summary>Searches breadth first, and returns an empty path if there is no cycle.</summary>
+    private static Use[] ShortestCycleThrough(Use first, List<Use> uses)
+    {
+        var visited = new HashSet<string>(StringComparer.Ordinal);
+        var paths = new Queue<Use[]>([[first]]);
+        while (paths.TryDequeue(out var path))
         {
-            var inner = uses.Select(use => use.From).ToHashSet(StringComparer.Ordinal);
-            inner.IntersectWith(uses.Select(use => use.To));
-            dropped = uses.RemoveAll(use => !inner.Contains(use.From) || !inner.Contains(use.To));
+            var folder = path[^1].To;
+            if (string.Equals(folder, first.From, StringComparison.Ordinal))
+                return path;
+            if (!visited.Add(folder))
+                continue;
+            foreach (var next in uses.Where(use => string.Equals(use.From, folder, StringComparison.Ordinal)))
+                paths.Enqueue([.. path, next]);
         }
 
-        Assert.True(uses.Count == 0, $"Folder cycle:\n{string.Join('\n', uses.Select(use => $"{use.From} -> {use.To}: {use.Example}"))}");
+        return [];
     }
 
     /// <summary>A file in the project's root counts as a folder of its own.</summary>
@@ -75,4 +90,6 @@ public sealed class FolderCycleSpec
         MemberReference member => TypesIn(member.DeclaringType),
         _ => [],
     };
+
+    private sealed record Use(string From, string To, string Example);
 }

@@ -6,8 +6,8 @@ namespace ActorDist.Architecture.Tests;
 /// <param name="PathParts">Its folders below the project, and its name.</param>
 /// <param name="Namespace">Its namespace, or empty if it has none.</param>
 /// <param name="Types">The full names of its top-level types.</param>
-/// <param name="HasPublicType">Whether any of them is public.</param>
-internal sealed partial record SourceFile(string[] PathParts, string Namespace, string[] Types, bool HasPublicType)
+/// <param name="InternalTypes">Those of them that are internal.</param>
+internal sealed partial record SourceFile(string[] PathParts, string Namespace, string[] Types, string[] InternalTypes)
 {
     public static string Root { get; } = Path.GetFullPath("../../../../src", AppContext.BaseDirectory);
 
@@ -26,11 +26,12 @@ internal sealed partial record SourceFile(string[] PathParts, string Namespace, 
             var text = File.ReadAllText(path);
             var name = NamespaceLine.Match(text).Groups["name"].Value;
             var types = Declaration.Matches(text);
+            var internalTypes = types.Where(type => type.Value.StartsWith("internal", StringComparison.Ordinal));
             yield return new SourceFile(
                 Path.GetRelativePath(folder, path).Split(Path.DirectorySeparatorChar),
                 name,
                 [.. types.Select(type => $"{name}.{type.Groups["name"]}")],
-                types.Any(type => type.Value.StartsWith("public", StringComparison.Ordinal)));
+                [.. internalTypes.Select(type => $"{name}.{type.Groups["name"]}")]);
         }
     }
 }

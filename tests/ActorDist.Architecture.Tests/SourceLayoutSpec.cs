@@ -7,8 +7,8 @@ namespace ActorDist.Architecture.Tests;
 public sealed class SourceLayoutSpec
 {
     /// <summary>
-    /// Internal types that one released package uses from another. An application may combine packages of different versions, so these
-    /// names are released too.
+    /// Internal types that one released package uses from another. Packages up to 1d6f1c0a accept later versions of each other, so
+    /// these types keep their released namespaces.
     /// </summary>
     private static readonly string[] SharedInternals = File.ReadAllLines(Path.Combine(CompatibilitySpec.Released, "shared-internals.txt"));
 
@@ -22,12 +22,16 @@ public sealed class SourceLayoutSpec
         var misplaced =
             from project in Projects
             from file in SourceFile.In(project)
-            where file is { HasPublicType: false, Namespace: not "", Types: [_, ..] }
+            where file.Namespace is not ""
             let expected = string.Join('.', [project, .. file.PathParts[..^1]])
             where !string.Equals(file.Namespace, expected, StringComparison.Ordinal)
-            select file.Types[0];
+            from type in file.InternalTypes
+            select (Type: type, Advice: $"Move {type} (src/{project}/{string.Join('/', file.PathParts)}) to the namespace {expected}.");
 
-        Assert.Equal(SharedInternals, misplaced.Order(StringComparer.Ordinal), StringComparer.Ordinal);
+        var moves = misplaced.Where(each => !SharedInternals.Contains(each.Type, StringComparer.Ordinal)).Select(each => each.Advice);
+        var renamed = SharedInternals.Except(misplaced.Select(each => each.Type), StringComparer.Ordinal);
+        string[] problems = [.. moves, .. renamed.Select(type => $"Restore the name of {type}, which a released package uses.")];
+        Assert.True(problems.Length == 0, string.Join('\n', problems));
     }
 
     /// <summary>A linked file is a dependency that the assembly references do not show.</summary>

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using ActorDist.Management.Files;
+using ActorDist.Node.Configuration;
 
 namespace ActorDist.Node.Hosting;
 
@@ -34,7 +34,3 @@ public sealed class EndpointsFile(string directory)
 /// <param name="Pid">The process.</param>
 /// <param name="Incarnation">How many times the node was started on its data directory.</param>
 public sealed record Endpoints(string Name, string Address, string Http, string Http2, string Pbm, int Pid, long Incarnation);
-
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
-[JsonSerializable(typeof(Endpoints))]
-internal sealed partial class EndpointsJson : JsonSerializerContext;

@@ -1,0 +1,9 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using ActorDist.Node.Hosting;
+
+namespace ActorDist.Node.Configuration;
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(Endpoints))]
+internal sealed partial class EndpointsJson : JsonSerializerContext;
