@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
@@ -8,21 +9,24 @@ using Xunit;
 namespace ActorDist.Core.Tests.Consensus.Scenarios;
 
 /// <summary>Runs the commands that docs/internals/consensus.md lists, on the replicas n1 to n3 and the spare node n4.</summary>
-internal sealed class Scenario
+internal sealed partial class Scenario
 {
     private const int MaxDeliveries = 200;
 
+    private static readonly string[] NodeNames = ["n1", "n2", "n3", "n4"];
+
     private readonly TestCluster _cluster = new(members: 3, spares: 1);
     private readonly List<string> _output = [];
-    private (byte[] Body, OpId Id) _lastWrite;
+    private (byte[] Body, OpId Id)? _lastWrite;
 
     public IReadOnlyList<Envelope> InFlight => _cluster.Sent;
 
     /// <summary>Returns the messages that the command delivered or lost, and the answers to clients.</summary>
+    /// <exception cref="FormatException">The command is not valid.</exception>
     public IReadOnlyList<string> Run(string command)
     {
         _output.Clear();
-        switch (command.Split(' '))
+        switch (WordsOf(command))
         {
             case ["deliver"]:
                 DeliverUntilQuiet(_ => true);
@@ -37,6 +41,8 @@ internal sealed class Scenario
                 _output.AddRange(_cluster.Sent.FindAll(Link(from, to)).Select(envelope => $"{MessageText.Of(envelope)}  (lost)"));
                 _cluster.Sent.RemoveAll(Link(from, to));
                 break;
+            case ["deliver" or "lose", ..]:
+                throw new FormatException("Use 'deliver', 'deliver n1 -> n2', 'deliver n1 <-> n2' or 'lose n1 -> n2'.");
             case [var node, .. var words]:
                 RunOn(_cluster[NumberOf(node)], words);
                 break;
@@ -46,21 +52,37 @@ internal sealed class Scenario
         return _output;
     }
 
-    private static int NumberOf(string node) => int.Parse(node.TrimStart('n'), CultureInfo.InvariantCulture);
+    [GeneratedRegex(@"<->|->|-?\w+(-\w+)*|\S", RegexOptions.ExplicitCapture, 10_000)]
+    private static partial Regex Word { get; }
 
-    private static Predicate<Envelope> Link(string from, string to) =>
-        envelope => envelope.From == TestCluster.Id(NumberOf(from)) && envelope.To == TestCluster.Id(NumberOf(to));
+    private static string[] WordsOf(string command) => [.. Word.Matches(command.ToLowerInvariant()).Select(word => word.Value)];
+
+    private static int NumberOf(string node)
+    {
+        var index = Array.IndexOf(NodeNames, node);
+        return index >= 0 ? index + 1 : throw new FormatException($"'{node}' is not a node. Use n1, n2, n3 or n4.");
+    }
+
+    private static Predicate<Envelope> Link(string from, string to)
+    {
+        var sender = TestCluster.Id(NumberOf(from));
+        var receiver = TestCluster.Id(NumberOf(to));
+        return envelope => envelope.From == sender && envelope.To == receiver;
+    }
 
     private void RunOn(TestNode node, string[] words)
     {
+        if (!node.IsUp && words is not ["restart" or "show"])
+            throw new FormatException($"n{node.Number} has crashed. Use 'n{node.Number} restart' first.");
+
         switch (words)
         {
             case ["add", var amount]:
                 _lastWrite = (RegisterCommand.Increment(long.Parse(amount, CultureInfo.InvariantCulture)), _cluster.NextOperation());
-                _cluster.Begin(node.Number, _lastWrite.Body, _lastWrite.Id);
+                BeginLastWrite(node);
                 break;
             case ["retry"]:
-                _cluster.Begin(node.Number, _lastWrite.Body, _lastWrite.Id);
+                BeginLastWrite(node);
                 break;
             case ["read"]:
                 _cluster.Begin(node.Number, RegisterCommand.Get());
@@ -86,9 +108,14 @@ internal sealed class Scenario
                 _output.Add(MessageText.Of(node.Store.Load(TestCluster.Key, out _) ?? RegisterRecord.Empty));
                 break;
             default:
-                Assert.Fail($"Unknown command: {string.Join(' ', words)}");
-                break;
+                throw new FormatException("After a node, use add N, retry, read, replicas, timer, stall-disk, crash, restart or show.");
         }
+    }
+
+    private void BeginLastWrite(TestNode node)
+    {
+        var (body, id) = _lastWrite ?? throw new FormatException("There is nothing to retry. Use 'n1 add 1' first.");
+        _cluster.Begin(node.Number, body, id);
     }
 
     private void DeliverUntilQuiet(Predicate<Envelope> isSelected)

@@ -5,6 +5,8 @@ namespace ActorDist.Core.Tests.Consensus.Scenarios;
 /// <summary>Runs the commands of each file in tests/consensus-scenarios, and compares the messages with those in the file.</summary>
 public sealed class ScenarioTests
 {
+    private const string Indent = "    ";
+
     private static readonly string Root = Path.GetFullPath("../../../..", AppContext.BaseDirectory);
     private static readonly string Folder = Path.Combine(Root, "tests/consensus-scenarios");
 
@@ -15,18 +17,62 @@ public sealed class ScenarioTests
     public void The_replicas_send_the_messages_that_the_file_shows(string file)
     {
         var path = Path.Combine(Folder, file);
-        var scenario = new Scenario();
-        List<string> transcript = [];
-        foreach (var line in File.ReadAllLines(path).Where(line => !line.StartsWith(' ')))
-        {
-            transcript.Add(line);
-            if (line.Length > 0 && !line.StartsWith('#'))
-                transcript.AddRange(scenario.Run(line).Select(output => "    " + output));
-        }
+        var transcript = Transcript(File.ReadAllLines(path));
 
         if (Environment.GetEnvironmentVariable("ACTORDIST_UPDATE_SCENARIOS") is "1")
             File.WriteAllText(path, string.Join('\n', transcript) + '\n');
         Assert.Equal(File.ReadAllLines(path), transcript, StringComparer.Ordinal);
-        Assert.Empty(scenario.InFlight);
+    }
+
+    [Theory]
+    [InlineData("deliver n1->n2")]
+    [InlineData(" deliver  n1 -> n2 ")]
+    [InlineData("Deliver\tN1 -> N2")]
+    public void Spacing_and_case_do_not_change_a_command(string command)
+    {
+        var transcript = Transcript(["n1 add 1", command, "deliver"]);
+
+        Assert.Equal([command, "    n1 -> n2  Prepare 1@n1", "deliver"], transcript[1..4], StringComparer.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("n5 add 1", "Line 1, 'n5 add 1': 'n5' is not a node.")]
+    [InlineData("deliver n1 -> n5", "Line 1, 'deliver n1 -> n5': 'n5' is not a node.")]
+    [InlineData("deliver n1 n2", "Line 1, 'deliver n1 n2': Use 'deliver', ")]
+    [InlineData("n1 add 1.5", "Line 1, 'n1 add 1.5': After a node, use add N")]
+    [InlineData("n1 retry", "Line 1, 'n1 retry': There is nothing to retry.")]
+    [InlineData("n1 crash\n\nn1 add 1", "Line 3, 'n1 add 1': n1 has crashed.")]
+    [InlineData("n1 add 1", "End with 'deliver' or 'lose'. These messages are still in flight:\nn1 -> n2  Prepare 1@n1")]
+    public void An_invalid_scenario_gets_an_error_that_says_what_to_change(string text, string expected)
+    {
+        var error = Assert.Throws<FormatException>(() => Transcript(text.Split('\n')));
+
+        Assert.StartsWith(expected, error.Message, StringComparison.Ordinal);
+    }
+
+    /// <summary>Returns the comments and commands, with each command's output below it.</summary>
+    private static List<string> Transcript(string[] lines)
+    {
+        var scenario = new Scenario();
+        List<string> transcript = [];
+        foreach (var (index, line) in lines.Index().Where(each => !each.Item.StartsWith(Indent, StringComparison.Ordinal)))
+        {
+            transcript.Add(line);
+            if (line.TrimStart().StartsWith('#'))
+                continue;
+            try
+            {
+                transcript.AddRange(scenario.Run(line).Select(output => Indent + output));
+            }
+            catch (FormatException invalid)
+            {
+                throw new FormatException($"Line {index + 1}, '{line}': {invalid.Message}", invalid);
+            }
+        }
+
+        var inFlight = string.Join('\n', scenario.InFlight.Select(MessageText.Of));
+        if (inFlight.Length > 0)
+            throw new FormatException($"End with 'deliver' or 'lose'. These messages are still in flight:\n{inFlight}");
+        return transcript;
     }
 }
