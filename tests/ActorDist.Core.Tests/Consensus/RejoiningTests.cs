@@ -73,6 +73,30 @@ public sealed class RejoiningTests
         Assert.False(rejoining.Look(Knows(1), isMember: false, [], Rejoining.Fresh + 1).Begin);
     }
 
+    /// <summary>n1 has the lowest ID. Once it hears a majority, n3 supports it instead of n2, and both would form a cluster.</summary>
+    [Fact]
+    public void A_candidate_waits_while_a_present_replica_does_not_support_it()
+    {
+        var rejoining = new Rejoining();
+        rejoining.Hear(new Whereabouts(Knows(1), IsMember: false, HasMajority: false, Follows: null), 0);
+        rejoining.Hear(Waits(3, follows: 2), 0);
+
+        Assert.False(rejoining.Look(Knows(2), isMember: false, [], 0).Begin);
+        Assert.True(rejoining.Look(Knows(2), isMember: false, [], Rejoining.Settle).Begin);
+    }
+
+    [Fact]
+    public void A_candidate_forms_the_cluster_at_once_only_if_every_replica_supports_it()
+    {
+        var rejoining = new Rejoining();
+        rejoining.Hear(Waits(2, follows: 2), 0);
+        rejoining.Hear(Waits(3, follows: 1), 0);
+        Assert.False(rejoining.Look(Knows(1), isMember: false, [], 0).Begin);
+
+        rejoining.Hear(Waits(2, follows: 1), 1);
+        Assert.True(rejoining.Look(Knows(1), isMember: false, [], 1).Begin);
+    }
+
     [Theory]
     [InlineData(false, true, true, true)]
     [InlineData(true, true, true, false)]

@@ -11,7 +11,7 @@ public sealed class Rejoining
     /// <summary>Milliseconds for which a peer's report stays valid.</summary>
     public const long Fresh = 5_000;
 
-    /// <summary>Milliseconds to wait for silent replicas, in case one of them is in a running cluster.</summary>
+    /// <summary>Milliseconds to wait for the support of all replicas, in case one of them is in a running cluster or forms one.</summary>
     public const long Settle = 3_000;
 
     /// <summary>
@@ -193,7 +193,7 @@ public sealed class Rejoining
         var present = configuration.Members.Where(member => standings.Exists(standing => standing.Self.Id == member.Id)).ToList();
         var report = new Whereabouts(self, IsMember: false, IsMajority(configuration, present.Select(member => member.Id)), Follows: null);
 
-        // Nodes may see different peers, but each supports only one candidate, so at most one candidate gets a majority.
+        // Nodes may see different peers, but each supports only one candidate, so at most one has a majority at a time.
         var candidate = FindCandidate(present, [report, .. others]);
         var step = new RejoiningStep(report with { Follows = candidate?.Id });
         var supporters = others.Where(other => other.Follows == self.Self.Id).Select(other => other.Standing.Self.Id).Append(self.Self.Id);
@@ -212,8 +212,9 @@ public sealed class Rejoining
         if (isOnlyReplica && HasSilentPeers && now - _supportedSince < Settle)
             return step with { Waits = "its peers to answer, because they may still be running" };
 
-        var areAllPresent = present.Count == configuration.Members.Length;
-        if (isSupported && (areAllPresent || now - _supportedSince >= Settle))
+        // A replica that does not support this node may be about to win its supporters over. Both would then form a cluster.
+        var isUnanimous = configuration.Members.All(member => supporters.Contains(member.Id));
+        if (isSupported && (isUnanimous || now - _supportedSince >= Settle))
             return step with { Begin = true };
         if (candidate is not null)
             return step with { Waits = $"the other nodes to agree that {candidate.Value.Name} re-forms the cluster" };
