@@ -119,6 +119,17 @@ public sealed class FailoverRuleTests
         Assert.False(_stays.MayExit("a"));
     }
 
+    [Fact]
+    public void A_process_that_was_paused_since_its_start_may_exit_after_it_resumes()
+    {
+        Run(seconds: 1, "abc");
+        Run(seconds: 30, "ab", start: 2, paused: "c");
+        Run(seconds: 12, "abc", start: 2);
+
+        Assert.True(_stays.MayExit("c"));
+        Assert.False(_stays.MayExit("a"));
+    }
+
     [Theory]
     [InlineData("isolated", "isolated")]
     [InlineData("paused", "paused")]
@@ -254,7 +265,7 @@ public sealed class FailoverRuleTests
         for (var second = 0; second < seconds; second++)
         {
             _now++;
-            var sample = Sample(running, broken, owners, start) with { Stalled = [.. paused.Select(node => $"{node}")] };
+            var sample = Sample(running, broken, owners, start) with { Stalled = [.. paused.Select(node => ($"{node}", start))] };
             _history.Observe(sample);
             _stays.Observe(sample);
             _lastMajority.Observe(sample);

@@ -12,7 +12,7 @@ internal sealed record ClusterSample(
     IReadOnlyList<IReadOnlyList<string>> ReplicaSets)
 {
     /// <summary>The names of the nodes that are alive but not among <see cref="Nodes"/>: they are paused, or their disk is full.</summary>
-    public IReadOnlyList<string> Stalled { get; init; } = [];
+    public IReadOnlyList<(string Name, int Start)> Stalled { get; init; } = [];
 
     public bool AreLinked(NodeSample one, NodeSample other) =>
         !BrokenLinks.Contains((one.Name, other.Name)) && !BrokenLinks.Contains((other.Name, one.Name));

@@ -17,7 +17,8 @@ internal sealed class DetectedFaults(double detectionSeconds)
                 _lastConnected[(node.Name, peer.Name)] = sample.At;
         }
 
-        var unnoticedStalls = sample.Stalled.Where(name => IsRecent(name, name)).Select(name => _lastSamples[name]);
+        var unnoticedStalls = _lastSamples.Values
+            .Where(node => sample.Stalled.Contains((node.Name, node.Start)) && IsRecent(node.Name, node.Name));
         List<NodeSample> nodes = [.. sample.Nodes, .. unnoticedStalls];
         var silentLinks =
             from sender in nodes

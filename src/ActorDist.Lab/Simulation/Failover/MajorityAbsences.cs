@@ -11,8 +11,10 @@ internal sealed class MajorityAbsences
 
     public void Observe(ClusterSample sample)
     {
-        foreach (var node in sample.Nodes.Where(node => _absences.GetValueOrDefault(node.Name)?.Start != node.Start))
-            _absences[node.Name] = new Absence(node.Start);
+        // A process can be paused before any sample has seen it run, and the others may remove it meanwhile.
+        var processes = sample.Nodes.Select(node => (node.Name, node.Start)).Concat(sample.Stalled);
+        foreach (var (name, start) in processes.Where(process => _absences.GetValueOrDefault(process.Name)?.Start != process.Start))
+            _absences[name] = new Absence(start);
 
         var inside = Inside(sample).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var (name, absence) in _absences)

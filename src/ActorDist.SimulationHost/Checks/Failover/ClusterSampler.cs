@@ -23,7 +23,8 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
         // A node that is shutting down, or whose disk is full, is not expected to serve or to vote.
         var running = nodes.Where(node => node is { Services: not null, Machine: { IsPaused: false, Disk.Fillers: 0 } });
         var samples = running.Select(Read).ToList();
-        var stalled = nodes.Where(node => node.Services is not null).Except(running).Select(node => node.Name);
+        var stalled = nodes.Where(node => node.Services is not null || node.Machine.IsPaused).Except(running)
+            .Select(node => (node.Name, node.Starts));
         var broken =
             from sender in nodes
             from receiver in nodes
