@@ -14,6 +14,10 @@ internal static class RemoteEndpoints
         AkkaInternals.Field<IActorRef>(supervisor, "_writer");
     });
 
+    /// <summary>Whether an attempt reached a process that this node has quarantined. Only the exception's text says so.</summary>
+    public static bool HasReachedQuarantinedPeer(AssociationErrorEvent error) =>
+        error.Cause.GetBaseException().Message.Contains("has a UID that has been quarantined", StringComparison.Ordinal);
+
     /// <summary>Finds the endpoint from its writer, which is the sender of an outbound <see cref="AssociatedEvent"/>.</summary>
     public static ICell? Of(IActorRef writer) => writer is IInternalActorRef { Parent: ActorRefWithCell parent } ? parent.Underlying : null;
 }

@@ -20,7 +20,7 @@ internal sealed class PlainTransport : Transport
     /// <summary>Called by Akka.</summary>
     public PlainTransport(ActorSystem system, Config config)
     {
-        _attempts = new ConnectionAttempts(IdentifiedPeers.Start(system).Contains);
+        _attempts = new ConnectionAttempts(new PeerHandshakes(IdentifiedPeers.Start(system).Contains));
         _tcp = AkkaTcp.Create(system, config);
         (System, Config, SchemeIdentifier, MaximumPayloadBytes) = (system, config, _tcp.SchemeIdentifier, _tcp.MaximumPayloadBytes);
     }
@@ -55,7 +55,7 @@ internal sealed class PlainTransport : Transport
     private sealed class Inbound(IAssociationEventListener listener, ConnectionAttempts attempts) : IAssociationEventListener
     {
         public void Notify(IAssociationEvent ev) => listener.Notify(ev is InboundAssociation { Association: var tcp }
-            ? new InboundAssociation(new ObservedConnection(tcp, reader => new Reader(attempts.Watch(reader))))
+            ? new InboundAssociation(new ObservedConnection(attempts.Accept(tcp), reader => new Reader(reader)))
             : ev);
     }
 

@@ -45,7 +45,7 @@ public sealed class TlsTransport : AkkaTransport
         MaximumPayloadBytes = config.Size("maximum-frame-size");
         _patience = config.Time("connection-timeout");
         _log = Logging.GetLogger(system, typeof(TlsTransport));
-        _attempts = new ConnectionAttempts(IdentifiedPeers.Start(system).Contains);
+        _attempts = new ConnectionAttempts(new PeerHandshakes(IdentifiedPeers.Start(system).Contains));
         _strangers = new RepeatedFault(TimeProvider.System);
     }
 
@@ -211,7 +211,7 @@ public sealed class TlsTransport : AkkaTransport
                     patience.Token);
                 var address = new Address(SchemeIdentifier, System.Name, $"{Plain(remote.Address)}", remote.Port);
                 var association = Watch(new TlsAssociation(_self, address, stream, MaximumPayloadBytes, Ended));
-                listener.Notify(new InboundAssociation(new ObservedConnection(association, _attempts.Watch)));
+                listener.Notify(new InboundAssociation(_attempts.Accept(association)));
                 return;
             }
         }

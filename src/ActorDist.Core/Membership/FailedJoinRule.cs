@@ -27,6 +27,12 @@ internal sealed class FailedJoinRule
     /// <summary>A peer rejects this process. If the node knows no member yet, its Welcome message was lost or late.</summary>
     public string? QuarantinedBy(string peer) => _knowsMembers ? null : $"{peer} removed it before its join completed";
 
+    /// <summary>
+    /// This node rejects a peer that is running. Akka does that if it accepts a very late connection from the peer's previous process, and
+    /// takes it for the newer one. Among members, the split-brain resolver ends that. A node that has not joined would wait for ever.
+    /// </summary>
+    public string? Rejected(string peer) => _knowsMembers ? null : $"it has quarantined {peer}, which is still running";
+
     /// <summary>A periodic check of a node that is not Up.</summary>
     /// <param name="isIgnored">
     /// Members answer its heartbeats but not its gossip, because the member that welcomed it had been removed or died at once.

@@ -7,12 +7,16 @@ namespace ActorDist.Faults.Transport;
 internal static class HandshakeOrigin
 {
     /// <returns>Null if the frame is not a handshake.</returns>
-    public static Address? Read(ByteString frame)
+    public static Address? Read(ByteString frame) => ReadWithUid(frame)?.Address;
+
+    /// <returns>Null if the frame is not a handshake.</returns>
+    public static (Address Address, ulong Uid)? ReadWithUid(ByteString frame)
     {
         try
         {
-            return Schema.AkkaProtocolFrame.Parser.ParseFrom(frame).Control?.Handshake?.Origin is { Host.Length: > 0 } origin
-                ? new Address(origin.Protocol, origin.System, origin.Host, (int)origin.Port)
+            var handshake = Schema.AkkaProtocolFrame.Parser.ParseFrom(frame).Control?.Handshake;
+            return handshake?.Origin is { Host.Length: > 0 } origin
+                ? (new Address(origin.Protocol, origin.System, origin.Host, (int)origin.Port), handshake.Uid)
                 : null;
         }
         catch (InvalidProtocolBufferException)

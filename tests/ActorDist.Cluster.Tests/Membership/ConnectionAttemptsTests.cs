@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Remoting;
+using ActorDist.Faults.Transport.Schema;
 using Akka.Actor;
 using Akka.Remote.Transport;
 using Google.Protobuf;
@@ -10,7 +11,7 @@ public sealed class ConnectionAttemptsTests
 {
     private static readonly Address Peer = new("akka.tcp", "test", "127.0.0.1", 1), Other = Peer.WithPort(2);
 
-    private readonly ConnectionAttempts _attempts = new(isIdentified: Other.Equals);
+    private readonly ConnectionAttempts _attempts = new(new PeerHandshakes(isIdentified: _ => false));
     private readonly TaskCompletionSource<AssociationHandle> _first = new();
     private readonly List<Address> _connected = [];
 
@@ -34,42 +35,48 @@ public sealed class ConnectionAttemptsTests
         Task[] overlapping = [_attempts.ConnectAsync(Peer, _ => _first.Task), _attempts.ConnectAsync(Peer, ConnectAsync)];
         await _attempts.ConnectAsync(Other, ConnectAsync);
 
-        _first.SetResult(null!);
+        _first.SetResult(new Connection());
 
         await Task.WhenAll(overlapping);
         Assert.Equal([Other, Peer], _connected);
     }
 
     [Theory]
-    [InlineData("connect message close", true)]
-    [InlineData("connect message", false)]
-    [InlineData("connect close", false)]
-    [InlineData("message connect message close", false)]
-    [InlineData("message close connect", false)]
-    [InlineData("reconnect message close", false)]
-    public async Task A_connection_attempt_fails_only_if_its_peer_connected_and_disconnected_meanwhile(string steps, bool fails)
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public async Task Akka_sees_a_lost_connection_instead_of_a_rejected_handshake(ulong replyingUid, bool isAdmitted)
     {
-        var (inbound, outbound) = (_attempts.Watch(new ActorHandleEventListener(ActorRefs.Nobody)), new Connection());
-        var attempt = Task.CompletedTask;
-        foreach (var step in steps.Split(' '))
-        {
-            if (step is "connect" or "reconnect")
-                attempt = _attempts.ConnectAsync(step is "connect" ? Peer : Other, _ => _first.Task);
-            else
-                inbound.Notify(step is "message" ? new InboundPayload(ByteString.Empty) : new Disassociated(DisassociateInfo.Unknown));
-        }
+        var (inbound, outbound) = (new Connection(), new Connection());
+        await ReceiveHandshakeAsync(_attempts.Accept(inbound), inbound, uid: 1);
+        var guarded = await _attempts.ConnectAsync(Peer, _ => Task.FromResult<AssociationHandle>(outbound));
 
-        _first.SetResult(outbound);
+        var events = await ReceiveHandshakeAsync(guarded, outbound, replyingUid);
 
-        Assert.Equal(fails ? typeof(InvalidAssociationException) : null, (await Record.ExceptionAsync(() => attempt))?.GetType());
-        Assert.Equal(fails, outbound.IsClosed);
-        await _attempts.ConnectAsync(Peer, ConnectAsync);
+        Assert.IsType(isAdmitted ? typeof(InboundPayload) : typeof(Disassociated), Assert.Single(events));
+        Assert.Equal(!isAdmitted, outbound.IsClosed);
+    }
+
+    private static async Task<List<IHandleEvent>> ReceiveHandshakeAsync(AssociationHandle guarded, Connection connection, ulong uid)
+    {
+        var akka = new Reader();
+        guarded.ReadHandlerSource.SetResult(akka);
+        var origin = new Origin { Protocol = Peer.Protocol, System = Peer.System, Host = Peer.Host, Port = (uint)Peer.Port!.Value };
+        var frame = new AkkaProtocolFrame { Control = new Control { Handshake = new Handshake { Origin = origin, Uid = uid } } };
+        (await connection.ReadHandlerSource.Task).Notify(new InboundPayload(frame.ToByteString()));
+        return akka.Events;
     }
 
     private Task<AssociationHandle> ConnectAsync(Address address)
     {
         _connected.Add(address);
-        return Task.FromResult<AssociationHandle>(null!);
+        return Task.FromResult<AssociationHandle>(new Connection());
+    }
+
+    private sealed class Reader : IHandleEventListener
+    {
+        public List<IHandleEvent> Events { get; } = [];
+
+        public void Notify(IHandleEvent ev) => Events.Add(ev);
     }
 
     private sealed class Connection() : AssociationHandle(Other, Peer)

@@ -48,6 +48,23 @@ public sealed class JoiningSpec
     }
 
     [Fact]
+    public async Task A_node_that_has_quarantined_a_running_peer_before_its_join_starts_again()
+    {
+        var (self, seed) = (FreePort(), FreePort());
+        var fatal = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var silent = await StartAsync(seed, FreePort());
+        var waiting = await StartAsync(self, seed, reason => fatal.TrySetResult(reason));
+        var (other, own) = (silent.Services.GetRequiredService<ActorSystem>(), waiting.Services.GetRequiredService<ActorSystem>());
+        await own.ActorSelection(new RootActorPath(AddressOf(seed)) / "user").ResolveOne(Patience, Cancel);
+
+        ((IRemoteActorRefProvider)((ExtendedActorSystem)own).Provider).Quarantine(AddressOf(seed), AddressUidExtension.Uid(other));
+
+        var restart = Assert.IsType<StartAgainException>(await fatal.Task.WaitAsync(Patience, Cancel));
+        Assert.Contains($"quarantined 127.0.0.1:{seed}", restart.Message, StringComparison.Ordinal);
+        await Task.WhenAll(waiting.StopAsync(Cancel), silent.StopAsync(Cancel));
+    }
+
+    [Fact]
     public void The_delay_between_join_attempts_grows_up_to_a_limit()
     {
         var (pause, waited, attempts) = (TimeSpan.FromMilliseconds(500), TimeSpan.Zero, 0);

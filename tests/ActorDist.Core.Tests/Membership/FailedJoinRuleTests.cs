@@ -15,6 +15,15 @@ public sealed class FailedJoinRuleTests
         Assert.Null(_rule.QuarantinedBy("n2"));
     }
 
+    /// <summary>A member rightly rejects a removed node that is still running.</summary>
+    [Fact]
+    public void Rejecting_a_running_peer_restarts_a_node_only_until_it_knows_a_member()
+    {
+        Assert.NotNull(_rule.Rejected("n2"));
+        _rule.SawMember(isOwnPreviousProcess: false);
+        Assert.Null(_rule.Rejected("n2"));
+    }
+
     [Theory]
     [InlineData(false, 15)]
     [InlineData(true, 3)]

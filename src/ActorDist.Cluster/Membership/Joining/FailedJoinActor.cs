@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.Cluster;
@@ -21,7 +22,8 @@ internal sealed class FailedJoinActor : ReceiveActor, IWithTimers
     {
         _onFatal = onFatal;
         Receive<ClusterEvent.IMemberEvent>(change => RestartFor(_rule.SawMember(IsPreviousProcess(change.Member))));
-        Receive<ThisActorSystemQuarantinedEvent>(by => RestartFor(_rule.QuarantinedBy($"{by.RemoteAddress.Host}:{by.RemoteAddress.Port}")));
+        Receive<ThisActorSystemQuarantinedEvent>(by => RestartFor(_rule.QuarantinedBy(HostAndPort(by.RemoteAddress))));
+        Receive<AssociationErrorEvent>(OnConnectionError);
         Receive<Check>(_ => OnCheck());
     }
 
@@ -35,6 +37,7 @@ internal sealed class FailedJoinActor : ReceiveActor, IWithTimers
     {
         _cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.IMemberEvent));
         Context.System.EventStream.Subscribe<ThisActorSystemQuarantinedEvent>(Self);
+        Context.System.EventStream.Subscribe<AssociationErrorEvent>(Self);
         Timers.StartPeriodicTimer(nameof(Check), new Check(), Interval);
     }
 
@@ -42,6 +45,14 @@ internal sealed class FailedJoinActor : ReceiveActor, IWithTimers
     {
         _cluster.Unsubscribe(Self);
         Context.System.EventStream.Unsubscribe(Self);
+    }
+
+    private static string HostAndPort(Address peer) => $"{peer.Host}:{peer.Port}";
+
+    private void OnConnectionError(AssociationErrorEvent error)
+    {
+        if (RemoteEndpoints.HasReachedQuarantinedPeer(error))
+            RestartFor(_rule.Rejected(HostAndPort(error.RemoteAddress)));
     }
 
     private void OnCheck()

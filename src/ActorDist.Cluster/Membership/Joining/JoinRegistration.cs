@@ -31,7 +31,10 @@ public static class JoinRegistration
             system.ActorOf(JoinActor.Props(seeds, pause, asks: !seeds[0].Equals(self)), JoinActor.Name));
     }
 
-    /// <summary>Restarts the node if the others remove it before its join completes, never learn of its join, or admit it twice.</summary>
+    /// <summary>
+    /// Restarts the node if the others remove it before its join completes, never learn of its join, or admit it twice. It also restarts
+    /// if it has quarantined a running peer before its join.
+    /// </summary>
     /// <param name="builder">The actor system's builder.</param>
     /// <param name="onFatal">Called with a <see cref="StartAgainException"/> to request the restart.</param>
     public static AkkaConfigurationBuilder AddStartAfterQuarantine(this AkkaConfigurationBuilder builder, Action<Exception> onFatal) =>
