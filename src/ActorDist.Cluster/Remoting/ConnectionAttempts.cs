@@ -33,6 +33,10 @@ internal sealed class ConnectionAttempts(PeerHandshakes handshakes)
         }
     }
 
-    /// <summary>Returns the connection that Akka is to see in place of an inbound one.</summary>
-    public AssociationHandle Accept(AssociationHandle connection) => HandshakeGate.Guard(connection, handshakes.BeginInbound());
+    /// <summary>Call this as soon as a socket is accepted. The result wraps that connection for Akka.</summary>
+    public Func<AssociationHandle, AssociationHandle> BeginAccept()
+    {
+        var admits = handshakes.BeginInbound();
+        return connection => HandshakeGate.Guard(connection, admits);
+    }
 }

@@ -54,9 +54,14 @@ internal sealed class PlainTransport : Transport
 
     private sealed class Inbound(IAssociationEventListener listener, ConnectionAttempts attempts) : IAssociationEventListener
     {
-        public void Notify(IAssociationEvent ev) => listener.Notify(ev is InboundAssociation { Association: var tcp }
-            ? new InboundAssociation(new ObservedConnection(attempts.Accept(tcp), reader => new Reader(reader)))
-            : ev);
+        public void Notify(IAssociationEvent ev) =>
+            listener.Notify(ev is InboundAssociation { Association: var tcp } ? new InboundAssociation(Wrap(tcp)) : ev);
+
+        private ObservedConnection Wrap(AssociationHandle tcp)
+        {
+            var guard = attempts.BeginAccept();
+            return new ObservedConnection(guard(tcp), reader => new Reader(reader));
+        }
     }
 
     private sealed class Reader(IHandleEventListener listener) : IHandleEventListener

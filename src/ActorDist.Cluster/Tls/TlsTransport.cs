@@ -188,6 +188,7 @@ public sealed class TlsTransport : AkkaTransport
 
     private async Task WelcomeAsync(Socket socket, IAssociationEventListener listener)
     {
+        var guard = _attempts.BeginAccept();
         var remote = (IPEndPoint)socket.RemoteEndPoint!;
         var accepted = Interlocked.Increment(ref _handshakes) <= MaxHandshakes;
         var refusal = accepted ? null : $"{MaxHandshakes} TLS handshakes are already in progress";
@@ -211,7 +212,7 @@ public sealed class TlsTransport : AkkaTransport
                     patience.Token);
                 var address = new Address(SchemeIdentifier, System.Name, $"{Plain(remote.Address)}", remote.Port);
                 var association = Watch(new TlsAssociation(_self, address, stream, MaximumPayloadBytes, Ended));
-                listener.Notify(new InboundAssociation(_attempts.Accept(association)));
+                listener.Notify(new InboundAssociation(guard(association)));
                 return;
             }
         }

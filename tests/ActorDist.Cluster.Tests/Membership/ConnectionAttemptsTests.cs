@@ -47,7 +47,7 @@ public sealed class ConnectionAttemptsTests
     public async Task Akka_sees_a_lost_connection_instead_of_a_rejected_handshake(ulong replyingUid, bool isAdmitted)
     {
         var (inbound, outbound) = (new Connection(), new Connection());
-        await ReceiveHandshakeAsync(_attempts.Accept(inbound), inbound, uid: 1);
+        await ReceiveHandshakeAsync(_attempts.BeginAccept()(inbound), inbound, uid: 1);
         var guarded = await _attempts.ConnectAsync(Peer, _ => Task.FromResult<AssociationHandle>(outbound));
 
         var events = await ReceiveHandshakeAsync(guarded, outbound, replyingUid);
