@@ -119,14 +119,17 @@ public sealed class FailoverRuleTests
         Assert.False(_stays.MayExit("a"));
     }
 
-    [Fact]
-    public void A_process_that_was_paused_since_its_start_may_exit_after_it_resumes()
+    [Theory]
+    [InlineData("abc", true)]
+    [InlineData("ab", false)]
+    public void A_process_that_was_paused_since_its_start_may_exit_only_if_it_had_joined(string members, bool mayExit)
     {
         Run(seconds: 1, "abc");
-        Run(seconds: 30, "ab", start: 2, paused: "c");
+        Run(seconds: 15, "ab", start: 2, paused: "c", members: members);
+        Run(seconds: 15, "ab", start: 2, paused: "c", members: "ab");
         Run(seconds: 12, "abc", start: 2);
 
-        Assert.True(_stays.MayExit("c"));
+        Assert.Equal(mayExit, _stays.MayExit("c"));
         Assert.False(_stays.MayExit("a"));
     }
 
@@ -260,12 +263,17 @@ public sealed class FailoverRuleTests
             Run(seconds, "ac", "bc", paused: fault is "paused" ? "b" : "");
     }
 
-    private void Run(int seconds, string running, string broken = "", string owners = "", int start = 1, string paused = "")
+    private void Run(
+        int seconds, string running, string broken = "", string owners = "", int start = 1, string paused = "", string members = "abc")
     {
         for (var second = 0; second < seconds; second++)
         {
             _now++;
-            var sample = Sample(running, broken, owners, start) with { Stalled = [.. paused.Select(node => ($"{node}", start))] };
+            var sample = Sample(running, broken, owners, start) with
+            {
+                Stalled = [.. paused.Select(node => ($"{node}", start))],
+                Members = [.. members.Select(node => $"{node}")],
+            };
             _history.Observe(sample);
             _stays.Observe(sample);
             _lastMajority.Observe(sample);

@@ -14,6 +14,9 @@ internal sealed record ClusterSample(
     /// <summary>The names of the nodes that are alive but not among <see cref="Nodes"/>: they are paused, or their disk is full.</summary>
     public IReadOnlyList<(string Name, int Start)> Stalled { get; init; } = [];
 
+    /// <summary>The nodes that a running node lists as members.</summary>
+    public IReadOnlyList<string> Members { get; init; } = [];
+
     public bool AreLinked(NodeSample one, NodeSample other) =>
         !BrokenLinks.Contains((one.Name, other.Name)) && !BrokenLinks.Contains((other.Name, one.Name));
 

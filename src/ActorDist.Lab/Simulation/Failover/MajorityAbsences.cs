@@ -11,8 +11,9 @@ internal sealed class MajorityAbsences
 
     public void Observe(ClusterSample sample)
     {
-        // A process can be paused before any sample has seen it run, and the others may remove it meanwhile.
-        var processes = sample.Nodes.Select(node => (node.Name, node.Start)).Concat(sample.Stalled);
+        // A process can join and be paused before any sample has seen it run. The others may then remove it.
+        var stalledMembers = sample.Stalled.Where(process => sample.Members.Contains(process.Name, StringComparer.Ordinal));
+        var processes = sample.Nodes.Select(node => (node.Name, node.Start)).Concat(stalledMembers);
         foreach (var (name, start) in processes.Where(process => _absences.GetValueOrDefault(process.Name)?.Start != process.Start))
             _absences[name] = new Absence(start);
 

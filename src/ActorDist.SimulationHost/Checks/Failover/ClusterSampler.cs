@@ -33,8 +33,13 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
             where link is not { IsUp: true, Shaper: null } || link.Delay > TimeSpan.FromSeconds(MajorityAnswersRule.LatencySeconds)
             select (sender.Name, receiver.Name);
         string[][] replicaSets = _replicas.Epoch == 0 ? [] : [Disks(_replicas.Old), Disks(_replicas.New)];
-        return new ClusterSample(now, samples, broken.ToHashSet(), replicaSets) { Stalled = [.. stalled] };
+        var memberPorts = running.SelectMany(MemberPorts).ToHashSet();
+        var members = nodes.Where(node => memberPorts.Contains(node.Spec.Port)).Select(node => node.Name);
+        return new ClusterSample(now, samples, broken.ToHashSet(), replicaSets) { Stalled = [.. stalled], Members = [.. members] };
     }
+
+    private static IEnumerable<int?> MemberPorts(SimulatedNode node) =>
+        Akka.Cluster.Cluster.Get(node.Services!.GetRequiredService<ActorSystem>()).State.Members.Select(member => member.Address.Port);
 
     private static string[] Disks(IEnumerable<Member> replicas) => [.. replicas.Select(replica => replica.Id.ToString())];
 
