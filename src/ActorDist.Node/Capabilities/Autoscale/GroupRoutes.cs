@@ -5,7 +5,6 @@ using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Membership;
 using ActorDist.Node.Http;
-using ActorDist.Node.Http.Autoscale;
 using ActorDist.Node.Http.Bodies;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Node.Http;
-using ActorDist.Node.Http.Autoscale;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
 namespace ActorDist.Node.Capabilities.Autoscale;

@@ -3,7 +3,6 @@ using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Core.Consensus;
 using ActorDist.Node.Http;
-using ActorDist.Node.Http.Autoscale;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
 namespace ActorDist.Node.Capabilities.Autoscale;
