@@ -37,9 +37,10 @@ internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, SlowO
     public bool AvoidsOwner(string requestId) =>
         _cluster.State.Members.IsEmpty || shards.IsSilent(requestId) || slowOwners.MayBeSlow(requestId);
 
-    /// <summary>Notes which node has answered a request.</summary>
+    /// <summary>Notes which node has answered a request, and how.</summary>
     public void Learn(Reply reply)
     {
+        shards.Learn(reply);
         if (reply is { BypassedOwner: false, Owner.Length: > 0 })
             slowOwners.Learn(reply.RequestId, reply.Owner);
     }

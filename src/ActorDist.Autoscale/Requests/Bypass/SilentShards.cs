@@ -45,6 +45,15 @@ internal sealed class SilentShards(IActorRef region, int shards)
         return ProbeAsync(requestId, new ScalingRequestProtocol.Show(neighbour));
     }
 
+    /// <summary>
+    /// An unknown outcome starts a lookup, because the owner may reach no majority. Otherwise the client's retry would begin its wait anew.
+    /// </summary>
+    public void Learn(ScalingRequestProtocol.Reply reply)
+    {
+        if (reply.Outcome == ScalingRequestProtocol.Outcome.Unknown)
+            _ = LookUpAsync(reply.RequestId);
+    }
+
     /// <summary>The requests of one shard share a probe.</summary>
     private Task<bool> ProbeAsync(string requestId, object probe)
     {
