@@ -11,7 +11,7 @@ internal sealed record ClusterSample(
     IReadOnlySet<(string From, string To)> BrokenLinks,
     IReadOnlyList<IReadOnlyList<string>> ReplicaSets)
 {
-    /// <summary>The names of the nodes that are alive but not among <see cref="Nodes"/>: they are paused, or their disk is full.</summary>
+    /// <summary>The processes that are alive but not among <see cref="Nodes"/>: they are paused, or their disk is full.</summary>
     public IReadOnlyList<(string Name, int Start)> Stalled { get; init; } = [];
 
     /// <summary>The nodes that a running node lists as members.</summary>

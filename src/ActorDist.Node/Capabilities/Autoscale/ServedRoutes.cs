@@ -65,7 +65,9 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
     private static async Task ResolveAsync(HttpRequest request, ScalingGroups groups, bool repeatsRequests)
     {
         var path = request.RouteValues;
-        var (group, policy, webhook) = (Text("groupId"), Text("policyId"), Text("webhookId"));
+        var group = Text("groupId");
+        var policy = Text("policyId");
+        var webhook = Text("webhookId");
         if (IsId(group) && IsId(policy) && IsId(webhook))
             return;
         var key = TokenGuard.IsRead(request.Method) ? null : RegisterHeaders.IdempotencyKey(request);
