@@ -23,7 +23,13 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
     /// <summary>Keeps many waiting calls from causing as many probes.</summary>
     private static readonly TimeSpan ReuseFor = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>A node that takes this long to answer a probe is busy. An idle one takes a few milliseconds.</summary>
+    private static readonly TimeSpan LateAnswer = TimeSpan.FromMilliseconds(200);
+
+    private static readonly TimeSpan BusyFor = TimeSpan.FromSeconds(5);
+
     private readonly Dictionary<Uri, Check> _checks = [];
+    private readonly ConcurrentDictionary<Uri, long> _probeWasLateAt = new();
     private readonly ConcurrentDictionary<Uri, long> _answeredAt = new();
     private readonly Lock _lock = new();
 
@@ -67,30 +73,56 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
             if (last is not null && (!last.Verdict.IsCompleted || Stopwatch.GetElapsedTime(last.StartedAt) < ReuseFor))
                 return last.Verdict;
 
-            var check = new Check(ProbeInTimeAsync(node), Stopwatch.GetTimestamp());
+            var check = new Check(DecideAsync(node), Stopwatch.GetTimestamp());
             _checks[node] = check;
             return check.Verdict;
         }
     }
 
-    private async Task ProbeInTimeAsync(Uri node)
+    /// <summary>
+    /// A busy node's quorum read is sometimes a little late, so it gets a second probe. Otherwise its whole queue would be hedged at once,
+    /// to nodes that are just as busy.
+    /// </summary>
+    private async Task DecideAsync(Uri node)
     {
-        var lastAnswer = _answeredAt.GetValueOrDefault(node);
-        var probe = ProbeAsync(node, lastAnswer);
-        for (var step = 0; step < Steps && !probe.IsCompleted; step++)
-            await probe.WaitAsync(Step).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-
-        if (!probe.IsCompleted)
-            AvoidIfSilentSince(node, lastAnswer);
+        var excusesLateRead = IsBusy(node) && !nodes.IsAvoided(node);
+        var isDecided = await ProbeInTimeAsync(node, excusesLateRead);
+        if (!isDecided)
+            await ProbeInTimeAsync(node, excusesLateRead: false);
     }
 
-    private async Task ProbeAsync(Uri node, long lastAnswer)
+    private bool IsBusy(Uri node) => _probeWasLateAt.TryGetValue(node, out var lateAt) && Stopwatch.GetElapsedTime(lateAt) < BusyFor;
+
+    /// <returns>False if the node's late quorum read was excused.</returns>
+    private async Task<bool> ProbeInTimeAsync(Uri node, bool excusesLateRead)
+    {
+        var lastAnswer = _answeredAt.GetValueOrDefault(node);
+        var probe = ProbeAsync(node, lastAnswer, excusesLateRead);
+        for (var step = 0; step < Steps && !probe.IsCompleted; step++)
+            await ((Task)probe).WaitAsync(Step).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        if (probe.IsCompleted)
+            return await probe;
+
+        AvoidIfSilentSince(node, lastAnswer);
+        return true;
+    }
+
+    /// <inheritdoc cref="ProbeInTimeAsync"/>
+    private async Task<bool> ProbeAsync(Uri node, long lastAnswer, bool excusesLateRead)
     {
         try
         {
+            var sentAt = Stopwatch.GetTimestamp();
             var reply = await attempts.ProbeAsync(node, RequestTimeout);
-            if (reply.Status is 0 or >= 500)
+            var isAnswered = reply.Status is > 0 and < 500;
+            if (isAnswered && Stopwatch.GetElapsedTime(sentAt) >= LateAnswer)
+                _probeWasLateAt[node] = Stopwatch.GetTimestamp();
+
+            if (!isAnswered)
                 AvoidIfSilentSince(node, lastAnswer);
+            else if (reply.LacksQuorum && excusesLateRead)
+                return false;
             else if (reply.AdvisesAnotherNode)
                 nodes.Avoid(node);
             else
@@ -100,6 +132,8 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
         {
             // The program has disposed of the client, so there is no later call to redirect.
         }
+
+        return true;
     }
 
     /// <summary>A node that answers other calls is only busy, and a second attempt would add to the load.</summary>

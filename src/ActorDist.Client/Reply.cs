@@ -14,6 +14,8 @@ internal sealed record Reply
 {
     public const string ClusterHeader = "Cluster-Id";
 
+    private const string ConditionHeader = "Node-Condition";
+
     private JsonObject? _json;
 
     private Reply()
@@ -72,7 +74,10 @@ internal sealed record Reply
     public string? ClusterId => Headers.GetValueOrDefault(ClusterHeader);
 
     /// <summary>Whether the node says that it is slow, or cannot read from a quorum.</summary>
-    public bool AdvisesAnotherNode => Headers.ContainsKey("Node-Condition");
+    public bool AdvisesAnotherNode => Headers.ContainsKey(ConditionHeader);
+
+    /// <summary>Whether the node could not complete the quorum read of a probe in time.</summary>
+    public bool LacksQuorum => Headers.GetValueOrDefault(ConditionHeader) is "no-quorum";
 
     public bool IsFromAnotherCluster { get; init; }
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorDist.Client;
+using ActorDist.Testbed;
 using Microsoft.AspNetCore.Http;
 using Xunit;
 
@@ -66,6 +67,30 @@ public sealed class HedgingSpec : IAsyncLifetime
             keys.Enqueue(http.Request.Headers["Idempotency-Key"]!);
             return answer(http);
         }
+    }
+
+    /// <summary>Each probe is answered by the next word. After the last one, the node answers the call.</summary>
+    [SimulatedTheory]
+    [FullTier]
+    [InlineData("late no-quorum prompt", false)]
+    [InlineData("late no-quorum no-quorum", true)]
+    [InlineData("late slow prompt", true)]
+    [InlineData("prompt no-quorum prompt", true)]
+    [InlineData("late prompt prompt prompt prompt no-quorum prompt", true)]
+    public async Task Only_a_node_that_was_recently_busy_may_miss_one_quorum_read(string probeAnswers, bool isHedged)
+    {
+        ConcurrentQueue<string> answers = new(probeAnswers.Split(' '));
+        _first.AnswerAlive = http => AnswerProbeAsync(http, answers.TryDequeue(out var answer) ? answer : "prompt");
+        _first.Answer = async _ =>
+        {
+            await Eventually.HoldsAsync(() => answers.IsEmpty);
+            await Task.Delay(TimeSpan.FromMilliseconds(100), Cancellation);
+        };
+        using var client = new ClusterClient(Options);
+
+        await DeleteAsync(client);
+
+        Assert.Equal(isHedged, !_second.Paths.IsEmpty);
     }
 
     [Theory]
@@ -183,6 +208,13 @@ public sealed class HedgingSpec : IAsyncLifetime
     {
         http.Response.Headers["Node-Condition"] = condition;
         return Task.CompletedTask;
+    };
+
+    private static Task AnswerProbeAsync(HttpContext http, string answer) => answer switch
+    {
+        "prompt" => Task.CompletedTask,
+        "late" => Task.Delay(TimeSpan.FromMilliseconds(300), http.RequestAborted),
+        _ => Saying(answer)(http),
     };
 
     private static Task<bool> DeleteAsync(ClusterClient client) =>

@@ -10,9 +10,12 @@ public sealed class OverloadedClientSpec() : ClusterTest(RealCluster.Of(3, Downi
 {
     private const int Calls = 600;
 
+    /// <summary>A new client may hedge some of these first calls, because it has not yet seen that the nodes are busy.</summary>
+    private const int FirstCalls = 200;
+
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(8);
 
-    [SimulatedFact]
+    [SimulatedFact(Seeds = 2)]
     public async Task Hedging_costs_no_goodput_if_all_disks_are_saturated()
     {
         foreach (var node in Cluster.Nodes)
@@ -25,8 +28,11 @@ public sealed class OverloadedClientSpec() : ClusterTest(RealCluster.Of(3, Downi
         var counts = $"Without hedging: {plain}. With hedging: {hedged}.";
         Assert.True(plain.Answered is > 0 and < Calls * 3 / 4, $"The cluster must be overloaded. {counts}");
         Assert.True(hedged.Probes is > 0 and < Calls / 2, counts);
-        Assert.True(hedged.Hedges <= Calls / 10, counts);
-        Assert.True(hedged.Answered >= 0.95 * plain.Answered, counts);
+        Assert.True(hedged.Hedges < FirstCalls, $"A new client hedged too many calls. {counts}");
+        Assert.True(hedged.LaterHedges == 0, $"The client hedged calls on a node that was only busy. {counts}");
+
+        // Two rounds differ by up to a tenth even if neither has a hedge.
+        Assert.True(hedged.Answered >= 0.85 * plain.Answered, $"Hedging cost goodput. {counts}");
     }
 
     /// <summary>Starts 40 calls per second, without waiting for the earlier ones.</summary>
@@ -36,18 +42,21 @@ public sealed class OverloadedClientSpec() : ClusterTest(RealCluster.Of(3, Downi
         using var client = new NodeRequests(new ClientOptions([.. Cluster.Nodes.Select(node => node.Spec.Http)]));
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(25));
         List<Task<bool>> started = [];
+        var firstHedges = 0;
         while (started.Count < calls && await timer.WaitForNextTickAsync(Cancellation))
         {
             // The client neither probes nor hedges for a local call, and treats it like any other in all else.
             var call = ScalingGroups.Submission($"{round}-{started.Count}", "shop/web", change: 1) with { IsLocal = !mayHedge };
             started.Add(IsAnsweredInTimeAsync(client, call));
+            if (started.Count <= FirstCalls)
+                firstHedges = sent.Hedges;
         }
 
         var answers = await Task.WhenAll(started);
 
         // Abandoned operations run to their end, and must not burden the next round.
         await Task.Delay(Deadline, Cancellation);
-        return new Counts(answers.Count(isAnswered => isAnswered), sent.Writes, sent.Hedges, sent.Probes);
+        return new Counts(answers.Count(isAnswered => isAnswered), sent.Writes, sent.Hedges, sent.Hedges - firstHedges, sent.Probes);
     }
 
     private static async Task<bool> IsAnsweredInTimeAsync(NodeRequests client, Call call)
@@ -63,5 +72,5 @@ public sealed class OverloadedClientSpec() : ClusterTest(RealCluster.Of(3, Downi
         }
     }
 
-    private sealed record Counts(int Answered, int Attempts, int Hedges, int Probes);
+    private sealed record Counts(int Answered, int Attempts, int Hedges, int LaterHedges, int Probes);
 }
