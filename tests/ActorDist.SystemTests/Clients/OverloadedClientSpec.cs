@@ -42,21 +42,21 @@ public sealed class OverloadedClientSpec() : ClusterTest(RealCluster.Of(3, Downi
         using var client = new NodeRequests(new ClientOptions([.. Cluster.Nodes.Select(node => node.Spec.Http)]));
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(25));
         List<Task<bool>> started = [];
-        var firstHedges = 0;
         while (started.Count < calls && await timer.WaitForNextTickAsync(Cancellation))
         {
+            var phase = started.Count < FirstCalls ? "first" : "later";
+
             // The client neither probes nor hedges for a local call, and treats it like any other in all else.
-            var call = ScalingGroups.Submission($"{round}-{started.Count}", "shop/web", change: 1) with { IsLocal = !mayHedge };
+            var call = ScalingGroups.Submission($"{round}-{phase}-{started.Count}", "shop/web", change: 1) with { IsLocal = !mayHedge };
             started.Add(IsAnsweredInTimeAsync(client, call));
-            if (started.Count <= FirstCalls)
-                firstHedges = sent.Hedges;
         }
 
         var answers = await Task.WhenAll(started);
 
         // Abandoned operations run to their end, and must not burden the next round.
         await Task.Delay(Deadline, Cancellation);
-        return new Counts(answers.Count(isAnswered => isAnswered), sent.Writes, sent.Hedges, sent.Hedges - firstHedges, sent.Probes);
+        var laterHedges = sent.Hedges.Count(hedge => hedge.AbsolutePath.Contains("-later-", StringComparison.Ordinal));
+        return new Counts(answers.Count(isAnswered => isAnswered), sent.Writes, sent.Hedges.Count, laterHedges, sent.Probes);
     }
 
     private static async Task<bool> IsAnsweredInTimeAsync(NodeRequests client, Call call)

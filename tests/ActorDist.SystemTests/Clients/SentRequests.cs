@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 
 namespace ActorDist.SystemTests.Clients;
@@ -5,10 +6,10 @@ namespace ActorDist.SystemTests.Clients;
 /// <summary>Counts what this process hands to .NET's HTTP stack, without relying on the client's own bookkeeping.</summary>
 internal sealed class SentRequests : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IDisposable
 {
+    private readonly ConcurrentQueue<Uri> _hedges = [];
     private readonly IDisposable _listeners;
     private IDisposable? _requests;
     private int _writes;
-    private int _hedges;
     private int _probes;
 
     public SentRequests() => _listeners = DiagnosticListener.AllListeners.Subscribe(this);
@@ -16,7 +17,7 @@ internal sealed class SentRequests : IObserver<DiagnosticListener>, IObserver<Ke
     /// <summary>First attempts, retries and hedges.</summary>
     public int Writes => _writes;
 
-    public int Hedges => _hedges;
+    public IReadOnlyCollection<Uri> Hedges => _hedges;
 
     public int Probes => _probes;
 
@@ -35,7 +36,7 @@ internal sealed class SentRequests : IObserver<DiagnosticListener>, IObserver<Ke
         if (request.Method == HttpMethod.Put)
             Interlocked.Increment(ref _writes);
         if (request.Headers.Contains("Hedged-Attempt"))
-            Interlocked.Increment(ref _hedges);
+            _hedges.Enqueue(request.RequestUri!);
         if (request.RequestUri!.AbsolutePath is "/alive")
             Interlocked.Increment(ref _probes);
     }
