@@ -10,8 +10,6 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
 {
     private const string HedgeHeader = "Hedged-Attempt";
 
-    private static readonly TimeSpan GrantProbePause = TimeSpan.FromMilliseconds(200);
-
     private readonly long _began = Stopwatch.GetTimestamp();
     private readonly RetryPolicy _policy = new(call.Repetition, client.Patience, Random.Shared);
     private readonly CallKey? _key = call.Repetition == Repetition.Named ? new CallKey(client.Keys, client.Patience, call) : null;
@@ -68,14 +66,14 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
         if (_outstanding.Count > 0)
             request = request.WithHeader(HedgeHeader, "true");
 
-        _newest = new Attempt(node, client.SendAsync(node, request, _ended.Token), followsHint, Elapsed);
+        _newest = new Attempt(node, client.SendAsync(node, request, _ended.Token), followsHint);
         _outstanding.Add(_newest);
         _retry = null;
 
         // A healthy node holds a long poll too, and a local call means this node only.
         var expectsPromptAnswer = call.Lane != Lane.LongPoll || call.AwaitsGrant;
         var isWatched = expectsPromptAnswer && !call.IsLocal && client.Nodes.HasChoice;
-        _wake = isWatched ? client.Probes.CheckIfLateAsync(node, _newest.Reply, waited: TimeSpan.Zero) : null;
+        _wake = isWatched ? client.Probes.CheckIfLateAsync(node, _newest.Reply) : null;
     }
 
     /// <summary>Starts the attempts that fall due, until one has ended.</summary>
@@ -109,9 +107,7 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
             return;
         }
 
-        // The time that a node holds a poll is no sign of overload, so it does not slow the probes down.
-        var waited = call.AwaitsGrant ? GrantProbePause : Elapsed - late.SentAt;
-        _wake = client.Probes.CheckIfLateAsync(late.Node, late.Reply, waited);
+        _wake = client.Probes.CheckAgainAsync(late.Node, late.Reply);
     }
 
     private bool EndsCall(Attempt attempt, Reply reply)
@@ -165,5 +161,5 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
         HedgeBudget Hedges,
         Func<Uri, Call, CancellationToken, Task<Reply>> SendAsync);
 
-    private sealed record Attempt(Uri Node, Task<Reply> Reply, bool FollowsHint, TimeSpan SentAt);
+    private sealed record Attempt(Uri Node, Task<Reply> Reply, bool FollowsHint);
 }

@@ -15,6 +15,12 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
     /// <summary>A node gets 0.6 s, counted in steps. If this program is paused or short of CPU time, the steps take longer.</summary>
     private const int Steps = 12;
 
+    /// <summary>A busy node's second probe gets 0.4 s. More would leave another node no time to answer within 1.5 s of a fault.</summary>
+    private const int SecondProbeSteps = 8;
+
+    /// <summary>The time between the probes of a node with waiting calls. It is constant, because a fault may begin at any time.</summary>
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(400);
+
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(50);
 
     /// <summary>An answer that comes after the steps still ends the avoidance of its node.</summary>
@@ -53,16 +59,13 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
             _ = CheckAsync(node);
     }
 
-    /// <summary>
-    /// Checks a node if an attempt on it stays unanswered. The delay grows with the time already waited, so a long queue causes few probes.
-    /// </summary>
+    /// <summary>Checks a node if a new attempt on it stays unanswered.</summary>
     /// <returns>Completes after the check, or as soon as the attempt has ended.</returns>
-    public async Task CheckIfLateAsync(Uri node, Task attempt, TimeSpan waited)
-    {
-        await attempt.WaitAsync(FirstProbeAfter + waited).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!attempt.IsCompleted)
-            await Task.WhenAny(attempt, CheckAsync(node));
-    }
+    public Task CheckIfLateAsync(Uri node, Task attempt) => CheckAfterAsync(node, attempt, FirstProbeAfter);
+
+    /// <summary>Joins a node's next check. All its waiting calls share one schedule, so a long queue causes few probes.</summary>
+    /// <returns>Completes after the check, or as soon as the attempt has ended.</returns>
+    public Task CheckAgainAsync(Uri node, Task attempt) => CheckAfterAsync(node, attempt, TimeUntilNextCheck(node));
 
     /// <summary>Completes once the node has passed or failed. Concurrent callers share a probe.</summary>
     public Task CheckAsync(Uri node)
@@ -79,36 +82,57 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
         }
     }
 
+    private static async Task<bool> EndsWithinAsync(Task probe, int steps)
+    {
+        for (var step = 0; step < steps && !probe.IsCompleted; step++)
+            await probe.WaitAsync(Step).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        return probe.IsCompleted;
+    }
+
+    private TimeSpan TimeUntilNextCheck(Uri node)
+    {
+        lock (_lock)
+        {
+            var sinceLast = _checks.TryGetValue(node, out var last) ? Stopwatch.GetElapsedTime(last.StartedAt) : CheckInterval;
+            return sinceLast < CheckInterval ? CheckInterval - sinceLast : TimeSpan.Zero;
+        }
+    }
+
+    private async Task CheckAfterAsync(Uri node, Task attempt, TimeSpan delay)
+    {
+        await attempt.WaitAsync(delay).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!attempt.IsCompleted)
+            await Task.WhenAny(attempt, CheckAsync(node));
+    }
+
     /// <summary>
     /// A busy node's quorum read is sometimes a little late, so it gets a second probe. Otherwise its whole queue would be hedged at once,
     /// to nodes that are just as busy.
     /// </summary>
     private async Task DecideAsync(Uri node)
     {
+        var lastAnswer = _answeredAt.GetValueOrDefault(node);
         var excusesLateRead = IsBusy(node) && !nodes.IsAvoided(node);
-        var isDecided = await ProbeInTimeAsync(node, excusesLateRead);
-        if (!isDecided)
-            await ProbeInTimeAsync(node, excusesLateRead: false);
+        var probe = ProbeAsync(node, lastAnswer, excusesLateRead);
+        if (!await EndsWithinAsync(probe, Steps))
+        {
+            AvoidIfSilentSince(node, lastAnswer);
+            return;
+        }
+
+        var isDecided = await probe;
+        if (isDecided)
+            return;
+
+        var secondProbe = ProbeAsync(node, lastAnswer, excusesLateRead: false);
+        if (!await EndsWithinAsync(secondProbe, SecondProbeSteps))
+            nodes.Avoid(node);
     }
 
     private bool IsBusy(Uri node) => _probeWasLateAt.TryGetValue(node, out var lateAt) && Stopwatch.GetElapsedTime(lateAt) < BusyFor;
 
     /// <returns>False if the node's late quorum read was excused.</returns>
-    private async Task<bool> ProbeInTimeAsync(Uri node, bool excusesLateRead)
-    {
-        var lastAnswer = _answeredAt.GetValueOrDefault(node);
-        var probe = ProbeAsync(node, lastAnswer, excusesLateRead);
-        for (var step = 0; step < Steps && !probe.IsCompleted; step++)
-            await ((Task)probe).WaitAsync(Step).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-
-        if (probe.IsCompleted)
-            return await probe;
-
-        AvoidIfSilentSince(node, lastAnswer);
-        return true;
-    }
-
-    /// <inheritdoc cref="ProbeInTimeAsync"/>
     private async Task<bool> ProbeAsync(Uri node, long lastAnswer, bool excusesLateRead)
     {
         try

@@ -52,7 +52,7 @@ internal sealed class NodeRequests : IDisposable
         _probes.CheckUnused();
         var attempt = _attempts.SendAsync(node, call, _options.Timeout, cancellation);
         if (_nodes.HasChoice)
-            await _probes.CheckIfLateAsync(node, attempt, waited: TimeSpan.Zero);
+            await _probes.CheckIfLateAsync(node, attempt);
 
         var reply = await attempt;
         _probes.Learn(node, call, reply);

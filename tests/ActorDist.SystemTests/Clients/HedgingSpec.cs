@@ -76,7 +76,8 @@ public sealed class HedgingSpec : IAsyncLifetime
     [InlineData("late no-quorum no-quorum", true)]
     [InlineData("late slow prompt", true)]
     [InlineData("prompt no-quorum prompt", true)]
-    [InlineData("late prompt prompt prompt prompt no-quorum prompt", true)]
+    [InlineData("late prompt prompt no-quorum prompt", false)]
+    [InlineData("late prompt prompt prompt prompt prompt prompt prompt prompt prompt prompt prompt prompt prompt no-quorum prompt", true)]
     public async Task Only_a_node_that_was_recently_busy_may_miss_one_quorum_read(string probeAnswers, bool isHedged)
     {
         ConcurrentQueue<string> answers = new(probeAnswers.Split(' '));

@@ -42,6 +42,32 @@ public sealed class SickNodeSpec() : ClusterTest(ClusterSpec.Of(3, "production",
     [SimulatedFact]
     public Task Calls_leave_a_node_whose_disk_hangs() => AssertShortWaitsAsync(Oldest, () => DelaySyncsAsync(Oldest, milliseconds: 60_000));
 
+    /// <summary>Each call has its own client and its own age, so the fault meets every phase of the probes.</summary>
+    [SimulatedFact]
+    public async Task Calls_that_wait_on_a_busy_node_leave_it_if_it_is_cut_off()
+    {
+        using var warmUp = Connect(Oldest);
+        await RunAsync(warmUp, Calls, rounds: 20);
+        await Task.WhenAll(Cluster.Nodes.Select(node => DelaySyncsAsync(node, milliseconds: 220)));
+        List<Task> calls = [];
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(75));
+        while (calls.Count < 20 && await timer.WaitForNextTickAsync(Cancellation))
+            calls.Add(SubmitFromNewClientAsync($"shop/web-{calls.Count}"));
+
+        await BreakAsync(Isolation(Oldest));
+        await Task.WhenAll(Cluster.Nodes.Select(node => DelaySyncsAsync(node, milliseconds: 0)));
+        var faultAt = Cluster.Clock.Elapsed;
+        await Task.WhenAll(calls);
+
+        Assert.InRange(Cluster.Clock.Elapsed - faultAt, TimeSpan.Zero, Promise);
+
+        async Task SubmitFromNewClientAsync(string group)
+        {
+            using var client = Connect(Oldest);
+            await client.Groups.SubmitAsync(NewName(), group, 1, Cancellation);
+        }
+    }
+
     [SimulatedFact]
     public async Task A_client_that_waits_for_a_lock_gets_it_although_its_node_is_paused()
     {

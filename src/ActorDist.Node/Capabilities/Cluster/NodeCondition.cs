@@ -9,7 +9,7 @@ internal static class NodeCondition
 {
     public const string Header = "Node-Condition";
 
-    /// <summary>A client that waits for this node asks after 0.2 s, and must have time for another node within 1.5 s.</summary>
+    /// <summary>Within 1.5 s, a waiting client must have time to ask, to ask a busy node again, and to use another node.</summary>
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Marks every response of a node that a majority of the replicas finds slow.</summary>
