@@ -38,6 +38,7 @@ public sealed class RegistersSerializer : ProtobufSerializer
                 Follows = m.Whereabouts.Follows is { } leader ? ReplicaWire.Encode(leader) : null,
                 WantsAnswer = m.WantsAnswer,
                 MustReach = { m.MustReach.Select(member => member.ToString()) },
+                Uid = m.Uid,
             },
             m => new RejoiningProtocol.Here(
                 new Whereabouts(
@@ -45,6 +46,7 @@ public sealed class RegistersSerializer : ProtobufSerializer
                 m.WantsAnswer)
             {
                 MustReach = m.MustReach.Select(Address.Parse).ToArray(),
+                Uid = m.Uid,
             });
         Bind("ra", Schema.AskReport.Parser, ReplicaProtocol.AskReport.Instance);
         Bind("rr", Schema.Report.Parser, Encode, Decode);

@@ -44,6 +44,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private readonly Core.Consensus.Rejoining _rejoining = new();
     private readonly Parts _parts;
     private readonly JoinGate _gate;
+    private readonly JoinRepeater _repeater;
     private readonly long _began = Environment.TickCount64;
     private HashSet<Address> _missing = [];
     private TimeSpan _pause = ShortestPause;
@@ -57,10 +58,10 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         _parts = parts;
         _gate = new JoinGate(_cluster, parts.Directory);
+        _repeater = new JoinRepeater(_cluster, _log);
         Receive<Here>(Hear);
         Receive<ActorIdentity>(identity => identity.MessageId is Ping, identity => NoteReachable(identity.Subject));
-        Receive<ActorIdentity>(identity => identity.Subject?.Tell(
-            _gate.WithMembers(new Here(Look(Together()).Says, WantsAnswer: true), Environment.TickCount64)));
+        Receive<ActorIdentity>(identity => identity.Subject?.Tell(ReportOf(Look(Together()), wantsAnswer: true)));
         Receive<ClusterEvent.IClusterDomainEvent>(_ => Note([], static _ => true));
         Receive<ThisActorSystemQuarantinedEvent>(quarantine => QuarantinedBy(quarantine.RemoteAddress));
         Receive<Tick>(_ => Ask());
@@ -152,7 +153,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         if (isSettled)
             missing.RemoveWhere(peer => _lastDiskAt.TryGetValue(peer, out var disk) && together.Contains(disk));
         var isKnown = missing.SetEquals(_missing);
-        var here = _gate.WithMembers(new Here(step.Says, WantsAnswer: true), Environment.TickCount64);
+        var here = ReportOf(step, wantsAnswer: true);
         // Skip a peer that has only just left. If it accepts a connection while stopping and never answers, this node cannot reach its next
         // incarnation for 15 s.
         foreach (var peer in missing.Where(peer => !isSettled || _missing.Contains(peer)))
@@ -163,6 +164,10 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             if (step.Waits is not null && !_heard.ContainsValue(peer))
                 Context.ActorSelection(new RootActorPath(peer) / "user").Tell(new Identify(Ping));
         }
+
+        // Identify comes first, because a member may not run ActorDist.
+        foreach (var member in _repeater.MembersToAsk(Environment.TickCount64))
+            Context.ActorSelection(new RootActorPath(member) / "user" / Name).Tell(new Identify(Name));
 
         _missing = missing;
         Report(step.Says.Standing, together, Environment.TickCount64);
@@ -178,6 +183,9 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         Timers.StartSingleTimer(nameof(Tick), Tick.Instance, _pause);
     }
 
+    private Here ReportOf(RejoiningStep step, bool wantsAnswer) =>
+        _gate.WithMembers(new Here(step.Says, wantsAnswer) { Uid = _cluster.SelfUniqueAddress.Uid }, Environment.TickCount64);
+
     private TimeSpan DoubledPause(TimeSpan longest) => _pause * 2 < longest ? _pause * 2 : longest;
 
     /// <summary>The peer addresses to contact. A member with a majority uses only the saved addresses, not the seeds.</summary>
@@ -192,6 +200,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         _heard[other.Standing.Self.Id] = Sender.Path.Address;
         _lastDiskAt[Sender.Path.Address] = other.Standing.Self.Id;
         _gate.Hear(Sender.Path.Address, here, now);
+        _repeater.Hear(Sender.Path.Address, here.Uid, now);
         if (other.HasMajority)
             _withMajority.Add(other.Standing.Self.Id);
         else
@@ -203,7 +212,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var step = Look(together);
         Report(step.Says.Standing, together, now);
         if (here.WantsAnswer)
-            Sender.Tell(_gate.WithMembers(new Here(step.Says, WantsAnswer: false), now));
+            Sender.Tell(ReportOf(step, wantsAnswer: false));
         if (together.Contains(other.Standing.Self.Id))
             return;
         _lastHeard = now;
@@ -298,6 +307,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         if (isSame && now - _attempted.At < Patience)
             return;
         _attempted = (what, now);
+        _repeater.NoteAttempt(now);
         if (!isSame)
             _log.Info("{What}", what);
         attempt();
