@@ -39,6 +39,12 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
     private readonly ConcurrentDictionary<Uri, long> _answeredAt = new();
     private readonly Lock _lock = new();
 
+    private enum ProbeResult
+    {
+        Recorded,
+        NeedsSecondProbe,
+    }
+
     /// <summary>Records the reply to a call.</summary>
     public void Learn(Uri node, Call call, Reply reply)
     {
@@ -121,8 +127,8 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
             return;
         }
 
-        var isDecided = await probe;
-        if (isDecided)
+        var result = await probe;
+        if (result == ProbeResult.Recorded)
             return;
 
         var secondProbe = ProbeAsync(node, lastAnswer, excusesLateRead: false);
@@ -132,8 +138,7 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
 
     private bool IsBusy(Uri node) => _probeWasLateAt.TryGetValue(node, out var lateAt) && Stopwatch.GetElapsedTime(lateAt) < BusyFor;
 
-    /// <returns>False if the node's late quorum read was excused.</returns>
-    private async Task<bool> ProbeAsync(Uri node, long lastAnswer, bool excusesLateRead)
+    private async Task<ProbeResult> ProbeAsync(Uri node, long lastAnswer, bool excusesLateRead)
     {
         try
         {
@@ -146,7 +151,7 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
             if (!isAnswered)
                 AvoidIfSilentSince(node, lastAnswer);
             else if (reply.LacksQuorum && excusesLateRead)
-                return false;
+                return ProbeResult.NeedsSecondProbe;
             else if (reply.AdvisesAnotherNode)
                 nodes.Avoid(node);
             else
@@ -157,7 +162,7 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
             // The program has disposed of the client, so there is no later call to redirect.
         }
 
-        return true;
+        return ProbeResult.Recorded;
     }
 
     /// <summary>A node that answers other calls is only busy, and a second attempt would add to the load.</summary>

@@ -94,6 +94,33 @@ public sealed class HedgingSpec : IAsyncLifetime
         Assert.Equal(isHedged, !_second.Paths.IsEmpty);
     }
 
+    /// <summary>A second probe would delay the hedges of calls that still wait on that node.</summary>
+    [SimulatedTheory]
+    [FullTier]
+    [InlineData(false, 2)]
+    [InlineData(true, 1)]
+    public async Task A_busy_node_gets_no_second_probe_if_it_is_already_avoided(bool isAvoided, int expectedProbes)
+    {
+        var nodes = new KnownNodes(Options.Nodes, hasToken: false);
+        using var attempts = new Attempts(Options, nodes);
+        var probes = new NodeProbes(attempts, nodes);
+        _first.AnswerAlive = http => AnswerProbeAsync(http, "late");
+        await probes.CheckAsync(_first.Address);
+        if (isAvoided)
+            nodes.Avoid(_first.Address);
+
+        var received = 0;
+        _first.AnswerAlive = http =>
+        {
+            Interlocked.Increment(ref received);
+            return AnswerProbeAsync(http, "no-quorum");
+        };
+        await probes.CheckAsync(_first.Address);
+
+        Assert.Equal(expectedProbes, received);
+        Assert.True(nodes.IsAvoided(_first.Address));
+    }
+
     [Theory]
     [MemberData(nameof(NotHedgedCalls))]
     public async Task A_call_that_must_not_overlap_waits_for_its_node(string call)
