@@ -1,0 +1,36 @@
+namespace ActorDist.Core.Membership;
+
+/// <summary>
+/// Decides when a node repeats its join, and to which members. If the member that admitted the node crashes before it gossips, the others
+/// ignore the node, and it would be missing from their majority. If no repeat succeeds, <see cref="FailedJoinRule"/> restarts the node.
+/// </summary>
+internal sealed class JoinRepeatRule
+{
+    /// <summary>A node is normally Up within this many milliseconds.</summary>
+    private const long UsualJoinTime = 2_000;
+
+    private long? _attemptedAt;
+
+    /// <summary>Notes that this node has asked to join.</summary>
+    public void NoteAttempt(long now) => _attemptedAt = now;
+
+    /// <summary>Whether the node should have been Up by now.</summary>
+    public bool IsOverdue(bool isJoining, long now) => isJoining && now - _attemptedAt >= UsualJoinTime;
+
+    /// <summary>Whether an overdue node may repeat its join to a process that has just sent it a report.</summary>
+    /// <param name="sender">That process. Its UID is 0 if it runs an older release.</param>
+    /// <param name="members">The members in this node's gossip.</param>
+    public static bool MayRepeatTo(MemberKey sender, IEnumerable<KnownMember> members)
+    {
+        // A later process at a member's address may be in another cluster, which would admit a node that never takes part.
+        var member = members.FirstOrDefault(each => each.Key == sender);
+        if (member is null)
+            return false;
+
+        // A removed member may have admitted this node, and downed the others. This node's gossip must not carry that to them.
+        return member.IsUp;
+    }
+
+    /// <summary>A member in this node's gossip.</summary>
+    public sealed record KnownMember(MemberKey Key, bool IsUp);
+}

@@ -1,0 +1,30 @@
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+using Akka.Actor;
+using Akka.TestKit.Xunit;
+using Xunit;
+using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;
+
+namespace ActorDist.Cluster.Tests.Registers;
+
+public sealed class RegistersSerializerSpec(ITestOutputHelper output) : TestKit("akka.loglevel=INFO", "registers", output)
+{
+    [Theory]
+    [InlineData(-17)]
+    [InlineData(long.MaxValue)]
+    public void A_membership_report_keeps_the_senders_UID_and_the_members_to_reach(long uid)
+    {
+        var serializer = new RegistersSerializer((ExtendedActorSystem)Sys);
+        var standing = new Standing(new Member(new ReplicaId(0, 1), "n1"), "test", Configuration.None);
+        var sent = new Here(new Whereabouts(standing, IsMember: true, HasMajority: true, Follows: null), WantsAnswer: true)
+        {
+            MustReach = [Address.Parse("akka.tcp://actordist@127.0.0.1:4053")],
+            Uid = uid,
+        };
+
+        var received = Assert.IsType<Here>(serializer.FromBinary(serializer.ToBinary(sent), serializer.Manifest(sent)));
+
+        Assert.Equal(uid, received.Uid);
+        Assert.Equal(sent.MustReach, received.MustReach);
+    }
+}
