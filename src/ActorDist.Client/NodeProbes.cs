@@ -67,11 +67,26 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
 
     /// <summary>Checks a node if a new attempt on it stays unanswered.</summary>
     /// <returns>Completes after the check, or as soon as the attempt has ended.</returns>
-    public Task CheckIfLateAsync(Uri node, Task attempt) => CheckAfterAsync(node, attempt, FirstProbeAfter);
+    public async Task CheckIfLateAsync(Uri node, Task attempt)
+    {
+        await attempt.WaitAsync(FirstProbeAfter).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!attempt.IsCompleted)
+            await Task.WhenAny(attempt, CheckAsync(node));
+    }
 
     /// <summary>Joins a node's next check. All its waiting calls share one schedule, so a long queue causes few probes.</summary>
     /// <returns>Completes after the check, or as soon as the attempt has ended.</returns>
-    public Task CheckAgainAsync(Uri node, Task attempt) => CheckAfterAsync(node, attempt, TimeUntilNextCheck(node));
+    public async Task CheckAgainAsync(Uri node, Task attempt)
+    {
+        var previous = LatestCheck(node);
+        await attempt.WaitAsync(TimeUntilCheckAfter(previous)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (attempt.IsCompleted)
+            return;
+
+        // If another call has started a check meanwhile, this call adopts that one and its schedule.
+        var verdict = LatestCheck(node) is { } latest && latest != previous ? latest.Verdict : CheckAsync(node);
+        await Task.WhenAny(attempt, verdict);
+    }
 
     /// <summary>Completes once the node has passed or failed. Concurrent callers share a probe.</summary>
     public Task CheckAsync(Uri node)
@@ -96,20 +111,16 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
         return probe.IsCompleted;
     }
 
-    private TimeSpan TimeUntilNextCheck(Uri node)
+    private static TimeSpan TimeUntilCheckAfter(Check? previous)
     {
-        lock (_lock)
-        {
-            var sinceLast = _checks.TryGetValue(node, out var last) ? Stopwatch.GetElapsedTime(last.StartedAt) : CheckInterval;
-            return sinceLast < CheckInterval ? CheckInterval - sinceLast : TimeSpan.Zero;
-        }
+        var elapsed = previous is null ? CheckInterval : Stopwatch.GetElapsedTime(previous.StartedAt);
+        return elapsed < CheckInterval ? CheckInterval - elapsed : TimeSpan.Zero;
     }
 
-    private async Task CheckAfterAsync(Uri node, Task attempt, TimeSpan delay)
+    private Check? LatestCheck(Uri node)
     {
-        await attempt.WaitAsync(delay).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!attempt.IsCompleted)
-            await Task.WhenAny(attempt, CheckAsync(node));
+        lock (_lock)
+            return _checks.GetValueOrDefault(node);
     }
 
     /// <summary>
@@ -124,6 +135,7 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
         if (!await EndsWithinAsync(probe, Steps))
         {
             AvoidIfSilentSince(node, lastAnswer);
+            _ = AvoidIfInconclusiveAsync(node, probe);
             return;
         }
 
@@ -133,6 +145,13 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
 
         var secondProbe = ProbeAsync(node, lastAnswer, excusesLateRead: false);
         if (!await EndsWithinAsync(secondProbe, SecondProbeSteps))
+            nodes.Avoid(node);
+    }
+
+    /// <summary>An overdue probe leaves no time for a second one, so its report of a missing quorum counts.</summary>
+    private async Task AvoidIfInconclusiveAsync(Uri node, Task<ProbeResult> overdueProbe)
+    {
+        if (await overdueProbe == ProbeResult.NeedsSecondProbe)
             nodes.Avoid(node);
     }
 

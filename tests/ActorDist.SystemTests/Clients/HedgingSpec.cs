@@ -94,6 +94,72 @@ public sealed class HedgingSpec : IAsyncLifetime
         Assert.Equal(isHedged, !_second.Paths.IsEmpty);
     }
 
+    [SimulatedFact]
+    [FullTier]
+    public async Task A_busy_node_is_avoided_if_its_second_probe_is_not_answered_in_time()
+    {
+        await WithBusyNodeAsync(async (probes, nodes) =>
+        {
+            var received = 0;
+            _first.AnswerAlive = http => AnswerProbeAsync(http, Interlocked.Increment(ref received) == 1 ? "no-quorum" : "silent");
+
+            await probes.CheckAsync(_first.Address).WaitAsync(TimeSpan.FromMilliseconds(500), Cancellation);
+
+            Assert.True(nodes.IsAvoided(_first.Address));
+        });
+    }
+
+    /// <summary>The node answers a local read meanwhile, so the client does not find it silent.</summary>
+    [SimulatedFact]
+    [FullTier]
+    public async Task A_busy_node_is_avoided_if_it_reports_no_quorum_too_late_for_a_second_probe()
+    {
+        await WithBusyNodeAsync(async (probes, nodes) =>
+        {
+            var mayAnswer = new TaskCompletionSource();
+            _first.AnswerAlive = async http =>
+            {
+                await mayAnswer.Task;
+                await AnswerProbeAsync(http, "no-quorum");
+            };
+            var check = probes.CheckAsync(_first.Address);
+            using var requests = new NodeRequests(Options);
+            var localRead = Call.Get("v1/crdts/counter/visits") with { IsLocal = true };
+            probes.Learn(_first.Address, localRead, await requests.SendOnceAsync(_first.Address, localRead, Cancellation));
+            await check;
+            Assert.False(nodes.IsAvoided(_first.Address));
+
+            mayAnswer.SetResult();
+
+            await Eventually.HoldsAsync(() => nodes.IsAvoided(_first.Address));
+        });
+    }
+
+    [SimulatedFact]
+    [FullTier]
+    public async Task Calls_that_wait_on_one_node_share_its_probes()
+    {
+        var mayAnswer = new TaskCompletionSource();
+        var probes = 0;
+        _first.Answer = _ => mayAnswer.Task;
+        _first.AnswerAlive = _ => Task.FromResult(Interlocked.Increment(ref probes));
+        using var client = new ClusterClient(Options);
+        List<Task> calls = [];
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(110));
+        while (calls.Count < 10 && await timer.WaitForNextTickAsync(Cancellation))
+            calls.Add(DeleteAsync(client));
+
+        // Each call has had its first probe after this second.
+        await Task.Delay(TimeSpan.FromSeconds(1), Cancellation);
+        var earlierProbes = probes;
+        await Task.Delay(TimeSpan.FromSeconds(4), Cancellation);
+        var repeatedProbes = probes - earlierProbes;
+        mayAnswer.SetResult();
+        await Task.WhenAll(calls);
+
+        Assert.InRange(repeatedProbes, 9, 11);
+    }
+
     /// <summary>A second probe would delay the hedges of calls that still wait on that node.</summary>
     [SimulatedTheory]
     [FullTier]
@@ -101,24 +167,22 @@ public sealed class HedgingSpec : IAsyncLifetime
     [InlineData(true, 1)]
     public async Task A_busy_node_gets_no_second_probe_if_it_is_already_avoided(bool isAvoided, int expectedProbes)
     {
-        var nodes = new KnownNodes(Options.Nodes, hasToken: false);
-        using var attempts = new Attempts(Options, nodes);
-        var probes = new NodeProbes(attempts, nodes);
-        _first.AnswerAlive = http => AnswerProbeAsync(http, "late");
-        await probes.CheckAsync(_first.Address);
-        if (isAvoided)
-            nodes.Avoid(_first.Address);
-
-        var received = 0;
-        _first.AnswerAlive = http =>
+        await WithBusyNodeAsync(async (probes, nodes) =>
         {
-            Interlocked.Increment(ref received);
-            return AnswerProbeAsync(http, "no-quorum");
-        };
-        await probes.CheckAsync(_first.Address);
+            if (isAvoided)
+                nodes.Avoid(_first.Address);
 
-        Assert.Equal(expectedProbes, received);
-        Assert.True(nodes.IsAvoided(_first.Address));
+            var received = 0;
+            _first.AnswerAlive = http =>
+            {
+                Interlocked.Increment(ref received);
+                return AnswerProbeAsync(http, "no-quorum");
+            };
+            await probes.CheckAsync(_first.Address);
+
+            Assert.Equal(expectedProbes, received);
+            Assert.True(nodes.IsAvoided(_first.Address));
+        });
     }
 
     [Theory]
@@ -242,9 +306,21 @@ public sealed class HedgingSpec : IAsyncLifetime
     {
         "prompt" => Task.CompletedTask,
         "late" => Task.Delay(TimeSpan.FromMilliseconds(300), http.RequestAborted),
+        "silent" => StubNode.StaySilentAsync(http),
         _ => Saying(answer)(http),
     };
 
     private static Task<bool> DeleteAsync(ClusterClient client) =>
         client.Registers.DeleteAsync("color", Cancellation).WaitAsync(RealCluster.Deadline / 2, Cancellation);
+
+    /// <summary>Runs a test after the first node has answered one probe late.</summary>
+    private async Task WithBusyNodeAsync(Func<NodeProbes, KnownNodes, Task> test)
+    {
+        var nodes = new KnownNodes(Options.Nodes, hasToken: false);
+        using var attempts = new Attempts(Options, nodes);
+        var probes = new NodeProbes(attempts, nodes);
+        _first.AnswerAlive = http => AnswerProbeAsync(http, "late");
+        await probes.CheckAsync(_first.Address);
+        await test(probes, nodes);
+    }
 }
