@@ -20,8 +20,9 @@ internal sealed class JoinRepeater(Akka.Cluster.Cluster cluster, ILoggingAdapter
         if (!IsOverdue(now))
             return [];
 
-        var state = cluster.State;
-        return state.Members.Except(state.Unreachable).Where(member => member.Status is MemberStatus.Up).Select(member => member.Address);
+        // The gossip's list of unreachable members may come from an admitting member that is cut off, so it is ignored.
+        return cluster.State.Members.Where(member => member.Status is MemberStatus.Up).Select(member => member.Address)
+            .Where(cluster.FailureDetector.IsAvailable);
     }
 
     /// <summary>Handles a report from the process with this UID.</summary>
