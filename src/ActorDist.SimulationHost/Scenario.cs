@@ -82,6 +82,7 @@ internal sealed class Scenario
             // The leak check requires an idle cluster, and a group's schedules would keep writing.
             KeepsGroups = !plan.ShortRetention && (plan.RecoverFrom is not null || plan.Faults.Any(each => each.Nemesis.Name is "backup")),
             RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
+            ExpiresKeys = plan.ShortRetention,
         };
         _disks = new DiskAudit(_place, _nodes) { ReadsObjects = !plan.HasAntiEntropy };
         _backups = new BackupOperator(_place, _nodes, _disks);

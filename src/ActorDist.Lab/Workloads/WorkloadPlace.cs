@@ -43,6 +43,9 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>How long a client resends a request under one idempotency key. It must be below the nodes' retention.</summary>
     public TimeSpan RetryFor { get; init; } = Convergence;
 
+    /// <summary>The nodes' retention is so short that idempotency keys expire before a restore or recovery.</summary>
+    public bool ExpiresKeys { get; init; }
+
     /// <summary>The key prefix, unique to this workload and round.</summary>
     public string Prefix => $"{Name}-{Seed}";
 

@@ -58,8 +58,36 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     public async Task<string?> CheckRestoredAsync(RestorePoint point)
     {
         var acknowledged = History.Operations.Count(each => each is { Function: "transfer", Outcome: OperationOutcome.Ok } && each.Return < point.Began);
-        if ((await TotalsAsync(CancellationToken.None))[^1] is var restored && restored < acknowledged)
+        var totals = await TotalsAsync(CancellationToken.None);
+        var restored = totals[^1];
+        if (restored < acknowledged)
             return $"{acknowledged} transfers were acknowledged before the backup, but {restored} were restored.";
+        if (restored > _transfers)
+            return $"{_transfers} transfers were sent, but {restored} were restored.";
+
+        var money = totals[..^1].Sum();
+        if (money != _accounts.Length * Each)
+            return $"The restored balances add up to {money} instead of {_accounts.Length * Each}.";
+
+        // A transfer that is resent after its key has expired rightly applies again.
+        return place.ExpiresKeys ? null : await CheckResendsAsync();
+    }
+
+    /// <inheritdoc/>
+    public IEnumerable<Judgement> Judge()
+    {
+        yield return new BankJudge(_accounts, _accounts.Length * Each, areDebtsAllowed: true).Judge(EventHistory.ToOperations(History.Events(), Codec));
+        var answered = History.AnsweredOf("transfer");
+        var size = new HistorySize(_transfers, (int)(_transfers - answered));
+        yield return _counted is not { } counted
+            ? Judgement.Undecided("once", UnknownReason.NothingTested, "Undecided: the transfers were not counted at the end.", size)
+            : counted < answered || counted > _transfers
+                ? Judgement.Violated("once", "count", $"{answered} of {_transfers} transfers were answered, and {counted} were done.", [], size)
+                : Judgement.Held("once", $"{counted} transfers were done, {answered} of {_transfers} answered.", size);
+    }
+
+    private async Task<string?> CheckResendsAsync()
+    {
         long[] expected = [.. _accounts.Select(_ => Each), _transfers];
         var random = place.Chance(0);
         foreach (var (input, request) in _sent)
@@ -74,19 +102,6 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
         return actual.SequenceEqual(expected)
             ? null
             : $"After all transfers were resent, the balances and the count are {string.Join(", ", actual)} instead of {string.Join(", ", expected)}.";
-    }
-
-    /// <inheritdoc/>
-    public IEnumerable<Judgement> Judge()
-    {
-        yield return new BankJudge(_accounts, _accounts.Length * Each, areDebtsAllowed: true).Judge(EventHistory.ToOperations(History.Events(), Codec));
-        var answered = History.AnsweredOf("transfer");
-        var size = new HistorySize(_transfers, (int)(_transfers - answered));
-        yield return _counted is not { } counted
-            ? Judgement.Undecided("once", UnknownReason.NothingTested, "Undecided: the transfers were not counted at the end.", size)
-            : counted < answered || counted > _transfers
-                ? Judgement.Violated("once", "count", $"{answered} of {_transfers} transfers were answered, and {counted} were done.", [], size)
-                : Judgement.Held("once", $"{counted} transfers were done, {answered} of {_transfers} answered.", size);
     }
 
     /// <summary>Sends a random transfer. Some are resent after success, as if the reply had been lost.</summary>
