@@ -64,6 +64,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         Receive<ActorIdentity>(identity => identity.Subject?.Tell(ReportOf(Look(Together()), wantsAnswer: true)));
         Receive<ClusterEvent.IClusterDomainEvent>(_ => Note([], static _ => true));
         Receive<ThisActorSystemQuarantinedEvent>(quarantine => QuarantinedBy(quarantine.RemoteAddress));
+        Receive<CheckRemoval>(check => ActIfRemoved(check.Member));
         Receive<Tick>(_ => Ask());
     }
 
@@ -231,7 +232,33 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
 
     private void QuarantinedBy(Address peer)
     {
-        var isOutside = _missing.Contains(peer) && !_cluster.State.Members.Any(member => member.Address.Equals(peer));
+        if (MemberAt(peer) is not { } member)
+        {
+            ActOnQuarantine(peer, isOutside: _missing.Contains(peer));
+            return;
+        }
+
+        // Once this node has removed the member too, each rejects the other's connections, and this event may never come again.
+        if (!Timers.IsTimerActive(member))
+            Timers.StartPeriodicTimer(member, new CheckRemoval(member), ShortestPause);
+    }
+
+    private void ActIfRemoved(UniqueAddress member)
+    {
+        var current = MemberAt(member.Address);
+        if (member.Equals(current))
+            return;
+
+        Timers.Cancel(member);
+        var isKnown = Known(isSettled: false).Contains(member.Address);
+        ActOnQuarantine(member.Address, isOutside: isKnown && current is null);
+    }
+
+    private UniqueAddress? MemberAt(Address address) =>
+        _cluster.State.Members.FirstOrDefault(member => member.Address.Equals(address))?.UniqueAddress;
+
+    private void ActOnQuarantine(Address peer, bool isOutside)
+    {
         var isUp = _cluster.SelfMember.Status is MemberStatus.Up;
         Do(Core.Consensus.Rejoining.AfterQuarantine(Look(Together()).Says, isUp, $"{peer.Host}:{peer.Port}", isOutside));
     }
@@ -363,6 +390,9 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             _log.Debug("Could not save the peer addresses: {Error}", e.Message);
         }
     }
+
+    /// <summary>Checks whether a member that has quarantined this node is still in its cluster.</summary>
+    private sealed record CheckRemoval(UniqueAddress Member) : INoSerializationVerificationNeeded;
 
     private sealed record Tick : INoSerializationVerificationNeeded
     {
