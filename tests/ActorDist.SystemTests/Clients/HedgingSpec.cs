@@ -142,7 +142,11 @@ public sealed class HedgingSpec : IAsyncLifetime
         var mayAnswer = new TaskCompletionSource();
         var probes = 0;
         _first.Answer = _ => mayAnswer.Task;
-        _first.AnswerAlive = _ => Task.FromResult(Interlocked.Increment(ref probes));
+        _first.AnswerAlive = _ =>
+        {
+            Interlocked.Increment(ref probes);
+            return Task.CompletedTask;
+        };
         using var client = new ClusterClient(Options);
         List<Task> calls = [];
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(110));
