@@ -25,7 +25,8 @@ lay_out() {
 
 windows() {
   # Under Wine, a Windows pid can be mistaken for a Linux one. The namespace also ends every process with this script.
-  local isolated=(unshare --pid --kill-child --mount-proc)
+  # A randomly placed heap can cover an address that Wine 8 needs, and that process then fails to start. setarch prevents that.
+  local isolated=(unshare --pid --kill-child --mount-proc setarch --addr-no-randomize)
   require "Wine. Run ./scripts/install-test-tools.sh" command -v wine
   require "a pid namespace. Run as root" "${isolated[@]}" true
   lay_out win-x64
