@@ -43,6 +43,22 @@ public sealed class ConvergerCloudTests
         Assert.Equal("Delete Create", string.Join(' ', steps.Select(step => step.GetType().Name)));
     }
 
+    /// <summary>A converged group that is being deleted would be forgotten, and its server would stay in the cloud.</summary>
+    [Fact]
+    public void A_group_does_not_converge_while_a_server_is_listed_after_its_second_deletion()
+    {
+        _goal = _goal with { Desired = 0 };
+        var broken = Server("a", "0-0-a") with { Status = ServerStatus.Error };
+        var first = Step(Begin(Start, broken));
+        var afterLag = Start + (long)Lag.TotalMilliseconds;
+        var second = Step(Next(_converger.OnStepEnded(first, CloudAnswer.Done), afterLag, broken));
+
+        Assert.Equal(Poll, Pause(Next(_converger.OnStepEnded(second, CloudAnswer.Done), afterLag + 1, broken)));
+
+        var settle = Assert.IsType<ConvergerOutput.Settle>(Assert.Single(Next(_converger.Wake(), afterLag + 2)));
+        Assert.True(settle.IsConverged);
+    }
+
     [Fact]
     public void The_converger_honours_retry_after_even_if_it_is_woken()
     {

@@ -78,7 +78,7 @@ public static class Planner
             }
             else if (gap.Deleted.Contains(server.Id))
             {
-                going += gap.Lingering.Contains(server.Id) ? 0 : 1;
+                going++;
             }
             else if (goal.Disowned.Contains(server.Id))
             {
