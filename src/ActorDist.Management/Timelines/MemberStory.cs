@@ -14,6 +14,9 @@ internal sealed class MemberStory
     /// <summary>Whether the process has left the cluster in its own view. The others may not know yet.</summary>
     public bool HasShutDown { get; set; }
 
+    /// <summary>Whether it has finished leaving, so that the end of its process is no failure.</summary>
+    public bool IsExiting { get; set; }
+
     public DateTimeOffset? JoinedAt { get; private set; }
 
     /// <summary>Null unless it was removed and has not joined again.</summary>
@@ -40,6 +43,7 @@ internal sealed class MemberStory
 
         IsStarting = false;
         HasShutDown = false;
+        IsExiting = false;
         Phase = phase;
     }
 }

@@ -109,6 +109,7 @@ internal sealed class MembershipStory
 
     private static TimelineStep? Leave(EventLine line, MemberStory member)
     {
+        member.IsExiting |= line.Kind is "member-exiting";
         if (member.Phase == MemberPhase.Leaving)
             return null;
         member.Phase = MemberPhase.Leaving;
@@ -202,6 +203,10 @@ internal sealed class MembershipStory
             return null;
         member.Phase = MemberPhase.Down;
         ForgetObserver(line.Subject);
+
+        // A process that stops cleanly often ends before the leader has removed it. The crash evidence then removes it instead.
+        if (member.IsExiting)
+            return null;
         if (decision is null)
             return Step(line, "downed", DescribeDowning(line, member));
 

@@ -36,6 +36,22 @@ public sealed class TimelineSpec
             """);
     }
 
+    /// <summary>An Exiting node has finished its handoff, and its process often ends before the leader has removed it.</summary>
+    [Theory]
+    [InlineData("member-exiting", "leaving removed")]
+    [InlineData("member-leaving", "leaving downed removed")]
+    public void A_closed_port_is_reported_as_a_crash_only_before_the_node_is_exiting(string lastStatus, string expectedSteps)
+    {
+        _timeline.Add(new EventLine(At(0), "n1", "member-leaving", "n3"));
+        _timeline.Add(new EventLine(At(10), "n1", lastStatus, "n3"));
+        _timeline.Add(new EventLine(At(20), "n1", "crash-decided", "n3", "n1", Detail: "refused n1, n2; vetoed by nobody"));
+        _timeline.Add(new EventLine(At(21), "n1", "member-down", "n3"));
+        _timeline.Add(new EventLine(At(30), "n1", "member-removed", "n3"));
+        _timeline.Advance(DateTimeOffset.MaxValue);
+
+        Assert.Equal(expectedSteps, string.Join(' ', _timeline.Steps.Select(step => step.Kind)));
+    }
+
     [Fact]
     public void A_new_node_that_learns_of_the_old_members_does_not_make_them_join()
     {
