@@ -14,7 +14,7 @@ internal sealed class MemberStory
     /// <summary>Whether the process has left the cluster in its own view. The others may not know yet.</summary>
     public bool HasShutDown { get; set; }
 
-    /// <summary>Whether it has finished leaving, so that the end of its process is no failure.</summary>
+    /// <summary>Whether the member is Exiting. Its process is then expected to end.</summary>
     public bool IsExiting { get; set; }
 
     public DateTimeOffset? JoinedAt { get; private set; }

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.Cluster;
@@ -40,7 +41,7 @@ internal sealed class JoinRepeater(Akka.Cluster.Cluster cluster, ILoggingAdapter
     }
 
     private static JoinRepeatRule.KnownMember Describe(Member member) =>
-        new(new MemberKey(member.Address.ToString(), member.UniqueAddress.Uid), IsUp: member.Status is MemberStatus.Up);
+        new(EvidenceActor.KeyOf(member.UniqueAddress), IsUp: member.Status is MemberStatus.Up);
 
     private bool IsOverdue(long now) => _rule.IsOverdue(isJoining: cluster.SelfMember.Status is MemberStatus.Joining, now);
 

@@ -99,9 +99,11 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
         }
 
         var actual = await TotalsAsync(CancellationToken.None);
-        return actual.SequenceEqual(expected)
-            ? null
-            : $"After all transfers were resent, the balances and the count are {string.Join(", ", actual)} instead of {string.Join(", ", expected)}.";
+        if (actual.SequenceEqual(expected))
+            return null;
+
+        return $"After all transfers were resent, the balances and the count are {string.Join(", ", actual)} "
+            + $"instead of {string.Join(", ", expected)}.";
     }
 
     /// <summary>Sends a random transfer. Some are resent after success, as if the reply had been lost.</summary>
