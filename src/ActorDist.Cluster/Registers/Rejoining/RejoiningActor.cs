@@ -1,8 +1,10 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
@@ -29,10 +31,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     /// <summary>The maximum backoff for contacting missing replicas, whose repair may take days.</summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
-    /// <summary>
-    /// The timeout of a join attempt, in milliseconds. Also the delay before trying peers whose older release lacks this protocol.
-    /// </summary>
-    private const long Patience = 5_000;
+    /// <summary>The milliseconds before the node reports a missing connection, or tries peers whose release lacks this protocol.</summary>
+    private const long StartupGrace = 5_000;
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
@@ -45,12 +45,13 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private readonly Parts _parts;
     private readonly JoinGate _gate;
     private readonly JoinRepeater _repeater;
+    private readonly JoinAttempts _attempts;
+    private readonly JoinStatus _status;
+    private readonly QuarantiningMembers _quarantining = new();
     private readonly long _began = Environment.TickCount64;
     private HashSet<Address> _missing = [];
     private TimeSpan _pause = ShortestPause;
     private long _lastHeard;
-    private (string? What, long At) _attempted;
-    private string? _said;
     private bool _hasBegun;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
@@ -59,12 +60,14 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         _parts = parts;
         _gate = new JoinGate(_cluster, parts.Directory);
         _repeater = new JoinRepeater(_cluster, _log);
+        _attempts = new JoinAttempts(_cluster, _repeater, _log);
+        _status = new JoinStatus(_board, _rejoining, _log);
         Receive<Here>(Hear);
         Receive<ActorIdentity>(identity => identity.MessageId is Ping, identity => NoteReachable(identity.Subject));
         Receive<ActorIdentity>(identity => identity.Subject?.Tell(ReportOf(Look(Together()), wantsAnswer: true)));
         Receive<ClusterEvent.IClusterDomainEvent>(_ => Note([], static _ => true));
         Receive<ThisActorSystemQuarantinedEvent>(quarantine => QuarantinedBy(quarantine.RemoteAddress));
-        Receive<CheckRemoval>(check => ActIfRemoved(check.Member));
+        Receive<CheckRemovals>(_ => ActOnRemovals());
         Receive<Tick>(_ => Ask());
     }
 
@@ -171,7 +174,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             Context.ActorSelection(new RootActorPath(member) / "user" / Name).Tell(new Identify(Name));
 
         _missing = missing;
-        Report(step.Says.Standing, together, Environment.TickCount64);
+        _status.ReportOtherClusters(step.Says.Standing, together, Environment.TickCount64);
         Do(step);
 
         // Poll quickly during bootstrap, so that the peers' addresses are saved even if the node is killed right afterwards.
@@ -211,7 +214,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var isNews = _rejoining.Hear(other, now);
         var together = Together();
         var step = Look(together);
-        Report(step.Says.Standing, together, now);
+        _status.ReportOtherClusters(step.Says.Standing, together, now);
         if (here.WantsAnswer)
             Sender.Tell(ReportOf(step, wantsAnswer: false));
         if (together.Contains(other.Standing.Self.Id))
@@ -232,30 +235,25 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
 
     private void QuarantinedBy(Address peer)
     {
-        if (MemberAt(peer) is not { } member)
+        if (_cluster.State.Members.FirstOrDefault(each => each.Address.Equals(peer)) is not { } member)
         {
             ActOnQuarantine(peer, isOutside: _missing.Contains(peer));
             return;
         }
 
-        // Once this node has removed the member too, each rejects the other's connections, and this event may never come again.
-        if (!Timers.IsTimerActive(member))
-            Timers.StartPeriodicTimer(member, new CheckRemoval(member), ShortestPause);
+        if (_quarantining.IsEmpty)
+            Timers.StartPeriodicTimer(nameof(CheckRemovals), new CheckRemovals(), ShortestPause);
+        _quarantining.Add(EvidenceActor.KeyOf(member.UniqueAddress));
     }
 
-    private void ActIfRemoved(UniqueAddress member)
+    private void ActOnRemovals()
     {
-        var current = MemberAt(member.Address);
-        if (member.Equals(current))
-            return;
-
-        Timers.Cancel(member);
-        var isKnown = Known(isSettled: false).Contains(member.Address);
-        ActOnQuarantine(member.Address, isOutside: isKnown && current is null);
+        var members = _cluster.State.Members.Select(member => EvidenceActor.KeyOf(member.UniqueAddress)).ToList();
+        foreach (var peer in _quarantining.TakeRemoved(members).Select(Address.Parse))
+            ActOnQuarantine(peer, isOutside: Known(isSettled: false).Contains(peer));
+        if (_quarantining.IsEmpty)
+            Timers.Cancel(nameof(CheckRemovals));
     }
-
-    private UniqueAddress? MemberAt(Address address) =>
-        _cluster.State.Members.FirstOrDefault(member => member.Address.Equals(address))?.UniqueAddress;
 
     private void ActOnQuarantine(Address peer, bool isOutside)
     {
@@ -281,23 +279,23 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
         else if (step.Waits is { } waited)
         {
-            Say(waited);
-            if (now - _began > Patience)
+            _status.ReportWait(waited);
+            if (now - _began > StartupGrace)
                 AskAsBefore(now);
         }
         else if (step.Join is { } member && _gate.Waits(_heard[member], now) is { } connection)
         {
             // Report the wait only if it lasts, because on a healthy network the remaining members answer within moments.
-            if (now - _began > Patience)
-                Say(connection);
-            AbandonAttempt(now);
+            if (now - _began > StartupGrace)
+                _status.ReportWait(connection);
+            _attempts.AbandonIfTimedOut(now);
         }
         else if (step.Join is { } disk)
         {
             // If the peer has no majority, also try the members that do not run ActorDist, because the peer may still be waiting to join
             // them.
             Address[] through = [_heard[disk], .. _withMajority.Contains(disk) ? [] : plain];
-            Attempt(now, "The node is rejoining its cluster", () => _cluster.JoinSeedNodes(through));
+            _attempts.Start(now, "The node is rejoining its cluster", () => _cluster.JoinSeedNodes(through));
         }
         else if (step.Begin && plain.Count > 0)
         {
@@ -305,12 +303,12 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             // without ActorDist, because that seed will form the cluster.
             _hasBegun = true;
             Address[] through = _parts.Seeds is [var first, ..] && plain.Contains(first) ? [.. plain] : [_cluster.SelfAddress, .. plain];
-            Attempt(now, $"The node is rejoining through {string.Join(", ", plain)}", () => _cluster.JoinSeedNodes(through));
+            _attempts.Start(now, $"The node is rejoining through {string.Join(", ", plain)}", () => _cluster.JoinSeedNodes(through));
         }
         else if (step.Begin)
         {
             _hasBegun = true;
-            Attempt(
+            _attempts.Start(
                 now, "No running cluster was found, and a majority of the replicas is present. This node re-forms the cluster for the "
                     + "others to join",
                 () => _cluster.Join(_cluster.SelfAddress));
@@ -325,51 +323,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         var silent = _reachable.Where(peer => !_heard.ContainsValue(peer)).ToList();
         if (silent.Count > 0)
-            Attempt(now, "Trying to join through the known peers that have not answered", () => _cluster.JoinSeedNodes(silent));
-    }
-
-    private void Attempt(long now, string what, Action attempt)
-    {
-        var isSame = string.Equals(what, _attempted.What, StringComparison.Ordinal);
-        if (isSame && now - _attempted.At < Patience)
-            return;
-        _attempted = (what, now);
-        _repeater.NoteAttempt(now);
-        if (!isSame)
-            _log.Info("{What}", what);
-        attempt();
-    }
-
-    /// <summary>Akka repeats a rejected join by itself, even if the gate has closed since. An empty seed list stops that.</summary>
-    private void AbandonAttempt(long now)
-    {
-        if (_attempted.What is null || now - _attempted.At < Patience)
-            return;
-        _attempted = default;
-        _cluster.JoinSeedNodes([]);
-    }
-
-    private void Report(Standing self, HashSet<ReplicaId> together, long now)
-    {
-        _board.Existing = _rejoining.FindExisting(self, now)?.Self.Name;
-
-        // Never clear a reported conflict before a restart, because the other cluster may be unreachable but still running.
-        if (_board.Conflict is not null || _rejoining.FindConflict(self, now, together) is not { } other)
-            return;
-        _board.Conflict = $"Two clusters are running: this node is in a new one ({self.Configuration}), and {other.Self.Name} is in another "
-            + $"({other.Configuration}). This node rejects writes. If the new cluster is a mistake, save its data and stop all of its nodes. "
-            + "Then start them with empty data directories and actordist.node.join-only = on. Otherwise stop the other cluster for good, "
-            + "and restart this node.";
-        _log.Error("{Conflict}", _board.Conflict);
-    }
-
-    private void Say(string waits)
-    {
-        _board.Waits = waits;
-        if (string.Equals(waits, _said, StringComparison.Ordinal))
-            return;
-        _said = waits;
-        _log.Info("The node's disk belongs to an existing cluster, so it will not bootstrap a new one. Waiting for {What}", waits);
+            _attempts.Start(now, "Trying to join through the known peers that have not answered", () => _cluster.JoinSeedNodes(silent));
     }
 
     private void Remember(Configuration configuration, HashSet<ReplicaId> together) => Note(
@@ -391,8 +345,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
     }
 
-    /// <summary>Checks whether a member that has quarantined this node is still in its cluster.</summary>
-    private sealed record CheckRemoval(UniqueAddress Member) : INoSerializationVerificationNeeded;
+    /// <summary>Checks whether the members that have quarantined this node are still in its cluster.</summary>
+    private sealed record CheckRemovals : INoSerializationVerificationNeeded;
 
     private sealed record Tick : INoSerializationVerificationNeeded
     {
