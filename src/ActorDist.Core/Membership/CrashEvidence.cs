@@ -38,6 +38,8 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             foreach (var open in _cases.Values)
             {
                 next = Earlier(next, open.NextProbe);
+                if (open.GraceEndsAt > _now)
+                    next = Earlier(next, open.GraceEndsAt);
                 next = Earlier(next, open.ActedAt is { } acted ? acted + options.RetryAfter : open.MajoritySince + options.Patience);
             }
 
@@ -262,6 +264,15 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             return;
         }
 
+        // A process that stops cleanly often ends just before the leader removes it. Downing it would report a crash.
+        if (IsExiting(member))
+            open.GraceEndsAt ??= _now + options.ExitGrace;
+        if (_now < open.GraceEndsAt)
+        {
+            open.MajoritySince = null;
+            return;
+        }
+
         open.MajoritySince ??= _now;
         if (_now - open.ActedAt < options.RetryAfter)
             return;
@@ -312,6 +323,8 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
     private bool IsCounted(MemberKey member) => Array.Exists(_counted, other => other.Key == member);
 
     private bool IsUnreachable(MemberKey member) => Array.Exists(_counted, other => other.Key == member && other.IsUnreachable);
+
+    private bool IsExiting(MemberKey member) => Array.Exists(_counted, other => other.Key == member && other.IsExiting);
 
     private bool IsSuspect(MemberKey member) => _cases.TryGetValue(member, out var open) && open.IsSuspect;
 

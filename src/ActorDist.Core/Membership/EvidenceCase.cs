@@ -39,6 +39,9 @@ internal sealed class EvidenceCase
 
     public TimeSpan? MajoritySince { get; set; }
 
+    /// <summary>Set once a majority has found the port of an Exiting member closed. The member is not downed before this time.</summary>
+    public TimeSpan? GraceEndsAt { get; set; }
+
     public TimeSpan? ActedAt { get; set; }
 
     public MemberKey? DecidedBy { get; set; }

@@ -4,4 +4,8 @@ namespace ActorDist.Core.Membership;
 /// <param name="Key">The member.</param>
 /// <param name="IsCounted">Whether it is Up, Leaving or Exiting. If so, it votes and counts towards majorities, even if suspected.</param>
 /// <param name="IsUnreachable">Whether any node's failure detector suspects it.</param>
-public sealed record MemberStanding(MemberKey Key, bool IsCounted, bool IsUnreachable);
+public sealed record MemberStanding(MemberKey Key, bool IsCounted, bool IsUnreachable)
+{
+    /// <summary>Whether it is Exiting. Its process is then expected to end.</summary>
+    internal bool IsExiting { get; init; }
+}

@@ -204,7 +204,7 @@ internal sealed class MembershipStory
         member.Phase = MemberPhase.Down;
         ForgetObserver(line.Subject);
 
-        // A process that stops cleanly often ends before the leader has removed it. The crash evidence then removes it instead.
+        // If the leader is slow to remove a process that has stopped cleanly, the crash evidence removes it instead.
         if (member.IsExiting)
             return null;
         if (decision is null)

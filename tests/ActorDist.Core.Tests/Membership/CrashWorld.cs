@@ -21,8 +21,7 @@ internal sealed class CrashWorld
         _processes = [.. Enumerable.Range(0, members).Select(i => new Process(i))];
         foreach (var process in _processes)
             Start(process);
-        foreach (var process in _processes)
-            TellMembers(process);
+        TellMembersToAll();
     }
 
     public enum ProcessState
@@ -81,6 +80,20 @@ internal sealed class CrashWorld
             Lose(other.Index, member, Delay() + Delay());
     }
 
+    /// <summary>Tells every member that this one is Exiting.</summary>
+    public void MarkExiting(int member)
+    {
+        _processes[member].IsExiting = true;
+        TellMembersToAll();
+    }
+
+    /// <summary>Removes a member, as the leader does.</summary>
+    public void Remove(int member)
+    {
+        _processes[member].IsMember = false;
+        TellMembersToAll();
+    }
+
     public void Pause(int member)
     {
         if (_processes[member].State == ProcessState.Running)
@@ -116,8 +129,13 @@ internal sealed class CrashWorld
         process.Evidence = new CrashEvidence(process.Key, new EvidenceOptions());
     }
 
-    private void TellMembers(Process process) => Step(process, new MembersChanged(
-        [.. _processes.Where(other => other.IsMember).Select(other => new MemberStanding(other.Key, IsCounted: true, IsUnreachable: false))]));
+    private void TellMembersToAll()
+    {
+        var members = _processes.Where(process => process.IsMember)
+            .Select(member => new MemberStanding(member.Key, IsCounted: true, IsUnreachable: false) { IsExiting = member.IsExiting });
+        foreach (var process in _processes)
+            Step(process, new MembersChanged([.. members]));
+    }
 
     private void Step(Process process, Input input)
     {
@@ -178,12 +196,7 @@ internal sealed class CrashWorld
         foreach (var other in _processes.Where(other => other != by))
             Send(by, other, to => Step(to, new DecisionReceived(by.Key, victim.Key)));
         // Gossip and its convergence.
-        After(TimeSpan.FromMilliseconds(300), () =>
-        {
-            victim.IsMember = false;
-            foreach (var process in _processes)
-                TellMembers(process);
-        });
+        After(TimeSpan.FromMilliseconds(300), () => Remove(victim.Index));
     }
 
     private ProbeResult Look(int from, MemberKey at)
@@ -226,6 +239,8 @@ internal sealed class CrashWorld
         public ProcessState State { get; set; }
 
         public bool IsMember { get; set; }
+
+        public bool IsExiting { get; set; }
 
         public CrashEvidence Evidence { get; set; } = null!;
 

@@ -28,6 +28,49 @@ public sealed class CrashWorldTests
         ("deaf decider", world => world.OnDowning = downing => world.Kill(downing.By)),
     ];
 
+    /// <summary>Akka's leader acts once a second, so a process that stops cleanly may end that long before its removal.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(3)]
+    public void An_exiting_member_is_not_downed_if_the_leader_removes_it_in_time(int member)
+    {
+        var world = new CrashWorld(Members, seed: 1);
+        world.MarkExiting(member);
+        world.Kill(member);
+        world.RunFor(TimeSpan.FromSeconds(1.5));
+        world.Remove(member);
+        world.RunFor(TimeSpan.FromSeconds(5));
+
+        Assert.Empty(world.Downings);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(3)]
+    public void An_exiting_member_that_the_leader_does_not_remove_is_downed_after_two_seconds(int member)
+    {
+        var world = new CrashWorld(Members, seed: 1);
+        world.MarkExiting(member);
+        world.Kill(member);
+        world.RunFor(TimeSpan.FromSeconds(5));
+
+        var downing = Assert.Single(world.Downings);
+        Assert.Equal(member, downing.Victim);
+        Assert.InRange(downing.At.TotalSeconds, 2, 2.3);
+    }
+
+    [Fact]
+    public void A_crash_is_decided_at_once_while_another_member_is_exiting()
+    {
+        var world = new CrashWorld(Members, seed: 1);
+        world.MarkExiting(0);
+        world.Kill(0);
+        world.Kill(3);
+        world.RunFor(Soon);
+
+        Assert.Equal(3, Assert.Single(world.Downings).Victim);
+    }
+
     [Theory]
     [FullTier]
     [InlineData(0)]

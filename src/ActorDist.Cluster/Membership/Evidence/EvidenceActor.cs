@@ -202,13 +202,20 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     private NodeDescription? DescriptionOf(MemberKey member) => _directory.Members.FirstOrDefault(node =>
         string.Equals(node.Address, member.Address, StringComparison.Ordinal) && node.Uid == member.Uid);
 
-    private void StepMembers() => Step(new EvidenceProtocol.MembersChanged(
-    [
-        .. _members.Values.OrderBy(member => member.Address, Akka.Cluster.Member.AddressOrdering).Select(member => new MemberStanding(
-            KeyOf(member.UniqueAddress),
-            member.Status is MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting,
-            _unreachable.Contains(member.UniqueAddress))),
-    ]));
+    private void StepMembers()
+    {
+        var members = _members.Values.OrderBy(member => member.Address, Akka.Cluster.Member.AddressOrdering);
+        Step(new EvidenceProtocol.MembersChanged([.. members.Select(StandingOf)]));
+    }
+
+    private MemberStanding StandingOf(Akka.Cluster.Member member)
+    {
+        var isCounted = member.Status is MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting;
+        return new MemberStanding(KeyOf(member.UniqueAddress), isCounted, _unreachable.Contains(member.UniqueAddress))
+        {
+            IsExiting = member.Status is MemberStatus.Exiting,
+        };
+    }
 
     private IReadOnlyList<MemberKey> Voters(IReadOnlyList<MemberKey> members, IReadOnlySet<MemberKey> refused) =>
     [
