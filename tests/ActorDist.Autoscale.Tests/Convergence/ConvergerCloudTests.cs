@@ -43,7 +43,6 @@ public sealed class ConvergerCloudTests
         Assert.Equal("Delete Create", string.Join(' ', steps.Select(step => step.GetType().Name)));
     }
 
-    /// <summary>A converged group that is being deleted would be forgotten, and its server would stay in the cloud.</summary>
     [Fact]
     public void A_group_does_not_converge_while_a_server_is_listed_after_its_second_deletion()
     {
@@ -57,6 +56,30 @@ public sealed class ConvergerCloudTests
 
         var settle = Assert.IsType<ConvergerOutput.Settle>(Assert.Single(Next(_converger.Wake(), afterLag + 2)));
         Assert.True(settle.IsConverged);
+    }
+
+    [Fact]
+    public void A_server_that_survives_its_deletions_is_reported_and_polled_slowly_until_it_is_gone()
+    {
+        _goal = _goal with { Desired = 0 };
+        var broken = Server("a", "0-0-a") with { Status = ServerStatus.Error };
+        var now = Start;
+        var delete = Step(Begin(now, broken));
+        for (var deletions = 1; deletions <= 10; deletions++)
+        {
+            Assert.Equal(Poll, Pause(Next(_converger.OnStepEnded(delete, CloudAnswer.Done), now + 1, broken)));
+            now += (long)Lag.TotalMilliseconds;
+            delete = Step(Next(_converger.Wake(), now, broken));
+        }
+
+        var report = Assert.IsType<ConvergerOutput.Settle>(Assert.Single(_converger.OnStepEnded(delete, CloudAnswer.Done)));
+        Assert.Equal(["Server a is still listed after 10 acknowledged deletions. Check it in the cloud."], report.Errors);
+        var nextRound = _converger.OnRecord(new RecordReply(RecordOutcome.Done, 1, _goal));
+        Assert.Equal(TimeSpan.FromSeconds(1), Pause(Next(nextRound, now + 1, broken)));
+
+        var afterRemoval = Assert.IsType<ConvergerOutput.Settle>(Assert.Single(Next(_converger.Wake(), now + 2)));
+        Assert.True(afterRemoval.IsConverged);
+        Assert.Empty(afterRemoval.Errors);
     }
 
     [Fact]

@@ -258,7 +258,9 @@ public sealed class Converger(ConvergerLimits limits)
         if (plan.Steps.Count == 0)
         {
             _failures = 0;
-            var pause = plan.Waiting == 0 && errors.Length > 0 ? limits.LastRetry : limits.Poll;
+            var undeletable = _recent.ListedAfter(limits.MaxRetries).Count();
+            var expectsProgress = plan.Waiting > undeletable;
+            var pause = !expectsProgress && errors.Length > 0 ? limits.LastRetry : limits.Poll;
             return IsNews(errors) ? Settle(errors, isConverged: false, pause) : Pause(pause);
         }
 
@@ -433,6 +435,8 @@ public sealed class Converger(ConvergerLimits limits)
         .. ofRound,
         .. _builds.Errors,
         .. _stuck.Errors,
+        .. _recent.ListedAfter(limits.MaxRetries)
+            .Select(id => $"Server {id} is still listed after {limits.MaxRetries} acknowledged deletions. Check it in the cloud."),
         .. _servers.Where(HasJustFailed).Select(server => $"{server.Id} failed: {server.Fault}"),
         .. _servers.Where(server => server.IsUnreachable)
             .Select(server => $"The state of server {server.Id} is unknown, so it is not replaced: {server.Fault}"),

@@ -11,7 +11,7 @@ namespace ActorDist.Autoscale.Convergence.Converging;
 internal sealed class RecentChanges(TimeSpan lag)
 {
     private readonly Dictionary<string, long> _created = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, (long FirstMs, long LastMs)> _deleted = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (long FirstMs, long LastMs, int Calls)> _deleted = new(StringComparer.Ordinal);
     private readonly HashSet<string> _removed = new(StringComparer.Ordinal);
     private readonly List<PlanStep.Create> _unanswered = [];
 
@@ -47,9 +47,16 @@ internal sealed class RecentChanges(TimeSpan lag)
 
     public void Created(string token, long nowMs) => _created[token] = nowMs;
 
-    /// <summary>Records the times of the first and the latest delete call for a server.</summary>
-    public void Deleted(string server, long nowMs) =>
-        _deleted[server] = (_deleted.TryGetValue(server, out var before) ? before.FirstMs : nowMs, nowMs);
+    /// <summary>Counts a server's delete calls, and records the times of the first and the latest.</summary>
+    public void Deleted(string server, long nowMs)
+    {
+        var before = _deleted.GetValueOrDefault(server, (FirstMs: nowMs, LastMs: nowMs, Calls: 0));
+        _deleted[server] = (before.FirstMs, nowMs, before.Calls + 1);
+    }
+
+    /// <summary>The servers that were still listed after this many acknowledged delete calls, and so were deleted again.</summary>
+    public IEnumerable<string> ListedAfter(int deleteCalls) =>
+        _deleted.Where(each => each.Value.Calls > deleteCalls).Select(each => each.Key).Order(StringComparer.Ordinal);
 
     /// <summary>
     /// Returns the changes that a listing does not show yet. A created server that is overdue is dropped, so the planner requests it again.
