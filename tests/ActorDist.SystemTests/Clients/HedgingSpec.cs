@@ -109,7 +109,6 @@ public sealed class HedgingSpec : IAsyncLifetime
         });
     }
 
-    /// <summary>The node answers a local read meanwhile, so the client does not find it silent.</summary>
     [SimulatedFact]
     [FullTier]
     public async Task A_busy_node_is_avoided_if_it_reports_no_quorum_too_late_for_a_second_probe()
@@ -122,16 +121,34 @@ public sealed class HedgingSpec : IAsyncLifetime
                 await mayAnswer.Task;
                 await AnswerProbeAsync(http, "no-quorum");
             };
-            var check = probes.CheckAsync(_first.Address);
-            using var requests = new NodeRequests(Options);
-            var localRead = Call.Get("v1/crdts/counter/visits") with { IsLocal = true };
-            probes.Learn(_first.Address, localRead, await requests.SendOnceAsync(_first.Address, localRead, Cancellation));
-            await check;
+            await OutlastProbeAsync(probes);
             Assert.False(nodes.IsAvoided(_first.Address));
 
             mayAnswer.SetResult();
 
             await Eventually.HoldsAsync(() => nodes.IsAvoided(_first.Address));
+        });
+    }
+
+    [SimulatedFact]
+    [FullTier]
+    public async Task A_busy_node_is_not_avoided_if_its_overdue_probe_passes()
+    {
+        await WithBusyNodeAsync(async (probes, nodes) =>
+        {
+            var mayAnswer = new TaskCompletionSource();
+            _first.AnswerAlive = async http =>
+            {
+                await mayAnswer.Task;
+                await AnswerProbeAsync(http, "prompt");
+            };
+            await OutlastProbeAsync(probes);
+
+            mayAnswer.SetResult();
+
+            // Time is simulated, so this delay certainly outlasts the answer.
+            await Task.Delay(TimeSpan.FromMilliseconds(100), Cancellation);
+            Assert.False(nodes.IsAvoided(_first.Address));
         });
     }
 
@@ -326,5 +343,15 @@ public sealed class HedgingSpec : IAsyncLifetime
         _first.AnswerAlive = http => AnswerProbeAsync(http, "late");
         await probes.CheckAsync(_first.Address);
         await test(probes, nodes);
+    }
+
+    /// <summary>Waits until a probe is overdue. The node answers a local read meanwhile, so the client does not find it silent.</summary>
+    private async Task OutlastProbeAsync(NodeProbes probes)
+    {
+        var check = probes.CheckAsync(_first.Address);
+        using var requests = new NodeRequests(Options);
+        var localRead = Call.Get("v1/crdts/counter/visits") with { IsLocal = true };
+        probes.Learn(_first.Address, localRead, await requests.SendOnceAsync(_first.Address, localRead, Cancellation));
+        await check;
     }
 }
