@@ -249,10 +249,13 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private void ActOnRemovals()
     {
         var members = _cluster.State.Members.Select(member => EvidenceActor.KeyOf(member.UniqueAddress)).ToList();
-        foreach (var peer in _quarantining.TakeRemoved(members).Select(Address.Parse))
-            ActOnQuarantine(peer, isOutside: Known(isSettled: false).Contains(peer));
+        var removed = _quarantining.TakeRemoved(members).Select(Address.Parse);
         if (_quarantining.IsEmpty)
             Timers.Cancel(nameof(CheckRemovals));
+
+        // One peer is enough, and the node must be restarted only once.
+        if (removed.Intersect(Known(isSettled: false)).FirstOrDefault() is { } peer)
+            ActOnQuarantine(peer, isOutside: true);
     }
 
     private void ActOnQuarantine(Address peer, bool isOutside)
