@@ -25,8 +25,8 @@ public sealed class MembershipSerializer : ProtobufSerializer
         Bind<EvidenceMessages.HereIAm, Schema.HereIAm>(
             "eh",
             Schema.HereIAm.Parser,
-            here => new Schema.HereIAm { Member = Encode(here.Member), Round = here.Round },
-            here => new EvidenceMessages.HereIAm(Decode(here.Member), here.Round));
+            here => new Schema.HereIAm { Member = Encode(here.Member), Round = here.Round, HasExited = here.HasExited },
+            here => new EvidenceMessages.HereIAm(Decode(here.Member), here.Round) { HasExited = here.HasExited });
         Bind<EvidenceMessages.Decision, Schema.EvidenceDecision>(
             "ed",
             Schema.EvidenceDecision.Parser,

@@ -38,8 +38,6 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             foreach (var open in _cases.Values)
             {
                 next = Earlier(next, open.NextProbe);
-                if (open.GraceEndsAt > _now)
-                    next = Earlier(next, open.GraceEndsAt);
                 next = Earlier(next, open.ActedAt is { } acted ? acted + options.RetryAfter : open.MajoritySince + options.Patience);
             }
 
@@ -265,7 +263,7 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
         }
 
         // A process that stops cleanly often ends just before the leader removes it. Downing it would report a crash.
-        if (IsExiting(member))
+        if (HasExited(member))
             open.GraceEndsAt ??= _now + options.ExitGrace;
         if (_now < open.GraceEndsAt)
         {
@@ -324,7 +322,7 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 
     private bool IsUnreachable(MemberKey member) => Array.Exists(_counted, other => other.Key == member && other.IsUnreachable);
 
-    private bool IsExiting(MemberKey member) => Array.Exists(_counted, other => other.Key == member && other.IsExiting);
+    private bool HasExited(MemberKey member) => Array.Exists(_counted, other => other.Key == member && other.HasExited);
 
     private bool IsSuspect(MemberKey member) => _cases.TryGetValue(member, out var open) && open.IsSuspect;
 

@@ -39,7 +39,7 @@ internal sealed class EvidenceCase
 
     public TimeSpan? MajoritySince { get; set; }
 
-    /// <summary>Set once a majority has found the port of an Exiting member closed. The member is not downed before this time.</summary>
+    /// <summary>Set once a majority has found the port closed after a clean exit. The member is not downed before this time.</summary>
     public TimeSpan? GraceEndsAt { get; set; }
 
     public TimeSpan? ActedAt { get; set; }

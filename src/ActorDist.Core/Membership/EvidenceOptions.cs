@@ -25,8 +25,8 @@ public sealed record EvidenceOptions
     /// <summary>How long the decider waits before downing a member again if it is still present.</summary>
     public TimeSpan RetryAfter { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long the leader has to remove an Exiting member whose process has ended. By default, it acts once a second.</summary>
-    internal TimeSpan ExitGrace { get; init; } = TimeSpan.FromSeconds(2);
+    /// <summary>How long the leader has to remove a member that has exited. That can take two of its 1 s intervals.</summary>
+    internal TimeSpan ExitGrace { get; init; } = TimeSpan.FromSeconds(3);
 
     /// <summary>Resets in one round before it ends without a finding.</summary>
     public int Resets { get; init; } = 5;

@@ -203,15 +203,16 @@ internal sealed class MembershipStory
             return null;
         member.Phase = MemberPhase.Down;
         ForgetObserver(line.Subject);
-
-        // If the leader is slow to remove a process that has stopped cleanly, the crash evidence removes it instead.
-        if (member.IsExiting)
-            return null;
         if (decision is null)
             return Step(line, "downed", DescribeDowning(line, member));
 
         // The event's detail reads "refused n1, n3; vetoed by nobody". The text uses only its first part.
-        var text = $"{decision.From} downed {line.Subject} on crash evidence, not phi: its port {decision.Detail?.Split(';')[0]}";
+        var port = $"its port {decision.Detail?.Split(';')[0]}";
+
+        // An Exiting member may have crashed, or stopped cleanly without being removed in time.
+        var text = member.IsExiting
+            ? $"{decision.From} downed {line.Subject}, which ended while it was exiting: {port}"
+            : $"{decision.From} downed {line.Subject} on crash evidence, not phi: {port}";
         return Step(line, "downed", text) with { By = decision.From ?? decision.Node };
     }
 

@@ -29,6 +29,7 @@ public sealed class MembershipSerializerSpec(ITestOutputHelper output) : TestKit
         new EvidenceMessages.Vote(One, Other, Finding.Alive),
         new EvidenceMessages.AreYouThere(One, 4),
         new EvidenceMessages.HereIAm(One, 4),
+        new EvidenceMessages.HereIAm(One, 0) { HasExited = true },
         new EvidenceMessages.Decision(One, Other),
         new LatencyActor.Ping(SentAt: 17, HasOperations: true),
         new LatencyActor.Pong(SentAt: 17, SyncMs: 400, FindsYouSlow: true),

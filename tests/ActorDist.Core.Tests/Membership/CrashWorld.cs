@@ -80,10 +80,10 @@ internal sealed class CrashWorld
             Lose(other.Index, member, Delay() + Delay());
     }
 
-    /// <summary>Tells every member that this one is Exiting.</summary>
-    public void MarkExiting(int member)
+    /// <summary>Tells every member that this one has finished leaving.</summary>
+    public void AnnounceExit(int member)
     {
-        _processes[member].IsExiting = true;
+        _processes[member].HasExited = true;
         TellMembersToAll();
     }
 
@@ -132,7 +132,7 @@ internal sealed class CrashWorld
     private void TellMembersToAll()
     {
         var members = _processes.Where(process => process.IsMember)
-            .Select(member => new MemberStanding(member.Key, IsCounted: true, IsUnreachable: false) { IsExiting = member.IsExiting });
+            .Select(member => new MemberStanding(member.Key, IsCounted: true, IsUnreachable: false) { HasExited = member.HasExited });
         foreach (var process in _processes)
             Step(process, new MembersChanged([.. members]));
     }
@@ -240,7 +240,7 @@ internal sealed class CrashWorld
 
         public bool IsMember { get; set; }
 
-        public bool IsExiting { get; set; }
+        public bool HasExited { get; set; }
 
         public CrashEvidence Evidence { get; set; } = null!;
 

@@ -28,16 +28,16 @@ public sealed class CrashWorldTests
         ("deaf decider", world => world.OnDowning = downing => world.Kill(downing.By)),
     ];
 
-    /// <summary>Akka's leader acts once a second, so a process that stops cleanly may end that long before its removal.</summary>
+    /// <summary>Akka's leader acts once a second, and may need two turns to remove a process that has stopped cleanly.</summary>
     [Theory]
     [InlineData(0)]
     [InlineData(3)]
-    public void An_exiting_member_is_not_downed_if_the_leader_removes_it_in_time(int member)
+    public void An_exited_member_is_not_downed_if_the_leader_removes_it_in_time(int member)
     {
         var world = new CrashWorld(Members, seed: 1);
-        world.MarkExiting(member);
+        world.AnnounceExit(member);
         world.Kill(member);
-        world.RunFor(TimeSpan.FromSeconds(1.5));
+        world.RunFor(TimeSpan.FromSeconds(2.5));
         world.Remove(member);
         world.RunFor(TimeSpan.FromSeconds(5));
 
@@ -47,23 +47,25 @@ public sealed class CrashWorldTests
     [Theory]
     [InlineData(0)]
     [InlineData(3)]
-    public void An_exiting_member_that_the_leader_does_not_remove_is_downed_after_two_seconds(int member)
+    public void An_exited_member_that_the_leader_does_not_remove_is_downed_after_three_seconds(int member)
     {
         var world = new CrashWorld(Members, seed: 1);
-        world.MarkExiting(member);
+        world.AnnounceExit(member);
         world.Kill(member);
         world.RunFor(TimeSpan.FromSeconds(5));
 
         var downing = Assert.Single(world.Downings);
         Assert.Equal(member, downing.Victim);
-        Assert.InRange(downing.At.TotalSeconds, 2, 2.3);
+
+        // The decision waits for the next probe round, which is at most a second later.
+        Assert.InRange(downing.At.TotalSeconds, 3, 4.2);
     }
 
     [Fact]
-    public void A_crash_is_decided_at_once_while_another_member_is_exiting()
+    public void A_crash_is_decided_at_once_while_an_exited_member_awaits_its_removal()
     {
         var world = new CrashWorld(Members, seed: 1);
-        world.MarkExiting(0);
+        world.AnnounceExit(0);
         world.Kill(0);
         world.Kill(3);
         world.RunFor(Soon);

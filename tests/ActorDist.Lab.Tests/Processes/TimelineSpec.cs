@@ -36,11 +36,11 @@ public sealed class TimelineSpec
             """);
     }
 
-    /// <summary>An Exiting node has finished its handoff, and its process often ends before the leader has removed it.</summary>
+    /// <summary>An Exiting node may have stopped cleanly, for example if its release does not announce the end of its exit.</summary>
     [Theory]
-    [InlineData("member-exiting", "leaving removed")]
-    [InlineData("member-leaving", "leaving downed removed")]
-    public void A_closed_port_is_reported_as_a_crash_only_before_the_node_is_exiting(string lastStatus, string expectedSteps)
+    [InlineData("member-exiting", "n1 downed n3, which ended while it was exiting: its port refused n1, n2")]
+    [InlineData("member-leaving", "n1 downed n3 on crash evidence, not phi: its port refused n1, n2")]
+    public void A_closed_port_is_reported_as_a_crash_only_before_the_node_is_exiting(string lastStatus, string expectedText)
     {
         _timeline.Add(new EventLine(At(0), "n1", "member-leaving", "n3"));
         _timeline.Add(new EventLine(At(10), "n1", lastStatus, "n3"));
@@ -49,7 +49,8 @@ public sealed class TimelineSpec
         _timeline.Add(new EventLine(At(30), "n1", "member-removed", "n3"));
         _timeline.Advance(DateTimeOffset.MaxValue);
 
-        Assert.Equal(expectedSteps, string.Join(' ', _timeline.Steps.Select(step => step.Kind)));
+        Assert.Equal(["leaving", "downed", "removed"], _timeline.Steps.Select(step => step.Kind));
+        Assert.Equal(expectedText, _timeline.Steps[1].Text);
     }
 
     [Fact]

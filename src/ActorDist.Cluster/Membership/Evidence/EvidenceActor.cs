@@ -31,6 +31,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     private readonly bool _hurries;
     private readonly Dictionary<UniqueAddress, Akka.Cluster.Member> _members = [];
     private readonly HashSet<UniqueAddress> _unreachable = [];
+    private readonly HashSet<MemberKey> _exited = [];
     private readonly long _startedAt = Stopwatch.GetTimestamp();
     private readonly MemberKey _self;
     private readonly CrashEvidence _evidence;
@@ -72,7 +73,8 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
             Self,
             ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents,
             typeof(ClusterEvent.IMemberEvent),
-            typeof(ClusterEvent.IReachabilityEvent));
+            typeof(ClusterEvent.IReachabilityEvent),
+            typeof(ClusterEvent.ClusterShuttingDown));
         Context.System.EventStream.Subscribe<DisassociatedEvent>(Self);
         Context.System.EventStream.Subscribe<AssociationErrorEvent>(Self);
     }
@@ -103,6 +105,9 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
                 break;
             case ClusterEvent.IReachabilityEvent:
                 break;
+            case ClusterEvent.ClusterShuttingDown:
+                AnnounceExit();
+                break;
             case DisassociatedEvent lost:
                 Lose(lost.RemoteAddress, "its connection closed");
                 break;
@@ -120,6 +125,9 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
                 break;
             case AreYouThere:
                 // The question is for another incarnation at this address, so do not answer.
+                break;
+            case HereIAm { HasExited: true } announcement:
+                NoteExit(announcement.Member);
                 break;
             case HereIAm here:
                 Step(new EvidenceProtocol.LifeSign(here.Member, here.Round));
@@ -149,6 +157,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
             _members.Remove(change.Member.UniqueAddress);
             _helloAddresses.Remove(KeyOf(change.Member.UniqueAddress));
             _unreachable.Remove(change.Member.UniqueAddress);
+            _exited.Remove(KeyOf(change.Member.UniqueAddress));
         }
         else
         {
@@ -157,6 +166,28 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
                 Self.Tell(new Locate(member, Attempt: 1));
             _members[member] = change.Member;
         }
+    }
+
+    /// <summary>The Exiting status alone does not show a clean stop, because a member may crash while it hands over singletons.</summary>
+    private void AnnounceExit()
+    {
+        if (_members.GetValueOrDefault(_cluster.SelfUniqueAddress)?.Status is not MemberStatus.Exiting)
+            return;
+
+        // Skip peers that may be gone, because a connection attempt would delay the shutdown.
+        var peers = _members.Values
+            .Where(member => member.Status is MemberStatus.Up or MemberStatus.Leaving)
+            .Where(member => !_unreachable.Contains(member.UniqueAddress));
+        foreach (var peer in peers)
+            Peer(peer.Address).Tell(new HereIAm(_self, Round: 0) { HasExited = true });
+    }
+
+    private void NoteExit(MemberKey key)
+    {
+        if (_members.Keys.All(member => KeyOf(member) != key))
+            return;
+        _exited.Add(key);
+        StepMembers();
     }
 
     private void StartLocating(Locate request)
@@ -213,7 +244,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
         var isCounted = member.Status is MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting;
         return new MemberStanding(KeyOf(member.UniqueAddress), isCounted, _unreachable.Contains(member.UniqueAddress))
         {
-            IsExiting = member.Status is MemberStatus.Exiting,
+            HasExited = _exited.Contains(KeyOf(member.UniqueAddress)),
         };
     }
 

@@ -23,7 +23,11 @@ public static class EvidenceMessages
     /// <summary>The reply to a liveness request.</summary>
     /// <param name="Member">The responding incarnation.</param>
     /// <param name="Round">The round from the request.</param>
-    public sealed record HereIAm(MemberKey Member, int Round) : IMessage;
+    public sealed record HereIAm(MemberKey Member, int Round) : IMessage
+    {
+        /// <summary>Set if this is no reply, but the member's announcement that it has finished leaving.</summary>
+        internal bool HasExited { get; init; }
+    }
 
     /// <summary>Announces that a crashed member was downed.</summary>
     /// <param name="By">The deciding member.</param>
