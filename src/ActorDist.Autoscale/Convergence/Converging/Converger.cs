@@ -258,8 +258,7 @@ public sealed class Converger(ConvergerLimits limits)
         if (plan.Steps.Count == 0)
         {
             _failures = 0;
-            var undeletable = _recent.ListedAfter(limits.MaxRetries).Count();
-            var expectsProgress = plan.Waiting > undeletable;
+            var expectsProgress = plan.Waiting > CountUndeletable(gap);
             var pause = !expectsProgress && errors.Length > 0 ? limits.LastRetry : limits.Poll;
             return IsNews(errors) ? Settle(errors, isConverged: false, pause) : Pause(pause);
         }
@@ -271,6 +270,13 @@ public sealed class Converger(ConvergerLimits limits)
         }
 
         return Begin();
+    }
+
+    /// <summary>Counts the servers that the plan waits for although they have survived many deletions.</summary>
+    private int CountUndeletable(ListingGap gap)
+    {
+        var awaited = _servers.Where(server => !server.IsUnreachable).Select(server => server.Id).Where(gap.Deleted.Contains);
+        return awaited.Intersect(_recent.ListedAfter(limits.MaxRetries), StringComparer.Ordinal).Count();
     }
 
     private List<ConvergerOutput> Begin()
