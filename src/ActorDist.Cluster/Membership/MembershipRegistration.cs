@@ -55,6 +55,7 @@ public static class MembershipRegistration
             system.RegisterOnTermination(hello.Dispose);
             board.Hello = hello.EndPoint;
             system.ActorOf(EvidenceActor.Props(directory, isConnectable, hurries), EvidenceActor.Name);
+            new ExitAnnouncement(Akka.Cluster.Cluster.Get(system), directory).Register();
         });
 
     internal static bool CanHurry(ILoggingAdapter log)

@@ -49,7 +49,7 @@ public sealed class TimelineSpec
         _timeline.Add(new EventLine(At(30), "n1", "member-removed", "n3"));
         _timeline.Advance(DateTimeOffset.MaxValue);
 
-        Assert.Equal(["leaving", "downed", "removed"], _timeline.Steps.Select(step => step.Kind));
+        Assert.Equal("leaving downed removed", string.Join(' ', _timeline.Steps.Select(step => step.Kind)));
         Assert.Equal(expectedText, _timeline.Steps[1].Text);
     }
 

@@ -22,7 +22,8 @@ public sealed class CleanStopSpec() : ClusterTest(ClusterSpec.Of(3, "production"
             var address = new Uri(survivors[0].Spec.Http, "cluster/timeline");
             var timeline = await NodeHttp.GetAsync<Timeline>(address, RealCluster.Deadline, Cancellation);
             var changes = timeline.Steps.Where(step => step.At >= stoppedAt && step.Kind is ("leaving" or "downed" or "removed"));
-            Assert.Equal([$"leaving {node.Name}", $"removed {node.Name}"], changes.Select(step => $"{step.Kind} {step.Node}"));
+            var story = string.Join(", ", changes.Select(step => $"{step.Kind} {step.Node}"));
+            Assert.Equal($"leaving {node.Name}, removed {node.Name}", story);
         }
     }
 

@@ -73,8 +73,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
             Self,
             ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents,
             typeof(ClusterEvent.IMemberEvent),
-            typeof(ClusterEvent.IReachabilityEvent),
-            typeof(ClusterEvent.ClusterShuttingDown));
+            typeof(ClusterEvent.IReachabilityEvent));
         Context.System.EventStream.Subscribe<DisassociatedEvent>(Self);
         Context.System.EventStream.Subscribe<AssociationErrorEvent>(Self);
     }
@@ -104,9 +103,6 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
                 StepMembers();
                 break;
             case ClusterEvent.IReachabilityEvent:
-                break;
-            case ClusterEvent.ClusterShuttingDown:
-                AnnounceExit();
                 break;
             case DisassociatedEvent lost:
                 Lose(lost.RemoteAddress, "its connection closed");
@@ -166,20 +162,6 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
                 Self.Tell(new Locate(member, Attempt: 1));
             _members[member] = change.Member;
         }
-    }
-
-    /// <summary>The Exiting status alone does not show a clean stop, because a member may crash while it hands over singletons.</summary>
-    private void AnnounceExit()
-    {
-        if (_members.GetValueOrDefault(_cluster.SelfUniqueAddress)?.Status is not MemberStatus.Exiting)
-            return;
-
-        // Skip peers that may be gone, because a connection attempt would delay the shutdown.
-        var peers = _members.Values
-            .Where(member => member.Status is MemberStatus.Up or MemberStatus.Leaving)
-            .Where(member => !_unreachable.Contains(member.UniqueAddress));
-        foreach (var peer in peers)
-            Peer(peer.Address).Tell(new HereIAm(_self, Round: 0) { HasExited = true });
     }
 
     private void NoteExit(MemberKey key)
@@ -242,10 +224,11 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     private MemberStanding StandingOf(Akka.Cluster.Member member)
     {
         var isCounted = member.Status is MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting;
-        return new MemberStanding(KeyOf(member.UniqueAddress), isCounted, _unreachable.Contains(member.UniqueAddress))
-        {
-            HasExited = _exited.Contains(KeyOf(member.UniqueAddress)),
-        };
+        var key = KeyOf(member.UniqueAddress);
+
+        // A member also announces its exit if leaving timed out. The leader cannot remove it unless it is Exiting.
+        var hasExited = member.Status is MemberStatus.Exiting && _exited.Contains(key);
+        return new MemberStanding(key, isCounted, _unreachable.Contains(member.UniqueAddress)) { HasExited = hasExited };
     }
 
     private IReadOnlyList<MemberKey> Voters(IReadOnlyList<MemberKey> members, IReadOnlySet<MemberKey> refused) =>
