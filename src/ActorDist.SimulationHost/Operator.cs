@@ -57,7 +57,11 @@ internal sealed class Operator(IReadOnlyList<SimulatedNode> all, MachineLog log)
             {
                 var members = await node.Client.MembersAsync(CancellationToken.None);
                 if (nodes.FirstOrDefault(other => members.Member(other.Name) is not { IsUp: true } || members.Suspects(other.Name)) is { } absent)
-                    return $"{node.Name} does not see {absent.Name} as a reachable member that is Up";
+                {
+                    return $"{node.Name} does not see {absent.Name} as a reachable member that is Up. "
+                        + $"The log of {absent.Name} ends with: {log.LastLineOf(absent.Name)}";
+                }
+
                 if (!await node.Client.IsReadyAsync(CancellationToken.None))
                     return $"{node.Name} is not ready: {string.Join("; ", await node.Client.ReasonsAsync(CancellationToken.None))}";
             }

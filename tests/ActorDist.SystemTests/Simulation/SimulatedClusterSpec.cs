@@ -157,7 +157,9 @@ public sealed class SimulatedClusterSpec : SimulationTest
 
         var run = await SimulateAsync([], 1, "--plan", plan, "--set", setting);
 
-        Assert.StartsWith(check, (string?)run["reason"], StringComparison.Ordinal);
+        // The report is deleted with the test's folder, so the message must hold the whole reason.
+        var reason = (string)run["reason"]!;
+        Assert.True(reason.StartsWith(check, StringComparison.Ordinal), reason);
     }
 
     [Fact]
