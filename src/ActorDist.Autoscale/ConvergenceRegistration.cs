@@ -74,13 +74,13 @@ public static class ConvergenceRegistration
                 {
                     FollowUps = services.GetService<FollowUps>() ?? new FollowUps(),
                 };
-                var region = ClusterSharding.Get(system).Start(
+                var region = RegionStart.WithRetry(system, () => ClusterSharding.Get(system).Start(
                     TypeName,
                     group => ConvergerActor.Props(group, parts),
                     ClusterShardingSettings.Create(system),
                     new ConvergenceExtractor(settings.Shards),
                     new RecordedAllocation(TypeName, events),
-                    Drain.Instance);
+                    Drain.Instance));
                 registry.Register<ConvergerActor>(region);
                 system.KeepShardsAllocated(TypeName, settings.Shards);
                 system.ActorOf(ConvergenceSweep.Props(parts, region), "convergence-sweep");

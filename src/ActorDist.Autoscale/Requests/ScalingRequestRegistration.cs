@@ -38,13 +38,13 @@ public static class ScalingRequestRegistration
             RequestTrace.AddDescribers(events.Traces);
             var entities = new RequestEntities(owner, store, settings, events) { Storage = services.GetService<INodeStorage>() };
             // WithShardRegion cannot be used, because its options accept no allocation strategy.
-            var region = ClusterSharding.Get(system).Start(
+            var region = RegionStart.WithRetry(system, () => ClusterSharding.Get(system).Start(
                 TypeName,
                 entities.PropsOf,
                 ClusterShardingSettings.Create(system),
                 new ScalingRequestExtractor(settings.Shards),
                 new RecordedAllocation(TypeName, events),
-                PoisonPill.Instance);
+                PoisonPill.Instance));
             // With local writes, only the owner's memory knows of a recent request.
             if (settings is { BypassesSilentOwner: true, WriteToMajority: true })
             {
