@@ -96,6 +96,8 @@ internal static class Launcher
         var failure = Simulator.Run(plan.Seed, async () => outcome = await Batch.RunAsync(plan, folder, log, earlier));
         if (failure is not null && outcome?.Verdict != Verdict.Violated)
             outcome = new ClusterOutcome(plan.Then.Prepend(plan).ElementAt(earlier.Count).Seed, Verdict.Violated, $"simulator: {failure}");
+        else if (failure is not null)
+            outcome = outcome! with { Reason = $"{outcome.Reason} | The simulator also failed: {failure}" };
         Save(folder, outcome! with { Earlier = earlier });
         SaveCoverage();
         Simulator.Exit(0);
