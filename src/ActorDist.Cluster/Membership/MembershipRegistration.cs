@@ -43,9 +43,9 @@ public static class MembershipRegistration
             var board = EvidenceBoard.Get(system);
             var self = EvidenceActor.KeyOf(Akka.Cluster.Cluster.Get(system).SelfUniqueAddress);
             board.Uid = self.Uid;
-            if (settings.EarlyMinorityAfter is { } after)
-                StartEarlyMinority(system, after);
             var hurries = settings.Hurries && CanHurry(system.Log);
+            if (settings.EarlyMinorityAfter is { } after)
+                StartEarlyMinority(system, after, hurries);
             if (hurries)
                 system.ActorOf(ShardAccelerator.Props(), "shard-hurry");
             if (settings.Hello is not { } endPoint)
@@ -67,11 +67,11 @@ public static class MembershipRegistration
     }
 
     /// <summary>If the resolver kept the smaller side and that side stopped early, no node would be left.</summary>
-    private static void StartEarlyMinority(ActorSystem system, TimeSpan after)
+    private static void StartEarlyMinority(ActorSystem system, TimeSpan after, bool hurries)
     {
         if (ReplicaMembership.KeepsMajority(system))
         {
-            system.ActorOf(EarlyMinorityActor.Props(after), EarlyMinorityActor.Name);
+            system.ActorOf(EarlyMinorityActor.Props(after, hurries), EarlyMinorityActor.Name);
             return;
         }
 

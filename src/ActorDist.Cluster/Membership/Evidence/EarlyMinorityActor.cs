@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.Cluster;
@@ -18,22 +19,30 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
     private const string TickKey = "tick";
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LongestGap = 4 * Interval;
+    private static readonly TimeSpan EndingInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly long _startedAt = Stopwatch.GetTimestamp();
     private readonly EarlyMinority _rule;
+    private readonly bool _hurries;
     private bool _isEnding;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
-    public EarlyMinorityActor(TimeSpan after) => _rule = new EarlyMinority(after, LongestGap);
+    public EarlyMinorityActor(TimeSpan after, bool hurries)
+    {
+        _rule = new EarlyMinority(after, LongestGap);
+        _hurries = hurries;
+    }
 
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>Creates the actor's props.</summary>
     /// <param name="after">How long the node stays in a minority before it stops.</param>
-    public static Props Props(TimeSpan after) => Akka.Actor.Props.Create(() => new EarlyMinorityActor(after)).WithDeploy(Deploy.Local);
+    /// <param name="hurries">Whether to trigger Akka's periodic steps, so that the node stops sooner.</param>
+    public static Props Props(TimeSpan after, bool hurries) =>
+        Akka.Actor.Props.Create(() => new EarlyMinorityActor(after, hurries)).WithDeploy(Deploy.Local);
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartPeriodicTimer(TickKey, Tick.Instance, Interval);
@@ -49,9 +58,8 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
 
         if (_isEnding)
         {
-            // Shut down now. Akka would wait for the rest of the minority to see the Down status, using up to 1 s of the safety margin.
             if (_cluster.SelfMember.Status == MemberStatus.Down)
-                _ = CoordinatedShutdown.Get(Context.System).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
+                ShutDown();
             return;
         }
 
@@ -66,6 +74,17 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
         _isEnding = true;
         _log.Warning("{Reason} Shutting down before the majority takes over", reason);
         _cluster.Down(_cluster.SelfAddress);
+        Timers.StartPeriodicTimer(TickKey, Tick.Instance, EndingInterval);
+    }
+
+    /// <summary>Akka would wait for the rest of the minority to see the Down status, and use up part of the safety margin.</summary>
+    private void ShutDown()
+    {
+        _ = CoordinatedShutdown.Get(Context.System).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
+
+        // The shutdown waits for the cluster daemon, which stops only after one or more leader steps. Requests fail meanwhile.
+        if (_hurries)
+            Context.ActorSelection(AkkaPaths.ClusterDaemon).Tell(AkkaTicks.LeaderActions);
     }
 
     private string? CheckLinks(bool isJoining, TimeSpan now)
