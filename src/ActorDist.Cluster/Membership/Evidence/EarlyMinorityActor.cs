@@ -77,7 +77,7 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
         Timers.StartPeriodicTimer(TickKey, Tick.Instance, EndingInterval);
     }
 
-    /// <summary>Akka would wait for the rest of the minority to see the Down status, and use up part of the safety margin.</summary>
+    /// <summary>Starts the shutdown now. Akka's wait for the minority to see the Down status would shorten the safety margin.</summary>
     private void ShutDown()
     {
         _ = CoordinatedShutdown.Get(Context.System).Run(CoordinatedShutdown.ClusterDowningReason.Instance);

@@ -25,7 +25,7 @@ public static class EvidenceMessages
     /// <param name="Round">The round from the request.</param>
     public sealed record HereIAm(MemberKey Member, int Round) : IMessage
     {
-        /// <summary>Set if this is no reply, but the member's announcement that it has finished leaving.</summary>
+        /// <summary>True if the member sends this message unasked, to announce that it has finished leaving.</summary>
         internal bool HasExited { get; init; }
     }
 
