@@ -80,6 +80,7 @@ internal static class Simulator
         Environment.SetEnvironmentVariable("TMPDIR", WorkingDirectory);
         // Call this before time is virtual. The first call spins until the Stopwatch advances, which never happens within a step.
         Thread.GetCurrentProcessorId();
+        FinalizerThread.Find();
         // Start the epoll thread before the simulation. As a simulated thread, it would block all others during its native wait.
         RuntimeHelpers.RunClassConstructor(typeof(Socket).Assembly.GetType("System.Net.Sockets.SocketAsyncEngine", throwOnError: true)!.TypeHandle);
         try

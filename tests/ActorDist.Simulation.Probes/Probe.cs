@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using ActorDist.Simulation.Networking;
+using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.Simulation.Probes;
 
@@ -103,6 +104,35 @@ internal static class Probe
         return Task.CompletedTask;
     }
 
+    /// <summary>The framework's finalizers take locks that programs take too, such as the one of <see cref="ThreadLocal{T}"/>.</summary>
+    public static Task FinalizerHoldsLock()
+    {
+        var gate = new Lock();
+        return EnterAfterFinalizer(gate.Enter, gate.Exit);
+    }
+
+    public static Task FinalizerHoldsMonitor()
+    {
+        var gate = new object();
+        return EnterAfterFinalizer(() => Monitor.Enter(gate), () => Monitor.Exit(gate));
+    }
+
+    /// <summary>The finalizer thread is blocked here, so waiting for it would never end.</summary>
+    public static Task FinalizerAwaitsMonitor()
+    {
+        var gate = new object();
+        var rival = new Thread(() => Monitor.Enter(gate));
+        lock (gate)
+        {
+            SlowFinalizer.Start(hold: () => { }, release: () => Monitor.Enter(gate));
+            rival.Start();
+            Thread.Sleep(TimeSpan.FromSeconds(1));
+            Console.WriteLine("released");
+        }
+
+        return Task.CompletedTask;
+    }
+
     public static Task Deadlock() => new TaskCompletionSource().Task;
 
     public static Task EndlessLoop()
@@ -115,6 +145,15 @@ internal static class Probe
     {
         ThreadPool.QueueUserWorkItem(_ => throw new InvalidOperationException("broken"));
         return Task.Delay(TimeSpan.FromSeconds(1));
+    }
+
+    private static Task EnterAfterFinalizer(Action enter, Action exit)
+    {
+        SlowFinalizer.Start(enter, exit);
+        var steps = Scheduler.Steps;
+        enter();
+        Console.WriteLine($"entered after {Scheduler.Steps - steps} steps");
+        return Task.CompletedTask;
     }
 
     private static async Task EchoAsync()

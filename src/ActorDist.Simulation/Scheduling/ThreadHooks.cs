@@ -55,6 +55,15 @@ internal static class ThreadHooks
         return true;
     }
 
+    /// <summary>Afterwards, only a simulated thread can hold the lock, and the framework waits for it on a hooked event.</summary>
+    [Hook("System.Threading.Lock::TryEnterSlow(Int32,ThreadId)", Before = true)]
+    public static void BeforeContendedLock(Lock gate)
+    {
+        // A recursive entry takes the slow path too.
+        if (!gate.IsHeldByCurrentThread)
+            FinalizerThread.WaitWhileRunnable();
+    }
+
     [Hook("System.Threading.Monitor::Enter_Slowpath(Object)")]
     public static void Enter(object gate) => TryEnter(gate, Timeout.Infinite);
 
@@ -63,7 +72,7 @@ internal static class ThreadHooks
     public static bool TryEnter(object gate, int milliseconds)
     {
         var deadline = Scheduler.Now + TimeSpan.FromMilliseconds(milliseconds);
-        for (var microseconds = 10; !Monitor.TryEnter(gate); microseconds = Math.Min(2 * microseconds, 5000))
+        for (var microseconds = 10; !TryEnterAfterFinalizers(gate); microseconds = Math.Min(2 * microseconds, 5000))
         {
             if (milliseconds >= 0 && Scheduler.Now >= deadline)
                 return false;
@@ -127,6 +136,12 @@ internal static class ThreadHooks
     [Hook("System.Net.Sockets.Socket::.ctor(AddressFamily,SocketType,ProtocolType)", "System.Net.Sockets", Before = true)]
     [Hook("System.Net.Sockets.Socket::.ctor(SafeSocketHandle,Boolean)", "System.Net.Sockets", Before = true)]
     public static void NeverFinalize(object instance) => GC.SuppressFinalize(instance);
+
+    private static bool TryEnterAfterFinalizers(object gate)
+    {
+        FinalizerThread.WaitWhileRunnable();
+        return Monitor.TryEnter(gate);
+    }
 
     private static bool TryAcquire(WaitHandle handle)
     {
