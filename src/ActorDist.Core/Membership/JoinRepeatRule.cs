@@ -9,13 +9,29 @@ internal sealed class JoinRepeatRule
     /// <summary>A node is normally Up within this many milliseconds.</summary>
     private const long UsualJoinTime = 2_000;
 
+    private readonly HashSet<MemberKey> _repeatedTo = [];
     private long? _attemptedAt;
+    private long? _askedAt;
 
     /// <summary>Notes that this node has asked to join.</summary>
     public void NoteAttempt(long now) => _attemptedAt = now;
 
     /// <summary>Whether the node should have been Up by now.</summary>
     public bool IsOverdue(bool isJoining, long now) => isJoining && now - _attemptedAt >= UsualJoinTime;
+
+    /// <summary>Whether to ask the members for their reports now. A report causes a repeat, so the rounds are spaced out.</summary>
+    public bool TryStartRound(bool isJoining, long now)
+    {
+        if (!IsOverdue(isJoining, now) || now - _askedAt < UsualJoinTime)
+            return false;
+
+        _askedAt = now;
+        _repeatedTo.Clear();
+        return true;
+    }
+
+    /// <summary>Whether this is the round's first repeat to a member. A member that is joining too reports twice.</summary>
+    public bool TryNoteRepeat(MemberKey member) => _repeatedTo.Add(member);
 
     /// <summary>Whether an overdue node may repeat its join to a process that has just sent it a report.</summary>
     /// <param name="sender">That process. Its UID is 0 if it runs an older release.</param>
@@ -28,9 +44,13 @@ internal sealed class JoinRepeatRule
             return false;
 
         // A removed member may have admitted this node, and downed the others. This node's gossip must not carry that to them.
-        return member.IsUp;
+        return member.IsStaying;
     }
 
     /// <summary>A member in this node's gossip.</summary>
-    public sealed record KnownMember(MemberKey Key, bool IsUp);
+    /// <param name="Key">The member's process.</param>
+    /// <param name="IsStaying">
+    /// Whether it is neither leaving nor down. A Joining member counts: after a full restart, only such members may be left.
+    /// </param>
+    public sealed record KnownMember(MemberKey Key, bool IsStaying);
 }

@@ -7,8 +7,8 @@ public sealed class JoinRepeatRuleTests
 {
     private static readonly JoinRepeatRule.KnownMember[] Members =
     [
-        new(new MemberKey("n1", Uid: 11), IsUp: true),
-        new(new MemberKey("n2", Uid: 22), IsUp: false),
+        new(new MemberKey("n1", Uid: 11), IsStaying: true),
+        new(new MemberKey("n2", Uid: 22), IsStaying: false),
     ];
 
     private readonly JoinRepeatRule _rule = new();
@@ -33,7 +33,31 @@ public sealed class JoinRepeatRuleTests
     }
 
     [Fact]
-    public void A_join_is_repeated_only_to_a_member_that_is_up()
+    public void An_overdue_node_asks_the_members_every_two_seconds()
+    {
+        _rule.NoteAttempt(now: 0);
+
+        var checks = Enumerable.Range(0, 14).Select(check => check * 500L);
+        var rounds = checks.Where(now => _rule.TryStartRound(isJoining: true, now)).ToList();
+
+        Assert.Equal([2_000, 4_000, 6_000], rounds);
+        Assert.False(_rule.TryStartRound(isJoining: false, now: 8_000));
+    }
+
+    [Fact]
+    public void A_member_gets_one_repeat_per_round()
+    {
+        _rule.NoteAttempt(now: 0);
+        Assert.True(_rule.TryStartRound(isJoining: true, now: 2_000));
+        Assert.True(_rule.TryNoteRepeat(Members[0].Key));
+        Assert.False(_rule.TryNoteRepeat(Members[0].Key));
+
+        Assert.True(_rule.TryStartRound(isJoining: true, now: 4_000));
+        Assert.True(_rule.TryNoteRepeat(Members[0].Key));
+    }
+
+    [Fact]
+    public void A_join_is_not_repeated_to_a_member_that_is_leaving_or_down()
     {
         Assert.True(JoinRepeatRule.MayRepeatTo(new MemberKey("n1", Uid: 11), Members));
         Assert.False(JoinRepeatRule.MayRepeatTo(new MemberKey("n2", Uid: 22), Members));

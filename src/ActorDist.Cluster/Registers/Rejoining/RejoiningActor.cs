@@ -68,6 +68,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         Receive<ClusterEvent.IClusterDomainEvent>(_ => Note([], static _ => true));
         Receive<ThisActorSystemQuarantinedEvent>(quarantine => QuarantinedBy(quarantine.RemoteAddress));
         Receive<CheckRemovals>(_ => ActOnRemovals());
+        Receive<CheckJoin>(_ => AskMembersIfJoinIsOverdue());
         Receive<Tick>(_ => Ask());
     }
 
@@ -101,6 +102,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             _cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.MemberUp));
         Context.System.EventStream.Subscribe<ThisActorSystemQuarantinedEvent>(Self);
         Timers.StartSingleTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero);
+        Timers.StartPeriodicTimer(nameof(CheckJoin), new CheckJoin(), ShortestPause);
     }
 
     /// <inheritdoc />
@@ -169,10 +171,6 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
                 Context.ActorSelection(new RootActorPath(peer) / "user").Tell(new Identify(Ping));
         }
 
-        // Identify comes first, because a member may not run ActorDist.
-        foreach (var member in _repeater.MembersToAsk(Environment.TickCount64))
-            Context.ActorSelection(new RootActorPath(member) / "user" / Name).Tell(new Identify(Name));
-
         _missing = missing;
         _status.ReportOtherClusters(step.Says.Standing, together, Environment.TickCount64);
         Do(step);
@@ -185,6 +183,16 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         else
             _pause = isFounding || step.SearchesAlone || hasHeardLately ? ShortestPause : DoubledPause(JoinActor.LongestPause);
         Timers.StartSingleTimer(nameof(Tick), Tick.Instance, _pause);
+    }
+
+    private void AskMembersIfJoinIsOverdue()
+    {
+        if (_repeater.HasJoined)
+            Timers.Cancel(nameof(CheckJoin));
+
+        // Identify comes first, because a member may not run ActorDist.
+        foreach (var member in _repeater.MembersToAsk(Environment.TickCount64))
+            Context.ActorSelection(new RootActorPath(member) / "user" / Name).Tell(new Identify(Name));
     }
 
     private Here ReportOf(RejoiningStep step, bool wantsAnswer) =>
@@ -347,6 +355,9 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             _log.Debug("Could not save the peer addresses: {Error}", e.Message);
         }
     }
+
+    /// <summary>Has its own timer, because a Joining node that knows a majority ticks slowly.</summary>
+    private sealed record CheckJoin : INoSerializationVerificationNeeded;
 
     /// <summary>Checks whether the members that have quarantined this node are still in its cluster.</summary>
     private sealed record CheckRemovals : INoSerializationVerificationNeeded;
