@@ -17,6 +17,7 @@ namespace ActorDist.Core.Membership;
 public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 {
     private readonly Dictionary<MemberKey, EvidenceCase> _cases = [];
+    private readonly HashSet<MemberKey> _announcedExit = [];
     private readonly List<Output> _outputs = [];
     private MemberStanding[] _counted = [];
     private TimeSpan _now;
@@ -78,6 +79,9 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             case LifeSign sign:
                 HearFrom(sign);
                 break;
+            case ExitAnnounced exit when IsCounted(exit.Member):
+                _announcedExit.Add(exit.Member);
+                break;
             case DecisionReceived decision when IsCounted(decision.By) && _cases.TryGetValue(decision.About, out var about):
                 about.DecidedBy = decision.By;
                 break;
@@ -97,6 +101,7 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
     private void Change(IReadOnlyList<MemberStanding> members)
     {
         _counted = [.. members.Where(member => member.IsCounted)];
+        _announcedExit.RemoveWhere(member => !IsCounted(member));
         foreach (var (member, open) in _cases)
         {
             open.Forget(vote => !IsCounted(vote.From));
@@ -322,7 +327,9 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 
     private bool IsUnreachable(MemberKey member) => Array.Exists(_counted, other => other.Key == member && other.IsUnreachable);
 
-    private bool HasExited(MemberKey member) => Array.Exists(_counted, other => other.Key == member && other.HasExited);
+    /// <summary>A member also announces its exit if leaving timed out. The leader cannot remove it unless it is Exiting.</summary>
+    private bool HasExited(MemberKey member) =>
+        _announcedExit.Contains(member) && Array.Exists(_counted, other => other.Key == member && other.IsExiting);
 
     private bool IsSuspect(MemberKey member) => _cases.TryGetValue(member, out var open) && open.IsSuspect;
 

@@ -32,6 +32,10 @@ public static class EvidenceProtocol
     /// <param name="Round">The round that it was asked in.</param>
     public sealed record LifeSign(MemberKey Member, int Round) : Input;
 
+    /// <summary>A member says that it has finished leaving, or has given up waiting for that. Its process is about to end.</summary>
+    /// <param name="Member">The member.</param>
+    internal sealed record ExitAnnounced(MemberKey Member) : Input;
+
     /// <summary>A member says that it has downed another one.</summary>
     /// <param name="By">The deciding member.</param>
     /// <param name="About">The member that it downed.</param>

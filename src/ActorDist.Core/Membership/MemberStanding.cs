@@ -6,6 +6,6 @@ namespace ActorDist.Core.Membership;
 /// <param name="IsUnreachable">Whether any node's failure detector suspects it.</param>
 public sealed record MemberStanding(MemberKey Key, bool IsCounted, bool IsUnreachable)
 {
-    /// <summary>Whether it has announced that it has finished leaving. It then runs no shard or singleton.</summary>
-    internal bool HasExited { get; init; }
+    /// <summary>Whether it is Exiting, so that the leader can remove it without a downing.</summary>
+    internal bool IsExiting { get; init; }
 }

@@ -80,11 +80,18 @@ internal sealed class CrashWorld
             Lose(other.Index, member, Delay() + Delay());
     }
 
-    /// <summary>Tells every member that this one has finished leaving.</summary>
+    /// <summary>Moves a member to Exiting, as the leader does.</summary>
+    public void MarkExiting(int member)
+    {
+        _processes[member].IsExiting = true;
+        TellMembersToAll();
+    }
+
+    /// <summary>Tells every member that this one is about to end.</summary>
     public void AnnounceExit(int member)
     {
-        _processes[member].HasExited = true;
-        TellMembersToAll();
+        foreach (var process in _processes)
+            Step(process, new ExitAnnounced(_processes[member].Key));
     }
 
     /// <summary>Removes a member, as the leader does.</summary>
@@ -132,7 +139,7 @@ internal sealed class CrashWorld
     private void TellMembersToAll()
     {
         var members = _processes.Where(process => process.IsMember)
-            .Select(member => new MemberStanding(member.Key, IsCounted: true, IsUnreachable: false) { HasExited = member.HasExited });
+            .Select(member => new MemberStanding(member.Key, IsCounted: true, IsUnreachable: false) { IsExiting = member.IsExiting });
         foreach (var process in _processes)
             Step(process, new MembersChanged([.. members]));
     }
@@ -240,7 +247,7 @@ internal sealed class CrashWorld
 
         public bool IsMember { get; set; }
 
-        public bool HasExited { get; set; }
+        public bool IsExiting { get; set; }
 
         public CrashEvidence Evidence { get; set; } = null!;
 

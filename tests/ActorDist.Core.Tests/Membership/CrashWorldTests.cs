@@ -35,6 +35,7 @@ public sealed class CrashWorldTests
     public void An_exited_member_is_not_downed_if_the_leader_removes_it_in_time(int member)
     {
         var world = new CrashWorld(Members, seed: 1);
+        world.MarkExiting(member);
         world.AnnounceExit(member);
         world.Kill(member);
         world.RunFor(TimeSpan.FromSeconds(2.5));
@@ -50,6 +51,7 @@ public sealed class CrashWorldTests
     public void An_exited_member_that_the_leader_does_not_remove_is_downed_after_three_seconds(int member)
     {
         var world = new CrashWorld(Members, seed: 1);
+        world.MarkExiting(member);
         world.AnnounceExit(member);
         world.Kill(member);
         world.RunFor(TimeSpan.FromSeconds(5));
@@ -62,9 +64,44 @@ public sealed class CrashWorldTests
     }
 
     [Fact]
+    public void A_member_that_crashes_while_it_is_exiting_is_downed_at_once()
+    {
+        var world = new CrashWorld(Members, seed: 1);
+        world.MarkExiting(3);
+        world.Kill(3);
+        world.RunFor(Soon);
+
+        Assert.Equal(3, Assert.Single(world.Downings).Victim);
+    }
+
+    [Fact]
+    public void A_member_that_ends_after_its_leaving_has_timed_out_is_downed_at_once()
+    {
+        var world = new CrashWorld(Members, seed: 1);
+        world.AnnounceExit(3);
+        world.Kill(3);
+        world.RunFor(Soon);
+
+        Assert.Equal(3, Assert.Single(world.Downings).Victim);
+    }
+
+    [Fact]
+    public void An_announcement_counts_even_if_it_arrives_before_the_gossip()
+    {
+        var world = new CrashWorld(Members, seed: 1);
+        world.AnnounceExit(3);
+        world.MarkExiting(3);
+        world.Kill(3);
+        world.RunFor(TimeSpan.FromSeconds(2.5));
+
+        Assert.Empty(world.Downings);
+    }
+
+    [Fact]
     public void A_crash_is_decided_at_once_while_an_exited_member_awaits_its_removal()
     {
         var world = new CrashWorld(Members, seed: 1);
+        world.MarkExiting(0);
         world.AnnounceExit(0);
         world.Kill(0);
         world.Kill(3);

@@ -31,7 +31,6 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     private readonly bool _hurries;
     private readonly Dictionary<UniqueAddress, Akka.Cluster.Member> _members = [];
     private readonly HashSet<UniqueAddress> _unreachable = [];
-    private readonly HashSet<MemberKey> _exited = [];
     private readonly long _startedAt = Stopwatch.GetTimestamp();
     private readonly MemberKey _self;
     private readonly CrashEvidence _evidence;
@@ -123,7 +122,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
                 // The question is for another incarnation at this address, so do not answer.
                 break;
             case HereIAm { HasExited: true } announcement:
-                NoteExit(announcement.Member);
+                Step(new EvidenceProtocol.ExitAnnounced(announcement.Member));
                 break;
             case HereIAm here:
                 Step(new EvidenceProtocol.LifeSign(here.Member, here.Round));
@@ -153,7 +152,6 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
             _members.Remove(change.Member.UniqueAddress);
             _helloAddresses.Remove(KeyOf(change.Member.UniqueAddress));
             _unreachable.Remove(change.Member.UniqueAddress);
-            _exited.Remove(KeyOf(change.Member.UniqueAddress));
         }
         else
         {
@@ -162,14 +160,6 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
                 Self.Tell(new Locate(member, Attempt: 1));
             _members[member] = change.Member;
         }
-    }
-
-    private void NoteExit(MemberKey key)
-    {
-        if (_members.Keys.All(member => KeyOf(member) != key))
-            return;
-        _exited.Add(key);
-        StepMembers();
     }
 
     private void StartLocating(Locate request)
@@ -224,11 +214,10 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     private MemberStanding StandingOf(Akka.Cluster.Member member)
     {
         var isCounted = member.Status is MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting;
-        var key = KeyOf(member.UniqueAddress);
-
-        // A member also announces its exit if leaving timed out. The leader cannot remove it unless it is Exiting.
-        var hasExited = member.Status is MemberStatus.Exiting && _exited.Contains(key);
-        return new MemberStanding(key, isCounted, _unreachable.Contains(member.UniqueAddress)) { HasExited = hasExited };
+        return new MemberStanding(KeyOf(member.UniqueAddress), isCounted, _unreachable.Contains(member.UniqueAddress))
+        {
+            IsExiting = member.Status is MemberStatus.Exiting,
+        };
     }
 
     private IReadOnlyList<MemberKey> Voters(IReadOnlyList<MemberKey> members, IReadOnlySet<MemberKey> refused) =>
