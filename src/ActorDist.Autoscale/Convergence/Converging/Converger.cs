@@ -27,9 +27,9 @@ public sealed class Converger(ConvergerLimits limits)
     private readonly RecentChanges _recent = new(limits.ListingLag);
     private readonly StuckServers _stuck = new(limits);
     private readonly BuildBackoff _builds = new(limits);
+    private readonly RecordedReport _report = new();
     private ConvergenceGoal? _goal;
     private IReadOnlyList<CloudServer> _servers = [];
-    private string? _reported = "";
     private string _failure = "";
     private long _spentVersion;
     private long _timer;
@@ -95,7 +95,7 @@ public sealed class Converger(ConvergerLimits limits)
                 return Stop("the group does not exist");
             case RecordOutcome.Failed or RecordOutcome.Unknown:
                 _isInDoubt |= reply.Outcome is RecordOutcome.Unknown;
-                _reported = null;
+                _report.Forget();
                 return Fail(reply.Error);
         }
 
@@ -250,7 +250,7 @@ public sealed class Converger(ConvergerLimits limits)
         var errors = Errors();
         if (plan.NewVictims.Count > 0 && !wereVictimsRecorded)
         {
-            _reported = ReportOf(errors);
+            _report.Note(_servers, errors);
             Phase = ConvergerPhase.Recording;
             return [new ConvergerOutput.RecordVictims(Epoch, _goal.Version, plan.NewVictims, _servers) { Errors = errors }];
         }
@@ -340,7 +340,7 @@ public sealed class Converger(ConvergerLimits limits)
     {
         _settlesConverged = isConverged;
         _pause = pause;
-        _reported = ReportOf(errors);
+        _report.Note(_servers, errors);
         Phase = ConvergerPhase.Settling;
         return [new ConvergerOutput.Settle(Epoch, _goal!.Version, _servers, errors, isConverged)];
     }
@@ -441,60 +441,9 @@ public sealed class Converger(ConvergerLimits limits)
         .. ofRound,
         .. _builds.Errors,
         .. _stuck.Errors,
-        .. _recent.ListedAfter(limits.MaxRetries)
-            .Select(id => $"Server {id} is still listed after {limits.MaxRetries} acknowledged deletions. Check it in the cloud."),
-        .. _servers.Where(HasJustFailed).Select(server => $"{server.Id} failed: {server.Fault}"),
-        .. _servers.Where(server => server.IsUnreachable)
-            .Select(server => $"The state of server {server.Id} is unknown, so it is not replaced: {server.Fault}"),
+        .. ServerErrors.OfUndeletable(_recent.ListedAfter(limits.MaxRetries), limits.MaxRetries),
+        .. ServerErrors.OfListing(_servers, _goal!.Servers),
     ];
 
-    /// <summary>Whether the group still counts a failed server as active. Reporting that once puts the reason into its history.</summary>
-    private bool HasJustFailed(CloudServer server)
-    {
-        if (server is not { Status: ServerStatus.Error, Fault.Length: > 0, IsUnreachable: false })
-            return false;
-
-        var recorded = _goal!.Servers.FirstOrDefault(each => string.Equals(each.Id, server.Id, StringComparison.Ordinal));
-        return recorded?.Status is ServerStatus.Active;
-    }
-
-    private bool IsNews(IReadOnlyList<string> errors) => !string.Equals(_reported, ReportOf(errors), StringComparison.Ordinal);
-
-    private string ReportOf(IReadOnlyList<string> errors) =>
-        string.Join(' ', errors.Concat(_servers.Select(server => $"{server.Id}:{(int)server.Status}{(server.Unserved.Any() ? "-" : "")}")
-            .Order(StringComparer.Ordinal)));
-}
-
-/// <summary>The phase of a converger.</summary>
-public enum ConvergerPhase
-{
-    /// <summary>No work is pending: the group has converged or is paused.</summary>
-    Idle,
-
-    /// <summary>Claiming a new epoch.</summary>
-    Claiming,
-
-    /// <summary>Sending the new epoch to the cloud.</summary>
-    Fencing,
-
-    /// <summary>Reading the group's desired state.</summary>
-    Reading,
-
-    /// <summary>Listing the group's servers.</summary>
-    Gathering,
-
-    /// <summary>Recording the servers selected for deletion.</summary>
-    Recording,
-
-    /// <summary>Executing the plan's cloud calls.</summary>
-    Executing,
-
-    /// <summary>Reporting the servers, and clearing the dirty flag if the group has converged.</summary>
-    Settling,
-
-    /// <summary>Waiting to poll again, or backing off after a failure.</summary>
-    Pausing,
-
-    /// <summary>Stopped permanently.</summary>
-    Stopped,
+    private bool IsNews(IReadOnlyList<string> errors) => _report.Differs(_servers, errors);
 }
