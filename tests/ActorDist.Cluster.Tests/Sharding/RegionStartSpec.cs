@@ -34,6 +34,15 @@ public sealed class RegionStartSpec(ITestOutputHelper output) : TestKit("akka.lo
         Assert.Equal(1, _calls);
     }
 
+    [Fact]
+    public async Task A_start_that_times_out_during_a_shutdown_is_not_repeated()
+    {
+        await CoordinatedShutdown.Get(Sys).Run(CoordinatedShutdown.ClrExitReason.Instance);
+
+        Assert.Throws<AggregateException>(() => RegionStart.WithRetry(Sys, () => Fail(Timeout())));
+        Assert.Equal(1, _calls);
+    }
+
     /// <summary>The exception of <c>ClusterSharding.Start</c>, which blocks on an ask.</summary>
     private static AggregateException Timeout() => new(new AskTimeoutException("Timeout after 20.00 seconds"));
 
