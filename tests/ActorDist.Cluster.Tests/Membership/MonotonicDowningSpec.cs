@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
@@ -42,6 +43,9 @@ public sealed class MonotonicDowningSpec : IAsyncDisposable
         await lost.System.Terminate();
         leader.System.EventStream.Publish(new QuarantinedEvent(lost.SelfAddress, lost.SelfUniqueAddress.Uid));
         await Eventually.HoldsAsync(() => leader.State.Unreachable.Count == 1);
+
+        // Akka updates the reachability table later than the list above. A tick between the two would not start the member's timer.
+        await Eventually.HoldsAsync(() => GossipReachability.Of(leader).Any());
         Assert.False(await IsDownedAfterTickAsync(leader));
 
         clock.Advance(stableAfter - TimeSpan.FromTicks(1));
