@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 
 namespace ActorDist.Simulation.Probes;
@@ -17,6 +18,7 @@ internal sealed class SlowFinalizer
         _release = release;
     }
 
+    [SuppressMessage("Design", "MA0055", Justification = "The finalizer is what the probes test.")]
     ~SlowFinalizer()
     {
         _hold();

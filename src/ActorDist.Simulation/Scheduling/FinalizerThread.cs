@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using ActorDist.Simulation.Runtime;
 using Microsoft.Win32.SafeHandles;
@@ -52,6 +53,7 @@ internal static class FinalizerThread
 
     private sealed class Finder
     {
+        [SuppressMessage("Design", "MA0055", Justification = "Only a finalizer runs on the finalizer thread.")]
         ~Finder() => Status = File.OpenHandle("/proc/thread-self/stat");
     }
 }
