@@ -84,11 +84,12 @@ public static class NodeProcess
                 if (startup.TokenWarning is { } warning)
                     log.Warning("{Warning:l}", warning);
                 var failure = new NodeFailure(log);
+                int exitCode;
                 using (var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.Report))
                 {
                     directory.CountStart(storage);
                     var resources = new NodeResources(directory, storage, failure, log) { LogLevel = level };
-                    await RunAsync(settings, given, capabilities, resources, replace, cancellation);
+                    exitCode = await RunAsync(settings, given, capabilities, resources, replace, cancellation);
                     if (failure.StartsAgain && !cancellation.IsCancellationRequested)
                         return null;
                 }
@@ -97,11 +98,11 @@ public static class NodeProcess
                 {
                     // A non-zero exit code means that Akka downed the node. Keep the wording of these messages, because cluster.sh status
                     // parses it.
-                    if (Environment.ExitCode == 0)
+                    if (exitCode == 0)
                         log.Information("The node has shut down: it left the cluster");
                     else
                         log.Warning("The node has shut down: it was downed, by a command or after it lost contact with the majority");
-                    return Environment.ExitCode;
+                    return exitCode;
                 }
                 // Print the reason last, after the shutdown's log output and after closing the storage, which can also fail.
                 await Console.Error.WriteLineAsync($"actordist has ended: {reason}");
@@ -152,7 +153,12 @@ public static class NodeProcess
             log.Warning("The setting {Path:l} does not apply as given. {Reason:l}", path, reason);
     }
 
-    private static async Task RunAsync(
+    /// <summary>Akka.Hosting sets the exit code of a downed node also after a leave command, although that is a clean stop.</summary>
+    private static int ExitCodeOf(ActorSystem system) =>
+        CoordinatedShutdown.Get(system).ShutdownReason is CoordinatedShutdown.ClusterLeavingReason ? 0 : Environment.ExitCode;
+
+    /// <summary>Runs the host, and returns the exit code that applies unless the node has failed.</summary>
+    private static async Task<int> RunAsync(
         NodeSettings settings,
         Config given,
         IReadOnlyList<Capability> capabilities,
@@ -177,12 +183,12 @@ public static class NodeProcess
         }
         catch (Exception) when (failure.StartsAgain && !cancellation.IsCancellationRequested)
         {
-            return;
+            return Environment.ExitCode;
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested && failure.Reason is null)
         {
             // SIGTERM during the start is an ordinary stop, not a wrong setting.
-            return;
+            return Environment.ExitCode;
         }
         catch (Exception e)
         {
@@ -194,8 +200,10 @@ public static class NodeProcess
         try
         {
             await app.WaitForShutdownAsync(cancellation);
+            var system = app.Services.GetRequiredService<ActorSystem>();
             if (failure.StartsAgain && resources.Storage is NodeStorage { PendingWrite: not null } storage)
-                await WaitForDiskAsync(storage, app.Services.GetRequiredService<ActorSystem>());
+                await WaitForDiskAsync(storage, system);
+            return ExitCodeOf(system);
         }
         finally
         {
