@@ -268,7 +268,7 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
         }
 
         // A process that stops cleanly often ends just before the leader removes it. Downing it would report a crash.
-        if (HasExited(member))
+        if (MayHaveExited(member))
             open.GraceEndsAt ??= _now + options.ExitGrace;
         if (_now < open.GraceEndsAt)
         {
@@ -327,9 +327,17 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 
     private bool IsUnreachable(MemberKey member) => Array.Exists(_counted, other => other.Key == member && other.IsUnreachable);
 
-    /// <summary>A member also announces its exit if leaving timed out. The leader cannot remove it unless it is Exiting.</summary>
-    private bool HasExited(MemberKey member) =>
-        _announcedExit.Contains(member) && Array.Exists(_counted, other => other.Key == member && other.IsExiting);
+    private bool IsExiting(MemberKey member) => Array.Exists(_counted, other => other.Key == member && other.IsExiting);
+
+    private bool MayHaveExited(MemberKey member)
+    {
+        // A member also announces its exit if leaving timed out. The leader cannot remove it unless it is Exiting.
+        if (!IsExiting(member))
+            return false;
+
+        // An exiting node is sent no announcements, so it cannot tell a clean stop from a crash.
+        return _announcedExit.Contains(member) || IsExiting(self);
+    }
 
     private bool IsSuspect(MemberKey member) => _cases.TryGetValue(member, out var open) && open.IsSuspect;
 

@@ -97,6 +97,19 @@ public sealed class CrashWorldTests
         Assert.Empty(world.Downings);
     }
 
+    /// <summary>An exiting member is sent no announcements, because it may be gone.</summary>
+    [Fact]
+    public void An_exiting_member_does_not_down_another_exiting_member_at_once()
+    {
+        var world = new CrashWorld(Members, seed: 1);
+        world.MarkExiting(0);
+        world.MarkExiting(3);
+        world.Kill(3);
+        world.RunFor(TimeSpan.FromSeconds(2.5));
+
+        Assert.DoesNotContain(world.Downings, downing => downing.By == 0);
+    }
+
     [Fact]
     public void A_crash_is_decided_at_once_while_an_exited_member_awaits_its_removal()
     {

@@ -1,3 +1,4 @@
+using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
@@ -19,12 +20,46 @@ public sealed class CleanStopSpec() : ClusterTest(ClusterSpec.Of(3, "production"
             await Cluster.MembersBecomeAsync(survivors, survivors, Cancellation);
             await Cluster.ResetAsync(Cancellation);
 
-            var address = new Uri(survivors[0].Spec.Http, "cluster/timeline");
-            var timeline = await NodeHttp.GetAsync<Timeline>(address, RealCluster.Deadline, Cancellation);
-            var changes = timeline.Steps.Where(step => step.At >= stoppedAt && step.Kind is ("leaving" or "downed" or "removed"));
-            var story = string.Join(", ", changes.Select(step => $"{step.Kind} {step.Node}"));
-            Assert.Equal($"leaving {node.Name}, removed {node.Name}", story);
+            Assert.Equal([$"leaving {node.Name}", $"removed {node.Name}"], await ChangesAsync(survivors[0], stoppedAt));
         }
+    }
+
+    [SimulatedFact(MaxSimulatedMinutes = 20)]
+    public async Task Two_nodes_whose_clean_stops_overlap_are_not_downed()
+    {
+        var (first, second, survivor) = (Cluster.Nodes[0], Cluster.Nodes[1], Cluster.Nodes[2]);
+        for (var gapMs = 0; gapMs <= 2_000; gapMs += 200)
+        {
+            var stoppedAt = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+            var firstStop = first.StopAsync(ClusterControl.LeaveTimeout, Cancellation);
+            await Task.Delay(gapMs, Cancellation);
+            await Task.WhenAll(firstStop, second.StopAsync(ClusterControl.LeaveTimeout, Cancellation));
+            await Cluster.MembersBecomeAsync([survivor], [survivor], Cancellation);
+            await Cluster.ResetAsync(Cancellation);
+
+            var changes = await ChangesAsync(survivor, stoppedAt);
+            Assert.Equal(["leaving n1", "leaving n2", "removed n1", "removed n2"], changes.Order(StringComparer.Ordinal));
+        }
+    }
+
+    [SimulatedFact]
+    public async Task A_node_that_is_told_to_leave_exits_with_code_0()
+    {
+        var (asked, leaving) = (Cluster.Nodes[0], Cluster.Nodes[1]);
+        using var pbm = await PbmSocket.ConnectAsync(asked.Spec.PbmPort, Cancellation);
+
+        await pbm.RunAsync(["cluster", "leave", "-a", leaving.Name], isStreaming: false, Cancellation);
+
+        await Eventually.HoldsAsync(() => leaving.State == NodeState.Ended);
+        Assert.Equal(0, leaving.ExitCode);
+    }
+
+    private static async Task<List<string>> ChangesAsync(NodeProcess observer, long since)
+    {
+        var address = new Uri(observer.Spec.Http, "cluster/timeline");
+        var timeline = await NodeHttp.GetAsync<Timeline>(address, RealCluster.Deadline, Cancellation);
+        var changes = timeline.Steps.Where(step => step.At >= since && step.Kind is ("leaving" or "downed" or "removed"));
+        return [.. changes.Select(step => $"{step.Kind} {step.Node}")];
     }
 
     private sealed record Timeline(IReadOnlyList<Step> Steps);

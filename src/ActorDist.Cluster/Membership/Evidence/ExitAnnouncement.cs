@@ -32,7 +32,7 @@ internal sealed class ExitAnnouncement(Akka.Cluster.Cluster cluster, NodeDirecto
         _peers =
         [
             .. state.Members.Except(state.Unreachable)
-                .Where(member => member.Status is MemberStatus.Up)
+                .Where(member => member.Status is MemberStatus.Up or MemberStatus.Leaving)
                 .Where(member => cluster.IsParticipant(member, directory))
                 .Select(member => member.Address)
                 .Where(address => !address.Equals(cluster.SelfAddress)),
