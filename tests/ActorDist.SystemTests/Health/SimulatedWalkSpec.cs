@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorDist.Lab.Launcher;
 using ActorDist.SystemTests.Doors;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -73,6 +74,25 @@ public abstract class SimulatedWalkSpec : HealthWalk
             await Eventually.HoldsAsync(() => node.Client.IsReadyAsync(Cancellation), () => "n3 is ready", TimeSpan.FromMinutes(2));
         }
 
+        [SimulatedFact]
+        public async Task A_node_that_kept_its_disk_should_repeat_its_join_instead_of_restarting()
+        {
+            await RemoveTwoAsync();
+            var node = await JoinThroughRemovedMemberAsync();
+            await Task.Delay(TimeSpan.FromSeconds(1), Cancellation);
+            var stranded = (await node.Client.MembersAsync(Cancellation)).Member("n3");
+            Assert.NotNull(stranded);
+            Assert.Null(await SeenByMajorityAsync("n3"));
+
+            await Task.Delay(TimeSpan.FromSeconds(4), Cancellation);
+
+            var admitted = await SeenByMajorityAsync("n3");
+            Assert.Equal((stranded.NodeUid, true), (admitted?.NodeUid, admitted?.IsUp));
+        }
+
+        private async Task<MemberView?> SeenByMajorityAsync(string name) =>
+            (await Home.Node("n2").Client.MembersAsync(Cancellation)).Member(name);
+
         private async Task RemoveTwoAsync()
         {
             await CheckAsync();
@@ -81,19 +101,27 @@ public abstract class SimulatedWalkSpec : HealthWalk
             await Eventually.HoldsAsync(async () => (await Home.Node("n2").Client.MembersAsync(Cancellation)).Member("n1") is null, "n1 is removed");
         }
 
-        /// <summary>n3 joins through n1, which does not know yet that it was removed. A short pause keeps the others from answering first.</summary>
+        /// <summary>n3 gets an empty disk, because a node that kept its disk repeats its join to the other members.</summary>
         private async Task<NodeProcess> StrandAsync()
         {
             await RemoveTwoAsync();
+            Home.Node("n3").WipeDisk();
+            var node = await JoinThroughRemovedMemberAsync();
+            await Task.Delay(TimeSpan.FromSeconds(5), Cancellation);
+            Assert.NotNull((await node.Client.MembersAsync(Cancellation)).Member("n3"));
+            Assert.Null(await SeenByMajorityAsync("n3"));
+            return node;
+        }
+
+        /// <summary>n3 joins through n1, which does not know yet that it was removed. A short pause keeps the others from answering first.</summary>
+        private async Task<NodeProcess> JoinThroughRemovedMemberAsync()
+        {
             var (removed, node, others) = (Home.Node("n1"), Home.Node("n3"), Home.Running.ToList());
             await Task.WhenAll(others.Select(other => other.PauseAsync(Cancellation)));
             await removed.ResumeAsync(Cancellation);
             node.Start(Home.Spec, [removed.Spec]);
             await Task.Delay(300, Cancellation);
             await Task.WhenAll(others.Select(other => other.ResumeAsync(Cancellation)));
-            await Task.Delay(TimeSpan.FromSeconds(5), Cancellation);
-            Assert.NotNull((await node.Client.MembersAsync(Cancellation)).Member("n3"));
-            Assert.Null((await others[0].Client.MembersAsync(Cancellation)).Member("n3"));
             return node;
         }
     }
