@@ -129,6 +129,29 @@ public sealed class StorySpec : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_write_waits_until_the_page_knows_the_cluster_and_then_appears_in_the_timeline()
+    {
+        await using var browser = await Browser.StartAsync();
+        await _user.TypeAsync(Presenter.Up("1"));
+        _page = await browser.OpenAsync(new Uri(_user.Home.Dashboard!.Http, "#key/register/color"));
+        var mayAnswer = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await _page.RouteAsync("**/cluster/overview*", async route =>
+        {
+            await mayAnswer.Task;
+            await route.ContinueAsync();
+        });
+        await _page.ReloadAsync();
+
+        await _page.FillAsync("#key-value", "green");
+        var couldWriteEarly = await _page.IsEnabledAsync("#key-write");
+        mayAnswer.SetResult();
+        Assert.False(couldWriteEarly);
+
+        await _page.ClickAsync("#key-write");
+        await ShowsAsync("#steps [data-kind=write][data-result=done]:has-text('via n1, write “green”')");
+    }
+
+    [Fact]
     public async Task The_committed_tour_is_small_and_opens_playing_the_story()
     {
         var tour = new FileInfo(Path.Combine(Script.Root, "docs/tour.html"));

@@ -86,6 +86,7 @@ export class KeyLayer {
     const base = this.#baseOf(selected);
     const isOtherSite = base?.startsWith('http');
     const client = base === null || isOtherSite ? null : new KeyClient(base, key.type, key.name);
+    const absence = selected === '' ? 'Waiting for the list of nodes …' : `${selected} is not running. Choose another node.`;
     const onchange = (/** @type {Event} */ event) => select(valueOf(event));
     const nodeChoice = h('select', { id: 'key-node', value: selected, onchange }, names.map(name => h('option', {}, name)));
     return {
@@ -102,7 +103,7 @@ export class KeyLayer {
           h('label', {}, h('b', {}, 'Through '), nodeChoice),
           key.form.drawControls({ node: selected, client, acts: crdt?.acts ?? [], copies: shown })),
         h('div', { id: 'key-results', tabindex: 0, role: 'log', 'aria-label': 'Results' },
-          base === null && h('p', { class: 'unknown' }, `${selected} is not running. Choose another node.`),
+          base === null && h('p', { class: 'unknown' }, absence),
           isOtherSite && h('p', {}, h('a', { href: `${base}/${location.hash}` }, `Open the dashboard of ${selected} to write through it`)),
           key.form.drawResults(time),
           crdt && h('p', { class: 'quiet' }, `${crdt.name} is ${crdt.description}.`)),
@@ -132,6 +133,8 @@ export class KeyLayer {
 
   /** The address of a node's routes, or null if it has none now. @param {string} node */
   #baseOf(node) {
+    // No node is selected before the first overview. That overview also resets the timeline, which would drop an earlier write.
+    if (node === '') return null;
     if (!this.#model.processes && node === this.#connection.node) return this.#connection.base;
     return baseOf(this.#model, node) || null;
   }
