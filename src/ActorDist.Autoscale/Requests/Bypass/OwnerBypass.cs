@@ -28,14 +28,16 @@ internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, SlowO
     /// <summary>Drops every message. Asking it creates a sender that can await the answers to later copies.</summary>
     public IActorRef Nobody => system.IgnoreRef;
 
+    /// <summary>The shard coordinator ignores a node's region until the node has finished joining.</summary>
+    private bool ReachesNoOwner => _cluster.State.Members.IsEmpty || _cluster.SelfMember.Status is Akka.Cluster.MemberStatus.Joining;
+
     /// <summary>The node's instance, which HTTP and pbm share. Null if requests wait for their owners.</summary>
     public static OwnerBypass? Of(ActorSystem system) => system.TryGetExtension<OwnerBypass>(out var bypass) ? bypass : null;
 
     public void Register() => system.RegisterExtension(new Provider(this));
 
-    /// <summary>Whether the request's owner is silent or may be slow. A node that has not joined reaches no owner.</summary>
-    public bool AvoidsOwner(string requestId) =>
-        _cluster.State.Members.IsEmpty || shards.IsSilent(requestId) || slowOwners.MayBeSlow(requestId);
+    /// <summary>Whether the request's owner is out of reach, silent or may be slow.</summary>
+    public bool AvoidsOwner(string requestId) => ReachesNoOwner || shards.IsSilent(requestId) || slowOwners.MayBeSlow(requestId);
 
     /// <summary>Notes which node has answered a request, and how.</summary>
     public void Learn(Reply reply)
