@@ -17,6 +17,9 @@ public static class NodeProcess
 
     private const int ExitFailed = 1;
 
+    /// <summary>Akka.Hosting's code for a downed node. Unix reports it as 255.</summary>
+    private const int ExitDowned = -1;
+
     /// <summary>Runs a node until it has left the cluster.</summary>
     /// <param name="options">The command line.</param>
     /// <param name="cancellation">Makes the node leave.</param>
@@ -154,8 +157,12 @@ public static class NodeProcess
     }
 
     /// <summary>Akka.Hosting sets the exit code of a downed node also after a leave command, although that is a clean stop.</summary>
-    private static int ExitCodeOf(ActorSystem system) =>
-        CoordinatedShutdown.Get(system).ShutdownReason is CoordinatedShutdown.ClusterLeavingReason ? 0 : Environment.ExitCode;
+    private static int ExitCodeOf(ActorSystem system) => CoordinatedShutdown.Get(system).ShutdownReason switch
+    {
+        CoordinatedShutdown.ClusterLeavingReason => 0,
+        CoordinatedShutdown.ClusterDowningReason => ExitDowned,
+        _ => Environment.ExitCode,
+    };
 
     /// <summary>Runs the host, and returns the exit code that applies unless the node has failed.</summary>
     private static async Task<int> RunAsync(
