@@ -46,28 +46,10 @@ public abstract class OwnerBypassSpec : ClusterTest
         }
 
         [SimulatedFact]
-        public async Task A_node_that_is_still_joining_does_not_wait_for_an_owner()
-        {
-            var (member, paused, joining) = (Cluster.Nodes[0], Cluster.Nodes[1], Cluster.Nodes[2]);
-            await joining.StopAsync(ClusterControl.LeaveTimeout, Cancellation);
-            await Cluster.MembersBecomeAsync([member, paused], [member, paused], Cancellation);
+        public Task A_node_that_is_still_joining_does_not_wait_for_an_owner() => AssertNoWaitForOwnerAsync("Joining");
 
-            // The leader moves no node to Up while a member is unreachable.
-            await paused.PauseAsync(Cancellation);
-            joining.Start(Home.Spec, [member.Spec]);
-            await Eventually.HoldsAsync(async () => (await joining.Client.MembersAsync(Cancellation)).Member(joining.Name) is not null);
-
-            // A restarted node also waits until the replicas have confirmed its disk, which must not count.
-            var register = new Uri(joining.Spec.Http, "v1/registers/started");
-            await Eventually.HoldsAsync(async () =>
-                (await NodeHttp.SendAsync(HttpMethod.Put, register, NodeHttp.Json(1), RealCluster.Deadline, Cancellation)).IsDone);
-            var began = Cluster.Clock.Elapsed;
-
-            var reply = await SubmitAsync(joining);
-
-            Assert.Equal((SubmitOutcome.Executed, joining.Name), (reply.Outcome, reply.Owner));
-            Assert.InRange((Cluster.Clock.Elapsed - began).TotalSeconds, 0, 0.5);
-        }
+        [SimulatedFact]
+        public Task A_node_that_is_weakly_up_does_not_wait_for_an_owner() => AssertNoWaitForOwnerAsync("WeaklyUp");
 
         [SimulatedFact]
         public async Task An_owner_that_is_only_slow_is_not_bypassed()
@@ -81,6 +63,30 @@ public abstract class OwnerBypassSpec : ClusterTest
 
             Assert.Equal((SubmitOutcome.Executed, owner.Name), (reply.Outcome, reply.Owner));
             Assert.True(Cluster.Clock.Elapsed - began > TimeSpan.FromSeconds(1), "The request was too fast to test anything.");
+        }
+
+        private async Task AssertNoWaitForOwnerAsync(string status)
+        {
+            var (member, paused, joining) = (Cluster.Nodes[0], Cluster.Nodes[1], Cluster.Nodes[2]);
+            await joining.StopAsync(ClusterControl.LeaveTimeout, Cancellation);
+            await Cluster.MembersBecomeAsync([member, paused], [member, paused], Cancellation);
+
+            // The leader moves no node to Up while a member is unreachable.
+            await paused.PauseAsync(Cancellation);
+            joining.Start(Home.Spec, [member.Spec]);
+            await Eventually.HoldsAsync(async () =>
+                (await joining.Client.MembersAsync(Cancellation)).Member(joining.Name)?.Status == status);
+
+            // A restarted node also waits until the replicas have confirmed its disk, which must not count.
+            var register = new Uri(joining.Spec.Http, "v1/registers/started");
+            await Eventually.HoldsAsync(async () =>
+                (await NodeHttp.SendAsync(HttpMethod.Put, register, NodeHttp.Json(1), RealCluster.Deadline, Cancellation)).IsDone);
+            var began = Cluster.Clock.Elapsed;
+
+            var reply = await SubmitAsync(joining);
+
+            Assert.Equal((SubmitOutcome.Executed, joining.Name), (reply.Outcome, reply.Owner));
+            Assert.InRange((Cluster.Clock.Elapsed - began).TotalSeconds, 0, 0.5);
         }
     }
 

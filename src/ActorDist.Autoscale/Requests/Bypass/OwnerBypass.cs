@@ -28,8 +28,9 @@ internal sealed class OwnerBypass(ActorSystem system, SilentShards shards, SlowO
     /// <summary>Drops every message. Asking it creates a sender that can await the answers to later copies.</summary>
     public IActorRef Nobody => system.IgnoreRef;
 
-    /// <summary>The shard coordinator ignores a node's region until the node has finished joining.</summary>
-    private bool ReachesNoOwner => _cluster.State.Members.IsEmpty || _cluster.SelfMember.Status is Akka.Cluster.MemberStatus.Joining;
+    /// <summary>The shard coordinator ignores a node's region until the node is Up.</summary>
+    private bool ReachesNoOwner => _cluster.State.Members.IsEmpty
+        || _cluster.SelfMember.Status is Akka.Cluster.MemberStatus.Joining or Akka.Cluster.MemberStatus.WeaklyUp;
 
     /// <summary>The node's instance, which HTTP and pbm share. Null if requests wait for their owners.</summary>
     public static OwnerBypass? Of(ActorSystem system) => system.TryGetExtension<OwnerBypass>(out var bypass) ? bypass : null;
