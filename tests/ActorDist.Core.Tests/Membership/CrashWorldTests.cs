@@ -111,6 +111,18 @@ public sealed class CrashWorldTests
     }
 
     [Fact]
+    public void An_exiting_member_downs_a_crashed_member_at_once()
+    {
+        var world = new CrashWorld(Members, seed: 1);
+        world.MarkExiting(0);
+        world.Kill(3);
+        world.RunFor(Soon);
+
+        var downing = Assert.Single(world.Downings);
+        Assert.Equal((0, 3), (downing.By, downing.Victim));
+    }
+
+    [Fact]
     public void A_crash_is_decided_at_once_while_an_exited_member_awaits_its_removal()
     {
         var world = new CrashWorld(Members, seed: 1);

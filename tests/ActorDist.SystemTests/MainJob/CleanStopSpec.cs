@@ -43,15 +43,20 @@ public sealed class CleanStopSpec() : ClusterTest(ClusterSpec.Of(3, "production"
     }
 
     [SimulatedFact]
-    public async Task A_node_that_is_told_to_leave_exits_with_code_0()
+    public async Task A_node_that_is_told_to_leave_exits_with_code_0() => Assert.Equal(0, await ExitCodeAfterAsync("leave"));
+
+    [SimulatedFact]
+    public async Task A_node_that_is_downed_exits_with_code_255() => Assert.Equal(255, await ExitCodeAfterAsync("down", "--force"));
+
+    private async Task<byte> ExitCodeAfterAsync(params string[] command)
     {
-        var (asked, leaving) = (Cluster.Nodes[0], Cluster.Nodes[1]);
+        var (asked, removed) = (Cluster.Nodes[0], Cluster.Nodes[1]);
         using var pbm = await PbmSocket.ConnectAsync(asked.Spec.PbmPort, Cancellation);
 
-        await pbm.RunAsync(["cluster", "leave", "-a", leaving.Name], isStreaming: false, Cancellation);
+        await pbm.RunAsync(["cluster", .. command, "-a", removed.Name], isStreaming: false, Cancellation);
 
-        await Eventually.HoldsAsync(() => leaving.State == NodeState.Ended);
-        Assert.Equal(0, leaving.ExitCode);
+        await Eventually.HoldsAsync(() => removed.State == NodeState.Ended);
+        return (byte)removed.ExitCode!.Value;
     }
 
     private static async Task<List<string>> ChangesAsync(NodeProcess observer, long since)
