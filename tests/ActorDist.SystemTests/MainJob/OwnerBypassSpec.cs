@@ -75,7 +75,10 @@ public abstract class OwnerBypassSpec : ClusterTest
             await paused.PauseAsync(Cancellation);
             joining.Start(Home.Spec, [member.Spec]);
             await Eventually.HoldsAsync(async () =>
-                (await joining.Client.MembersAsync(Cancellation)).Member(joining.Name)?.Status == status);
+            {
+                var members = await joining.Client.MembersAsync(Cancellation);
+                return string.Equals(members.Member(joining.Name)?.Status, status, StringComparison.Ordinal);
+            });
 
             // A restarted node also waits until the replicas have confirmed its disk, which must not count.
             var register = new Uri(joining.Spec.Http, "v1/registers/started");
