@@ -29,7 +29,12 @@ internal sealed class SimulatedProcessTable : ProcessTable
         _processes[identity] = entry;
         var command = NodeCommand.Create((options, _) => Node.Hosting.NodeProcess.RunAsync(options with { Data = machine.Disk.Root }, entry.Terminate.Token));
         machine.Start(async () =>
-            entry.ExitCode = await NodeCommand.InvokeAsync(command, [.. arguments, "--set", SimulatedNode.NoTelemetry]));
+        {
+            var returned = await NodeCommand.InvokeAsync(command, [.. arguments, "--set", SimulatedNode.NoTelemetry]);
+
+            // Unix reports only the low byte of an exit code, so -1 becomes 255.
+            entry.ExitCode = returned & byte.MaxValue;
+        });
         Directory.CreateSymbolicLink(data, machine.Disk.Root);
         return (identity, () => entry.ExitCode!.Value);
 

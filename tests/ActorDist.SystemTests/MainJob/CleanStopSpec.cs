@@ -48,7 +48,7 @@ public sealed class CleanStopSpec() : ClusterTest(ClusterSpec.Of(3, "production"
     [SimulatedFact]
     public async Task A_node_that_is_downed_exits_with_code_255() => Assert.Equal(255, await ExitCodeAfterAsync("down", "--force"));
 
-    private async Task<byte> ExitCodeAfterAsync(params string[] command)
+    private async Task<int?> ExitCodeAfterAsync(params string[] command)
     {
         var (asked, removed) = (Cluster.Nodes[0], Cluster.Nodes[1]);
         using var pbm = await PbmSocket.ConnectAsync(asked.Spec.PbmPort, Cancellation);
@@ -56,7 +56,7 @@ public sealed class CleanStopSpec() : ClusterTest(ClusterSpec.Of(3, "production"
         await pbm.RunAsync(["cluster", .. command, "-a", removed.Name], isStreaming: false, Cancellation);
 
         await Eventually.HoldsAsync(() => removed.State == NodeState.Ended);
-        return (byte)removed.ExitCode!.Value;
+        return removed.ExitCode;
     }
 
     private static async Task<List<string>> ChangesAsync(NodeProcess observer, long since)

@@ -74,11 +74,7 @@ public abstract class OwnerBypassSpec : ClusterTest
             // The leader moves no node to Up while a member is unreachable.
             await paused.PauseAsync(Cancellation);
             joining.Start(Home.Spec, [member.Spec]);
-            await Eventually.HoldsAsync(async () =>
-            {
-                var members = await joining.Client.MembersAsync(Cancellation);
-                return string.Equals(members.Member(joining.Name)?.Status, status, StringComparison.Ordinal);
-            });
+            await Eventually.HoldsAsync(async () => string.Equals(await StatusOfAsync(joining), status, StringComparison.Ordinal));
 
             // A restarted node also waits until the replicas have confirmed its disk, which must not count.
             var register = new Uri(joining.Spec.Http, "v1/registers/started");
@@ -90,6 +86,15 @@ public abstract class OwnerBypassSpec : ClusterTest
 
             Assert.Equal((SubmitOutcome.Executed, joining.Name), (reply.Outcome, reply.Owner));
             Assert.InRange((Cluster.Clock.Elapsed - began).TotalSeconds, 0, 0.5);
+
+            // If the status had changed before the request, this test would cover another case than its name says.
+            Assert.Equal(status, await StatusOfAsync(joining));
+        }
+
+        private static async Task<string?> StatusOfAsync(NodeProcess node)
+        {
+            var members = await node.Client.MembersAsync(Cancellation);
+            return members.Member(node.Name)?.Status;
         }
     }
 
