@@ -142,7 +142,7 @@ case ${1:-} in
   old-tests) run_old_tests "${@:2}" ;;
   seeds)
     commit=$(git rev-parse HEAD)
-    scripts/lab.sh simulate cluster --seed "$((16#${commit:0:7}))" --count "${2:-300}" --batch 5 \
+    scripts/lab.sh simulate cluster --seed "$((16#${commit:0:7}))" --count "${2:-300}" \
       --report "artifacts/test-results/seeds-${commit:0:7}"
     ;;
   *)

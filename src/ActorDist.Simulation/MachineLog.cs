@@ -11,7 +11,6 @@ internal sealed class MachineLog(string folder) : TextWriter
     private readonly StreamWriter _file = new(Path.Combine(folder, FileName)) { AutoFlush = true };
     private readonly StringBuilder _line = new();
     private readonly Dictionary<string, string> _lastLines = new(StringComparer.Ordinal);
-    private TimeSpan _origin;
 
     public override Encoding Encoding => Encoding.UTF8;
 
@@ -30,13 +29,6 @@ internal sealed class MachineLog(string folder) : TextWriter
         return log;
     }
 
-    /// <summary>Empties the file, and counts its times from now.</summary>
-    public void Restart()
-    {
-        _file.BaseStream.SetLength(0);
-        _origin = Scheduler.Now;
-    }
-
     public string LastLineOf(string machine) => _lastLines.GetValueOrDefault(machine, "");
 
     public override void Write(char value)
@@ -49,7 +41,7 @@ internal sealed class MachineLog(string folder) : TextWriter
 
         var machine = Scheduler.Steps == 0 ? "simulator" : Machine.Current.Name;
         _lastLines[machine] = _line.ToString();
-        _file.WriteLine($"{(Scheduler.Now - _origin).TotalSeconds,8:0.000} {machine} {_line}");
+        _file.WriteLine($"{Scheduler.Now.TotalSeconds,8:0.000} {machine} {_line}");
         _line.Clear();
         if (Scheduler.IsSimulatedThread)
             Written?.Invoke(Machine.Current, _lastLines[machine]);

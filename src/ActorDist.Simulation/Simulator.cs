@@ -20,7 +20,6 @@ internal static class Simulator
     private static readonly TimeSpan RunTimeout = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(50);
     private static volatile StrongBox<string?>? Outcome;
-    private static int Extensions;
 
     /// <summary>Sees each call that the simulator rejects, before the program can catch the exception.</summary>
     public static Action<string>? Rejected { get; set; }
@@ -50,9 +49,6 @@ internal static class Simulator
         return failure
             ?? (Hooks.OutsideCalls is [var call, ..] ? $"A thread outside the simulation called {call}, so the run may not replay." : null);
     }
-
-    /// <summary>Restarts the watchdog's limit on the whole run, for a process that runs several scenarios.</summary>
-    public static void ExtendTimeout() => Interlocked.Increment(ref Extensions);
 
     /// <summary>Ends the real process. A normal exit would wait for the simulated programs' shutdown handlers, which never run.</summary>
     public static void Exit(int code) => Libc.Exit(code);
@@ -112,8 +108,6 @@ internal static class Simulator
                     + "It may loop for ever or wait in native code.";
             }
 
-            if (Interlocked.Exchange(ref Extensions, 0) > 0)
-                run = TimeSpan.Zero;
             if (run > RunTimeout)
                 return $"The run did not end within {RunTimeout.TotalSeconds:0} s of real time; it reached {Scheduler.Now.TotalSeconds:0.0} s.";
         }

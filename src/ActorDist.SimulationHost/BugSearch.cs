@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using ActorDist.Lab.Simulation.Failover;
 using ActorDist.Lab.Simulation.WholeNode;
@@ -10,9 +11,10 @@ namespace ActorDist.SimulationHost;
 internal sealed class BugSearch(string folder)
 {
     private const int Unreliable = 3;
+    private const int SeedsBetweenSaves = 20;
 
     /// <summary>The violations in runs that never reached their bug.</summary>
-    private readonly List<ClusterOutcome> _unexplained = [];
+    private readonly ConcurrentQueue<ClusterOutcome> _unexplained = new();
 
     /// <summary>Prints a line for each bug, and returns the exit code.</summary>
     public async Task<int> RunAsync(IReadOnlyList<SeededBug> bugs, IReadOnlyList<int> seeds, int tries)
@@ -51,10 +53,11 @@ internal sealed class BugSearch(string folder)
 
     private async Task<List<ClusterOutcome>> RunWithoutBugsAsync(IReadOnlyList<int> seeds)
     {
-        var sweep = new ClusterSweep(folder, Console.Out) { BatchSize = ClusterPlan.MostPerProcess };
-        foreach (var batch in seeds.Where(seed => !File.Exists(FileOf(seed))).Select(ClusterPlan.Of).Chunk(sweep.BatchSize))
+        var sweep = new ClusterSweep(folder, Console.Out);
+        foreach (var chunk in seeds.Where(seed => !File.Exists(FileOf(seed))).Select(ClusterPlan.Of).Chunk(SeedsBetweenSaves))
         {
-            foreach (var run in await sweep.RunAsync(batch, batch.Length, jobs: 1, keepGoing: true, CancellationToken.None))
+            var runs = await sweep.RunAsync(chunk, chunk.Length, Environment.ProcessorCount, keepGoing: true, CancellationToken.None);
+            foreach (var run in runs)
                 await File.WriteAllTextAsync(FileOf(run.Seed), JsonSerializer.Serialize(run, ClusterPlan.Json));
         }
 
@@ -70,38 +73,39 @@ internal sealed class BugSearch(string folder)
             return [];
 
         var plans = WrittenPlans();
-        var sweep = new ClusterSweep(Path.Combine(folder, "written"), Console.Out) { BatchSize = ClusterPlan.MostPerProcess };
-        return await sweep.RunAsync(plans, plans.Count, jobs: 1, keepGoing: false, CancellationToken.None);
+        var sweep = new ClusterSweep(Path.Combine(folder, "written"), Console.Out);
+        return await sweep.RunAsync(plans, plans.Count, Environment.ProcessorCount, keepGoing: false, CancellationToken.None);
     }
 
     /// <summary>Returns the CPU seconds of all attempts.</summary>
     private async Task<double> SearchAsync(IReadOnlyList<SeededBug> bugs, List<ClusterOutcome> clean, int tries)
     {
-        var runs = bugs.ToDictionary(bug => bug.Name, _ => new List<ClusterOutcome>(), StringComparer.Ordinal);
-        // Every bug gets its first seed before any gets a second, so that few places in a batch go to a bug that is caught already.
-        var left = bugs
-            .SelectMany(bug => PlansToTry(bug, clean, tries).Select(plan => plan with { Bug = bug.Name }).Index())
-            .OrderBy(each => each.Index).Select(each => each.Item).ToList();
-        while (left.Take(ClusterPlan.MostPerProcess).ToList() is [_, ..] batch)
+        ConcurrentQueue<ClusterOutcome> all = new();
+        await Parallel.ForEachAsync(bugs, async (bug, cancellation) =>
         {
-            // A batch ends at an unexplained violation, and the next one gets another folder.
-            var own = Path.Combine(folder, $"bugs-{_unexplained.Count}");
-            var last = await SimulationHostProcess.RunAsync(ClusterPlan.Batch(batch), own, CancellationToken.None);
-            if (last.FailsWithout(batch[last.Earlier?.Count ?? 0].Bug))
-                _unexplained.Add(last with { Plan = Path.Combine(own, ClusterOutcome.PlanFile) });
-            foreach (var (plan, run) in batch.Zip([.. last.Earlier ?? [], last]).Where(each => left.Contains(each.First)))
+            List<ClusterOutcome> runs = [];
+            foreach (var plan in PlansToTry(bug, clean, tries))
             {
-                runs[plan.Bug!].Add(run);
-                left.Remove(plan);
-                if (!run.Catches(plan.Bug!))
-                    continue;
-                Print(plan.Bug!, runs[plan.Bug!]);
-                left.RemoveAll(other => string.Equals(other.Bug, plan.Bug, StringComparison.Ordinal));
+                var run = await TryAsync(plan with { Bug = bug.Name }, Path.Combine(folder, $"{bug.Name}-{runs.Count}"), cancellation);
+                runs.Add(run);
+                all.Enqueue(run);
+                if (run.Catches(bug.Name))
+                    break;
             }
-        }
 
-        foreach (var (bug, missed) in runs.Where(each => !each.Value.Exists(run => run.Catches(each.Key))))
-            Print(bug, missed);
-        return runs.Values.SelectMany(each => each).Sum(run => run.CpuSeconds);
+            Print(bug.Name, runs);
+        });
+        return all.Sum(run => run.CpuSeconds);
+    }
+
+    /// <summary>Keeps the run's folder only if the bug does not explain its violation.</summary>
+    private async Task<ClusterOutcome> TryAsync(ClusterPlan plan, string own, CancellationToken cancellation)
+    {
+        var run = await SimulationHostProcess.RunAsync(plan, own, cancellation);
+        if (run.FailsWithout(plan.Bug))
+            _unexplained.Enqueue(run with { Plan = Path.Combine(own, ClusterOutcome.PlanFile) });
+        else
+            Directory.Delete(own, recursive: true);
+        return run;
     }
 }

@@ -56,9 +56,9 @@ internal static class Launcher
 
     private static async Task<int> RestartAsync(PrivateRuntime runtime, string folder)
     {
-        var (plan, mutants) = (ReadPlan(folder), Mutant.All.Select(mutant => mutant.Name).ToList());
-        var named = plan.Then.Prepend(plan).Select(each => each.Mutant).OfType<string>();
-        if (named.Except(mutants, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
+        var plan = ReadPlan(folder);
+        var mutants = Mutant.All.Select(mutant => mutant.Name).ToList();
+        if (plan.Mutant is { } unknown && !mutants.Contains(unknown, StringComparer.Ordinal))
         {
             Save(folder, ClusterOutcome.Invalid(plan.Seed, $"'{unknown}' is not a mutant. Choose one of: {string.Join(", ", mutants)}"));
             return 0;
@@ -92,13 +92,12 @@ internal static class Launcher
         StartupHook.Initialize();
         var (plan, log) = (ReadPlan(folder), MachineLog.Capture(folder));
         ClusterOutcome? outcome = null;
-        List<ClusterOutcome> earlier = [];
-        var failure = Simulator.Run(plan.Seed, async () => outcome = await Batch.RunAsync(plan, folder, log, earlier));
+        var failure = Simulator.Run(plan.Seed, async () => outcome = await PlanRun.RunAsync(plan, folder, log));
         if (failure is not null && outcome?.Verdict != Verdict.Violated)
-            outcome = new ClusterOutcome(plan.Then.Prepend(plan).ElementAt(earlier.Count).Seed, Verdict.Violated, $"simulator: {failure}");
+            outcome = new ClusterOutcome(plan.Seed, Verdict.Violated, $"simulator: {failure}");
         else if (failure is not null)
             outcome = outcome! with { Reason = $"{outcome.Reason} | The simulator also failed: {failure}" };
-        Save(folder, outcome! with { Earlier = earlier });
+        Save(folder, outcome!);
         SaveCoverage();
         Simulator.Exit(0);
     }

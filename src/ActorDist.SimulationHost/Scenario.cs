@@ -55,20 +55,19 @@ internal sealed class Scenario
     private MessageCounts? _messages;
     private Verification.Judgements.Judgement? _worst;
 
-    public Scenario(ClusterPlan plan, string folder, MachineLog log, int portOffset)
+    public Scenario(ClusterPlan plan, string folder, MachineLog log)
     {
         var windows = new FaultWindows(() => _run.Now) { Replicas = plan.Replicas, HasExactClocks = true, Checks = _checks };
         (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run, _home, windows));
         if (plan.Settings.Contains("actordist.storage.keep-free=0", StringComparer.Ordinal))
             _ = windows.Begin(Exemption.NoReserve);
-        log.Restart();
         NodeLog.ErrorSink = _monitor;
         BranchProbe.Listener = branch => _probes[branch]++;
-        TinyLimits.ApplyShared(plan.TinyLimit);
+        if (plan.TinyLimit is { } limit)
+            TinyLimits.ApplyShared(limit);
         var cluster = ClusterSpec.Of(plan.Nodes, plan.Profile, freePorts: false, plan.Settings);
-        var nodes = cluster.Nodes.Select(node => node with { HttpPort = node.HttpPort + portOffset, Http2Port = node.Http2Port + portOffset });
         // The workloads take their addresses from a cluster home. Nothing is started through it.
-        _home.Save(cluster with { Nodes = [.. nodes], Cloud = new CloudSpec(CloudSpec.DefaultPort + portOffset, CloudSpec.UsualBuildTime) });
+        _home.Save(cluster with { Cloud = new CloudSpec(CloudSpec.DefaultPort, CloudSpec.UsualBuildTime) });
         _nodes = [.. _home.Spec.Nodes.Select(node => new SimulatedNode(node, _home.Spec, plan, _monitor, log))];
         _monitor.Failover = new FailoverMonitor(plan, _nodes, _run, _monitor);
         _operator = new Operator(_nodes, log);
@@ -91,7 +90,7 @@ internal sealed class Scenario
         _runner = new WorkloadRun(_faults, _workloads, _run, Console.WriteLine);
     }
 
-    public async Task<ClusterOutcome> RunAsync(bool reportIfHeld)
+    public async Task<ClusterOutcome> RunAsync()
     {
         Console.WriteLine($"SEED {_plan.Seed}");
         var cloud = new Machine(CloudSpec.Name);
@@ -114,7 +113,7 @@ internal sealed class Scenario
         var results = _results ?? _runner.Judge();
         var timeline = new FailureTimeline(_nodes, _run.Faults, results);
         reason = reason is null ? null : timeline.InSeconds(reason);
-        var reports = reportIfHeld || (verdict != Verdict.Held && _plan.Bug is null);
+        var reports = _plan.Bug is null;
         if (reports)
             await File.WriteAllLinesAsync(Path.Combine(_folder, FailureTimeline.FileName), timeline.All);
         ReleaseDisks(keep: reports && verdict != Verdict.Held);

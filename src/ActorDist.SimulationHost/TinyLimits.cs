@@ -11,14 +11,12 @@ namespace ActorDist.SimulationHost;
 /// <summary>Shrinks the limits that have no setting, so that a few operations reach the code for paging and eviction.</summary>
 internal static class TinyLimits
 {
-    private static readonly (int, int, int) Shipped = (RequestLedger.ClosedKept, Segment.Size, DurableStateWriter.SmallState);
-
-    /// <summary>Sets the limits that all nodes of this process share. Null restores the shipped ones.</summary>
-    public static void ApplyShared(int? limit)
+    /// <summary>Sets the limits that all nodes of this process share.</summary>
+    public static void ApplyShared(int limit)
     {
-        (RequestLedger.ClosedKept, Segment.Size, DurableStateWriter.SmallState) = Shipped;
-        if (limit is { } small)
-            (RequestLedger.ClosedKept, Segment.Size, DurableStateWriter.SmallState) = (small - 2, small * 160 * 1024, small * 128);
+        RequestLedger.ClosedKept = limit - 2;
+        Segment.Size = limit * 160 * 1024;
+        DurableStateWriter.SmallState = limit * 128;
     }
 
     public static void Apply(IServiceCollection node, int limit)

@@ -116,20 +116,17 @@ public sealed class ClusterPlanTests
             + "remove-wrong-replica replace-machines backup restore").Split(' '),
         kind => Assert.Null((Empty with { Faults = [new(kind, At: 1, For: 1, ["n1"], Amount: 1)] }).Problem()));
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Minimizing_keeps_the_earlier_seeds_only_if_the_failure_needs_them(bool needsThem)
+    [Fact]
+    public async Task Minimizing_keeps_only_the_fault_and_the_workload_that_the_failure_needs()
     {
-        var (plan, failure, last) = (ClusterPlan.Of(2), new ClusterOutcome(2, Verdict.Violated, "registers: lost"), Empty);
+        var plan = ClusterPlan.Of(2);
+        var failure = new ClusterOutcome(2, Verdict.Violated, "registers: lost");
         var minimizer = new Minimizer(
-            batch => Task.FromResult(
-                (last = batch).Then.Prepend(batch).Last().Faults.Contains(plan.Faults[7]) && (!needsThem || batch.Then.Count > 0) ? failure : new(2, Verdict.Held, null)),
-            TextWriter.Null);
+            smaller => Task.FromResult(smaller.Faults.Contains(plan.Faults[7]) ? failure : new(2, Verdict.Held, null)), TextWriter.Null);
 
-        var minimized = await minimizer.RunAsync([Empty, plan], failure);
+        var minimized = await minimizer.RunAsync(plan, failure);
 
         Assert.Equal((plan.Faults[7], "registers"), (Assert.Single(minimized.Plan.Faults), Assert.Single(minimized.Plan.Workloads)));
-        Assert.Equal((failure, needsThem ? 1 : 0), (minimized.Outcome, last.Then.Count));
+        Assert.Equal(failure, minimized.Outcome);
     }
 }

@@ -1,17 +1,11 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using ActorDist.Lab.Simulation.WholeNode;
 using Xunit;
 
 namespace ActorDist.SystemTests.Simulation;
 
 /// <summary><c>lab simulate cluster</c> with the shipped node.</summary>
-public sealed class SimulatedClusterSpec : SimulationTest
+public sealed class SimulatedClusterSpec : ClusterSimulationTest
 {
-    private static readonly ClusterPlan Blackout = new(
-        Seed: 1, Nodes: 3, GrowsFromOne: false, "production", [], ["registers"],
-        [new("power-loss", At: 2, For: 1, ["n1", "n2", "n3"]), new("pause", At: 6, For: 0.5, ["n2"])]);
-
     [Fact]
     public async Task Registers_hold_through_a_power_loss_of_all_nodes()
     {
@@ -52,39 +46,11 @@ public sealed class SimulatedClusterSpec : SimulationTest
     {
         var slow = Blackout with { Workloads = ["semaphore"], Faults = [], Think = 1 };
         var plans = Enumerable.Range(1, 20).Select(seed => slow with { Seed = seed }).ToList();
-        var plan = await SaveAsync(ClusterPlan.Batch(plans));
+        var plan = await SaveAsync(plans[0] with { Then = plans[1..] });
 
         var result = await SimulateAsync([], 0, "--plan", plan);
 
         Assert.Equal(plans.Count, result["runs"]!.AsArray().Count(run => (string?)run!["verdict"] is "held"));
-    }
-
-    [Fact]
-    [FullTier]
-    public async Task A_sweep_reports_each_seed()
-    {
-        var runs = (await SimulateAsync([], 0, "--seed", "3", "--count", "2", "--batch", "2", "--minimize", "false"))["runs"]!.AsArray();
-
-        Assert.Equal([(3, "held"), (4, "held")], runs.Select(run => ((int)run!["seed"]!, (string?)run["verdict"])));
-        Assert.NotEqual((string?)runs[0]!["traceHash"], (string?)runs[1]!["traceHash"]);
-    }
-
-    [Fact]
-    [FullTier]
-    public async Task Plans_that_once_failed_hold()
-    {
-        var plans = Directory.GetFiles(Path.Combine(Script.Root, "tests/simulation-plans")).Order(StringComparer.Ordinal).Select(ClusterPlan.Read).ToList();
-
-        Assert.NotEmpty(plans);
-
-        // Each batch uses one core.
-        var batches = Math.Max(2, (plans.Count / ClusterPlan.MostPerProcess) + 1);
-        await Task.WhenAll(plans.Index().GroupBy(each => each.Index % batches, each => each.Item).Select(async batch =>
-        {
-            var file = await SaveAsync(ClusterPlan.Batch([.. batch]), $"plan-{batch.Key}.json");
-            var result = await SimulateAsync([], 0, "--plan", file, "--report", Folder[$"report-{batch.Key}"]);
-            Assert.Equal(batch.Count(), result["runs"]!.AsArray().Count);
-        }));
     }
 
     [Fact]
@@ -175,20 +141,6 @@ public sealed class SimulatedClusterSpec : SimulationTest
 
     [Fact]
     [FullTier]
-    public async Task A_violation_in_a_batch_replays_and_hides_no_later_seed()
-    {
-        var calm = Blackout with { Faults = [Blackout.Faults[1]] };
-        var plan = await SaveAsync(calm with { Then = [Blackout with { Seed = 2, Mutant = "syncs-ignored" }, calm with { Seed = 3 }] });
-
-        var runs = (await SimulateAsync([], 1, "--plan", plan, "--keep-going"))["runs"]!.AsArray();
-        var replay = await SimulateAsync([], 1, "--plan", (string)runs[1]!["plan"]!);
-
-        Assert.Equal(["held", "violated", "held"], runs.Select(run => (string?)run!["verdict"]));
-        Assert.Equal((2, (string?)runs[1]!["traceHash"]), ((int)replay["seed"]!, (string?)replay["traceHash"]));
-    }
-
-    [Fact]
-    [FullTier]
     public async Task Minimizing_keeps_only_the_fault_that_causes_the_violation()
     {
         var (plan, cancellation) = (Blackout with { Mutant = "syncs-ignored" }, TestContext.Current.CancellationToken);
@@ -230,19 +182,5 @@ public sealed class SimulatedClusterSpec : SimulationTest
 
         Assert.Equal(2, result.ExitCode);
         Assert.Contains($"would have no effect with {ClusterPlan.NoJournal}", result.Error, StringComparison.Ordinal);
-    }
-
-    private async Task<string> SaveAsync(ClusterPlan plan, string file = "plan.json")
-    {
-        await File.WriteAllTextAsync(Folder[file], JsonSerializer.Serialize(plan, ClusterPlan.Json), TestContext.Current.CancellationToken);
-        return Folder[file];
-    }
-
-    private async Task<JsonNode> SimulateAsync(Dictionary<string, string?> environment, int exitCode, params string[] options)
-    {
-        using var script = Script.Start("scripts/lab.sh", Folder.Path, environment, ["simulate", "cluster", "--json", .. options]);
-        var result = await script.EndAsync(TimeSpan.FromMinutes(20));
-        Assert.True(result.ExitCode == exitCode, $"{result}");
-        return JsonNode.Parse(result.Output)!;
     }
 }

@@ -30,10 +30,6 @@ internal sealed record ClusterOutcome(int Seed, Verdict Verdict, string? Reason)
     /// <summary>The plan file that replays the run, if the run's folder was kept.</summary>
     public string? Plan { get; init; }
 
-    /// <summary>The runs that held before this one in the same process.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<ClusterOutcome>? Earlier { get; init; }
-
     /// <summary>How often the run reached each rare branch.</summary>
     public IReadOnlyDictionary<string, int> Probes { get; init; } = new Dictionary<string, int>(StringComparer.Ordinal);
 

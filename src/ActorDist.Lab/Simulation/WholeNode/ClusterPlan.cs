@@ -25,9 +25,6 @@ internal sealed record ClusterPlan(
     IReadOnlyList<ScheduledFault> Faults,
     string? Mutant = null)
 {
-    /// <summary>The threads and memory of killed nodes stay until the process ends.</summary>
-    public const int MostPerProcess = 25;
-
     public const string NoJournal = "actordist.storage.journal=off";
 
     /// <summary>Leaves the repair of quorum objects to hints and reads.</summary>
@@ -58,7 +55,7 @@ internal sealed record ClusterPlan(
     /// <inheritdoc cref="WorkloadPlace.HotKeys"/>
     public bool HotKeys { get; init; }
 
-    /// <summary>Plans that run after this one in the same process, until one does not hold.</summary>
+    /// <summary>Further plans of the same file. Each runs in a process of its own.</summary>
     public IReadOnlyList<ClusterPlan> Then { get; init; } = [];
 
     public IReadOnlyList<Burst> Bursts { get; init; } = [];
@@ -100,9 +97,6 @@ internal sealed record ClusterPlan(
     /// <summary>Draws the plan of a seed.</summary>
     public static ClusterPlan Of(int seed) => new PlanGenerator(seed).Draw();
 
-    /// <summary>Joins plans that run in one process.</summary>
-    public static ClusterPlan Batch(IReadOnlyList<ClusterPlan> plans) => plans[0] with { Then = [.. plans.Skip(1)] };
-
     /// <exception cref="JsonException">The file is not a valid plan.</exception>
     public static ClusterPlan Read(string file)
     {
@@ -112,6 +106,9 @@ internal sealed record ClusterPlan(
 
     public static string ReplayCommand(string planFile) =>
         $"./scripts/lab.sh simulate cluster --plan '{planFile.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+
+    /// <summary>This plan and those of <see cref="Then"/>, each by itself.</summary>
+    public IReadOnlyList<ClusterPlan> Split() => [this with { Then = [] }, .. Then];
 
     public bool Runs(string workload) => Workloads.Contains(workload, StringComparer.Ordinal);
 
@@ -133,7 +130,6 @@ internal sealed record ClusterPlan(
             || Outage.Nodes.Intersect(Names.Take(Replicas), StringComparer.Ordinal).Count() * 2 >= Replicas)
             ? "the outage must be a cut, kill, pause or power-loss that leaves a majority of the replicas"
         : RecoverFrom is not null && !Names.Take(Replicas).Contains(RecoverFrom, StringComparer.Ordinal) ? $"recoverFrom must be a replica, but is '{RecoverFrom}'"
-        : Then.Count >= MostPerProcess || Then.Any(plan => plan is not { Then.Count: 0 })
-            ? $"'then' must list fewer than {MostPerProcess} plans, none of which has a 'then'"
+        : Then.Any(plan => plan is not { Then.Count: 0 }) ? "'then' must list plans that have no 'then' of their own"
         : Then.Select(plan => plan.Problem()).FirstOrDefault(problem => problem is not null);
 }

@@ -17,9 +17,7 @@ internal sealed class SimulateClusterCommand
     private readonly Option<int> _seed = BoundedOption.Number("--seed", "The first seed.", 1, 0, int.MaxValue - MostSeeds);
     private readonly Option<int> _count = BoundedOption.Number("--count", "The number of consecutive seeds.", 1, 1, MostSeeds);
     private readonly Option<int> _jobs = BoundedOption.Number("--jobs", "The number of seeds to run at a time. 0 is one per core.", 0, 0, 1024);
-    private readonly Option<int> _batch = BoundedOption.Number(
-        "--batch", "The number of seeds per process. More are faster, but a replay then repeats the earlier seeds of the batch.", 1, 1, ClusterPlan.MostPerProcess);
-    private readonly Option<int?> _minutes = BoundedOption.Optional("--minutes", "Start no further batch after this many minutes.", 1, 7 * 24 * 60);
+    private readonly Option<int?> _minutes = BoundedOption.Optional("--minutes", "Start no further seed after this many minutes.", 1, 7 * 24 * 60);
     private readonly Option<bool?> _minimize = new("--minimize") { Description = "Whether to minimize the first violation. Default: true, except with --plan or --keep-going." };
     private readonly Option<bool> _keepGoing = new("--keep-going") { Description = "Run all seeds, instead of stopping to minimize the first violation." };
     private readonly Option<string[]> _workloads = new("--workload") { Description = "Run this workload instead of those that the seed draws. Repeatable.", HelpName = "NAME" };
@@ -39,7 +37,7 @@ internal sealed class SimulateClusterCommand
             + "A seed replays exactly on the same build. Exit code 0: held, 1: violated, 2: bad options, 3: unknown. "
             + "Examples: lab.sh simulate cluster --seed 7; lab.sh simulate cluster --count 100 --mutant syncs-ignored")
         {
-            _seed, _count, _jobs, _batch, _minutes, _minimize, _keepGoing, _workloads, _settings, _mutant, _plan, _report, _json,
+            _seed, _count, _jobs, _minutes, _minimize, _keepGoing, _workloads, _settings, _mutant, _plan, _report, _json,
         };
         command.Validators.Add(result =>
         {
@@ -67,7 +65,7 @@ internal sealed class SimulateClusterCommand
             return CommandAction.BadUsage;
         }
 
-        var plans = saved?.Then.Prepend(saved) ?? Enumerable.Range(parsed.GetValue(_seed), parsed.GetValue(_count)).Select(ClusterPlan.Of);
+        var plans = saved?.Split() ?? Enumerable.Range(parsed.GetValue(_seed), parsed.GetValue(_count)).Select(ClusterPlan.Of);
         if (saved is not null && plans.Select(plan => WithOptions(plan).Problem()).FirstOrDefault(each => each is not null) is { } conflict)
         {
             await Console.Error.WriteLineAsync($"error: with these options, {conflict}. Change the plan or the options.");
@@ -82,7 +80,6 @@ internal sealed class SimulateClusterCommand
 
         var sweep = new ClusterSweep(parsed.GetValue(_report)?.FullName ?? Directory.CreateTempSubdirectory("actordist-simulation-").FullName, progress)
         {
-            BatchSize = saved is null ? parsed.GetValue(_batch) : count,
             TimeLimit = parsed.GetValue(_minutes) is { } minutes ? TimeSpan.FromMinutes(minutes) : TimeSpan.MaxValue,
         };
         var jobs = parsed.GetValue(_jobs) is > 0 and var asked ? asked : Environment.ProcessorCount;
@@ -97,7 +94,7 @@ internal sealed class SimulateClusterCommand
         var worst = outcomes.OrderBy(each => each.Verdict != Verdict.Violated).ThenBy(each => each.Verdict == Verdict.Held).First();
         if (worst.Verdict == Verdict.Held)
             return Conclude(parsed, parsed.GetValue(_workloads) is [_, ..] ? worst : new CheckSummary(outcomes).Conclude(), outcomes, []);
-        var plan = WithOptions(plans.First(each => each.Seed == worst.Seed));
+        var plan = ClusterPlan.Read(worst.Plan!);
         if (worst.Verdict == Verdict.Violated && (parsed.GetValue(_minimize) ?? (!keepGoing && saved is null))
             && await sweep.MinimizeAsync(worst, cancellation) is var minimized && minimized.Outcome.FailsLike(worst))
         {
