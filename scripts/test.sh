@@ -2,6 +2,7 @@
 # Builds in Release and runs tests.
 #   test.sh                             the default tier; needs only the .NET SDK
 #   test.sh --full                      the full tier: every test that the default tier leaves out
+#   test.sh --gate                      the part of the full tier that gates a commit: all but the classes in tests/scheduled.txt
 #   test.sh --full --shard 2/4          the second quarter of the full tier, by the times that test-shards.sh has recorded
 #   test.sh --full --install            first installs the tools that the full tier uses (apt-get as root, and npm)
 #   test.sh --fast                      the default tier without processes and actor systems
@@ -31,8 +32,8 @@ done
 projects=() tier='' filter='' shard='' shards='' install=''
 while [[ $# -gt 0 ]]; do
   case $1 in
-    --fast | --full)
-      [[ -z $tier || $tier == "${1#--}" ]] || refuse "Choose either --fast or --full."
+    --fast | --gate | --full)
+      [[ -z $tier || $tier == "${1#--}" ]] || refuse "Choose one of --fast, --gate and --full."
       tier=${1#--}
       ;;
     --install) install=1 ;;
@@ -97,6 +98,10 @@ case $tier in
   default) selection+=(--filter-not-trait tier=full) ;;
   fast) selection+=(--filter-not-trait tier=full speed=slow) ;;
   full) selection+=(--filter-trait tier=full) ;;
+  gate)
+    selection+=(--filter-trait tier=full --filter-not-class)
+    while IFS= read -r name; do selection+=("$name"); done < <(grep -v '^#' tests/scheduled.txt)
+    ;;
 esac
 
 # methods_of PROJECT FILTER...: the full names of the matching test methods, sorted.

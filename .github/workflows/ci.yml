@@ -4,6 +4,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,7 +18,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [default, lint, audit, simulation, full 1/4, full 2/4, full 3/4, full 4/4]
+        # Every push and pull request gets the gate. The nightly run, and one started by hand before a release, get the rest.
+        job: >-
+          ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
+            && '["full 1/4", "full 2/4", "full 3/4", "full 4/4", "seeds", "audit"]'
+            || '["default", "lint", "gate"]') }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -24,10 +31,10 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           dotnet-version: 10.0.x
-      - if: ${{ !startsWith(matrix.job, 'full') }}
+      - if: ${{ matrix.job != 'gate' && !startsWith(matrix.job, 'full') }}
         run: bash .ci/run ${{ matrix.job }}
       # Network namespaces, disk faults and Wine require root.
-      - if: startsWith(matrix.job, 'full')
+      - if: matrix.job == 'gate' || startsWith(matrix.job, 'full')
         run: |
           sudo git config --system --add safe.directory '*'
           sudo --set-home env "PATH=$PATH" CI=true bash .ci/run ${{ matrix.job }}

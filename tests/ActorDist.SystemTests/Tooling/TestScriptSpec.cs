@@ -49,7 +49,8 @@ public sealed class TestScriptSpec : IDisposable
     [InlineData("--full --shard 5/4", "got '5/4'")]
     [InlineData("--full --shard", "got ''")]
     [InlineData("--shard 1/4", "--shard requires --full")]
-    [InlineData("--fast --full", "either --fast or --full")]
+    [InlineData("--fast --full", "one of --fast, --gate and --full")]
+    [InlineData("--gate --shard 1/4", "--shard requires --full")]
     [InlineData("Cor", "Unknown test project 'Cor'")]
     public async Task Bad_options_are_rejected(string options, string error)
     {
