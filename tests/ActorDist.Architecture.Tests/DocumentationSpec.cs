@@ -17,7 +17,7 @@ public sealed partial class DocumentationSpec
     /// <summary>Every page, by its path.</summary>
     public static TheoryData<string> Pages =>
     [
-        "README.md", "CONTRIBUTING.md",
+        "README.md", "CHANGELOG.md", "CONTRIBUTING.md",
         .. Directory.GetFiles(Path.Combine(Root, "docs"), "*.md", SearchOption.AllDirectories)
             .Select(page => Path.GetRelativePath(Root, page)).Order(StringComparer.Ordinal),
     ];
@@ -53,12 +53,22 @@ public sealed partial class DocumentationSpec
         Assert.Empty(wrong);
     }
 
+    [Theory]
+    [MemberData(nameof(Pages))]
+    public void Every_row_of_a_table_has_the_columns_of_its_header(string page)
+    {
+        var tables = Table().Matches(Text(page)).Select(table => table.Value.Split('\n', StringSplitOptions.RemoveEmptyEntries));
+        var ragged = tables.SelectMany(rows => rows.Where(row => CellBorder().Count(row) != CellBorder().Count(rows[0])));
+        Assert.Empty(ragged);
+    }
+
     [Fact]
     public void A_short_readme_links_to_the_index()
     {
         var readme = Text("README.md");
         Assert.InRange(readme.Count(character => character == '\n'), 1, 120);
         Assert.Contains("](docs/README.md)", readme, StringComparison.Ordinal);
+        Assert.Contains("](CHANGELOG.md)", readme, StringComparison.Ordinal);
         Assert.Contains("](CONTRIBUTING.md)", readme, StringComparison.Ordinal);
     }
 
@@ -142,6 +152,12 @@ public sealed partial class DocumentationSpec
 
     [GeneratedRegex(@"^```csharp\n(?<text>using .+?)^```", RegexOptions.Multiline | RegexOptions.Singleline, Bound)]
     private static partial Regex Program();
+
+    [GeneratedRegex(@"^ *\|.*\n *\|[-:| ]+\n(?: *\|.*\n)*", RegexOptions.Multiline, Bound)]
+    private static partial Regex Table();
+
+    [GeneratedRegex(@"(?<!\\)\|", RegexOptions.None, Bound)]
+    private static partial Regex CellBorder();
 
     [GeneratedRegex(@"[^\w\- ]", RegexOptions.None, Bound)]
     private static partial Regex NotInAnchor();
