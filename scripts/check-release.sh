@@ -1,110 +1,26 @@
 #!/usr/bin/env bash
 # The checks before a release, beside both test tiers.
-#   check-release.sh old-tests [CLASS...]    runs the last release's tests, unchanged, against this node, pbm, client and launcher
+#   check-release.sh examples                builds and runs the last release's example programs against the libraries of HEAD
 #   check-release.sh experiments [NAME...]   runs every experiment that `lab.sh list` shows
 #   check-release.sh seeds [COUNT]           simulates new seeds (default: 300), and keeps the minimized plan of a violation
 #   check-release.sh awkward [STEP...]       follows the README on an awkward machine. See try-awkward-machine.sh --help
-# tests/release-differences.txt lists the old tests that are expected to fail, each with its upgrade note.
-# Exit code 0: passed. 1: failed. 2: bad options, or the clone lacks the release. 3: an old test was skipped, or a verdict is unknown.
+# Exit code 0: passed. 1: failed. 2: bad options, or the clone lacks the release. 3: a verdict is unknown.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-release=86934b94
-old=$PWD/artifacts/old-tests
-old_projects=(ActorDist.SystemTests ActorDist.Lab.Tests)
+release=7260e2fc
 
-# Lays out the release's tests beside today's programs. The cached build of the release stays unchanged.
-mix_versions() {
-  local built project file folder
-  built=$(scripts/build-version.sh "$release" --tests)
-  rm -rf "$old"
-  mkdir -p "$old/artifacts/bin"
-  git archive "$release" | tar -x -C "$old"
-  cp -R artifacts/bin/ActorDist.{Node,Pbm,Lab,Mutants} "$old/artifacts/bin/"
-  cp scripts/{cluster.sh,demo.sh,lab.sh,pbm,*.env} "$old/scripts/"
-  # A build would bring the old programs back.
-  echo '#!/bin/sh' >"$old/scripts/build-lab.sh"
-
-  # Tests load the client into their own process, and simulated tests the node too.
-  for project in "${old_projects[@]}" ActorDist.SimulationHost; do
-    cp -R "$built/artifacts/bin/$project" "$old/artifacts/bin/"
-    folder=$old/artifacts/bin/$project/release
-    for file in artifacts/bin/ActorDist.Node/release/{*.dll,hocon} artifacts/bin/ActorDist.Lab/release/ActorDist.Client.dll; do
-      [[ ! -e $folder/${file##*/} ]] || cp -R "$file" "$folder/"
-    done
-  done
-
-  # The old browser tests would skip themselves without the packages that install-test-tools.sh put in this checkout.
-  for folder in tests/ActorDist.SystemTests/*/node_modules; do
-    [[ ! -d $folder || ! -d $old/${folder%/*} ]] || ln -s "$PWD/$folder" "$old/$folder"
-  done
-}
-
-# Each failed test must be listed, with a subject that has a row in the upgrade notes and a pattern that matches its message.
-explain_failures() {
-  local name message subject status=0
-  while IFS=$'\t' read -r name message; do
-    subject=$(message=${message:0:20000} awk -F ' [|] ' -v name="${name%%(*}" \
-      '$1 == name && $3 != "" && ENVIRON["message"] ~ $3 { print $2 }' tests/release-differences.txt)
-    if [[ -n $subject ]] && grep -qF "| $subject |" docs/operate/upgrade.md; then
-      echo "expected: $name ($subject)"
-    else
-      echo "BREAK: $name. Fix the product, or give the difference an upgrade note and a line in tests/release-differences.txt."
-      status=1
-    fi
-  done < <(awk -F '\t' '$2 == "Fail" { print $3 "\t" $4 }' "$1")
-  return "$status"
-}
-
-# A listed test that passes means that the list is outdated, or that the old node was tested by mistake.
-reject_unexpected_passes() {
-  awk -F '\t| [|] ' '
-    NR == FNR { listed[$1]; next }
-    { sub(/[(].*/, "", $3); seen[$3, $2] }
-    END {
-      for (name in listed) {
-        if ((name, "Pass") in seen && !((name, "Fail") in seen)) {
-          print "UNEXPECTED PASS: " name ". If the difference is gone, remove its line from tests/release-differences.txt."
-          status = 1
-        }
-      }
-      exit status
-    }' tests/release-differences.txt "$1"
-}
-
-run_old_tests() {
-  local results=$PWD/artifacts/test-results/release-$release status name project classes=()
-  [[ $# -gt 0 ]] || set -- Autoscaling.Otter Clients. Crdts. Documents.DocumentSpec Doors. MainJob. Quorum. Recipes. Registers. \
-    Transactions. DoctorSpec Health.OpenAccessSpec Health.PbmFailoverSpec Machines.ThreeMachinesSpec ReleasedBehaviourSpec \
-    Disks.BackupSpec Disks.RestoreUnderLoadSpec Faults.FaultSwitchSpec OpenApi.SecuredHttpSpec \
-    ClusterScriptSpec DemoScriptSpec InstalledLabSpec
-  for name; do classes+=("ActorDist.SystemTests.$name*" "ActorDist.Lab.Tests.$name*"); done
-  scripts/build-lab.sh
-  mix_versions
-  rm -rf "$results"
-  mkdir -p "$results"
-  . scripts/short-lived.env
-  . scripts/dotnet-root.env
-  for project in "${old_projects[@]}"; do
-    status=0
-    # The excluded method is a benchmark, and the excluded classes test internal types, which may change. Exit code 8 means no match.
-    ACTORDIST_TEST_RESULTS=$results timeout 2h "$old/artifacts/bin/$project/release/$project" --progress off --no-ansi --output Detailed \
-      --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename "$project.xml" --ignore-exit-code 8 \
-      --filter-not-method '*Should_restore_about_as_fast*' --filter-not-class '*.RetryScheduleTests' '*.ShardOwnersTests' \
-      --filter-class "${classes[@]}" 2>&1 | tee "$results/$project.log" | sed -nE '/^(passed|failed|skipped) /p' || status=$?
-    echo "$status" >"$results/$project.status"
-  done
-  scripts/test-report.sh "$results" || explain_failures "$results/timings.tsv"
-  reject_unexpected_passes "$results/timings.tsv"
-  for name; do
-    grep -qiF "Tests.$name" "$results/timings.tsv" || {
-      echo "No test of the release matches '$name'." >&2
-      exit 2
-    }
-  done
-  if grep -q $'\tSkip\t' "$results/timings.tsv"; then
-    echo "The check is incomplete. Provide what the skipped tests require, and run their classes again." >&2
-    exit 3
-  fi
+# Works in a clone, so that the examples of this checkout stay as they are.
+run_old_examples() {
+  local clone=$PWD/artifacts/old-examples
+  git cat-file -e "$release^{commit}" || exit 2
+  rm -rf "$clone"
+  git clone --quiet . "$clone"
+  cd "$clone"
+  # The lock files must match today's projects.
+  git restore --source "$release" --overlay -- examples ':!*packages.lock.json'
+  scripts/try-packages.sh artifacts/feed
+  scripts/try-existing-projects.sh artifacts/feed
+  scripts/test.sh Testbed --filter Shop
 }
 
 run_experiments() {
@@ -139,7 +55,7 @@ run_experiments() {
 case ${1:-} in
   experiments) run_experiments "${@:2}" ;;
   awkward) scripts/try-awkward-machine.sh "${@:2}" ;;
-  old-tests) run_old_tests "${@:2}" ;;
+  examples) run_old_examples ;;
   seeds)
     commit=$(git rev-parse HEAD)
     scripts/lab.sh simulate cluster --seed "$((16#${commit:0:7}))" --count "${2:-300}" \

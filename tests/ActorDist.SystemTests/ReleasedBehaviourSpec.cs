@@ -1,11 +1,13 @@
 using ActorDist.SystemTests.ReleasedBehaviour;
 using ActorDist.Testbed.Processes;
+using ActorDist.Testing.Release;
 using Xunit;
 
 namespace ActorDist.SystemTests;
 
 /// <summary>
-/// Replays the scripts in the folder ReleasedBehaviour, and expects the answers that the last release gave. Additions pass.
+/// Replays the scripts in the folder ReleasedBehaviour, and expects the answers that the last release gave. Additions pass,
+/// and so do the <see cref="IntendedChanges"/>.
 /// To record the answers that are missing, set ACTORDIST_RECORD_FROM to a built checkout.
 /// </summary>
 [FullTier]
@@ -39,15 +41,21 @@ public sealed class ReleasedBehaviourSpec
             Step.Write(script, steps);
         }
 
+        steps = StepChanges.Apply(steps, IntendedChanges.OfCheckout.Of(name));
         List<string> breaks = [];
         foreach (var (step, now) in await Replay.RunAsync(steps, newCluster(), format, Script.Root))
         {
-            if (!step.Answers.TryGetValue(format, out var released))
-                breaks.Add($"{step.Line}\n has no recorded answer");
-            else if (!new AnswerMatch(step.MayGrow).Keeps(released, now))
-                breaks.Add($"{step.Line}\n released: {Step.Show(released)}\n now: {Step.Show(now)}");
+            Assert.True(step.Answers.TryGetValue(format, out var expected), $"Record the {format} answer of '{step.Line}' in {name}.");
+            if (new AnswerMatch(step.MayGrow).Keeps(expected, now))
+                continue;
+
+            breaks.Add($"{name}: {StepChanges.OfAnswer(step, format, AnswerMask.Of(step, now, now))}");
+            breaks.Add($"    instead of {Step.Show(expected)}");
         }
 
-        Assert.True(breaks.Count == 0, string.Join('\n', breaks));
+        Assert.True(
+            breaks.Count == 0,
+            $"These answers differ from the last release's. {IntendedChanges.Advice} If users must send something else to get the old "
+            + $"answer, end the line with '=> run NEW STEP' instead.\n{string.Join('\n', breaks)}");
     }
 }

@@ -1,13 +1,14 @@
 using ActorDist.Lab;
 using ActorDist.Node.Configuration;
+using ActorDist.Testing.Release;
 using Mono.Cecil;
 using Xunit;
 
 namespace ActorDist.Architecture.Tests.Compatibility;
 
 /// <summary>
-/// Everything listed in the folder Released still exists. At a release, run this with ACTORDIST_RECORD_RELEASE=1 to record the
-/// additions. Recording never accepts a breaking change.
+/// Everything that the last release's user docs show still exists, except for the <see cref="IntendedChanges"/>. The folder Released
+/// lists it. At a release, run this with ACTORDIST_RECORD_RELEASE=1 to record that folder again.
 /// </summary>
 public sealed class CompatibilitySpec
 {
@@ -18,24 +19,32 @@ public sealed class CompatibilitySpec
     public static TheoryData<string> Assemblies =>
     [
         .. Directory.GetFiles(Released, "api-*.txt").Select(file => Path.GetFileNameWithoutExtension(file)["api-".Length..])
-            .Union(PackedAssemblies, StringComparer.Ordinal),
+            .Union(Libraries, StringComparer.Ordinal),
     ];
 
-    private static IEnumerable<string> PackedAssemblies =>
-        PackedProject.All.Where(project => project.HasAssembly).Select(project => project.AssemblyName);
+    /// <summary>Users run the tools, and do not compile against them.</summary>
+    private static IEnumerable<string> Libraries =>
+        PackedProject.All.Where(project => project.IsLibrary).Select(project => project.AssemblyName);
+
+    private static bool IsRecording => Environment.GetEnvironmentVariable("ACTORDIST_RECORD_RELEASE") is "1";
 
     [Theory]
     [MemberData(nameof(Assemblies))]
     public void The_released_api_is_intact(string assembly)
     {
-        Assert.Contains(assembly, PackedAssemblies, StringComparer.Ordinal);
+        Assert.Contains(assembly, Libraries, StringComparer.Ordinal);
         using var module = Read(assembly);
-        Check($"api-{assembly}", PublicApi.Of(module));
+        var api = PublicApi.Of(module);
+
+        // Today's docs decide only what the next release promises. Deleting a page does not free the types that it showed.
+        Compare($"api-{assembly}.txt", api);
+        if (IsRecording)
+            Record($"api-{assembly}.txt", api.Only(DocumentedToday()));
     }
 
     [Fact]
     public void The_libraries_accept_the_released_dependency_versions() =>
-        Check("dependencies", DependencyBounds.OfLibraries(), DependencyBounds.StillAccept);
+        Check("dependencies.txt", DependencyBounds.OfLibraries(), DependencyBounds.StillAccept);
 
     [Theory]
     [InlineData("Akka [1.5.73, 1.6.0)", true)]
@@ -47,20 +56,20 @@ public sealed class CompatibilitySpec
         isCompatible, DependencyBounds.StillAccept("Akka [1.5.73, 1.6.0)", new HashSet<string>([now], StringComparer.Ordinal)));
 
     [Fact]
-    public void The_released_pbm_commands_are_intact() => Check("commands-pbm", ProgramSurfaces.Pbm());
+    public void The_released_pbm_commands_are_intact() => Check("commands-pbm.txt", ProgramSurfaces.Pbm());
 
     [Fact]
-    public void The_released_lab_commands_are_intact() => Check("commands-lab", ProgramSurfaces.Commands("lab", LabCommand.Create()));
+    public void The_released_lab_commands_are_intact() => Check("commands-lab.txt", ProgramSurfaces.Commands("lab", LabCommand.Create()));
 
     [Fact]
     public void The_released_node_commands_are_intact() =>
-        Check("commands-actordist", ProgramSurfaces.Commands("actordist", NodeCommand.Create((_, _) => Task.FromResult(0))));
+        Check("commands-actordist.txt", ProgramSurfaces.Commands("actordist", NodeCommand.Create((_, _) => Task.FromResult(0))));
 
     [Fact]
-    public async Task The_released_routes_are_intact() => Check("routes", await ProgramSurfaces.RoutesAsync());
+    public async Task The_released_routes_are_intact() => Check("routes.txt", await ProgramSurfaces.RoutesAsync());
 
     [Fact]
-    public void The_released_settings_are_intact() => Check("settings", ProgramSurfaces.Settings());
+    public void The_released_settings_are_intact() => Check("settings.txt", ProgramSurfaces.Settings());
 
     [Fact]
     public void Incompatible_changes_are_reported_and_additions_are_not()
@@ -94,17 +103,40 @@ public sealed class CompatibilitySpec
         return module;
     }
 
-    private static void Check(string name, Surface current, Surface.Keeps? keeps = null)
+    private static IReadOnlySet<string> DocumentedToday()
     {
-        var file = Path.Combine(Released, $"{name}.txt");
-        var isRecording = Environment.GetEnvironmentVariable("ACTORDIST_RECORD_RELEASE") is "1";
-        Assert.True(isRecording || File.Exists(file), $"The snapshot {name}.txt is missing. Record it with ACTORDIST_RECORD_RELEASE=1.");
-        var released = Surface.Parse(File.Exists(file) ? File.ReadLines(file) : []);
-        string[] breaks = [.. current.BreaksSince(released, keeps)];
-        Assert.True(
-            breaks.Length == 0,
-            $"These changes break users of a release. Keep the old form and add the new one beside it:\n{string.Join('\n', breaks)}");
-        if (isRecording)
-            File.WriteAllLines(file, current.Lines);
+        var modules = Libraries.Select(Read).ToList();
+        var types = DocumentedTypes.In(modules, UserDocs.OfCheckout());
+        modules.ForEach(module => module.Dispose());
+        return types;
     }
+
+    private static void Check(string snapshot, Surface current, Surface.Keeps? keeps = null)
+    {
+        Compare(snapshot, current, keeps);
+        if (IsRecording)
+            Record(snapshot, current);
+    }
+
+    private static void Compare(string snapshot, Surface current, Surface.Keeps? keeps = null)
+    {
+        var file = Path.Combine(Released, snapshot);
+        Assert.True(IsRecording || File.Exists(file), $"The snapshot {snapshot} is missing. Record it with ACTORDIST_RECORD_RELEASE=1.");
+        var released = Surface.Parse(File.Exists(file) ? File.ReadLines(file) : []);
+        var breaks = current.BreaksSince(released, keeps).ToList();
+        var intended = IntendedChanges.OfCheckout.Of(snapshot);
+
+        AssertNone(breaks.Except(intended, StringComparer.Ordinal), $"These changes break users of the release. {IntendedChanges.Advice}");
+        AssertNone(
+            intended.Except(breaks, StringComparer.Ordinal),
+            $"These lines in {IntendedChanges.Folder} match no difference from the release. Delete them, and correct CHANGELOG.md.");
+
+        void AssertNone(IEnumerable<string> differences, string problem)
+        {
+            var lines = differences.Select(difference => $"{snapshot}: {difference}").ToList();
+            Assert.True(lines.Count == 0, $"{problem}\n{string.Join('\n', lines)}");
+        }
+    }
+
+    private static void Record(string snapshot, Surface promised) => File.WriteAllLines(Path.Combine(Released, snapshot), promised.Lines);
 }

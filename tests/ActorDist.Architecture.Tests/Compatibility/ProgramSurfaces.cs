@@ -52,7 +52,7 @@ internal static partial class ProgramSurfaces
         return surface;
     }
 
-    /// <summary>Every mapped route, with the parameters, status codes and JSON fields of its OpenAPI description.</summary>
+    /// <summary>Every route of the API, with the parameters, status codes and JSON fields of its OpenAPI description.</summary>
     public static async Task<Surface> RoutesAsync()
     {
         await using var app = LoopbackServer.Create().Build();
@@ -64,6 +64,9 @@ internal static partial class ProgramSurfaces
         foreach (var route in ((IEndpointRouteBuilder)app).DataSources.SelectMany(source => source.Endpoints).OfType<RouteEndpoint>())
         {
             var path = route.RoutePattern.RawText!;
+            var isStaticFile = Path.GetExtension(path) is not ("" or ".json");
+            if (isStaticFile)
+                continue;
             foreach (var method in route.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? ["ANY"])
                 surface.Add($"{method} {path}", Facts("", document["paths"]![path]?[method.ToLowerInvariant()]));
         }
@@ -77,10 +80,8 @@ internal static partial class ProgramSurfaces
         var surface = new Surface();
         var defaults = ConfigurationFactory.ParseString(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "hocon/actordist.conf")));
         surface.Add("profiles", HoconLayers.Profiles);
-
-        // Akka's settings remain valid whether or not this file overrides them.
-        foreach (var (name, section) in defaults.Root.GetObject().Items.Where(item => item.Key is not "akka"))
-            surface.Add("settings", SettingPaths(name, section));
+        foreach (var (name, section) in defaults.Root.GetObject().Items)
+            AddSetting(surface, name, section);
         return surface;
     }
 
@@ -101,7 +102,7 @@ internal static partial class ProgramSurfaces
             surface.Add(item, option.Aliases.Append(option.Name).SelectMany(name => isFlag ? [name] : Values(name, option, option.Arity)));
         }
 
-        foreach (var child in command.Subcommands)
+        foreach (var child in command.Subcommands.Where(child => !child.Hidden))
             AddCommand(surface, $"{item} {child.Name}", child);
     }
 
@@ -128,9 +129,18 @@ internal static partial class ProgramSurfaces
         _ => [$"{path} {node}".Trim()],
     };
 
-    private static IEnumerable<string> SettingPaths(string path, HoconValue value) => value.IsObject()
-        ? value.GetObject().Items.SelectMany(item => SettingPaths($"{path}.{item.Key}", item.Value)).Append(path)
-        : [path];
+    private static void AddSetting(Surface surface, string path, HoconValue value)
+    {
+        if (!value.IsObject())
+        {
+            surface.Add(path, $"default {value}".Trim());
+            return;
+        }
+
+        surface.Add(path);
+        foreach (var (name, inner) in value.GetObject().Items)
+            AddSetting(surface, $"{path}.{name}", inner);
+    }
 
     [GeneratedRegex(@"(?<=^  (?:-\w, )?)--?[a-z]+", RegexOptions.Multiline, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex OptionInHelp();

@@ -3,20 +3,20 @@ using Mono.Cecil;
 
 namespace ActorDist.Architecture.Tests.Compatibility;
 
-/// <summary>Lists the public and protected API of an assembly, with forwarded types and without nullability annotations.</summary>
+/// <summary>Lists the public and protected API of an assembly, without nullability annotations.</summary>
 internal static class PublicApi
 {
     public static Surface Of(ModuleDefinition module)
     {
         var api = new Surface();
-        foreach (var type in module.GetTypes().Concat(module.ExportedTypes.Select(forwarded => forwarded.Resolve())).Where(IsVisible))
+        foreach (var type in module.GetTypes().Where(IsVisible))
         {
             var item = type.FullName;
-            var methods = type.Methods.Where(method => method.IsPublic || method.IsFamily || method.IsFamilyOrAssembly).ToArray();
+            var methods = type.Methods.Where(IsVisible).ToArray();
             api.Add(item, type.IsInterface ? "interface" : $"extends {Name(type.BaseType)}");
             api.Add(item, type.Interfaces.Select(each => each.InterfaceType)
                 .Where(each => each is not TypeDefinition own || IsVisible(own)).Select(each => $"implements {Name(each)}"));
-            api.Add(item, type.Fields.Where(field => field.IsPublic || field.IsFamily || field.IsFamilyOrAssembly).Select(Signature));
+            api.Add(item, type.Fields.Where(IsVisible).Select(Signature));
 
             // Removing an override breaks no caller: the base member remains.
             api.Add(item, methods.Where(method => !method.IsVirtual || method.IsNewSlot || method.IsStatic).SelectMany(Facts));
@@ -37,8 +37,14 @@ internal static class PublicApi
         return api;
     }
 
-    private static bool IsVisible(TypeDefinition type) =>
+    public static bool IsVisible(TypeDefinition type) =>
         type.IsPublic || ((type.IsNestedPublic || type.IsNestedFamily || type.IsNestedFamilyOrAssembly) && IsVisible(type.DeclaringType));
+
+    public static bool IsVisible(MethodDefinition method) => method.IsPublic || method.IsFamily || method.IsFamilyOrAssembly;
+
+    public static bool IsVisible(FieldDefinition field) => field.IsPublic || field.IsFamily || field.IsFamilyOrAssembly;
+
+    public static bool IsExtension(MethodDefinition method) => Has(method, "ExtensionAttribute");
 
     private static IEnumerable<string> Facts(MethodDefinition method) => method.Parameters.Where(parameter => parameter.IsOptional)
         .Select(parameter => $"optional {method.Name}({parameter.Name})")
@@ -60,7 +66,7 @@ internal static class PublicApi
             (!method.IsPublic, "protected"),
             (method.IsStatic, "static"),
             (method.IsVirtual && !method.IsFinal, "virtual"),
-            (Has(method, "ExtensionAttribute"), "extension"));
+            (IsExtension(method), "extension"));
     }
 
     private static string Constraints(GenericParameter parameter) =>

@@ -39,6 +39,14 @@ internal sealed class Surface
     /// <summary>Records something that users must supply, such as an abstract member or a mandatory flag.</summary>
     public void Require(string item, params IEnumerable<string> requirements) => Add(item, requirements.Select(name => Requires + name));
 
+    public Surface Only(IReadOnlySet<string> items)
+    {
+        var part = new Surface();
+        foreach (var (item, facts) in _items.Where(item => items.Contains(item.Key)))
+            part.Add(item, facts);
+        return part;
+    }
+
     /// <summary>By default, a released fact must still be there word for word.</summary>
     public IEnumerable<string> BreaksSince(Surface released, Keeps? keeps = null)
     {

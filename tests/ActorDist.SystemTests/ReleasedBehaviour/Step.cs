@@ -7,7 +7,9 @@ namespace ActorDist.SystemTests.ReleasedBehaviour;
 /// <summary>
 /// One line of a script, with the answers that are indented below it. README.md in this folder describes the syntax.
 /// </summary>
-internal sealed class Step(string line)
+/// <param name="line">The command and its options.</param>
+/// <param name="name">The line as the script has it, followed by <c>#2</c> for its second occurrence, and so on.</param>
+internal sealed class Step(string line, string name)
 {
     public const string Json = "json";
     public const string Rows = "rows";
@@ -17,6 +19,8 @@ internal sealed class Step(string line)
     private readonly string[] _parts = line.Split(" | ");
 
     public string Line => line;
+
+    public string Name => name;
 
     public string Command => _parts[0];
 
@@ -38,9 +42,13 @@ internal sealed class Step(string line)
         foreach (var text in File.ReadLines(script))
         {
             if (text.StartsWith(Indent, StringComparison.Ordinal) && text.TrimStart().Split(' ', 2) is [var format, var answer])
+            {
                 steps[^1].Answers[format] = JsonNode.Parse(answer)!;
-            else
-                steps.Add(new Step(text));
+                continue;
+            }
+
+            var earlier = steps.Count(step => string.Equals(step.Line, text, StringComparison.Ordinal));
+            steps.Add(new Step(text, earlier == 0 ? text : $"{text} #{earlier + 1}"));
         }
 
         return steps;
