@@ -4,6 +4,8 @@
 #   upgrade.sh OLD [NEW]    OLD and NEW are commits, branches or tags. NEW defaults to the working tree
 #   --one-way               skip the rollback, for an older version that cannot read the newer one's data
 #   --finalize              end with a finalized upgrade. OLD must have older formats than NEW
+#   --data=FOLDER           start from a copy of a new cluster's data directories: n1, n2 and n3 in this folder
+#   --set=PATH=VALUE        a setting for every node
 # Builds are kept in ~/.cache/actordist.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

@@ -23,6 +23,12 @@ internal static class UpgradeCommand
             Description = "Skip the rollback, for an older version that cannot read the newer one's data."
         };
         var finalize = new Option<bool>("--finalize") { Description = "End with a finalized upgrade. --from must have older formats." };
+        var data = new Option<DirectoryInfo>("--data")
+        {
+            Description = "Start from a copy of a new cluster's data directories: n1, n2 and n3 in this folder.",
+        };
+        data.AcceptExistingOnly();
+        var settings = new Option<string[]>("--set") { Description = "A setting for every node, as path=value. May be repeated." };
         var keep = new Option<bool>("--keep") { Description = "Keep the nodes' logs and data." };
         var json = new Option<bool>("--json") { Description = "Print only the report, as JSON." };
         return new Command(
@@ -30,7 +36,7 @@ internal static class UpgradeCommand
             "Test a rolling upgrade and rollback under load. "
             + "Example: lab upgrade --from old/actordist --to new/actordist (scripts/upgrade.sh builds both)")
         {
-            from, to, oneWay, finalize, keep, json,
+            from, to, oneWay, finalize, data, settings, keep, json,
         }.WithAction(async (parsed, cancellation) =>
         {
             var home = new ClusterHome(Directory.CreateTempSubdirectory("actordist-upgrade-").FullName);
@@ -38,7 +44,13 @@ internal static class UpgradeCommand
             UpgradeReport? report = null;
             try
             {
-                report = await new UpgradeRun(home, timeline) { Finalizes = parsed.GetValue(finalize) }.RunAsync(
+                var run = new UpgradeRun(home, timeline)
+                {
+                    Finalizes = parsed.GetValue(finalize),
+                    Data = parsed.GetValue(data)?.FullName,
+                    Settings = parsed.GetValue(settings) ?? [],
+                };
+                report = await run.RunAsync(
                     parsed.GetRequiredValue(from).FullName, parsed.GetRequiredValue(to).FullName, parsed.GetValue(oneWay), cancellation);
             }
             finally

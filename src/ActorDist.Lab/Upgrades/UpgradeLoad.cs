@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using ActorDist.Client;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
@@ -12,9 +13,12 @@ namespace ActorDist.Lab.Upgrades;
 /// Writes continuously to every store and, like a load balancer, skips a restarting node. Each write is retried until acknowledged and must
 /// then survive.
 /// </summary>
-internal sealed class UpgradeLoad(Stopwatch clock)
+internal sealed class UpgradeLoad(Stopwatch clock, ClusterClient client)
 {
     private const string Name = "upgrade";
+    private const string ClientCounter = $"{Name}-client";
+    private const string TransferFrom = $"{Name}-from";
+    private const string TransferTo = $"{Name}-to";
     private const int Workers = 4;
     private const int ResendEvery = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(40);
@@ -26,6 +30,10 @@ internal sealed class UpgradeLoad(Stopwatch clock)
         new Dictionary<string, Func<int, (HttpMethod Method, string Route, HttpContent? Body)>>(StringComparer.Ordinal)
         {
             ["register"] = _ => (HttpMethod.Post, $"v1/registers/{Name}/increment", null),
+            ["transaction"] = _ => (HttpMethod.Post, "v1/transactions", NodeHttp.Json(new
+            {
+                Success = new[] { new { Increment = TransferFrom, Delta = -1 }, new { Increment = TransferTo, Delta = 1 } },
+            })),
             ["quorum"] = number => (HttpMethod.Put, $"v1/quorum/{Name}/{number}", new StringContent($"v{number}")),
             ["set"] = number => (HttpMethod.Post, $"v1/crdts/aw-set/{Name}?w=majority", NodeHttp.Json(new { Act = "add", Element = $"e{number}" })),
             ["request"] = number => (
@@ -63,6 +71,7 @@ internal sealed class UpgradeLoad(Stopwatch clock)
                 var number = Interlocked.Increment(ref _last);
                 foreach (var store in Stores.Keys)
                     await (store is "request" ? ScaleAsync(number) : ChangeAsync(store, number));
+                await IncrementThroughClientAsync(number);
                 await Task.Delay(Pause, CancellationToken.None);
             }
         },
@@ -72,10 +81,23 @@ internal sealed class UpgradeLoad(Stopwatch clock)
     public async Task<IReadOnlyList<string>> MissingAsync(NodeProcess node, CancellationToken cancellation)
     {
         var numbers = _acknowledged.Keys.ToLookup(change => change.Store, change => change.Number, StringComparer.Ordinal);
-        var missing = new List<string>();
-        var hits = (await TextAsync(node, $"v1/registers/{Name}", cancellation)).Trim();
-        if (!string.Equals(hits, $"{numbers["register"].Count()}", StringComparison.Ordinal))
-            missing.Add($"{node.Name}: the register has counted {hits} of {numbers["register"].Count()}");
+
+        // The retries come first, so that the reads below show one that was applied again.
+        var missing = await ResendAsync(node);
+        (string Register, int Count)[] counters =
+        [
+            (Name, numbers["register"].Count()),
+            (ClientCounter, numbers["client"].Count()),
+            (TransferFrom, -numbers["transaction"].Count()),
+            (TransferTo, numbers["transaction"].Count()),
+        ];
+        foreach (var (register, count) in counters)
+        {
+            var counted = (await TextAsync(node, $"v1/registers/{register}", cancellation)).Trim();
+            if (!string.Equals(counted, $"{count}", StringComparison.Ordinal))
+                missing.Add($"{node.Name}: the register {register} has counted {counted} of {count}");
+        }
+
         foreach (var number in numbers["quorum"])
         {
             if (!string.Equals(await TextAsync(node, $"v1/quorum/{Name}/{number}", cancellation), $"v{number}", StringComparison.Ordinal))
@@ -87,12 +109,6 @@ internal sealed class UpgradeLoad(Stopwatch clock)
             .Select(element => $"{node.Name}: element {element} of the set"));
         var recorded = await node.Client.EffectsAsync(cancellation);
         missing.AddRange(numbers["request"].Select(Request).Except(recorded).Select(request => $"{node.Name}: the record of {request.RequestId}"));
-        foreach (var number in numbers["request"].Where(number => number % ResendEvery == node.Spec.Number))
-        {
-            if (await TryAsync(node, "request", number) is { } failure)
-                missing.Add($"{node.Name}: the result of request {number}: {failure}");
-        }
-
         return missing;
     }
 
@@ -102,6 +118,34 @@ internal sealed class UpgradeLoad(Stopwatch clock)
     {
         var reply = await NodeHttp.SendAsync(HttpMethod.Get, new Uri(node.Spec.Http, route), body: null, TryTimeout, cancellation);
         return reply.Status == 404 ? "" : reply.BodyText;
+    }
+
+    /// <summary>Retries a sample of the writes that have a key or an ID, and lists those that get no result.</summary>
+    private async Task<List<string>> ResendAsync(NodeProcess node)
+    {
+        var failures = new List<string>();
+        foreach (var (store, number) in _acknowledged.Keys.Where(write => write.Number % ResendEvery == node.Spec.Number))
+        {
+            if (store is "register" or "transaction" or "request" && await TryAsync(node, store, number) is { } failure)
+                failures.Add($"{node.Name}: the result of {store} {number}: {failure}");
+        }
+
+        return failures;
+    }
+
+    /// <summary>The client retries by itself, with acknowledged keys if the cluster offers them.</summary>
+    private async Task IncrementThroughClientAsync(int number)
+    {
+        try
+        {
+            await client.Registers.IncrementAsync(ClientCounter, cancellation: CancellationToken.None);
+        }
+        catch (Exception e) when (e is NotDoneException or RefusedException)
+        {
+            throw new ClusterException($"The client's increment {number} was not acknowledged: {e.Message}", e);
+        }
+
+        _acknowledged[("client", number)] = true;
     }
 
     private Task ScaleAsync(int number) => Auditor.SendAsync(
@@ -133,8 +177,8 @@ internal sealed class UpgradeLoad(Stopwatch clock)
     private static async Task<string?> TryAsync(NodeProcess node, string store, int number)
     {
         var (method, route, body) = Stores[store](number);
-        // Only the increment needs an idempotency key. The other writes are safe to repeat.
-        var name = store is "register" ? $"{number}" : null;
+        // Only the increments need an idempotency key. The other writes are safe to repeat.
+        var name = store is "register" or "transaction" ? $"{number}" : null;
         var reply = await NodeHttp.SendAsync(method, new Uri(node.Spec.Http, route), body, TryTimeout, CancellationToken.None, ("Idempotency-Key", name));
         return reply.IsDone ? null : reply.Error;
     }

@@ -26,6 +26,9 @@ internal sealed record UpgradeReport(
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
+    /// <summary>Whether the cluster's last upgrade was finalized when this one began.</summary>
+    public bool StartedFinalized { get; init; }
+
     /// <summary>Serializes the report as one line of JSON.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, Format);
 }

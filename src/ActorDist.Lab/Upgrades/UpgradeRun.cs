@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Verdicts;
 using ActorDist.Testbed.Clients;
@@ -22,6 +23,12 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
     /// <summary>Whether the run ends with a finalized upgrade.</summary>
     public bool Finalizes { get; init; }
 
+    /// <summary>A folder with a data directory for each node, or null for empty disks.</summary>
+    public string? Data { get; init; }
+
+    /// <summary>Settings for every node, each <c>path=value</c>.</summary>
+    public IReadOnlyList<string> Settings { get; init; } = [];
+
     /// <summary>Runs the upgrade.</summary>
     /// <param name="from">The initial executable.</param>
     /// <param name="to">The executable to upgrade to.</param>
@@ -30,12 +37,12 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
     /// <exception cref="ClusterException">A node did not start, or a change was never acknowledged.</exception>
     public async Task<UpgradeReport> RunAsync(string from, string to, bool oneWay, CancellationToken cancellation)
     {
-        var spec = ClusterSpec.Of(Nodes, "lab", freePorts: true, ["akka.cluster.failure-detector.acceptable-heartbeat-pause=3s"]);
-        spec = spec with { Nodes = [.. spec.Nodes.Select(node => node with { Program = from })] };
-        await timeline.StartingAsync(progress => new ClusterControl(home).StartAllAsync(spec, progress, cancellation));
-        timeline.Event("up", from);
+        await StartAsync(from, cancellation);
+        var startedFinalized = await IsFinalizedAsync(cancellation);
+        var heldLock = await HeldLock.AcquireAsync(home.Nodes[0], cancellation);
 
-        var load = new UpgradeLoad(timeline.Clock);
+        using var client = new ClusterClient(new ClientOptions([.. home.Nodes.Select(node => node.Spec.Http)]));
+        var load = new UpgradeLoad(timeline.Clock, client);
         load.Use(home.Nodes);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var running = load.RunAsync(stop.Token);
@@ -62,11 +69,43 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
 
         await stop.CancelAsync();
         await running;
-        var report = await JudgeAsync(load, cancellation);
+        var report = await JudgeAsync(load, heldLock, cancellation) with { StartedFinalized = startedFinalized };
         if (finalization is null)
             return report;
         await finalization.TryRollbackAsync(name => ReplaceProgramAsync(name, from, cancellation));
         return finalization.Violation is { } violation ? report with { Verdict = Verdict.Violated, Reason = violation } : report;
+    }
+
+    private async Task StartAsync(string program, CancellationToken cancellation)
+    {
+        string[] settings = ["akka.cluster.failure-detector.acceptable-heartbeat-pause=3s", .. Settings];
+        var spec = ClusterSpec.Of(Nodes, "lab", freePorts: true, settings);
+        spec = spec with { Nodes = [.. spec.Nodes.Select(node => node with { Program = program })] };
+        if (Data is not null)
+            CopyDisks(spec, Data);
+        await timeline.StartingAsync(progress => new ClusterControl(home).StartAllAsync(spec, progress, cancellation));
+        timeline.Event("up", program);
+    }
+
+    private void CopyDisks(ClusterSpec spec, string folder)
+    {
+        home.Save(spec);
+        foreach (var node in home.Nodes)
+        {
+            var data = Path.Combine(folder, node.Name);
+            if (!Directory.Exists(data))
+                throw new ClusterException($"{data} does not exist. --data requires a folder with the data directories n1, n2 and n3.");
+            node.CopyDiskFrom(data);
+        }
+    }
+
+    private async Task<bool> IsFinalizedAsync(CancellationToken cancellation)
+    {
+        var doctor = new Uri(home.Nodes[0].Spec.Http, "v1/doctor");
+        var reply = await NodeHttp.SendAsync(HttpMethod.Get, doctor, body: null, ClusterControl.StartTimeout, cancellation);
+
+        // A version without a doctor has no finalization either.
+        return reply.Demand(doctor, 404, 503).Status != 404 && !reply.BodyText.Contains("not finalized", StringComparison.Ordinal);
     }
 
     private async Task ReplaceProgramAsync(string name, string program, CancellationToken cancellation)
@@ -96,11 +135,13 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
             await RepairReport.ReadAsync(home.Node(name).Spec.Http, token) is var replicas && (replicas.Count < Nodes || replicas.All(each => each.Value));
     }
 
-    private async Task<UpgradeReport> JudgeAsync(UpgradeLoad load, CancellationToken cancellation)
+    private async Task<UpgradeReport> JudgeAsync(UpgradeLoad load, HeldLock heldLock, CancellationToken cancellation)
     {
         var missing = new List<string>();
         foreach (var node in home.Nodes)
             missing.AddRange(await load.MissingAsync(node, cancellation));
+        if (await heldLock.HandOverAsync(home.Nodes[^1], cancellation) is { } lostLock)
+            missing.Add(lostLock);
         var audit = await load.Auditor.FinishAsync(home.Nodes, home.Cloud, cancellation);
         timeline.Event("audited", audit.Totals);
         var gap = audit.Judgement.Verdict == Checked.Unknown ? audit.Judgement.Sentence : null;

@@ -77,6 +77,9 @@ internal sealed class NodeProcess : OwnedProcess
     /// <summary>Copies the node's data file by file, even while it runs, as an operator might.</summary>
     public void CopyDisk() => CopyFolder(DataFolder, CopyOfDisk);
 
+    /// <summary>Gives a node that has never run a copy of another data directory.</summary>
+    public void CopyDiskFrom(string dataFolder) => CopyFolder(dataFolder, DataFolder);
+
     /// <summary>Replaces the node's data with the earlier copy. The node must be stopped.</summary>
     /// <exception cref="ClusterException">The node is running.</exception>
     public void PutCopyBack()
