@@ -3,6 +3,7 @@
 #   build-version.sh COMMIT           builds it once, in ~/.cache/actordist/versions
 #   build-version.sh COMMIT FOLDER    builds it in a new folder, which the caller removes
 #   build-version.sh COMMIT --tests   also builds the system and lab tests in the cache, and prints the root of that checkout
+#   build-version.sh COMMIT --shop    builds today's tests/ActorDist.Coordination.Shop with that commit's libraries, and prints its path
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 [[ $# -ge 1 && $# -le 2 && $1 != -* ]] || {
@@ -14,7 +15,7 @@ commit=$(git rev-parse --quiet --verify "$1^{commit}") || {
   exit 2
 }
 
-if [[ ${2:---tests} == --tests ]]; then
+if [[ $# == 1 || $2 == --tests || $2 == --shop ]]; then
   # Outside this checkout, whose build settings would otherwise apply to the other one.
   folder=${XDG_CACHE_HOME:-$HOME/.cache}/actordist/versions/$commit
   mkdir -p "$folder"
@@ -36,7 +37,15 @@ once() {
   touch "$folder/.$1.done"
 }
 unpack() { git archive "$commit" | tar -x -C "$folder"; }
-build_node() { (cd "$folder" && dotnet build src/ActorDist.Node -c Release -v quiet -nologo -p:RunAnalyzers=false); }
+build() { (cd "$folder" && dotnet build "$1" -c Release -v quiet -nologo -p:RunAnalyzers=false); }
+
+shop=tests/ActorDist.Coordination.Shop
+build_shop() {
+  rm -rf "${folder:?}/$shop" "$folder"/.shop-*.done
+  mkdir "$folder/$shop"
+  cp "$shop"/*.cs* "$folder/$shop"
+  build "$shop"
+}
 
 once sources unpack
 if [[ ${2:-} == --tests ]]; then
@@ -44,7 +53,10 @@ if [[ ${2:-} == --tests ]]; then
   once lab-tests "$folder/scripts/build-lab.sh" --check tests/ActorDist.Lab.Tests
   touch "$folder/.node.done"
   echo "$folder"
+elif [[ ${2:-} == --shop ]]; then
+  once "shop-$(cat "$shop"/*.cs* | cksum | cut -d ' ' -f 1)" build_shop
+  echo "$folder/artifacts/bin/ActorDist.Coordination.Shop/release/ActorDist.Coordination.Shop"
 else
-  once node build_node
+  once node build src/ActorDist.Node
   echo "$folder/artifacts/bin/ActorDist.Node/release/actordist"
 fi

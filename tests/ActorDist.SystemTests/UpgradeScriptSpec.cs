@@ -1,37 +1,46 @@
+using System.Text.Json.Nodes;
+using ActorDist.Testing.Release;
 using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>A rolling upgrade under load and back, from the last release or the commit in <c>ACTORDIST_UPGRADE_FROM</c>.</summary>
+/// <summary>A rolling upgrade from the last release under load, and the rollback.</summary>
 [FullTier]
 public sealed class UpgradeScriptSpec : IDisposable
 {
-    private const string LastRelease = "86934b94";
+    private readonly TemporaryDirectory _home = new();
 
-    /// <summary>An upgrade from this release finalizes more than one cluster version at once.</summary>
-    private const string OlderFormatsRelease = "346c75ae";
-
-    private readonly string _home = Directory.CreateTempSubdirectory("actordist-upgrade-spec-").FullName;
-
-    public void Dispose() => Directory.Delete(_home, recursive: true);
+    public void Dispose() => _home.Dispose();
 
     [Fact]
-    public Task Should_lose_nothing_between_two_versions()
+    public async Task A_finalized_cluster_loses_nothing_in_an_upgrade_and_its_rollback()
     {
-        var from = Environment.GetEnvironmentVariable("ACTORDIST_UPGRADE_FROM") is { Length: > 0 } commit ? commit : LastRelease;
-        return AssertUpgradeHoldsAsync(from, finalizes: from is LastRelease);
+        // As in a node.conf from init.
+        var report = await UpgradeAsync("--set=actordist.requests.single-record=on");
+
+        Assert.True((bool)report["startedFinalized"]!);
     }
 
     [Fact]
-    public Task Should_write_new_formats_only_after_finalization() => AssertUpgradeHoldsAsync(OlderFormatsRelease, finalizes: true);
-
-    private async Task AssertUpgradeHoldsAsync(string from, bool finalizes)
+    public async Task An_unfinalized_cluster_loses_nothing_in_an_upgrade_and_its_rollback()
     {
-        Assert.SkipUnless(Path.Exists(Path.Combine(Script.Root, ".git")), "Building an older version requires a git clone.");
-        Assert.SkipWhen(File.Exists(Path.Combine(Script.Root, ".git/shallow")), "A shallow clone lacks the release. Run: git fetch --unshallow");
-        using var script = Script.Start("scripts/upgrade.sh", _home, from, "--json", $"--finalize={finalizes}");
+        // Later releases finalize a new cluster, so it must come from this one.
+        await Recordings.UnpackAsync("empty-by-fd468a0a.tgz", _home["disks"]);
+
+        var report = await UpgradeAsync($"--data={_home["disks"]}");
+
+        Assert.False((bool)report["startedFinalized"]!);
+    }
+
+    private async Task<JsonNode> UpgradeAsync(string option)
+    {
+        using var script = Script.Start("scripts/upgrade.sh", _home.Path, LastRelease.ToUpgradeFrom(), "--json", option);
         var result = await script.EndAsync(TimeSpan.FromMinutes(15));
         Assert.True(result.ExitCode == 0, result.ToString());
-        Assert.Contains("\"verdict\":\"held\"", result.LastLine, StringComparison.Ordinal);
+
+        var report = JsonNode.Parse(result.LastLine)!;
+        Assert.Equal("held", (string?)report["verdict"]);
+        Assert.Equal(6, (int)report["restarts"]!);
+        return report;
     }
 }

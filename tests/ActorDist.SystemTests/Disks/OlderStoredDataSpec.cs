@@ -1,4 +1,5 @@
 using ActorDist.SystemTests.Doors;
+using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
@@ -13,47 +14,31 @@ public sealed class OlderStoredDataSpec : StoredDataTest
     [InlineData("1d6f1c0a")]
     [InlineData("fd468a0a")]
     [InlineData("346c75ae")]
-    public async Task Should_open_the_data_of_every_store(string release)
+    [InlineData("86934b94")]
+    public async Task The_data_of_an_older_release_opens_completely(string release)
     {
         await StartAsync(release);
-        await AssertStoresAsync();
-    }
 
-    [Theory]
-    [InlineData("1d6f1c0a")]
-    [InlineData("fd468a0a")]
-    [InlineData("346c75ae")]
-    public async Task Should_keep_maps_and_scaling_requests(string release)
-    {
-        await StartAsync(release);
-        await AssertMapsAndScalingRequestsAsync();
-    }
-
-    [Theory]
-    [InlineData("be13fe2")]
-    [InlineData("1d6f1c0a")]
-    [InlineData("fd468a0a")]
-    [InlineData("346c75ae")]
-    public async Task Should_keep_idempotency_records_and_queues(string release)
-    {
-        await StartAsync(release);
-        await AssertIdempotencyRecordsAndQueuesAsync();
+        await AssertValuesAsync(release);
     }
 
     [Fact]
-    public async Task Should_keep_former_group_names_and_a_text_with_a_frozen_history()
+    public async Task An_upgraded_node_offers_acknowledged_keys_only_after_finalization()
     {
-        await StartAsync("346c75ae");
-        await AssertFormerNamesAndFrozenTextAsync();
-    }
+        await StartAsync("86934b94");
+        Assert.False(await SendsClockAsync());
 
-    [Theory]
-    [InlineData("fd468a0a")]
-    [InlineData("346c75ae")]
-    public async Task Should_keep_scaling_idempotency_keys_and_schedules(string release)
-    {
-        await StartAsync(release);
-        await AssertScaleKeysAndSchedulesAsync();
+        await Cluster.PbmAsync(Home.Nodes[0], "cluster", "finalize-upgrade");
+
+        Assert.True(await SendsClockAsync());
+
+        async Task<bool> SendsClockAsync()
+        {
+            var uri = new Uri(Home.Nodes[0].Spec.Http, "v1/registers/hello");
+            var reply = await NodeHttp.SendAsync(
+                HttpMethod.Put, uri, body: null, RealCluster.Deadline, Cancellation, ("Idempotency-Key", "actordist-auto..hello"));
+            return reply.Headers.ContainsKey("Idempotency-Clock");
+        }
     }
 
     [Fact]

@@ -1,29 +1,61 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using System.Numerics;
 using ActorDist.SystemTests.Doors;
+using ActorDist.Testing.Release;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
 
-/// <summary>Starts a node on the data directory of a release, and checks the values that scripts/record-stored-data.sh wrote.</summary>
-public abstract class StoredDataTest() : ClusterTest(RealCluster.Of(1))
+/// <summary>Starts nodes on the data of a release, and checks the values that scripts/dev/stored-values.sh wrote.</summary>
+public abstract class StoredDataTest(int nodes = 1) : ClusterTest(RealCluster.Of(nodes))
 {
+    /// <summary>A pattern for the replica that wrote the quorum objects.</summary>
+    private string _writer = "n1";
+
     // The node starts only after its data directory is unpacked.
     public override ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
     protected async Task StartAsync(string release, byte? clusterVersion = null)
     {
-        var data = Directory.CreateDirectory(Path.Combine(Home.Folder, "n1", "data")).FullName;
-        await using var stored = typeof(StoredDataTest).Assembly.GetManifestResourceStream($"stored-by-{release}.tgz")!;
-        await using var unpacked = new GZipStream(stored, CompressionMode.Decompress);
-        await TarFile.ExtractToDirectoryAsync(unpacked, data, overwriteFiles: false, Cancellation);
+        var data = Home.Nodes[0].DataFolder;
+        await Recordings.UnpackAsync($"stored-by-{release}.tgz", data);
         if (clusterVersion is { } version)
             await SetClusterVersionAsync(Path.Combine(data, "storage.synced"), version);
         await Cluster.ResetAsync(Cancellation);
     }
 
-    protected async Task AssertStoresAsync()
+    protected async Task RestoreAsync(string backup)
+    {
+        // The disk that wrote them is not in the new cluster, so it has no name.
+        _writer = "[^:]+";
+        var file = Path.Combine(Home.Folder, backup);
+        await Recordings.CopyAsync(backup, file);
+        await Cluster.ResetAsync(Cancellation);
+        await Cluster.PbmAsync(Home.Nodes[0], "backup", "restore", "-f", file);
+    }
+
+    /// <summary>Checks every value in a release's recording. The earlier recordings have fewer types of value.</summary>
+    protected async Task AssertValuesAsync(string release)
+    {
+        await AssertStoresAsync();
+        if (release is "786902d")
+            return;
+
+        await AssertIdempotencyRecordsAndQueuesAsync();
+        if (release is "be13fe2")
+            return;
+
+        await AssertMapsAndScalingRequestsAsync();
+        if (release is "1d6f1c0a")
+            return;
+
+        await AssertScaleKeysAndSchedulesAsync();
+        if (release is "fd468a0a")
+            return;
+
+        await AssertFormerNamesAndFrozenTextAsync();
+    }
+
+    private async Task AssertStoresAsync()
     {
         using var http = new HttpClient { BaseAddress = Home.Nodes[0].Spec.Http };
         (string Route, string Holds)[] expected =
@@ -33,7 +65,6 @@ public abstract class StoredDataTest() : ClusterTest(RealCluster.Of(1))
             ("registers/log", "one,two"),
             ("requests/r-1", "\"executed\""),
             ("quorum/carts/ada", "book"),
-            ("quorum/carts/bob", "{\"value\":\"pen\",\"dot\":\"n1:1\"},{\"value\":\"ink\",\"dot\":\"n1:2\"}"),
             ("crdts/orset/shopping", "[\"milk\"]"),
             ("crdts/pncounter/likes", "5"),
             ("crdts/aw-set/colours", "[\"blue\"]"),
@@ -42,11 +73,14 @@ public abstract class StoredDataTest() : ClusterTest(RealCluster.Of(1))
         ];
         foreach (var (route, holds) in expected)
             Assert.Contains(holds, await ReadAsync(http, route), StringComparison.Ordinal);
+        Assert.Matches(
+            $$"""{"value":"pen","dot":"{{_writer}}:1"},{"value":"ink","dot":"{{_writer}}:2"}""",
+            await ReadAsync(http, "quorum/carts/bob"));
         Assert.Empty(await ReadAsync(http, "registers/gone"));
         Assert.Empty(await ReadAsync(http, "quorum/carts/old"));
     }
 
-    protected async Task AssertMapsAndScalingRequestsAsync()
+    private async Task AssertMapsAndScalingRequestsAsync()
     {
         var node = Home.Nodes[0];
         using var http = new HttpClient { BaseAddress = node.Spec.Http };
@@ -63,7 +97,7 @@ public abstract class StoredDataTest() : ClusterTest(RealCluster.Of(1))
         Assert.Contains("\"value\":10", await ReadAsync(http, "crdts/bounded-counter/seats"), StringComparison.Ordinal);
     }
 
-    protected async Task AssertIdempotencyRecordsAndQueuesAsync()
+    private async Task AssertIdempotencyRecordsAndQueuesAsync()
     {
         var node = Home.Nodes[0];
         using var http = new HttpClient { BaseAddress = node.Spec.Http };
@@ -81,7 +115,7 @@ public abstract class StoredDataTest() : ClusterTest(RealCluster.Of(1))
         Assert.Contains("resize", await Cluster.PbmAsync(node, "recipe", "work-queue", "take", "-k", "jobs"), StringComparison.Ordinal);
     }
 
-    protected async Task AssertFormerNamesAndFrozenTextAsync()
+    private async Task AssertFormerNamesAndFrozenTextAsync()
     {
         using var http = new KeyedDoor(Home.Nodes);
 
@@ -93,7 +127,7 @@ public abstract class StoredDataTest() : ClusterTest(RealCluster.Of(1))
         Assert.Contains("\"after x\"", text.Body, StringComparison.Ordinal);
     }
 
-    protected async Task AssertScaleKeysAndSchedulesAsync()
+    private async Task AssertScaleKeysAndSchedulesAsync()
     {
         var node = Home.Nodes[0];
         using var http = new HttpClient { BaseAddress = node.Spec.Http };
