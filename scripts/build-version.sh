@@ -2,7 +2,6 @@
 # Builds the node from another commit, branch or tag, and prints the path of its executable:
 #   build-version.sh COMMIT           builds it once, in ~/.cache/actordist/versions
 #   build-version.sh COMMIT FOLDER    builds it in a new folder, which the caller removes
-#   build-version.sh COMMIT --tests   also builds the system and lab tests in the cache, and prints the root of that checkout
 #   build-version.sh COMMIT --shop    builds today's tests/ActorDist.Coordination.Shop with that commit's libraries, and prints its path
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -15,7 +14,7 @@ commit=$(git rev-parse --quiet --verify "$1^{commit}") || {
   exit 2
 }
 
-if [[ $# == 1 || $2 == --tests || $2 == --shop ]]; then
+if [[ $# == 1 || $2 == --shop ]]; then
   # Outside this checkout, whose build settings would otherwise apply to the other one.
   folder=${XDG_CACHE_HOME:-$HOME/.cache}/actordist/versions/$commit
   mkdir -p "$folder"
@@ -48,12 +47,7 @@ build_shop() {
 }
 
 once sources unpack
-if [[ ${2:-} == --tests ]]; then
-  once system-tests "$folder/scripts/build-lab.sh" --check tests/ActorDist.SystemTests
-  once lab-tests "$folder/scripts/build-lab.sh" --check tests/ActorDist.Lab.Tests
-  touch "$folder/.node.done"
-  echo "$folder"
-elif [[ ${2:-} == --shop ]]; then
+if [[ ${2:-} == --shop ]]; then
   once "shop-$(cat "$shop"/*.cs* | cksum | cut -d ' ' -f 1)" build_shop
   echo "$folder/artifacts/bin/ActorDist.Coordination.Shop/release/ActorDist.Coordination.Shop"
 else
