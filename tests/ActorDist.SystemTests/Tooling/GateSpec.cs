@@ -23,6 +23,8 @@ public sealed class GateSpec
     [InlineData(typeof(Simulation.ReplaySpec))]
     [InlineData(typeof(ReleasedBehaviourSpec))]
     [InlineData(typeof(Disks.OlderStoredDataSpec))]
+    [InlineData(typeof(Disks.StoredBackupSpec))]
+    [InlineData(typeof(Disks.StoredClusterSpec))]
     public void The_guards_of_old_bugs_and_of_the_releases_gate_every_commit_however_slow(Type guard) =>
         Assert.DoesNotContain(guard.FullName, Lines("tests/scheduled.txt"), StringComparer.Ordinal);
 
