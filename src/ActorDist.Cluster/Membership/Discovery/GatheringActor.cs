@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Core.Membership;
 using Akka.Actor;
@@ -29,6 +30,7 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
     private readonly bool _joins;
     private readonly Gathering _gathering;
     private TimeSpan _pause = ShortestPause;
+    private bool _isJoining;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
     public GatheringActor(PeerSearch search, bool joins)
@@ -38,7 +40,11 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
         _gathering = new Gathering(_cluster.SelfAddress.ToString(), search.Enough, search.Settled);
         Receive<Tick>(_ => Look());
         Receive<Listing>(Join);
-        Receive<Status.Failure>(failure => Say(failure.Cause.GetBaseException().Message));
+        Receive<Status.Failure>(failure =>
+        {
+            AbandonJoin();
+            Say(failure.Cause.GetBaseException().Message);
+        });
     }
 
     /// <inheritdoc/>
@@ -92,11 +98,27 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
         // Akka joins the first seed that is in a cluster. If this node is the first seed, it bootstraps once all others reply that they are
         // in none. DiscoveryRegistration's long seed-node-timeout prevents it from bootstrapping without those replies.
         if (_joins && seeds.Length > 0)
-            _cluster.JoinSeedNodes(seeds);
+            StartJoin(seeds);
+        else
+            AbandonJoin();
         if (_joins)
             Say(step.Waits ?? "no other node is in a cluster");
         else
             Say($"{seeds.Length} other nodes were discovered");
+    }
+
+    private void StartJoin(Address[] seeds)
+    {
+        _isJoining = true;
+        _cluster.JoinSeedNodes(seeds);
+    }
+
+    /// <summary>If this node was the first seed of an attempt that kept running, Akka would bootstrap a cluster at its timeout.</summary>
+    private void AbandonJoin()
+    {
+        if (_isJoining)
+            AkkaJoin.Abandon(_cluster);
+        _isJoining = false;
     }
 
     private void Say(string waits)

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Event;
 
 namespace ActorDist.Cluster.Registers.Rejoining;
@@ -26,13 +27,14 @@ internal sealed class JoinAttempts(Akka.Cluster.Cluster cluster, JoinRepeater re
         join();
     }
 
-    /// <summary>Akka repeats a rejected join by itself, even if the gate has closed since. An empty seed list stops that.</summary>
+    /// <summary>Akka repeats a join by itself, even if the gate has closed since.</summary>
     public void AbandonIfTimedOut(long now)
     {
         if (_description is null || now - _startedAt < Timeout)
             return;
 
         _description = null;
-        cluster.JoinSeedNodes([]);
+        log.Info("The attempt to join has timed out. The node abandons it, and waits before the next one");
+        AkkaJoin.Abandon(cluster);
     }
 }

@@ -335,6 +335,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var silent = _reachable.Where(peer => !_heard.ContainsValue(peer)).ToList();
         if (silent.Count > 0)
             _attempts.Start(now, "Trying to join through the known peers that have not answered", () => _cluster.JoinSeedNodes(silent));
+        else
+            _attempts.AbandonIfTimedOut(now);
     }
 
     private void Remember(Configuration configuration, HashSet<ReplicaId> together) => Note(
