@@ -23,6 +23,11 @@ public sealed class RunningNode : IAsyncLifetime
 
     public IServiceProvider Services => _recorder.Routes.ServiceProvider;
 
+    /// <summary>Completes when the node has ended.</summary>
+    internal Task<int> ExitCode => _process;
+
+    internal string LogFolder => _folder["log"];
+
     internal IEndpointRouteBuilder Routes => _recorder.Routes;
 
     public async ValueTask InitializeAsync()

@@ -99,8 +99,8 @@ public static class NodeProcess
 
                 if (failure.Reason is not { } reason)
                 {
-                    // A non-zero exit code means that Akka downed the node. Keep the wording of these messages, because cluster.sh status
-                    // parses it.
+                    // Without a failure, a non-zero exit code means that the node was downed. Keep the wording of these messages, because
+                    // cluster.sh status parses it.
                     if (exitCode == 0)
                         log.Information("The node has shut down: it left the cluster");
                     else
