@@ -5,24 +5,13 @@ namespace ActorDist.Core.Tests.Consensus.Scenarios;
 /// <summary>Runs the commands of each file in tests/consensus-scenarios, and compares the messages with those in the file.</summary>
 public sealed class ScenarioTests
 {
-    private const string Indent = "    ";
+    private static readonly ScenarioFiles Folder = new("consensus-scenarios");
 
-    private static readonly string Root = Path.GetFullPath("../../../..", AppContext.BaseDirectory);
-    private static readonly string Folder = Path.Combine(Root, "tests/consensus-scenarios");
-
-    public static TheoryData<string> Files => [.. new DirectoryInfo(Folder).GetFiles("*.txt").Select(file => file.Name)];
+    public static TheoryData<string> Files => Folder.Names;
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void The_replicas_send_the_messages_that_the_file_shows(string file)
-    {
-        var path = Path.Combine(Folder, file);
-        var transcript = Transcript(File.ReadAllLines(path));
-
-        if (Environment.GetEnvironmentVariable("ACTORDIST_UPDATE_SCENARIOS") is "1")
-            File.WriteAllText(path, string.Join('\n', transcript) + '\n');
-        Assert.Equal(File.ReadAllLines(path), transcript, StringComparer.Ordinal);
-    }
+    public void The_replicas_send_the_messages_that_the_file_shows(string file) => Folder.AssertMatches(file, Transcript);
 
     [Theory]
     [InlineData("deliver n1->n2")]
@@ -50,25 +39,10 @@ public sealed class ScenarioTests
         Assert.StartsWith(expected, error.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>Returns the comments and commands, with each command's output below it.</summary>
     private static List<string> Transcript(string[] lines)
     {
         var scenario = new Scenario();
-        List<string> transcript = [];
-        foreach (var (index, line) in lines.Index().Where(each => !each.Item.StartsWith(Indent, StringComparison.Ordinal)))
-        {
-            transcript.Add(line);
-            if (line.TrimStart().StartsWith('#'))
-                continue;
-            try
-            {
-                transcript.AddRange(scenario.Run(line).Select(output => Indent + output));
-            }
-            catch (FormatException invalid)
-            {
-                throw new FormatException($"Line {index + 1}, '{line}': {invalid.Message}", invalid);
-            }
-        }
+        var transcript = ScenarioFiles.Transcript(lines, scenario.Run);
 
         var inFlight = string.Join('\n', scenario.InFlight.Select(MessageText.Of));
         if (inFlight.Length > 0)
