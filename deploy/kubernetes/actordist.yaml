@@ -52,7 +52,10 @@ spec:
   replicas: 3
   # A pod is ready only together with a majority, so pods cannot start one after another.
   podManagementPolicy: Parallel
-  updateStrategy: {type: RollingUpdate}
+  # Without the partition, Kubernetes recreates a broken pod from the old template until the roll reaches it, which it never does.
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate: {partition: 0}
   selector:
     matchLabels: {app: actordist}
   template:

@@ -46,6 +46,9 @@ internal sealed class StatefulSetModel(Kubelet kubelet)
     public async Task RollAsync()
     {
         Assert.Equal("RollingUpdate", _set.Spec.UpdateStrategy.Type);
+
+        // Otherwise the real controller recreates a deleted pod from the old template.
+        Assert.Equal(0, _set.Spec.UpdateStrategy.RollingUpdate?.Partition);
         foreach (var old in kubelet.Pods.Reverse())
         {
             var pod = await ReplaceAsync(old);

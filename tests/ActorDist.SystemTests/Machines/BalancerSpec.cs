@@ -61,7 +61,7 @@ public sealed class BalancerSpec
         {
             var frontend = new Uri($"http://127.0.0.1:{FreePorts.Next()}");
             var settings = new StringBuilder(GuideBalancer.ReadSettings())
-                .Replace("default-server ssl verify required ca-file /etc/haproxy/authority.pem", "")
+                .Replace("default-server ssl sni str(localhost) verify required ca-file /etc/haproxy/authority.pem", "")
                 .Replace("127.0.0.1:8080", frontend.Authority);
             foreach (var (index, node) in nodes.Index())
                 settings.Replace($"node{index + 1}.example:8081", node.Address.Authority);
