@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Client;
 
 /// <summary>
-/// CRDTs: any node can update them, even in a partition, and all copies converge. By default, an update
-/// is acknowledged after a majority has stored it.
+/// CRDTs: any node can update them, and all copies converge. By default, reads and updates require a majority. With
+/// <see cref="Reach.Local"/> they also work in the minority of a partition.
 /// </summary>
 public sealed class ReplicatedObjects
 {
@@ -35,13 +35,8 @@ public sealed class ReplicatedObjects
 
     /// <summary>Removes an element. A concurrent add wins.</summary>
     /// <inheritdoc cref="AddAsync"/>
-    public async Task RemoveAsync(string set, string element, Reach reach = Reach.Majority, CancellationToken cancellation = default)
-    {
-        // A node can remove only the adds that it has observed, so first read to merge those of the other replicas.
-        if (reach != Reach.Local)
-            await GetAsync(Set, set, reach, cancellation);
-        await ChangeAsync(Set, set, new JsonObject { ["act"] = "remove", ["element"] = element }, Repetition.Harmless, reach, cancellation);
-    }
+    public Task RemoveAsync(string set, string element, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
+        ChangeAsync(Set, set, new JsonObject { ["act"] = "remove", ["element"] = element }, Repetition.Harmless, reach, cancellation);
 
     /// <summary>Reads the sorted elements of a set. An absent set is empty.</summary>
     public async Task<IReadOnlyList<string>> ElementsAsync(

@@ -50,6 +50,13 @@ public sealed class CrdtCatalogue(ActorSystem system)
         return _types.TryGetValue(name, out known) ? known : [];
     }
 
+    /// <summary>Returns the types of a name, including all that this node has acknowledged, without asking the replicator.</summary>
+    internal IReadOnlyList<CrdtType> StoredTypesOf(string name)
+    {
+        TakeNews();
+        return _types.TryGetValue(name, out var known) ? known : [];
+    }
+
     /// <summary>Refreshes the catalogue from the replicator and returns all CRDTs.</summary>
     /// <exception cref="CrdtUnansweredException">The replicator did not answer.</exception>
     public async Task<IReadOnlyList<CrdtName>> LookAsync(CancellationToken cancellation)

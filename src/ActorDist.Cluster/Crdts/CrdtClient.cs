@@ -33,13 +33,12 @@ internal sealed class CrdtClient(
     private readonly OperationForwarder _forwarder = new(system, settings);
     private readonly OperationCatchUp _catchUp = new(system, settings);
     private readonly PreviousNode _previous = new(system, settings);
+    private readonly PeerNames _peerNames = new(system, settings);
     private readonly ClusterVersion _version = ClusterVersion.Get(system);
 
     Akka.Cluster.UniqueAddress? ICrdts.Node => _cluster.SelfUniqueAddress;
 
     private IOperationCrdts OperationCrdts => _forwarder.IsNeeded ? _forwarder : _operations;
-
-    private static CrdtOutcome NotJoined => new(OutcomeKind.Failed, $"{KnownMembers.Unknown}; nothing was done");
 
     /// <summary>The outcome that rejects updates while the disk is full, or null if there is enough free space.</summary>
     private CrdtOutcome? Refusal => system.NodeStorage().Shortage is { } shortage ? new CrdtOutcome(OutcomeKind.Failed, shortage) : null;
@@ -63,6 +62,33 @@ internal sealed class CrdtClient(
         // If no replica answers, continue with the local names. A partition may give a name two types, as on any node.
         if (_forwarder.IsNeeded && known.All(each => each is OperationType) && await _forwarder.ListAsync(name, cancellation) is { } remote)
             known = [.. remote.Select(each => each.Type)];
+        return Resolve(name, wanted, known, "on this node");
+    }
+
+    async Task<CrdtName> ICrdts.FindAsync(string name, string? type, CrdtLevel level, CancellationToken cancellation)
+    {
+        // A host without registers has no actor that answers for its names.
+        if (level == CrdtLevel.Local || ReplicaMembership.Get(system).Current is null)
+            return await FindAsync(name, type, cancellation);
+
+        CrdtName.Checked(name);
+        var wanted = type is null ? null : CrdtTypes.Named(type);
+        if (wanted is not null && catalogue.StoredTypesOf(name).Contains(wanted))
+            return new CrdtName(wanted, name);
+
+        // With a type, the lookup only guards against a second type, and a majority is enough for that.
+        var asked = wanted is null ? level : CrdtLevel.Majority;
+        await RequireJoinedAsync(asked, cancellation);
+        var elsewhere = await _peerNames.TypesOfAsync(name, asked, cancellation);
+        List<CrdtType> types = [.. catalogue.StoredTypesOf(name).Union(elsewhere)];
+        var hasChoice = types.Count > 1 || (wanted is not null && types.Exists(each => each != wanted));
+        if (hasChoice)
+            types = await WithoutDeletedAsync(name, types, asked, cancellation);
+        return Resolve(name, wanted, types, "in the cluster");
+    }
+
+    private static CrdtName Resolve(string name, CrdtType? wanted, IReadOnlyList<CrdtType> known, string place)
+    {
         if (wanted is null)
         {
             return known switch
@@ -70,7 +96,7 @@ internal sealed class CrdtClient(
                 [var only] => new CrdtName(only, name),
                 [] => throw new CrdtRefusedException(
                     CrdtRefusal.NotFound,
-                    $"CRDT '{name}' was not found on this node; pass its type to create it, or to learn whether it was deleted"),
+                    $"CRDT '{name}' was not found {place}; pass its type to create it, or to learn whether it was deleted"),
                 _ => throw new CrdtRefusedException(
                     CrdtRefusal.Conflict, $"'{name}' was created concurrently as {string.Join(" and as ", known.Select(each => each.Name))}; pass the type"),
             };
@@ -81,10 +107,39 @@ internal sealed class CrdtClient(
             : throw new CrdtRefusedException(CrdtRefusal.Conflict, $"'{name}' is a {known[0].Name}, not a {wanted.Name}");
     }
 
+    private async Task<List<CrdtType>> WithoutDeletedAsync(
+        string name, List<CrdtType> types, CrdtLevel level, CancellationToken cancellation)
+    {
+        List<CrdtType> living = [];
+        foreach (var type in types)
+        {
+            try
+            {
+                await ReadAsync(new CrdtName(type, name), level, cancellation);
+                living.Add(type);
+            }
+            catch (CrdtRefusedException)
+            {
+                // A node that lists this type has not heard of the deletion yet.
+            }
+        }
+
+        return living;
+    }
+
     /// <inheritdoc />
-    public Task<CrdtOutcome> CreateAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => Refusal is { } refusal ? Task.FromResult(refusal)
-        : name.Type is ReplicatedDataType type ? UpdateAsync(name, type, part: 0, "create", state => state, level, cancellation)
-        : OperationCrdts.CreateAsync(name, cancellation);
+    public async Task<CrdtOutcome> CreateAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation)
+    {
+        if (await PrepareAsync(name, part: 0, isBlind: true, level, cancellation) is { } failure)
+            return failure;
+        if (name.Type is ReplicatedDataType type)
+            return await UpdateAsync(name, type, part: 0, "create", state => state, level, cancellation);
+
+        var outcome = await OperationCrdts.CreateAsync(name, cancellation);
+        if (outcome.Kind != OutcomeKind.Done || level == CrdtLevel.Local || await _catchUp.CreateOnPeersAsync(name, level, cancellation))
+            return outcome;
+        return NotConfirmed(name, level, outcome);
+    }
 
     /// <inheritdoc />
     public Task<CrdtOutcome> ChangeAsync(CrdtName name, CrdtChange change, CrdtLevel level, CancellationToken cancellation) =>
@@ -93,8 +148,11 @@ internal sealed class CrdtClient(
     private async Task<CrdtOutcome> ApplyAsync(CrdtName name, CrdtChange change, CrdtLevel level, CancellationToken cancellation)
     {
         change.Check();
-        if (Refusal is { } refusal)
-            return refusal;
+        name.Type.Require(change);
+        var part = (name.Type as ReplicatedDataType)?.PartOf(change) ?? 0;
+        var isBlind = change.IsRestored || name.Type.BlindActs.Contains(change.Act, StringComparer.Ordinal);
+        if (await PrepareAsync(name, part, isBlind, level, cancellation) is { } failure)
+            return failure;
         if (name.Type is not ReplicatedDataType type)
             return await OperationCrdts.ChangeAsync(name, change, level, cancellation);
 
@@ -106,17 +164,57 @@ internal sealed class CrdtClient(
         return await (type.Name is CounterRights.TypeName ? rights.SpendAsync(type, name.Name, ChangeOnceAsync, cancellation) : ChangeOnceAsync());
 
         Task<CrdtOutcome> ChangeOnceAsync() =>
-            UpdateAsync(name, type, type.PartOf(change), change.Act, state => type.Change(state, change, context), level, cancellation);
+            UpdateAsync(name, type, part, change.Act, state => type.Change(state, change, context), level, cancellation);
+    }
+
+    /// <summary>
+    /// Reads before an update, so that the update acts on everything that was acknowledged at its level. Even a blind update asks a
+    /// majority: a deleted CRDT would swallow it, and in a minority it would end as unknown instead of failed.
+    /// </summary>
+    /// <returns>The outcome if the update must not be applied, or null.</returns>
+    /// <exception cref="CrdtRefusedException">An operation-based CRDT was deleted.</exception>
+    private async Task<CrdtOutcome?> PrepareAsync(CrdtName name, int part, bool isBlind, CrdtLevel level, CancellationToken cancellation)
+    {
+        if (Refusal is { } refusal)
+            return refusal;
+        if (level == CrdtLevel.Local)
+            return null;
+        try
+        {
+            await RequireJoinedAsync(level, cancellation);
+            if (name.Type is ReplicatedDataType type)
+                await FetchAsync(name, [type.KeyOf(name.Name, part)], isBlind ? CrdtLevel.Majority : level, cancellation);
+            else if (isBlind)
+                await _catchUp.RequireNotDeletedAsync(name, cancellation);
+            else
+                await _catchUp.ReadAsync(name, level, OperationCrdts, cancellation);
+            return null;
+        }
+        catch (CrdtRefusedException refused) when (refused.Reason == CrdtRefusal.NotFound)
+        {
+            // The update creates the CRDT.
+            return null;
+        }
+        catch (CrdtUnansweredException unanswered)
+        {
+            return unanswered.ToFailedUpdate();
+        }
     }
 
     /// <inheritdoc />
     public Task<CrdtView> GetAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) =>
         Times.MeasureAsync("get", ReadAsync(name, level, cancellation), static _ => OutcomeKind.Done);
 
-    private async Task<CrdtView> ReadAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => name.Type is ReplicatedDataType type
-        ? new CrdtView(name, type.Value(await PartsAsync(name, type, level, cancellation)), [])
-        : level == CrdtLevel.Local ? new CrdtView(name, (await OperationCrdts.ShowAsync(name, cancellation)).Value, [])
-        : throw new CrdtRefusedException(CrdtRefusal.Malformed, $"type {name.Type.Name} supports only the read level 'local'");
+    private async Task<CrdtView> ReadAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation)
+    {
+        if (name.Type is ReplicatedDataType type)
+            return new CrdtView(name, type.Value(await PartsAsync(name, type, level, cancellation)), []);
+        if (level == CrdtLevel.Local)
+            return new CrdtView(name, (await OperationCrdts.ShowAsync(name, cancellation)).Value, []);
+
+        await RequireJoinedAsync(level, cancellation);
+        return new CrdtView(name, (await _catchUp.ReadAsync(name, level, OperationCrdts, cancellation)).Value, []);
+    }
 
     /// <inheritdoc />
     public async Task<JsonArray> GetRawAsync(CrdtName name, CancellationToken cancellation)
@@ -151,13 +249,11 @@ internal sealed class CrdtClient(
     /// <inheritdoc />
     public async Task<CrdtOutcome> DeleteAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation)
     {
-        if (Refusal is { } refusal)
-            return refusal;
+        if (await PrepareAsync(name, part: 0, isBlind: true, level, cancellation) is { } failure)
+            return failure;
         if (name.Type is not ReplicatedDataType type)
             return await OperationCrdts.DeleteAsync(name, level, cancellation);
 
-        if (!await MayAskAsync(level, cancellation))
-            return NotJoined;
         var answers = await Task.WhenAll(Enumerable.Range(0, type.Parts).Select(part => AskAsync(
             _replicas.DeleteAsync(type.KeyOf(name.Name, part), level, cancellation))));
         if (answers.Any(answer => answer is DataDeleted))
@@ -177,7 +273,7 @@ internal sealed class CrdtClient(
 
     Task ICrdts.CatchUpAsync(CrdtName name, CancellationToken cancellation) => name.Type is ReplicatedDataType type
         ? PartsAsync(name, type, CrdtLevel.Majority, cancellation)
-        : _catchUp.WaitAsync(name, OperationCrdts, cancellation);
+        : _catchUp.ReadAsync(name, CrdtLevel.Majority, OperationCrdts, cancellation);
 
     Task<bool> ICrdts.FetchFromAsync(CrdtName name, WatchId seen, CancellationToken cancellation) =>
         _previous.FetchAsync(name, seen, OperationCrdts, cancellation);
@@ -209,8 +305,6 @@ internal sealed class CrdtClient(
         CancellationToken cancellation)
     {
         await catalogue.RequireRoomAsync(name, settings.MaxKeys, cancellation);
-        if (!await MayAskAsync(level, cancellation))
-            return NotJoined;
         // Send the whole state if the delta depends on earlier ones: a text edit needs its predecessors, and a removal omits elements that
         // were already removed. A replica that lacks the earlier deltas would confirm an update that it cannot show.
         var sendsState = type.Family == CrdtFamily.State && (type.Name, act) is not ((not ("rw-set" or "dag"), "add") or ("map", "inc" or "dec"));
@@ -252,22 +346,35 @@ internal sealed class CrdtClient(
     private async Task<IReadOnlyList<IReplicatedData>> PartsAsync(
         CrdtName name, ReplicatedDataType type, CrdtLevel level, CancellationToken cancellation)
     {
-        if (!await MayAskAsync(level, cancellation))
-            throw new CrdtUnansweredException(KnownMembers.Unknown);
-        var answers = await Task.WhenAll(Enumerable.Range(0, type.Parts).Select(part => AskAsync(
-            _replicas.GetAsync(type.KeyOf(name.Name, part), level, cancellation))));
+        await RequireJoinedAsync(level, cancellation);
+        var keys = Enumerable.Range(0, type.Parts).Select(part => type.KeyOf(name.Name, part));
+        var answers = await FetchAsync(name, keys, level, cancellation);
         if (answers.Any(answer => answer is DataDeleted))
             throw CrdtRefusedException.Deleted(name);
-        if (answers.Any(answer => answer is Unanswered))
-            throw new CrdtUnansweredException($"timed out reading {name} on this node");
-        if (answers.Any(answer => answer is GetFailure))
-            throw new CrdtUnansweredException($"{name} was not read from {(level == CrdtLevel.All ? "all" : "a majority")} in time");
         IReplicatedData[] parts = [.. answers.OfType<GetSuccess>().Select(answer => answer.Data).Cast<IReplicatedData>()];
         return parts.Length > 0 ? parts : throw new CrdtRefusedException(CrdtRefusal.NotFound, $"there is no {name}");
     }
 
-    private async Task<bool> MayAskAsync(CrdtLevel level, CancellationToken cancellation) =>
-        level == CrdtLevel.Local || await _members.AreThereAsync(settings.Timeout, cancellation);
+    /// <summary>Merges the states that a level holds into this node's, and returns the replicator's answer for each key.</summary>
+    private async Task<object[]> FetchAsync(CrdtName name, IEnumerable<string> keys, CrdtLevel level, CancellationToken cancellation)
+    {
+        var answers = await Task.WhenAll(keys.Select(key => AskAsync(_replicas.GetAsync(key, level, cancellation))));
+
+        // A deletion is final, whatever the silent replicas hold.
+        if (answers.Any(answer => answer is DataDeleted))
+            return answers;
+        if (answers.Any(answer => answer is Unanswered))
+            throw new CrdtUnansweredException($"timed out reading {name} on this node");
+        if (answers.Any(answer => answer is GetFailure))
+            throw CrdtUnansweredException.NotRead(name.ToString(), level);
+        return answers;
+    }
+
+    private async Task RequireJoinedAsync(CrdtLevel level, CancellationToken cancellation)
+    {
+        if (level != CrdtLevel.Local && !await _members.AreThereAsync(settings.Timeout, cancellation))
+            throw new CrdtUnansweredException(KnownMembers.Unknown) { WeakerLevel = "local" };
+    }
 
     private static async Task<object> AskAsync(Task<object> reply)
     {

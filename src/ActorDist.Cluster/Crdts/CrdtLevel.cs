@@ -16,12 +16,12 @@ public enum CrdtLevel
 /// <summary>Parses consistency levels.</summary>
 public static class CrdtLevels
 {
-    /// <summary>Parses a level. A null or empty name means local.</summary>
+    /// <summary>Parses a level. A null or empty name means majority.</summary>
     /// <exception cref="CrdtRefusedException">There is no such level.</exception>
     public static CrdtLevel Parse(string? name) => name switch
     {
-        null or "" or "local" => CrdtLevel.Local,
-        "majority" => CrdtLevel.Majority,
+        "local" => CrdtLevel.Local,
+        null or "" or "majority" => CrdtLevel.Majority,
         "all" => CrdtLevel.All,
         _ => throw new CrdtRefusedException(CrdtRefusal.Malformed, $"the level must be local, majority or all; it is '{name}'"),
     };

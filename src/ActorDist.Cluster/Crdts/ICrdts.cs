@@ -25,12 +25,20 @@ public interface ICrdts
     /// <exception cref="CrdtRefusedException">The name is invalid, is unknown or belongs to another type.</exception>
     Task<CrdtName> FindAsync(string name, string? type, CancellationToken cancellation);
 
+    /// <summary>Resolves a name as the replicas of a level know it.</summary>
+    /// <exception cref="CrdtRefusedException">The name is invalid, is unknown or belongs to another type.</exception>
+    /// <exception cref="CrdtUnansweredException">Too few replicas answered.</exception>
+    internal Task<CrdtName> FindAsync(string name, string? type, CrdtLevel level, CancellationToken cancellation) =>
+        FindAsync(name, type, cancellation);
+
     /// <summary>Creates an empty CRDT. An existing one is unchanged.</summary>
     /// <exception cref="CrdtRefusedException">The CRDT was deleted.</exception>
     Task<CrdtOutcome> CreateAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation);
 
-    /// <summary>Updates a CRDT, creating it if necessary.</summary>
-    /// <exception cref="CrdtRefusedException">The update is invalid, the local state does not allow it, or the CRDT was
+    /// <summary>
+    /// Updates a CRDT, creating it if necessary. Above the level local it reads first, and fails if too few replicas answer that read.
+    /// </summary>
+    /// <exception cref="CrdtRefusedException">The update is invalid, the state does not allow it, or the CRDT was
     /// deleted.</exception>
     Task<CrdtOutcome> ChangeAsync(CrdtName name, CrdtChange change, CrdtLevel level, CancellationToken cancellation);
 

@@ -47,7 +47,7 @@ internal static class IgnoredArguments
         });
     }
 
-    /// <summary>CRDTs default to the weakest level, so ignoring a misnamed one would weaken a read or write.</summary>
+    /// <summary>Ignoring a misnamed level would run a read or write at another one. A route without a level is local.</summary>
     private static string? MisnamedLevel(HttpRequest request, RouteEndpoint route)
     {
         if (route.Metadata.GetMetadata<RouteDescription>() is not { Capability: "crdts" or "documents" } described)
@@ -56,7 +56,8 @@ internal static class IgnoredArguments
         if (level is not null && request.Query.ContainsKey(level))
             return null;
         var advice = level is null ? "It has no consistency level." : $"Set the consistency level with ?{level}=local, majority or all.";
-        return request.Query.Where(pair => LevelNames.Contains(Plain(pair.Key)) && Plain($"{pair.Value}") is not "local")
+        return request.Query.Where(pair => LevelNames.Contains(Plain(pair.Key)))
+            .Where(pair => level is not null || Plain($"{pair.Value}") is not "local")
             .Select(pair => $"This route does not support the parameter '{pair.Key}'. {advice}").FirstOrDefault();
     }
 

@@ -22,6 +22,7 @@ internal sealed class MinorityCheck(SimulatedNode cutOff, SimulatedNode inMajori
             ExpectAsync(isServed: true, HttpMethod.Put, "v1/quorum/siblings/minority?w=1", "x"),
             ExpectAsync(isServed: true, HttpMethod.Post, "v1/crdts/pncounter/minority?w=local", Increment),
             ExpectAsync(isServed: false, HttpMethod.Post, "v1/crdts/pncounter/minority?w=local", Increment, key: "minority"),
+            ExpectAsync(isServed: false, HttpMethod.Post, "v1/crdts/aw-set/minority-set", new { Act = "add", Element = "x" }),
             ScaleAsync(),
             RetryAsync(),
             PutPartlyAsync(),

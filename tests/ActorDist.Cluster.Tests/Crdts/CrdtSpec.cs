@@ -85,6 +85,17 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
     }
 
     [Fact]
+    public async Task A_removal_at_all_removes_an_element_that_only_another_node_has()
+    {
+        var name = NewName("aw-set");
+        await DoneAsync("n1", name, Add("x"), CrdtLevel.Local);
+
+        await DoneAsync("n2", name, new("remove") { Element = "x" }, CrdtLevel.All);
+
+        Assert.Empty((await nodes["n1"].GetAsync(name, CrdtLevel.Local, Cancel)).Value!.AsArray());
+    }
+
+    [Fact]
     public async Task A_name_has_one_type_and_a_deleted_name_is_gone_for_good()
     {
         var name = NewName("pncounter");
@@ -124,7 +135,7 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
         { "text", new("edit") { Index = 5, Insert = "x" }, CrdtRefusal.Malformed, "position 5 is not within the text" },
         { "text", new("edit") { Delete = 1 }, CrdtRefusal.Malformed, "0 units after position 0" },
         { "orset", Add("\uDC00"), CrdtRefusal.Malformed, "'element' contains an unpaired surrogate" },
-        { "lww-map", Set(new string('x', 6000)) with { Path = "a" }, CrdtRefusal.TooLarge, "the limit is 16384" },
+        { "lww-map", Set(new string('я', 9000)) with { Path = "a" }, CrdtRefusal.TooLarge, "the update has 18001 bytes" },
         { "text", new("edit") { Insert = "\uD83D" }, CrdtRefusal.Malformed, "unpaired surrogate" },
     };
 

@@ -29,6 +29,7 @@ public sealed class DocumentRoutesSpec : IAsyncLifetime
     [InlineData(DocumentOutcomeKind.Accepted, HttpStatusCode.OK, "accepted")]
     [InlineData(DocumentOutcomeKind.Stale, HttpStatusCode.Conflict, "stale")]
     [InlineData(DocumentOutcomeKind.Unknown, HttpStatusCode.ServiceUnavailable, "unknown")]
+    [InlineData(DocumentOutcomeKind.Failed, HttpStatusCode.ServiceUnavailable, "failed")]
     public async Task The_response_reports_the_outcome_of_an_edit(DocumentOutcomeKind kind, HttpStatusCode status, string outcome)
     {
         _host.Documents.Next = kind;
@@ -58,7 +59,9 @@ public sealed class DocumentRoutesSpec : IAsyncLifetime
     {
         using var response = await PostAsync("edits", body);
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
-        Assert.NotEmpty((await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("error").GetString()!);
+        var error = (await response.Content.ReadFromJsonAsync<JsonElement>(Cancel)).GetProperty("error").GetString()!;
+        Assert.NotEmpty(error);
+        Assert.DoesNotContain("like such as", error, StringComparison.Ordinal);
         Assert.Empty(_host.Documents.Edits);
     }
 

@@ -19,19 +19,19 @@ public sealed class CrdtMajoritySpec() : ClusterTest(RealCluster.Of(5, Downing.O
         Assert.Equal(2, await ReadAsync("majority"));
 
         await Home.Node("n3").PauseAsync(Cancellation);
-        Assert.Equal(OperationOutcome.Unknown, await IncrementAsync("majority"));
+        Assert.Equal(OperationOutcome.Failed, await IncrementAsync("majority"));
 
         await RemoveAsync("n3");
         foreach (var level in (string[])["majority", "all"])
         {
-            Assert.Equal(OperationOutcome.Unknown, await IncrementAsync(level));
+            Assert.Equal(OperationOutcome.Failed, await IncrementAsync(level));
             var error = await Assert.ThrowsAsync<HttpRequestException>(() => ReadAsync(level));
             Assert.Contains("was not read from", error.Message, StringComparison.Ordinal);
         }
 
         Assert.Equal(OperationOutcome.Ok, await IncrementAsync("local"));
-        Assert.Equal(6, await ReadAsync("local"));
-        Assert.Equal(OperationOutcome.Unknown, await Client.DeleteAsync("pncounter", "visits", "majority", Cancellation));
+        Assert.Equal(3, await ReadAsync("local"));
+        Assert.Equal(OperationOutcome.Failed, await Client.DeleteAsync("pncounter", "visits", "majority", Cancellation));
     }
 
     private Task<OperationOutcome> IncrementAsync(string level) => Client.ChangeAsync("pncounter", "visits", new CrdtAct("inc"), level, Cancellation);

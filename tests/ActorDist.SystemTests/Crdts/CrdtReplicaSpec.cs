@@ -22,7 +22,7 @@ public sealed class CrdtReplicaSpec() : ClusterTest(RealCluster.Of(3))
         await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(new LinkFault.Partition(["n1", "n2"], ["n3", "n4", "n5"]), Cancellation);
         foreach (var node in (string[])["n3", "n4"])
         {
-            Assert.Equal(OperationOutcome.Unknown, await IncrementAsync(node, 100, "majority"));
+            Assert.Equal(OperationOutcome.Failed, await IncrementAsync(node, 100, "majority"));
             await Assert.ThrowsAsync<HttpRequestException>(() => ReadAsync(node, "majority"));
         }
 

@@ -214,7 +214,7 @@ public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
     }
 
     private async Task<string> ReadAsync(HttpClient http, CrdtType type, string node = "n1") =>
-        ValueOf(await http.GetStringAsync(Route(node, type, ""), Cancellation));
+        ValueOf(await http.GetStringAsync(Route(node, type, "?r=local"), Cancellation));
 
     private async IAsyncEnumerable<SseItem<string>> StreamAsync(HttpClient http, string node, CrdtType type, string after)
     {

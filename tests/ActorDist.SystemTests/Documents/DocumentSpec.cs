@@ -42,7 +42,7 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await FaultAsync(HttpMethod.Post, """{"shape": "partition", "a": ["n1"], "b": ["n2", "n3"]}""");
         await WriteAsync(one, "date ");
         await WriteAsync(other, "PEACH ");
-        await Browser.ShowsAsync(one, "the one's words are kept", Kept);
+        await Browser.ShowsAsync(one, "the minority does not say saved", "() => document.getElementById('kept').dataset.state === 'local'");
         await Browser.ShowsAsync(other, "the other's words are kept", Kept);
         await Eventually.HoldsAsync(async () => await DroppedAsync("n1", "n2") > 0 && await DroppedAsync("n2", "n1") > 0, "something was dropped both ways");
         Assert.DoesNotContain("PEACH", await one.InputValueAsync("#text"), StringComparison.Ordinal);
@@ -51,8 +51,8 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await FaultAsync(HttpMethod.Delete, body: null);
         await SameAsync(one, other, "apple banana cherry date ", "GRAPE LEMON MELON PEACH ");
         await Eventually.HoldsAsync(async () => string.Equals(await TextAsync("n3"), await one.InputValueAsync("#text"), StringComparison.Ordinal), "the third node has the same text");
-        // A stale edit gets 409, which the browser logs as an error.
-        Assert.All(browser.Complaints, complaint => Assert.Contains("status of 409", complaint, StringComparison.Ordinal));
+        // A stale edit gets 409 and a minority 503, which the browser logs as errors.
+        Assert.All(browser.Complaints, complaint => Assert.Matches("status of (409|503)", complaint));
 
         await Home.Node("n1").KillAsync(Cancellation);
         await Browser.ShowsAsync(one, "the page goes on with another node", "() => document.getElementById('connection').dataset.state === 'elsewhere'");
@@ -60,7 +60,7 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await SameAsync(one, other, "GRAPE LEMON MELON PEACH QUINCE");
         Assert.False(await one.IsEditableAsync("#text"));
         Assert.Contains("/document?name=note", await one.GetAttributeAsync("#elsewhere", "href") ?? "", StringComparison.Ordinal);
-        Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of 409", complaint));
+        Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of (409|503)", complaint));
     }
 
     [Fact]
@@ -111,10 +111,10 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await BothShowAsync("<send 250 euros\nend>!");
 
         // The node never gets this insertion before its restart, and a colleague makes the same one.
-        await one.RouteAsync("**/edits", route => route.AbortAsync());
-        await one.RunAndWaitForRequestAsync(() => ReplaceAsync(one, "!", "!?"), "**/edits");
+        await one.RouteAsync("**/edits*", route => route.AbortAsync());
+        await one.RunAndWaitForRequestAsync(() => ReplaceAsync(one, "!", "!?"), "**/edits*");
         await Home.Node("n2").KillAsync(Cancellation);
-        await one.UnrouteAsync("**/edits");
+        await one.UnrouteAsync("**/edits*");
         await ReplaceAsync(other, "!", "!?");
         await new ClusterControl(Home).StartAsync("n2", new Progress<string>(), Cancellation);
         await BothShowAsync("<send 250 euros\nend>!??");
@@ -132,12 +132,12 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
     /// <summary>The node applies the edit, but the page goes offline and receives neither the reply nor the event.</summary>
     private async Task TypeUnconfirmedAsync(IPage page, string old, string text)
     {
-        await page.RouteAsync("**/edits", route => route.AbortAsync());
-        var edit = await page.RunAndWaitForRequestAsync(() => ReplaceAsync(page, old, text), "**/edits");
+        await page.RouteAsync("**/edits*", route => route.AbortAsync());
+        var edit = await page.RunAndWaitForRequestAsync(() => ReplaceAsync(page, old, text), "**/edits*");
         var session = edit.PostDataJSON()!.Value.GetProperty("session").GetString();
         await page.Context.SetOfflineAsync(offline: true);
         await Browser.ShowsAsync(page, "the outage", "() => document.getElementById('kept').textContent.startsWith('Not saved yet')");
-        await page.UnrouteAsync("**/edits");
+        await page.UnrouteAsync("**/edits*");
         await using var stream = await _http.GetStreamAsync(new Uri(new Uri(edit.Url), $"changes?session={session}"), Cancellation);
         using var body = new StringContent(edit.PostData!, mediaType: new("application/json"));
         using var response = await _http.PostAsync(new Uri(edit.Url), body, Cancellation);
@@ -178,7 +178,7 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
     }
 
     private async Task<string> TextAsync(string node) =>
-        (await _http.GetFromJsonAsync<JsonElement>(new Uri(Home.Node(node).Spec.Http, "v1/crdts/text/note"), Cancellation)).GetProperty("value").GetString()!;
+        (await _http.GetFromJsonAsync<JsonElement>(new Uri(Home.Node(node).Spec.Http, "v1/crdts/text/note?r=local"), Cancellation)).GetProperty("value").GetString()!;
 
     private async Task FaultAsync(HttpMethod method, string? body)
     {

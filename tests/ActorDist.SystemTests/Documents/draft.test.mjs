@@ -14,8 +14,8 @@ for (const folder of ['Assets', 'Vendor']) {
   cpSync(new URL(`../../../src/ActorDist.Node/Page/${folder}`, import.meta.url), served, { recursive: true });
 }
 writeFileSync(join(served, 'package.json'), '{"type": "module"}');
-const [{ Draft }, { Outbox }, { apply, difference }] =
-  await Promise.all(['draft.js', 'outbox.js', 'changes.js'].map(name => import(pathToFileURL(join(served, name)))));
+const [{ Draft }, { Outbox }, { Majority }, { apply, difference }] =
+  await Promise.all(['draft.js', 'outbox.js', 'majority.js', 'changes.js'].map(name => import(pathToFileURL(join(served, name)))));
 
 const at = (index, deleted, insert = '') => ({ index, delete: deleted, insert });
 const spliced = (text, splice) => text.slice(0, splice.index) + splice.insert + text.slice(splice.index + splice.delete);
@@ -271,6 +271,24 @@ test('a deletion is saved only once the node confirms that it is on disk', async
   assert.deepEqual([posted.length, draft.isSaved], [1, false]);
   await outbox.send();
   assert.deepEqual([posted[1], draft.isSaved], [{ revision: '0.1', ...at(0, 0), id: 'me:1' }, true]);
+});
+
+test('a majority has an edit only after a successful write that began after it', async () => {
+  const answers = [];
+  const majority = new Majority(() => new Promise(resolve => { answers.push(resolve); }));
+  majority.noteStored();
+  const first = majority.confirm();
+  majority.noteStored();
+  answers.shift()({ ok: true });
+  await settle();
+  assert.equal(majority.hasAll, false);
+  answers.shift()({ ok: false });
+  await first;
+  assert.deepEqual([majority.hasAll, majority.isMissing], [false, true]);
+  const retry = majority.confirm();
+  answers.shift()({ ok: true });
+  await retry;
+  assert.deepEqual([majority.hasAll, majority.isMissing], [true, false]);
 });
 
 test('a rejected paste is reported, deletes nothing and can be undone', async () => {

@@ -33,6 +33,6 @@ public sealed class DisconnectedClientSpec() : ClusterTest(RealCluster.Of(3, Dow
 
         async Task<int> RetryAsync() => (await client.SendAsync("POST", $"{Counter}?w=all", Body, "k")).Status;
 
-        async Task<int?> CountAsync() => (int?)(await client.SendAsync("GET", Counter)).Json()["value"];
+        async Task<int?> CountAsync() => (int?)(await client.SendAsync("GET", $"{Counter}?r=local")).Json()["value"];
     }
 }

@@ -198,13 +198,13 @@ public abstract class HealthWalk : ClusterTest
             "registers" => (HttpMethod.Put, $"v1/registers/{key}", (object)key, key),
             "requests" => (HttpMethod.Put, $"v1/requests/{key}", new { GroupId = node, Change = 1 }, "executed"),
             "quorum-store" => (HttpMethod.Put, $"v1/quorum/walk/{key}", key, key),
-            _ => (HttpMethod.Post, "v1/crdts/aw-set/walk", new { Act = "add", Element = key }, $"\"{key}\""),
+            _ => (HttpMethod.Post, "v1/crdts/aw-set/walk?w=local", new { Act = "add", Element = key }, $"\"{key}\""),
         };
         var reply = await SendAsync(node, method, route, body);
 
         // A local CRDT write lives on its node alone, and the advice restarts only replicas.
         if (reply.IsDone && (service is not "crdts" || NodeSpec.NumberOf(node) <= Home.Spec.Replicas))
-            _acknowledged.Enqueue((route, expected));
+            _acknowledged.Enqueue((route.Split('?')[0], expected));
         return reply;
     }
 

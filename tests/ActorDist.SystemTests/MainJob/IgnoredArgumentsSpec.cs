@@ -18,6 +18,7 @@ public sealed class IgnoredArgumentsSpec(ThreeNodes cluster) : ClusterTest(clust
     [InlineData("PUT", "v1/crdts/pncounter/ignored", "", "If-Match", "If-Match")]
     [InlineData("PUT", "v1/crdts/pncounter/ignored", "?write=all", null, "?w=")]
     [InlineData("PUT", "v1/crdts/pncounter/ignored", "?r=all", null, "?w=")]
+    [InlineData("GET", "v1/crdts/pncounter/ignored", "?read=local", null, "?r=")]
     [InlineData("GET", "v1/crdts/pncounter/ignored", "?Consistency-Level=majority", null, "?r=")]
     [InlineData("DELETE", "v1.0/acme/groups/ignored", "?dry_run=true", null, "'dry_run'")]
     public async Task Should_reject_a_write_whose_condition_or_argument_would_be_ignored(string method, string path, string rest, string? header, string error)
@@ -34,7 +35,7 @@ public sealed class IgnoredArgumentsSpec(ThreeNodes cluster) : ClusterTest(clust
     {
         Assert.Equal(204, (await SendAsync("PUT", "v1/registers/harmless?source=script&_=17&trace-id=a")).Status);
         Assert.Equal(204, (await SendAsync("PUT", "v1/crdts/pncounter/harmless?w=all&r=all")).Status);
-        Assert.Equal(200, (await SendAsync("GET", "v1/crdts/pncounter/harmless?read=local&source=all")).Status);
+        Assert.Equal(200, (await SendAsync("GET", "v1/crdts/pncounter/harmless?source=all")).Status);
         Assert.Contains("%2F", (await SendAsync("GET", "v1/registers/job/001/watch")).Error);
     }
 

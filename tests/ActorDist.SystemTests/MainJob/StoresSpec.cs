@@ -71,7 +71,7 @@ public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
         var name = $"basket-{type}";
         await PbmAsync("crdt", "add", "-k", name, "-t", type, "-e", "milk", "-w", "all");
         await client.Objects.ChangeAsync(type, name, new() { ["act"] = "add", ["element"] = "salt" }, Reach.All, Cancellation);
-        var elements = await client.Objects.GetAsync(type, name, Reach.Local, Cancellation);
+        var elements = await client.Objects.GetAsync(type, name, cancellation: Cancellation);
         Assert.Equal(["milk", "salt"], elements!.AsArray().Select(element => (string)element!).Order());
         Assert.Contains("salt", await PbmAsync("crdt", "get", "-k", name, "-t", type), StringComparison.Ordinal);
     }

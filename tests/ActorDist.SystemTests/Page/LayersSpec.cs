@@ -198,7 +198,7 @@ public sealed class LayersSpec : IAsyncDisposable
     private async Task CompareSetAsync(string node, string elements, string clock)
     {
         await HoldsAsync(node, $"{{{elements}}}", clock);
-        Assert.Equal(elements, string.Join(", ", (await GetAsync(node, "v1/crdts/aw-set/basket"))["value"]!.AsArray()));
+        Assert.Equal(elements, string.Join(", ", (await GetAsync(node, "v1/crdts/aw-set/basket?r=local"))["value"]!.AsArray()));
     }
 
     private async Task CompareObjectAsync(string node, string value, int siblings)

@@ -206,7 +206,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         {
             var next = update.Apply(state);
             if (!update.IsRepeat)
-                _events.RecordChange(_name, "edit", CrdtLevel.Local);
+                _events.RecordChange(_name, "edit", write.Edit.Level);
             return next;
         }
     }

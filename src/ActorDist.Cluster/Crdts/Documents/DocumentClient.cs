@@ -18,6 +18,7 @@ internal sealed class DocumentClient(
     /// <summary>Longer than the document actor's own timeout.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
+    private readonly CrdtReplicator _replicas = new(system, settings.Timeout);
     private uint _authors;
 
     private UniqueAddress Node => Akka.Cluster.Cluster.Get(system).SelfUniqueAddress;
@@ -46,20 +47,22 @@ internal sealed class DocumentClient(
     {
         RequireIndex(edit.Cursor ?? 0, "cursor");
         var text = new CrdtName(CrdtTypes.Named(Type), name);
-        await catalogue.RequireRoomAsync(text, settings.MaxKeys, cancellation);
+        if (edit.Level == CrdtLevel.Local)
+            return await EditHereAsync(text, edit, cancellation);
         try
         {
-            return await WriteAsync();
+            await FetchAsync(text, edit.Level, cancellation);
         }
-        catch (CrdtRefusedException refused) when (refused.Reason is CrdtRefusal.Conflict or CrdtRefusal.TooLarge
-            && edit.FirstId is { } id && NodeOrigin.IssuerOf(id.Origin) != NodeOrigin.Of(Node))
+        catch (CrdtUnansweredException unanswered)
         {
-            // The editor will insert the text again with another ID, which is safe only if no replica has this one.
-            await FetchFromAllAsync(text, cancellation);
-            return await WriteAsync();
+            return new DocumentOutcome(DocumentOutcomeKind.Failed, edit.Revision, unanswered.ToFailedUpdate().Error);
         }
 
-        Task<DocumentOutcome> WriteAsync() => AskAsync<DocumentOutcome>(new DocumentProtocol.Write(name, edit), cancellation);
+        var outcome = await EditHereAsync(text, edit, cancellation);
+        if (outcome.Kind != DocumentOutcomeKind.Accepted || await ReplicateAsync(text, edit.Level, cancellation))
+            return outcome;
+        var error = $"{text} was changed on this node and will replicate, but too few replicas confirmed that in time";
+        return new DocumentOutcome(DocumentOutcomeKind.Unknown, outcome.Revision, error);
     }
 
     /// <inheritdoc />
@@ -70,15 +73,47 @@ internal sealed class DocumentClient(
         return AskAsync<DocumentProtocol.Done>(new DocumentProtocol.Move(name, session, writer, index), cancellation);
     }
 
-    private async Task FetchFromAllAsync(CrdtName text, CancellationToken cancellation)
+    private async Task<DocumentOutcome> EditHereAsync(CrdtName text, DocumentEdit edit, CancellationToken cancellation)
+    {
+        await catalogue.RequireRoomAsync(text, settings.MaxKeys, cancellation);
+        try
+        {
+            return await WriteAsync();
+        }
+        catch (CrdtRefusedException refused) when (refused.Reason is CrdtRefusal.Conflict or CrdtRefusal.TooLarge
+            && edit.FirstId is { } id && NodeOrigin.IssuerOf(id.Origin) != NodeOrigin.Of(Node))
+        {
+            // The editor will insert the text again with another ID, which is safe only if no replica has this one.
+            await FetchAsync(text, CrdtLevel.All, cancellation);
+            return await WriteAsync();
+        }
+
+        Task<DocumentOutcome> WriteAsync() => AskAsync<DocumentOutcome>(new DocumentProtocol.Write(text.Name, edit), cancellation);
+    }
+
+    private async Task FetchAsync(CrdtName text, CrdtLevel level, CancellationToken cancellation)
     {
         try
         {
-            await crdts.GetAsync(text, CrdtLevel.All, cancellation);
+            await crdts.GetAsync(text, level, cancellation);
         }
         catch (CrdtRefusedException refused) when (refused.Reason == CrdtRefusal.NotFound)
         {
-            // All replicas answered, and this is the document's first edit.
+            // The replicas answered, and this is the document's first edit.
+        }
+    }
+
+    private async Task<bool> ReplicateAsync(CrdtName text, CrdtLevel level, CancellationToken cancellation)
+    {
+        try
+        {
+            var key = ((ReplicatedDataType)text.Type).KeyOf(text.Name, part: 0);
+            return await _replicas.WriteAsync(key, delta: null, level, cancellation);
+        }
+        catch (AskTimeoutException)
+        {
+            // This node's replicator did not hand out the state.
+            return false;
         }
     }
 

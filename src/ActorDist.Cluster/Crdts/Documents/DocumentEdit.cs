@@ -13,6 +13,9 @@ namespace ActorDist.Cluster.Crdts.Documents;
 /// <param name="Cursor">The new cursor position, or null if it has not moved.</param>
 public sealed record DocumentEdit(DocumentRevision Revision, int Index, int Delete, string Insert, string Session, int? Cursor)
 {
+    /// <summary>The replicas that must store the edit before it is accepted.</summary>
+    public CrdtLevel Level { get; init; } = CrdtLevel.Majority;
+
     /// <summary>The ID of the first inserted character. An insertion with an ID applies once, even if it is resent.</summary>
     internal Dot? FirstId { get; init; }
 

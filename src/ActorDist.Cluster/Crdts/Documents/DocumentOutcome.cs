@@ -11,7 +11,7 @@ public sealed record DocumentOutcome(DocumentOutcomeKind Kind, DocumentRevision 
 /// <summary>How an edit ended.</summary>
 public enum DocumentOutcomeKind
 {
-    /// <summary>The edit was applied and is on this node's disk.</summary>
+    /// <summary>The edit was applied and is on the disks of its level.</summary>
     Accepted,
 
     /// <summary>The edit was based on an old revision, so nothing was changed.</summary>
@@ -19,4 +19,7 @@ public enum DocumentOutcomeKind
 
     /// <summary>The edit may have been applied, and may be lost if the node stops.</summary>
     Unknown,
+
+    /// <summary>Too few replicas answered, so nothing was changed.</summary>
+    Failed,
 }

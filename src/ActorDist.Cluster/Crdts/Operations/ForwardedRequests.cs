@@ -11,7 +11,7 @@ using Kind = ActorDist.Cluster.Crdts.Operations.Schema.ForwardedRequest.Types.Ki
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>Serves the requests of another node's <see cref="OperationForwarder"/> from this replica.</summary>
+/// <summary>Serves the requests of another node, which forwards a client's request or reads at a level.</summary>
 internal sealed class ForwardedRequests : ReceiveActor
 {
     /// <summary>The actor's name under /user. Peers address it by this name.</summary>
@@ -30,8 +30,25 @@ internal sealed class ForwardedRequests : ReceiveActor
     public static Props Props(CrdtCatalogue catalogue, CrdtSettings settings) =>
         Akka.Actor.Props.Create(() => new ForwardedRequests(catalogue, settings));
 
+    /// <summary>Sends a request to this actor on another node. Returns null if that node is silent.</summary>
+    public static async Task<Reply?> AskAsync(
+        ActorSystem system, Address node, Schema.ForwardedRequest request, TimeSpan timeout, CancellationToken cancellation)
+    {
+        try
+        {
+            var server = system.ActorSelection(new RootActorPath(node) / "user" / Name);
+            return await server.Ask<Reply>(new Request(request), timeout, cancellation);
+        }
+        catch (AskTimeoutException)
+        {
+            return null;
+        }
+    }
+
     private async Task<Reply> ServeAsync(Schema.ForwardedRequest request)
     {
+        if (request is { Kind: Kind.List, IncludesStateBased: true })
+            return Reply.Of([.. _catalogue.StoredTypesOf(request.Name).Select(type => (JsonNode)new JsonArray(type.Name, request.Name))]);
         if (request.Kind == Kind.List)
         {
             return Reply.Of([.. _catalogue.Operations
@@ -82,6 +99,8 @@ internal sealed class ForwardedRequests : ReceiveActor
             using var json = new BrotliStream(new MemoryStream(Body.Json.ToByteArray()), CompressionMode.Decompress);
             return JsonNode.Parse(json)!.AsArray();
         }
+
+        public CrdtName[] ToNames() => [.. ToJson().Select(pair => new CrdtName(CrdtTypes.Named((string)pair![0]!), (string)pair[1]!))];
 
         public static Reply Of(CrdtOutcome outcome) => new(outcome.Error is null
             ? new Schema.ForwardedReply { Outcome = (int)outcome.Kind }

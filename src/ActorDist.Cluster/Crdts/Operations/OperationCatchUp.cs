@@ -1,16 +1,19 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using static ActorDist.Cluster.Crdts.Operations.ForwardedRequests;
 using static ActorDist.Cluster.Crdts.Operations.OperationProtocol;
+using Kind = ActorDist.Cluster.Crdts.Operations.Schema.ForwardedRequest.Types.Kind;
 using VectorClock = ActorDist.Core.Clocks.VectorClock;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
 /// <summary>
-/// Takes the place of a majority read for operation-based CRDTs, whose states cannot be merged. It asks a majority which operations they
+/// Reads operation-based CRDTs at a level. Their states cannot be merged, so it asks the replicas which operations they
 /// have delivered, and waits until the broadcast has brought those.
 /// </summary>
 internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings)
@@ -18,24 +21,40 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly ReplicaMembership _replicas = ReplicaMembership.Get(system);
+    private readonly CrdtReplicator _quorums = new(system, settings.Timeout);
 
-    /// <summary>Waits until <paramref name="source"/> shows every operation that a majority has delivered.</summary>
-    /// <exception cref="CrdtRefusedException">The CRDT was deleted.</exception>
+    /// <summary>Reads <paramref name="source"/> once it shows every operation that the replicas of a level have delivered.</summary>
+    /// <exception cref="CrdtRefusedException">The CRDT does not exist or was deleted.</exception>
     /// <exception cref="CrdtUnansweredException">Too few replicas answered, or the operations did not arrive in time.</exception>
-    public async Task WaitAsync(CrdtName name, IOperationCrdts source, CancellationToken cancellation)
+    public async Task<Shown> ReadAsync(CrdtName name, CrdtLevel level, IOperationCrdts source, CancellationToken cancellation)
     {
-        var required = await DeliveredByMajorityAsync(name, cancellation);
-        if (required.Count == 0)
-            return;
+        var answers = await AskPeersAsync(name, level, cancellation);
+        var required = answers.Aggregate(VectorClock.Empty, (clock, answer) => clock.Merge(answer.Delivered));
         var shown = await ShowAfterAsync(name, source, required, settings.Timeout, cancellation);
         if (WhyBehind(name, shown, required) is { } cause)
-            throw new CrdtUnansweredException(cause);
+            throw new CrdtUnansweredException(cause) { WeakerLevel = "local" };
+        if (shown.IsMissing && !answers.Any(answer => answer.Exists))
+            throw new CrdtRefusedException(CrdtRefusal.NotFound, $"there is no {name}");
+        return shown;
     }
+
+    /// <summary>Checks that a majority answers and knows of no deletion. It waits for no operation.</summary>
+    /// <exception cref="CrdtRefusedException">The CRDT was deleted.</exception>
+    /// <exception cref="CrdtUnansweredException">Too few replicas answered.</exception>
+    public Task RequireNotDeletedAsync(CrdtName name, CancellationToken cancellation) =>
+        AskPeersAsync(name, CrdtLevel.Majority, cancellation);
+
+    /// <summary>Creates a CRDT on the peers of a level, since an empty one has no operation to broadcast.</summary>
+    /// <returns>Whether enough of them confirmed it.</returns>
+    public Task<bool> CreateOnPeersAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => GatherAsync(
+        level,
+        async (peer, token) => await SendAsync(peer, Kind.Create, name, token) is { Body.HasError: false },
+        cancellation);
 
     /// <summary>Waits until <paramref name="source"/> shows every operation of one replica. Returns false if that fails.</summary>
     public async Task<bool> TryFollowAsync(CrdtName name, UniqueAddress replica, IOperationCrdts source, CancellationToken cancellation)
     {
-        if (await AskAsync(replica, name, cancellation) is not { Delivered: { } required })
+        if (await AskAsync(replica.Address, name, cancellation) is not { Delivered: var required })
             return false;
         try
         {
@@ -87,60 +106,52 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
         }
         catch (CrdtRefusedException refused) when (refused.Reason == CrdtRefusal.NotFound)
         {
-            return new Shown(((OperationType)name.Type).EmptyValue(), [], VectorClock.Empty);
+            return new Shown(((OperationType)name.Type).EmptyValue(), [], VectorClock.Empty) { IsMissing = true };
         }
     }
 
-    private async Task<VectorClock> DeliveredByMajorityAsync(CrdtName name, CancellationToken cancellation)
+    private async Task<IReadOnlyList<Answer>> AskPeersAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation)
     {
-        if (_replicas.Current is not { } quorum || !_replicas.AllSpeak(NodeDescription.WireOfAddedFields))
-            throw new CrdtUnansweredException($"this node cannot ask the replicas about {name} yet");
+        ConcurrentQueue<Answer> answers = [];
+        var isReached = await GatherAsync(level, CollectAsync, cancellation);
+        if (answers.Any(answer => answer.IsDeleted))
+            throw CrdtRefusedException.Deleted(name);
+        if (!isReached)
+            throw CrdtUnansweredException.NotRead(name.ToString(), level);
+        return [.. answers];
 
-        HashSet<UniqueAddress> answered = [];
-        var delivered = VectorClock.Empty;
-        var hasOlderReplica = false;
-        var questions = quorum.Members.Select(replica => AskAsync(replica, name, cancellation));
-        await foreach (var question in Task.WhenEach(questions).WithCancellation(cancellation))
+        async Task<bool> CollectAsync(Address peer, CancellationToken token)
         {
-            if (await question is not { } answer)
-                continue;
-            if (answer.IsDeleted)
-                throw CrdtRefusedException.Deleted(name);
-            if (answer.Delivered is not { } operations)
-            {
-                hasOlderReplica = true;
-                continue;
-            }
-
-            answered.Add(answer.Replica);
-            delivered = delivered.Merge(operations);
-            if (quorum.IsMajority(answered))
-                return delivered;
+            if (await AskAsync(peer, name, token) is not { } answer)
+                return false;
+            answers.Enqueue(answer);
+            return true;
         }
+    }
 
-        throw new CrdtUnansweredException(hasOlderReplica ? TooOld(name) : $"{name} was not read from a majority in time");
+    /// <summary>Skips the members outside the replica set, which keep no operation-based CRDTs.</summary>
+    private Task<bool> GatherAsync(CrdtLevel level, Func<Address, CancellationToken, Task<bool>> ask, CancellationToken cancellation)
+    {
+        return _quorums.GatherAsync(level, (peer, token) => IsReplica(peer) ? ask(peer, token) : Task.FromResult(true), cancellation);
+
+        bool IsReplica(Address peer) => _replicas.Current is not { } quorum || quorum.Members.Any(member => member.Address.Equals(peer));
     }
 
     /// <summary>Returns null if the replica is silent or cannot serve the CRDT.</summary>
-    private async Task<Answer?> AskAsync(UniqueAddress replica, CrdtName name, CancellationToken cancellation)
+    private async Task<Answer?> AskAsync(Address replica, CrdtName name, CancellationToken cancellation)
     {
-        var show = new Schema.ForwardedRequest { Kind = Schema.ForwardedRequest.Types.Kind.Show, Type = name.Type.Name, Name = name.Name };
-        Reply reply;
-        try
-        {
-            var server = system.ActorSelection(new RootActorPath(replica.Address) / "user" / Name);
-            reply = await server.Ask<Reply>(new Request(show), settings.Timeout, cancellation);
-        }
-        catch (AskTimeoutException)
-        {
+        if (await SendAsync(replica, Kind.Show, name, cancellation) is not { } reply)
             return null;
-        }
-
         if (reply.Body.HasRefusal)
-            return new Answer(replica, VectorClock.Empty, IsDeleted: (CrdtRefusal)reply.Body.Refusal == CrdtRefusal.Conflict);
-        return reply.Body.HasError ? null : new Answer(replica, reply.Delivered, IsDeleted: false);
+            return new Answer(VectorClock.Empty, Exists: false, IsDeleted: (CrdtRefusal)reply.Body.Refusal == CrdtRefusal.Conflict);
+        return reply.Delivered is { } delivered ? new Answer(delivered, Exists: true, IsDeleted: false) : null;
     }
 
-    /// <summary>A replica of an older version does not send its clock.</summary>
-    private sealed record Answer(UniqueAddress Replica, VectorClock? Delivered, bool IsDeleted);
+    private Task<Reply?> SendAsync(Address replica, Kind kind, CrdtName name, CancellationToken cancellation)
+    {
+        var request = new Schema.ForwardedRequest { Kind = kind, Type = name.Type.Name, Name = name.Name };
+        return ForwardedRequests.AskAsync(system, replica, request, settings.Timeout, cancellation);
+    }
+
+    private sealed record Answer(VectorClock Delivered, bool Exists, bool IsDeleted);
 }

@@ -33,7 +33,7 @@ internal sealed class OperationForwarder(ActorSystem system, CrdtSettings settin
     /// <summary>The CRDTs with a name, or all if it is empty. Returns null if no replica answers within a second.</summary>
     public async Task<CrdtName[]?> ListAsync(string name, CancellationToken cancellation) =>
         await SendAsync(new Schema.ForwardedRequest { Name = name }, NetworkGrace, cancellation) is { Body.HasError: false } reply
-            ? [.. reply.ToJson().Select(pair => new CrdtName(CrdtTypes.Named((string)pair![0]!), (string)pair[1]!))]
+            ? reply.ToNames()
             : null;
 
     public async Task<CrdtOutcome> CreateAsync(CrdtName name, CancellationToken cancellation) =>

@@ -28,6 +28,9 @@ internal static class OperationProtocol
     {
         /// <summary>The node that has this state, or null for this node.</summary>
         public Address? Replica { get; init; }
+
+        /// <summary>Whether the node lacks the CRDT, so that this is the type's empty value.</summary>
+        public bool IsMissing { get; init; }
     }
 
     /// <summary>Subscribes to a CRDT's current and future values until <see cref="Unfollow"/>.</summary>

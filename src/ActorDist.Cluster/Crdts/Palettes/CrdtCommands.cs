@@ -24,10 +24,9 @@ internal sealed class CrdtCommands : CommandHandlerActor
         foreach (var act in Acts)
             Process(act, (_, arguments) => Change(arguments, act, Change(act, arguments)));
         Process("transfer", (_, arguments) => Change(arguments, "transfer", new CrdtChange("transfer") { To = arguments.Required("node"), By = By(arguments) }));
-        Process("get", (_, arguments) => Answer(
-            arguments.Has("raw") ? RawAsync(arguments) : GetAsync(arguments, CrdtLevels.Parse(arguments.ArgumentValue("from"))), response => response));
+        Process("get", (_, arguments) => Answer(GetAsync(arguments), response => response));
         Process("watch", (_, arguments) => Watch(arguments));
-        Process("delete", (_, arguments) => Delete(arguments));
+        Process("delete", (_, arguments) => Answer(UpdateAsync(arguments, DeleteAsync), response => response));
     }
 
     private static CrdtChange Change(string act, CommandArguments arguments) => new(act)
@@ -59,40 +58,64 @@ internal sealed class CrdtCommands : CommandHandlerActor
         Change(arguments, done, (name, level) => _crdts.ChangeAsync(name, change, level, default));
 
     private void Change(CommandArguments arguments, string done, Func<CrdtName, CrdtLevel, Task<CrdtOutcome>> change) =>
-        Answer(ChangeAsync(arguments, done, change), response => response);
+        Answer(UpdateAsync(arguments, (name, level) => ChangeAsync(name, level, done, change)), response => response);
 
-    private async Task<CommandResponse> ChangeAsync(CommandArguments arguments, string done, Func<CrdtName, CrdtLevel, Task<CrdtOutcome>> change)
+    private async Task<CommandResponse> UpdateAsync(CommandArguments arguments, Func<CrdtName, CrdtLevel, Task<CommandResponse>> update)
     {
         var level = CrdtLevels.Parse(arguments.ArgumentValue("level"));
-        var name = await FindAsync(arguments);
+        var key = arguments.Required("key");
+        var type = arguments.ArgumentValue("type");
+        CrdtName name;
+        try
+        {
+            name = await _crdts.FindAsync(key, type, level, default);
+        }
+        catch (CrdtUnansweredException unanswered)
+        {
+            return CrdtRows.NotDone(key, type, unanswered.ToFailedUpdate());
+        }
+
+        return await update(name, level);
+    }
+
+    private async Task<CommandResponse> ChangeAsync(
+        CrdtName name, CrdtLevel level, string done, Func<CrdtName, CrdtLevel, Task<CrdtOutcome>> change)
+    {
         var outcome = await change(name, level);
         return outcome.Kind == OutcomeKind.Done
-            ? CrdtRows.Shown(await _crdts.GetAsync(name, CrdtLevel.Local, default), done)
-            : CrdtRows.NotDone(name, outcome);
+            ? CrdtRows.Shown(await ValueAfterUpdateAsync(name, level), done)
+            : CrdtRows.NotDone(name.Name, name.Type.Name, outcome);
     }
 
-    private async Task<CommandResponse> GetAsync(CommandArguments arguments, CrdtLevel level) =>
-        CrdtRows.Shown(await _crdts.GetAsync(await FindAsync(arguments), level, default), done: null);
-
-    private async Task<CommandResponse> RawAsync(CommandArguments arguments)
+    /// <summary>An update fetches only one part of a set, and may not wait for other nodes' operations. Those types need a read.</summary>
+    private async Task<CrdtView> ValueAfterUpdateAsync(CrdtName name, CrdtLevel level)
     {
-        var name = await FindAsync(arguments);
-        return CrdtRows.Raw(name, await _crdts.GetRawAsync(name, default));
-    }
-
-    private void Delete(CommandArguments arguments)
-    {
-        Answer(DeleteAsync(), response => response);
-
-        async Task<CommandResponse> DeleteAsync()
+        if (level == CrdtLevel.Local || name.Type is ReplicatedDataType { Parts: 1 })
+            return await _crdts.GetAsync(name, CrdtLevel.Local, default);
+        try
         {
-            var level = CrdtLevels.Parse(arguments.ArgumentValue("level"));
-            var name = await FindAsync(arguments);
-            var outcome = await _crdts.DeleteAsync(name, level, default);
-            return outcome.Kind == OutcomeKind.Done
-                ? CrdtRows.Deleted(name)
-                : CrdtRows.NotDone(name, outcome);
+            return await _crdts.GetAsync(name, CrdtLevel.Majority, default);
         }
+        catch (CrdtUnansweredException)
+        {
+            // The update is done, and an error would invite a second one.
+            return await _crdts.GetAsync(name, CrdtLevel.Local, default);
+        }
+    }
+
+    private async Task<CommandResponse> DeleteAsync(CrdtName name, CrdtLevel level)
+    {
+        var outcome = await _crdts.DeleteAsync(name, level, default);
+        return outcome.Kind == OutcomeKind.Done ? CrdtRows.Deleted(name) : CrdtRows.NotDone(name.Name, name.Type.Name, outcome);
+    }
+
+    private async Task<CommandResponse> GetAsync(CommandArguments arguments)
+    {
+        var level = CrdtLevels.Parse(arguments.ArgumentValue("from"));
+        var view = await _crdts.ReadAsync(arguments.Required("key"), arguments.ArgumentValue("type"), level, default);
+        return arguments.Has("raw")
+            ? CrdtRows.Raw(view.Name, await _crdts.GetRawAsync(view.Name, default))
+            : CrdtRows.Shown(view, done: null);
     }
 
     private void Watch(CommandArguments arguments)

@@ -36,7 +36,8 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
             .WithArgument(b => b.WithName("insert").WithDescription("what comes").WithSwitch("-s").WithSwitch("-S").WithSwitch("--insert").WithDefaultValue(""))
             .Build(),
         Named("get", "shows the value: crdt get -k hits").WithArgument(b => b.WithName("from")
-                .WithDescription("the read level: local, majority, all").WithSwitch("-r").WithSwitch("-R").WithSwitch("--read").WithDefaultValues("local", "majority", "all"))
+                .WithDescription("the read level: local, majority, all").WithSwitch("-r").WithSwitch("-R").WithSwitch("--read")
+                .WithDefaultValues("majority", "local", "all"))
             .WithArgument(b => b.WithName("raw").WithDescription("shows the internal state: dots, tombstones and per-node counts").WithSwitch("--raw").IsFlag()).Build(),
         Named("watch", "streams each new value and the nodes that changed it").IsStreaming()
             .WithArgument(b => b.WithName("after").WithSwitch("--after")
@@ -50,11 +51,12 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
 
     private static CommandDefinitionBuilder Named(string name, string description) => new CommandDefinitionBuilder().WithName(name).WithDescription(description)
         .WithArgument(b => b.WithName("key").WithDescription("the object's name").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key").IsMandatory(true))
-        .WithArgument(b => b.WithName("type").WithDescription("its type; optional if this node already knows the CRDT").WithSwitch("-t").WithSwitch("-T").WithSwitch("--type"));
+        .WithArgument(b => b.WithName("type").WithDescription("its type; optional if the CRDT exists")
+            .WithSwitch("-t").WithSwitch("-T").WithSwitch("--type"));
 
     private static CommandDefinitionBuilder Change(string name, string description) => Named(name, description)
         .WithArgument(b => b.WithName("level").WithDescription("the nodes that must store the update before the reply: local, majority, all")
-            .WithSwitch("-w").WithSwitch("-W").WithSwitch("--write").WithDefaultValues("local", "majority", "all"))
+            .WithSwitch("-w").WithSwitch("-W").WithSwitch("--write").WithDefaultValues("majority", "local", "all"))
         .WithArgument(TracedCommands.Flag);
 
     private static void By(ArgumentDefinitionBuilder argument) =>

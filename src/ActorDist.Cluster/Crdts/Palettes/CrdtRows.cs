@@ -56,11 +56,11 @@ internal static class CrdtRows
         data: new { Key = name.Name, Type = name.Type.Name, Parts = parts });
 
     /// <summary>Formats a failed or unknown outcome.</summary>
-    public static CommandResponse NotDone(CrdtName name, CrdtOutcome outcome)
+    public static CommandResponse NotDone(string key, string? type, CrdtOutcome outcome)
     {
         var kind = outcome.Kind.ToString().ToLowerInvariant();
         return new ErroredCommandResponse(
-            RowText.Of($"{name.Name} | {kind} | {outcome.Error}"), data: new { Key = name.Name, Type = name.Type.Name, Outcome = kind, outcome.Error })
+            RowText.Of($"{key} | {kind} | {outcome.Error}"), data: new { Key = key, Type = type, Outcome = kind, outcome.Error })
         {
             Fault = CommandFaults.Of(outcome.Kind),
         };

@@ -80,7 +80,8 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
     public async Task<DataEnvelope?> EnvelopeAsync(string id, CancellationToken cancellation) =>
         ReplicatorWire.ResultOf(await AskLocalAsync(ReplicatorWire.Read(id, from: null), cancellation));
 
-    private async Task<bool> WriteAsync(string id, IReplicatedDelta? delta, CrdtLevel level, CancellationToken cancellation)
+    /// <summary>Sends a delta, or else this node's whole state. Returns whether the level has confirmed it.</summary>
+    public async Task<bool> WriteAsync(string id, IReplicatedDelta? delta, CrdtLevel level, CancellationToken cancellation)
     {
         if (await EnvelopeAsync(id, cancellation) is not { } state)
             return false;
@@ -98,7 +99,7 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
     }
 
     /// <summary>Asks just enough peers for the level. After a tenth of the timeout it asks all that have not confirmed, with backoff.</summary>
-    private async Task<bool> GatherAsync(CrdtLevel level, Func<Address, CancellationToken, Task<bool>> ask, CancellationToken cancellation)
+    public async Task<bool> GatherAsync(CrdtLevel level, Func<Address, CancellationToken, Task<bool>> ask, CancellationToken cancellation)
     {
         _slowNodes.NoteOperation();
         HashSet<UniqueAddress> confirmed = [_cluster.SelfUniqueAddress];

@@ -41,7 +41,7 @@ internal sealed class AkkaType<T>(
     {
         var next = change(StateOf(part), asked, context);
         if (size is not null)
-            RequireSize(size(next), context.MaxBytes, () => SizeOf(part));
+            RequireSize(asked, size(next), context.MaxBytes, () => SizeOf(part));
         return next;
     }
 

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Crdts.Merging;
@@ -19,7 +20,8 @@ internal static class AkkaTypes
             (state, change, on) => AkkaCounters.Add(state, on.Node, change.Amount),
             states => StateJson.Number(AkkaCounters.Value(states[0])),
             (state, nameOf) => new JsonObject { ["added"] = Totals(state, nameOf) },
-            state => state.State),
+            state => state.State)
+        { BlindActs = ["inc"] },
         new AkkaType<PNCounter>(
             "pncounter",
             "a counter that can increase and decrease",
@@ -29,7 +31,8 @@ internal static class AkkaTypes
             states => Number(states[0]),
             (state, nameOf) => new JsonObject { ["added"] = Totals(state.Increments, nameOf), ["subtracted"] = Totals(state.Decrements, nameOf) },
             state => state.Increments.State.Concat(state.Decrements.State).GroupBy(pair => pair.Key)
-                .Select(node => KeyValuePair.Create(node.Key, ulong.CreateSaturating(node.Sum(pair => (decimal)pair.Value))))),
+                .Select(node => KeyValuePair.Create(node.Key, ulong.CreateSaturating(node.Sum(pair => (decimal)pair.Value)))))
+        { BlindActs = ["inc", "dec"] },
         new AkkaType<GSet<string>>(
             "gset",
             "a set that only grows",
@@ -38,7 +41,8 @@ internal static class AkkaTypes
             (state, change, _) => state.Add(Element(change)),
             states => StateJson.Texts(states.SelectMany(state => state.Elements)),
             size: state => state.Elements.Sum(Size),
-            parts: OwnTypes.SetParts),
+            parts: OwnTypes.SetParts)
+        { BlindActs = ["add"] },
         new AkkaType<ORSet<string>>(
             "orset",
             "a set; an add wins over a concurrent remove",
@@ -47,14 +51,16 @@ internal static class AkkaTypes
             (state, change, on) => change.Act is "add" ? state.Add(on.Node, Element(change)) : state.Remove(on.Node, Element(change)),
             states => StateJson.Texts(states.SelectMany(state => state.Elements)),
             size: state => state.Elements.Sum(Size),
-            parts: OwnTypes.SetParts),
+            parts: OwnTypes.SetParts)
+        { BlindActs = ["add"] },
         new AkkaType<Flag>(
             "flag",
             "a flag that can only be turned on",
             ["enable"],
             _ => Flag.False,
             (state, _, _) => state.SwitchOn(),
-            states => JsonValue.Create(states[0].Enabled)),
+            states => JsonValue.Create(states[0].Enabled))
+        { BlindActs = ["enable"] },
         new AkkaType<LWWRegister<string>>(
             "lww-register",
             "a value; the write with the latest timestamp wins",
@@ -99,8 +105,8 @@ internal static class AkkaTypes
             size: state => state.Entries.Sum(pair => Size(pair.Key) + pair.Value.Sum(Size))),
     ];
 
-    /// <summary>Estimates a string's stored size: its worst-case UTF-8 length plus metadata.</summary>
-    private static long Size(string text) => (3L * text.Length) + 32;
+    /// <summary>Estimates a string's stored size: its UTF-8 length plus metadata.</summary>
+    private static long Size(string text) => Encoding.UTF8.GetByteCount(text) + 32L;
 
     private static string Element(CrdtChange change) => change.Need(change.Element, "element");
 

@@ -49,6 +49,9 @@ public sealed record CrdtChange(string Act)
     /// <summary>Whether a first attempt at this text edit exceeded the size limit.</summary>
     internal bool WasTooLarge { get; init; }
 
+    /// <summary>The UTF-8 length of all string arguments together.</summary>
+    internal int TextBytes => new[] { Element, Value, From, To, Insert, Path }.Sum(text => Encoding.UTF8.GetByteCount(text ?? ""));
+
     /// <summary>The amount, for operations that reject a negative one.</summary>
     internal ulong Amount => By is null ? 1 : By >= 0 ? (ulong)By : throw Refused($"'by' must not be negative; it is {By}. Use inc to add and dec to subtract.");
 

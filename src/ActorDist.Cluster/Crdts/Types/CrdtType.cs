@@ -18,6 +18,12 @@ public abstract class CrdtType(string name, string description, IReadOnlyList<st
     /// <summary>How the type is replicated.</summary>
     public abstract CrdtFamily Family { get; }
 
+    /// <summary>
+    /// The operations whose effect does not depend on the updates that their node has seen. Any other operation waits for a read at its
+    /// own level.
+    /// </summary>
+    internal IReadOnlyList<string> BlindActs { get; init; } = [];
+
     /// <summary>Validates an update. An unused argument is an error, because ignoring it would silently drop data.</summary>
     /// <exception cref="CrdtRefusedException">The operation is unsupported or has an argument that it does not use.</exception>
     internal void Require(CrdtChange change)

@@ -14,7 +14,8 @@ internal static class OperationTypes
             ["inc", "dec"],
             _ => new OperationCounter(),
             (_, change) => OperationCounter.Add(change.Act is "inc" ? change.Signed : change.Negated()),
-            state => StateJson.Number(state.Value)),
+            state => StateJson.Number(state.Value))
+        { BlindActs = ["inc", "dec"] },
         new OperationType<OperationSet>(
             "op-set",
             "a set; an add wins over a concurrent remove",
@@ -24,7 +25,8 @@ internal static class OperationTypes
                 ? state.Add(change.Need(change.Element, "element"))
                 : state.Remove(change.Need(change.Element, "element")),
             state => StateJson.Texts(state.Elements),
-            (state, json) => json.Of(state.Entries)),
+            (state, json) => json.Of(state.Entries))
+        { BlindActs = ["add"] },
         new OperationType<OperationRegister>(
             "op-register",
             "a value; concurrent writes are all kept until a later write replaces them",

@@ -35,14 +35,16 @@ internal static class OwnTypes
             ["set"],
             (_, _, change, _) => MaxRegister.Set(Number(change)),
             states => JsonValue.Create(states[0].Value)!,
-            (state, _) => new JsonObject { ["highest"] = state.Value }),
+            (state, _) => new JsonObject { ["highest"] = state.Value })
+        { BlindActs = ["set"] },
         new StateType<MinRegister>(
             "min-register",
             "the lowest number written",
             ["set"],
             (_, _, change, _) => MinRegister.Set(Number(change)),
             states => JsonValue.Create(states[0].Value)!,
-            (state, _) => new JsonObject { ["lowest"] = state.Value }),
+            (state, _) => new JsonObject { ["lowest"] = state.Value })
+        { BlindActs = ["set"] },
     ];
 
     private static IEnumerable<CrdtType> Flags =>
@@ -54,7 +56,8 @@ internal static class OwnTypes
             (state, origin, change, _) => change.Act is "enable" ? state.Enable(origin) : state.Disable(),
             states => JsonValue.Create(states[0].Value),
             (state, json) => json.Of(state, json.Of(state.Store.Dots)),
-            state => state.Context.Clock),
+            state => state.Context.Clock)
+        { BlindActs = ["enable"] },
         new StateType<DisableWinsFlag>(
             "dw-flag",
             "a flag; a disable wins over a concurrent enable",
@@ -62,7 +65,8 @@ internal static class OwnTypes
             (state, origin, change, _) => change.Act is "enable" ? state.Enable(origin) : state.Disable(origin),
             states => JsonValue.Create(states[0].Value),
             (state, json) => json.Of(state, Said(state.Store, json)),
-            state => state.Context.Clock),
+            state => state.Context.Clock)
+        { BlindActs = ["disable"] },
     ];
 
     private static IEnumerable<CrdtType> Sets =>
@@ -75,7 +79,8 @@ internal static class OwnTypes
             states => StateJson.Texts(states.SelectMany(state => state.Elements)),
             (state, json) => json.Of(state, StateJson.Of(state.Store, dots => json.Of(dots.Dots))),
             state => state.Context.Clock,
-            SetParts),
+            SetParts)
+        { BlindActs = ["add"] },
         new StateType<RemoveWinsSet>(
             "rw-set",
             "a set; a remove wins over a concurrent add",
@@ -84,7 +89,8 @@ internal static class OwnTypes
             states => StateJson.Texts(states.SelectMany(state => state.Elements)),
             (state, json) => json.Of(state, StateJson.Of(state.Store, said => Said(said, json))),
             state => state.Context.Clock,
-            SetParts),
+            SetParts)
+        { BlindActs = ["remove"] },
         new StateType<TwoPhaseSet>(
             "2p-set",
             "a set; a removed element cannot be added again",
@@ -96,7 +102,8 @@ internal static class OwnTypes
                 ["added"] = StateJson.Texts(state.Added.Select(each => each.Text)),
                 ["tombstones"] = StateJson.Texts(state.Removed.Select(each => each.Text)),
             },
-            parts: SetParts),
+            parts: SetParts)
+        { BlindActs = ["add"] },
         new StateType<LastWriteWinsElementSet>(
             "lww-set",
             "a set; the add or remove with the latest timestamp wins",
@@ -131,7 +138,8 @@ internal static class OwnTypes
                 ["rights"] = StateJson.Object(
                     state.Granted.Keys.Concat(state.Granted.Values.SelectMany(OriginsOf)).Distinct(), json.Of, origin => StateJson.Number(state.Rights(origin))),
             },
-            state => state.Granted.Aggregate(state.Used, (sum, pair) => Plus(sum, pair.Key, pair.Value.Sum()))),
+            state => state.Granted.Aggregate(state.Used, (sum, pair) => Plus(sum, pair.Key, pair.Value.Sum())))
+        { BlindActs = ["inc"] },
         new StateType<ResettableCounter>(
             "resettable-counter",
             "a counter that can be reset to 0; concurrent increments survive the reset",
@@ -150,7 +158,8 @@ internal static class OwnTypes
                 ["addedReset"] = json.Of(state.AddedReset),
                 ["subtractedReset"] = json.Of(state.SubtractedReset),
             },
-            state => OriginsOf(state.Subtracted).Aggregate(state.Added, (sum, origin) => Plus(sum, origin, state.Subtracted[origin]))),
+            state => OriginsOf(state.Subtracted).Aggregate(state.Added, (sum, origin) => Plus(sum, origin, state.Subtracted[origin])))
+        { BlindActs = ["inc", "dec"] },
     ];
 
     private static IEnumerable<CrdtType> Graphs =>
@@ -168,7 +177,8 @@ internal static class OwnTypes
             },
             states => Graph(states[0].Vertices, states[0].Edges),
             (state, json) => json.Of(state, StateJson.Of(state.Store, dots => json.Of(dots.Dots))),
-            state => state.Context.Clock),
+            state => state.Context.Clock)
+        { BlindActs = ["add", "edge"] },
         new StateType<TwoPhaseGraph>(
             "2p2p-graph",
             "a directed graph; removals are permanent, an edge requires both vertices, and a vertex with an edge cannot be removed",
@@ -185,7 +195,8 @@ internal static class OwnTypes
             {
                 ["added"] = StateJson.Texts(state.Added.Select(each => each.ToString())),
                 ["tombstones"] = StateJson.Texts(state.Removed.Select(each => each.ToString())),
-            }),
+            })
+        { BlindActs = ["add"] },
         new StateType<AddOnlyDag>(
             "dag",
             "a directed acyclic graph from ^ to $; a new vertex or edge must follow an existing path",

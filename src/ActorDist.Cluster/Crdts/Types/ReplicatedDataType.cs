@@ -38,11 +38,15 @@ public abstract class ReplicatedDataType(string name, string description, IReadO
     /// <summary>
     /// Throws if an update grows a part beyond the limit. A part that merges have pushed over the limit may still shrink.
     /// </summary>
-    private protected void RequireSize(long bytes, int limit, Func<long> before)
+    private protected void RequireSize(CrdtChange change, long bytes, int limit, Func<long> before)
     {
-        if (bytes > limit && bytes > before())
-            throw new CrdtRefusedException(
-                CrdtRefusal.TooLarge, $"the {Name} would have a state of {bytes} bytes, the limit is {limit} (actordist.crdts.max-state)");
+        if (bytes <= limit || bytes <= before())
+            return;
+        var grown = parts == 1 ? $"the {Name}" : $"one of the {Name}'s {parts} parts";
+        throw new CrdtRefusedException(
+            CrdtRefusal.TooLarge,
+            $"the update has {change.TextBytes} bytes of UTF-8, and would bring {grown} to {bytes} bytes with its metadata; "
+                + $"the limit is {limit} (actordist.crdts.max-state)");
     }
 
     /// <summary>The approximate bytes of a part, for types that estimate them. Otherwise 0.</summary>

@@ -56,7 +56,7 @@ internal class StateType<T>(
         }
 
         if (next.MaxEncodedLength > context.MaxBytes)
-            RequireSize(next.EncodedLength, context.MaxBytes, () => ((Replicated<T>)part).EncodedLength);
+            RequireSize(asked, next.EncodedLength, context.MaxBytes, () => ((Replicated<T>)part).EncodedLength);
         return next;
     }
 

@@ -15,7 +15,7 @@ internal static class CrdtSteps
         cluster.Timeline.Caption("Every node has a replica of one shopping cart, which starts with eggs.");
         await ChangeAsync(cluster, cluster.First, "add", "eggs", "all");
         await ShopAsync(cluster.First, "add", "milk", "all");
-        await cluster.PartitionAsync("Both sides of a partition change the cart without asking each other.");
+        await cluster.PartitionAsync("Both sides of a partition change the cart with -w local, without asking each other.");
         await ShopAsync(cluster.First, "remove", "milk");
         await ShopAsync(cluster.First, "add", "tea");
         await ChangeAsync(cluster, cluster.Last, "add", "milk", "local");

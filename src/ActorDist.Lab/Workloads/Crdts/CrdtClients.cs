@@ -114,7 +114,8 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
             if (random.Next(3) == 0)
             {
                 // Prefer local reads of sets, because a remote read takes 64 messages per node.
-                var isLocal = crdt.Type.IsOperationBased || (crdt.Type.Type.EndsWith("set", StringComparison.Ordinal) && random.Next(4) > 0);
+                var hasParts = !crdt.Type.IsOperationBased && crdt.Type.Type.EndsWith("set", StringComparison.Ordinal);
+                var isLocal = hasParts && random.Next(4) > 0;
                 return (crdt, new CrdtEvent(node, isLocal ? "local" : level, place.Run.Now), false);
             }
 

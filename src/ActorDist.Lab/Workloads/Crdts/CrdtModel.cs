@@ -56,15 +56,31 @@ internal sealed class CrdtModel
         if (!_faults.IsStable(update.Call, later.Return))
             return later.Level is CrdtEvent.Final && update.Level is not "local";
 
+        if (ReadsReplicas(later) && update.Level is not "local")
+            return true;
+
         // A node outside the replica set forwards to any replica.
         if (_type.IsOperationBased && later.Node >= _faults.Replicas)
             return update.Level is "all" || later.Level is CrdtEvent.Final;
-        return later.Node == update.Node || (update.Level is "all" && later.Node < _faults.Replicas) || (later.Update is null && later.Level switch
-        {
-            "majority" => update.Level is not "local",
-            "all" => update.Level is not "local" || update.Node < _faults.Replicas,
-            var level => level is CrdtEvent.Final,
-        });
+        if (later.Node == update.Node || later.Level is CrdtEvent.Final)
+            return true;
+        if (update.Level is "all")
+            return later.Node < _faults.Replicas;
+        return later is { Update: null, Level: "all" } && update.Node < _faults.Replicas;
+    }
+
+    /// <summary>
+    /// Whether an operation sees every update that a majority has acknowledged. An operation-based increment or add does not wait for
+    /// them, because its effect would be the same.
+    /// </summary>
+    private bool ReadsReplicas(CrdtEvent operation)
+    {
+        if (operation.Level is not ("majority" or "all"))
+            return false;
+        if (!_type.IsOperationBased || operation.Update is not { } update)
+            return true;
+        var isAdd = _type.Type is "op-set" && update.Adds.Length > 0;
+        return update.Amount is null && !isAdd;
     }
 
     private bool HasLaterTimestamp(CrdtEvent later, CrdtEvent update) =>

@@ -14,6 +14,10 @@ public static class CrdtRoutes
     private const int MaxBody = 1024 * 1024;
     private const string Prefix = "/v1/crdts";
     private const string Route = Prefix + "/{type}/{name}";
+    private const string Example = """{"act": "add", "element": "milk"}""";
+
+    internal static RouteInput WriteLevel => RouteInput.Query(
+        "w", "The replicas that must sync the update before the reply. The default is majority.", "local", "majority", "all");
 
     /// <summary>Maps the routes under /v1/crdts.</summary>
     public static void MapCrdtRoutes(this IEndpointRouteBuilder routes)
@@ -28,7 +32,7 @@ public static class CrdtRoutes
             { Answer = typeof(CrdtJson.TypesBody) });
         routes.MapGet(Route, Serve(GetAsync)).WithMetadata(new RouteDescription(
                 "crdts", "Returns the value of a CRDT.",
-                RouteInput.Query("r", "The read consistency level.", "local", "majority", "all"),
+                RouteInput.Query("r", "The replicas to read from. The default is majority.", "local", "majority", "all"),
                 RouteInput.Switch("raw", "Also returns this node's internal state of the CRDT."))
         {
             Answer = typeof(CrdtJson.CrdtBody),
@@ -36,12 +40,7 @@ public static class CrdtRoutes
         });
         routes.MapPut(Route, Serve((http, crdts) => ChangeAsync(http, crdts, crdts.CreateAsync))).WithMetadata(new RouteDescription(
                 "crdts", "Creates an empty CRDT.",
-                RouteInput.Query(
-                    "w",
-                    "The write consistency level: the replicas that must sync the update before the reply.",
-                    "local",
-                    "majority",
-                    "all"),
+                WriteLevel,
                 RouteInput.IdempotencyKey)
         {
             Status = 204,
@@ -50,8 +49,8 @@ public static class CrdtRoutes
         routes.MapPost(Route, Serve(async (http, crdts) =>
         {
             var body = await RequestBody.ReadJsonAsync(
-                http.Request, NodeJsonContext.Default.ChangeCrdtBody, MaxBody, """such as {"act": "add", "element": "milk"}""")
-                ?? throw RefusedRequestException.BadRequest("""The body is empty. Send an operation such as {"act": "add", "element": "milk"}.""");
+                http.Request, NodeJsonContext.Default.ChangeCrdtBody, MaxBody, Example)
+                ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an operation such as {Example}.");
             var change = new CrdtChange(body.Act)
             {
                 By = body.By,
@@ -67,34 +66,16 @@ public static class CrdtRoutes
             };
             await ChangeAsync(http, crdts, (name, level, cancellation) => crdts.ChangeAsync(name, change, level, cancellation));
         })).WithMetadata(new RouteDescription(
-                "crdts", "Applies an operation to a CRDT.", RouteInput.Query(
-                    "w",
-                    "The write consistency level: the replicas that must sync the update before the reply.",
-                    "local",
-                    "majority",
-                    "all"),
+                "crdts", "Applies an operation to a CRDT.", WriteLevel,
                 RouteInput.IdempotencyKey)
         {
             Body = typeof(CrdtJson.ChangeCrdtBody),
             Status = 204,
             Refusals = [404, 409, 413],
         });
-        routes.MapDelete(Route, Serve(async (http, crdts) =>
-        {
-            var name = await NameAsync(http, crdts);
-            var outcome = await crdts.DeleteAsync(name, Level(http, "w"), http.RequestAborted);
-            if (outcome.Kind == OutcomeKind.Done)
-                http.Response.StatusCode = StatusCodes.Status204NoContent;
-            else
-                await WriteNotDoneAsync(http, name, outcome);
-        })).WithMetadata(new RouteDescription(
+        routes.MapDelete(Route, Serve((http, crdts) => ChangeAsync(http, crdts, crdts.DeleteAsync))).WithMetadata(new RouteDescription(
                 "crdts", "Deletes a CRDT permanently.",
-                RouteInput.Query(
-                    "w",
-                    "The write consistency level: the replicas that must sync the update before the reply.",
-                    "local",
-                    "majority",
-                    "all"),
+                WriteLevel,
                 RouteInput.IdempotencyKey)
         {
             Status = 204,
@@ -121,26 +102,38 @@ public static class CrdtRoutes
     private static async Task GetAsync(HttpContext http, ICrdts crdts)
     {
         var (isRaw, level) = (IsRaw(http.Request.Query["raw"]), Level(http, "r"));
-        var name = await NameAsync(http, crdts);
-        var view = await crdts.GetAsync(name, level, http.RequestAborted);
+        var view = await crdts.ReadAsync(NameOf(http), TypeOf(http), level, http.RequestAborted);
+        var name = view.Name;
         var raw = isRaw ? await crdts.GetRawAsync(name, http.RequestAborted) : null;
         await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new CrdtJson.CrdtBody(name.Name, name.Type.Name, view.Value, raw));
     }
 
     private static async Task ChangeAsync(HttpContext http, ICrdts crdts, Func<CrdtName, CrdtLevel, CancellationToken, Task<CrdtOutcome>> change)
     {
-        var (name, level) = (await NameAsync(http, crdts), Level(http, "w"));
+        var level = Level(http, "w");
+        CrdtName name;
+        try
+        {
+            name = await crdts.FindAsync(NameOf(http), TypeOf(http), level, http.RequestAborted);
+        }
+        catch (CrdtUnansweredException unanswered)
+        {
+            await WriteNotDoneAsync(http, unanswered.ToFailedUpdate());
+            return;
+        }
+
         // A client disconnect must not cancel the update. Only the wait is cancelled, so that it cannot outlive the actor system.
         var outcome = await change(name, level, CancellationToken.None).WaitAsync(http.RequestAborted);
         if (outcome.Kind == OutcomeKind.Done)
             http.Response.StatusCode = StatusCodes.Status204NoContent;
         else
-            await WriteNotDoneAsync(http, name, outcome);
+            await WriteNotDoneAsync(http, outcome);
     }
 
     private static async Task WatchAsync(HttpContext http, ICrdts crdts, CancellationToken stopping)
     {
-        var (seen, name) = (CrdtStream.Seen(http.Request), await NameAsync(http, crdts));
+        var seen = CrdtStream.Seen(http.Request);
+        var name = await crdts.FindAsync(NameOf(http), TypeOf(http), http.RequestAborted);
         if (await ResumableWatch.HasEndedAsync(crdts, name, seen, http.RequestAborted))
         {
             // A browser reconnects to a stream that has ended until it gets this status.
@@ -163,17 +156,19 @@ public static class CrdtRoutes
         }
     }
 
-    private static Task<CrdtName> NameAsync(HttpContext http, ICrdts crdts) => crdts.FindAsync(
-        (string)http.Request.RouteValues["name"]!, (string)http.Request.RouteValues["type"]!, http.RequestAborted);
+    private static string NameOf(HttpContext http) => (string)http.Request.RouteValues["name"]!;
+
+    private static string TypeOf(HttpContext http) => (string)http.Request.RouteValues["type"]!;
 
     /// <summary>A bare <c>?raw</c> means true.</summary>
     private static bool IsRaw(StringValues raw) => raw is [""]
         || (QuerySwitch.Of(raw) ?? throw RefusedRequestException.BadRequest($"raw must be true or false; it is '{raw}'."));
 
-    private static CrdtLevel Level(HttpContext http, string query) => RefusedRequestException.Naming(query, () => CrdtLevels.Parse(http.Request.Query[query]));
+    internal static CrdtLevel Level(HttpContext http, string query) =>
+        RefusedRequestException.Naming(query, () => CrdtLevels.Parse(http.Request.Query[query]));
 
-    private static Task WriteNotDoneAsync(HttpContext http, CrdtName name, CrdtOutcome outcome) => NodeJson.WriteAsync(
+    private static Task WriteNotDoneAsync(HttpContext http, CrdtOutcome outcome) => NodeJson.WriteAsync(
         http,
         StatusCodes.Status503ServiceUnavailable,
-        new CrdtJson.CrdtNotDoneBody(name.Name, name.Type.Name, outcome.Kind.ToString().ToLowerInvariant(), outcome.Error));
+        new CrdtJson.CrdtNotDoneBody(NameOf(http), TypeOf(http), outcome.Kind.ToString().ToLowerInvariant(), outcome.Error));
 }

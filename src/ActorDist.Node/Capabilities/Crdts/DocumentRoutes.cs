@@ -33,7 +33,7 @@ public static class DocumentRoutes
             Refusals = [404, 409],
         });
         routes.MapPost(Route + "/edits", Serve(EditAsync)).WithMetadata(new RouteDescription(
-                "documents", "Edits the text of the latest revision.", RouteInput.IdempotencyKey)
+                "documents", "Edits the text of the latest revision.", CrdtRoutes.WriteLevel, RouteInput.IdempotencyKey)
         {
             Body = typeof(DocumentJson.EditBody),
             Answer = typeof(DocumentJson.EditedBody),
@@ -49,11 +49,12 @@ public static class DocumentRoutes
 
     private static async Task EditAsync(HttpContext http, IDocuments documents)
     {
-        var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.EditBody, MaxBody, "such as " + EditExample)
+        var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.EditBody, MaxBody, EditExample)
             ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an edit such as {EditExample}.");
         var edit = new DocumentEdit(Revision(body.Revision, "revision"), body.Index, body.Delete, body.Insert, body.Session, body.Cursor)
         {
             FirstId = body.Id is null ? null : FirstId(body.Id),
+            Level = CrdtRoutes.Level(http, "w"),
         };
         if (body is { Id: not null, Delete: not 0 })
             throw RefusedRequestException.BadRequest("An edit with an id can only insert. Send the deletion separately.");
@@ -71,8 +72,8 @@ public static class DocumentRoutes
 
     private static async Task MoveAsync(HttpContext http, IDocuments documents)
     {
-        var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.CursorBody, MaxBody, "such as " + CursorExample)
-            ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an edit such as {CursorExample}.");
+        var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.CursorBody, MaxBody, CursorExample)
+            ?? throw RefusedRequestException.BadRequest($"The body is empty. Send a position such as {CursorExample}.");
         await documents.MoveAsync(Name(http), body.Session, body.Name, body.Index, http.RequestAborted);
         http.Response.StatusCode = StatusCodes.Status204NoContent;
     }

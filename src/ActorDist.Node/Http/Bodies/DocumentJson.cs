@@ -19,7 +19,7 @@ public static class DocumentJson
     {
         /// <summary>
         /// Makes an insertion safe to resend, even after a restart: <c>author:number</c> of its first character. An author's UTF-16 units
-        /// are numbered from 1, without gaps. An empty insertion with an ID only confirms that the text is on the node's disk.
+        /// are numbered from 1, without gaps. An empty insertion with an ID only confirms that the text is stored.
         /// </summary>
         public string? Id { get; init; }
     }
@@ -31,7 +31,7 @@ public static class DocumentJson
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record CursorBody(string Session, string Name, int Index);
 
-    /// <summary>An edit's outcome (<c>accepted</c>, <c>stale</c> or <c>unknown</c>) and the resulting revision.</summary>
+    /// <summary>An edit's outcome (<c>accepted</c>, <c>stale</c>, <c>failed</c> or <c>unknown</c>) and the resulting revision.</summary>
     public sealed record EditedBody(string Outcome, string Revision, string? Error);
 
     /// <summary>A stream event with the whole text.</summary>

@@ -4,6 +4,7 @@ import { Connection } from './connection.js';
 import { DocumentFeed } from './documentfeed.js';
 import { byId, setText } from './dom.js';
 import { Draft } from './draft.js';
+import { Majority } from './majority.js';
 import { Outbox } from './outbox.js';
 import { TextBox } from './textbox.js';
 import { Writers, startOwnName } from './writers.js';
@@ -42,7 +43,13 @@ function open() {
     if (message.ids && !isElsewhere) after = message.revision;
     box.whenIdle(() => take(message, isElsewhere));
   });
-  const outbox = new Outbox(draft, edit => post('edits', { ...edit, session, cursor: area.selectionStart }), () => box.whenIdle(refresh));
+  // Creating a CRDT that exists changes nothing, but writes its state at the level.
+  const majority = new Majority(() =>
+    request(`/v1/crdts/text/${encodeURIComponent(name)}?w=majority`, { method: 'PUT', signal: AbortSignal.timeout(postTimeout) }));
+  const outbox = new Outbox(draft, edit => post('edits?w=local', { ...edit, session, cursor: area.selectionStart }), () => {
+    majority.noteStored();
+    box.whenIdle(refresh);
+  });
   const doors = {
     nodes: new Map(),
     takeOverview(overview) {
@@ -89,6 +96,8 @@ function open() {
     else {
       changes = next.takeText(message);
       toldCursor = -1;
+      // An earlier page may have left edits that only this node has.
+      if (message.text && !isElsewhere) majority.noteStored();
     }
     if (next !== visible) changes = changesOf(visible.text, [difference(visible.text, next.text)]);
     visible = next;
@@ -109,6 +118,7 @@ function open() {
 
   function send() {
     if (isConnected()) outbox.send().then(show);
+    if (isConnected() && draft.isSaved) majority.confirm().then(show);
     show();
   }
 
@@ -116,8 +126,9 @@ function open() {
     if (isDeleted) return ['failed', 'Not saved.'];
     if (isNodeOlder) return ['failed', 'The node was rolled back. Copy any unsaved text and reload the page.'];
     if (!visible.revision) return ['opening', 'Opening …'];
-    if (draft.isSaved) return ['kept', 'Saved.'];
+    if (draft.isSaved && majority.hasAll) return ['kept', 'Saved.'];
     if (!isConnected()) return ['unsent', 'Not saved yet. Keep this page open until its node answers again.'];
+    if (draft.isSaved && majority.isMissing) return ['local', 'On this node only, until a majority of the replicas answers.'];
     return outbox.error ? ['failed', 'Not saved.'] : ['unsent', 'Saving …'];
   }
 

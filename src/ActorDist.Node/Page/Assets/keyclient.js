@@ -40,8 +40,8 @@ export class KeyClient {
 
   /** @param {Record<string, string | number>} change */
   async changeCrdt(change) {
-    await this.#send('POST', '', JSON.stringify(change), { 'Content-Type': 'application/json' });
-    return 'applied, without waiting for the other copies';
+    await this.#send('POST', '?w=local', JSON.stringify(change), { 'Content-Type': 'application/json' });
+    return 'applied at w=local, without waiting for the other copies';
   }
 
   async readRegister() {

@@ -43,6 +43,42 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     }
 
     [Fact]
+    public async Task An_edit_at_majority_is_on_another_node_when_it_is_accepted()
+    {
+        var text = new CrdtName(CrdtTypes.Named("text"), New());
+        using var ada = await OpenAsync("n1", text.Name, "ada");
+        await ada.TextBecomesAsync("");
+        await nodes["n1"].CreateAsync(text, CrdtLevel.All, Cancel);
+        ada.Level = CrdtLevel.Majority;
+
+        Assert.Equal(DocumentOutcomeKind.Accepted, (await ada.EditAsync(0, 0, "hello")).Kind);
+
+        var copies = await Task.WhenAll(((string[])["n2", "n3"]).Select(node => nodes[node].GetAsync(text, CrdtLevel.Local, Cancel)));
+        Assert.Contains(copies, copy => $"{copy.Value}" is "hello");
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task An_edit_at_majority_fails_without_one_and_changes_nothing()
+    {
+        using var ada = await OpenAsync("n1", New(), "ada");
+        await ada.TextBecomesAsync("");
+        ada.Level = CrdtLevel.Majority;
+        nodes.ReplicatorOf("n2").Suspend();
+        nodes.ReplicatorOf("n3").Suspend();
+        var edit = ada.EditAsync(0, 0, "lost");
+        await Task.WhenAny(edit);
+        nodes.ReplicatorOf("n2").Resume();
+        nodes.ReplicatorOf("n3").Resume();
+
+        var outcome = await edit;
+        Assert.Equal(DocumentOutcomeKind.Failed, outcome.Kind);
+        Assert.Contains("w=local", outcome.Error, StringComparison.Ordinal);
+        Assert.Equal(DocumentOutcomeKind.Accepted, (await ada.EditAsync(0, 0, "kept")).Kind);
+        await ada.TextBecomesAsync("kept");
+    }
+
+    [Fact]
     public async Task An_insertion_with_an_id_applies_once_on_any_node_even_before_the_upgrade_is_finalized()
     {
         var name = New();

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Documents;
@@ -20,6 +21,8 @@ internal sealed class OpenDocument(IDocuments documents, string name, string ses
 
     public bool IsDeleted { get; private set; }
 
+    public CrdtLevel Level { get; set; } = CrdtLevel.Local;
+
     public Dot FirstId => new(reader.Author, 1);
 
     /// <summary>Opens the document, or resumes from a revision that the session has seen.</summary>
@@ -32,10 +35,11 @@ internal sealed class OpenDocument(IDocuments documents, string name, string ses
 
     /// <summary>Edits the session's current revision, unless another one is given.</summary>
     public Task<DocumentOutcome> EditAsync(int index, int delete, string insert, DocumentRevision? revision = null) =>
-        documents.EditAsync(name, new DocumentEdit(revision ?? Revision, index, delete, insert, session, Cursor: null), Cancel);
+        documents.EditAsync(
+            name, new DocumentEdit(revision ?? Revision, index, delete, insert, session, Cursor: null) { Level = Level }, Cancel);
 
     public Task<DocumentOutcome> InsertAsync(Dot id, string insert) =>
-        documents.EditAsync(name, new DocumentEdit(Revision, 0, 0, insert, session, Cursor: null) { FirstId = id }, Cancel);
+        documents.EditAsync(name, new DocumentEdit(Revision, 0, 0, insert, session, Cursor: null) { FirstId = id, Level = Level }, Cancel);
 
     public Task MoveAsync(int index) => documents.MoveAsync(name, session, "Ada", index, Cancel);
 
