@@ -43,18 +43,28 @@ internal sealed class GroupStore
     public GroupNames Names { get; }
 
     /// <inheritdoc cref="ScalingGroups.ComesBeforeAsync"/>
-    public Task<bool> ComesBeforeAsync(string tenant, DateTimeOffset moment, string? key)
+    public async Task<bool> ComesBeforeAsync(string tenant, DateTimeOffset moment, string? key)
     {
-        var isBefore = _time.GetUtcNow() < moment;
-        return PassesAsync($"arrival at {tenant} before {moment:O}", key, () => Task.FromResult(isBefore));
+        var rejection = _time.GetUtcNow() < moment ? null : "the time has passed";
+        return await CheckOnceAsync($"arrival at {tenant} before {moment:O}", key, () => Task.FromResult(rejection)) is null;
     }
 
-    /// <summary>Runs a check whose result can change. Once it has passed under a key, every retry passes too.</summary>
-    public async Task<bool> PassesAsync(string scope, string? key, Func<Task<bool>> check)
+    /// <summary>Runs a check whose result can change. Every copy of a request with a key gets the first result.</summary>
+    /// <returns>The reason for the rejection, or null if the request passes. So does <paramref name="check"/>.</returns>
+    public async Task<string?> CheckOnceAsync(string scope, string? key, Func<Task<string?>> check)
     {
         if (key is null || _effects is null)
             return await check();
-        var choice = await _effects.ChooseAsync(scope, key, request: default, async () => await check() ? [1] : []);
-        return choice.Standing == ClaimStanding.Answered ? !choice.Answer.IsEmpty : throw new QuorumUnavailableException(choice.Reason);
+
+        string? rejection = null;
+        var choice = await _effects.ChooseAsync(scope, key, request: default, async () =>
+        {
+            rejection = await check();
+            return rejection is null ? [1] : [];
+        });
+        if (choice is { Standing: ClaimStanding.Answered, Answer.IsEmpty: true, Rejection: null })
+            choice = await _effects.RejectAsync(scope, key, rejection!);
+
+        return choice.Standing == ClaimStanding.Answered ? choice.Rejection : throw new QuorumUnavailableException(choice.Reason);
     }
 }

@@ -64,7 +64,7 @@ internal sealed class RecipeWaiter(
     public async Task<RecipeResult> WaitInPlaceAsync(
         TimeSpan patience, bool keepsPlace, WaitingPlace place, WaitEnds ends, CancellationToken cancellation)
     {
-        // Store the result only for a queued wait. A take does not need that: it succeeds by retrying, and the queue records the retry.
+        // Store the result only for a queued wait. A take succeeds by retrying, and the queue records each attempt.
         var endsUnder = first.Is(RecipeStatus.Waiting) ? key : null;
         var giveUp = keepsPlace ? null : GiveUp;
         if (endsUnder is not null && await ends.FindAsync(recipe, endsUnder) is { } before)
@@ -74,7 +74,7 @@ internal sealed class RecipeWaiter(
         var result = first with { Reply = NotServed };
         try
         {
-            result = await WaitAsync(first, patience == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : patience, cancellation);
+            result = await WaitAsync(first, patience == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : patience, ends, cancellation);
         }
         catch
         {
@@ -119,7 +119,7 @@ internal sealed class RecipeWaiter(
         };
     }
 
-    private async Task<RecipeResult> WaitAsync(RecipeResult standing, TimeSpan patience, CancellationToken cancellation)
+    private async Task<RecipeResult> WaitAsync(RecipeResult standing, TimeSpan patience, WaitEnds ends, CancellationToken cancellation)
     {
         var kind = recipe.Kind.ToString();
         var (since, seen, began, attempts) = (standing.Version, standing.Version, Stopwatch.GetTimestamp(), 0);
@@ -143,15 +143,37 @@ internal sealed class RecipeWaiter(
 
             if (IsAcquire)
                 return await ClaimAsync();
-            var again = await send(command, StepKey($"{++attempts}"));
+            if (await AttemptAsync(++attempts, isWanted: true, ends) is not { } again)
+                return standing;
             if (!again.Is(RecipeStatus.Empty))
                 return again;
             (standing, seen) = (again, Math.Max(seen, again.Version));
         }
 
+        var hasWaited = patience > TimeSpan.Zero;
+
+        // Another copy may have gone further, and its attempts count for this one too.
+        while (hasWaited && standing.Is(RecipeStatus.Empty) && await AttemptAsync(++attempts, isWanted: false, ends) is { } made)
+            standing = made;
+
         return standing.IsOk ? standing with { Reply = NotServed } : standing;
 
         bool Matters(Snapshot state) => Seen(state).Look(kind, command, since) is { Reply: not null } or { IsWorthTrying: true };
+    }
+
+    /// <summary>Makes a take's next attempt, or returns null if the wait has ended before it.</summary>
+    private async Task<RecipeResult?> AttemptAsync(int number, bool isWanted, WaitEnds ends)
+    {
+        var isMade = isWanted;
+        if (key is not null)
+        {
+            var decision = await ends.DecideAttemptAsync(recipe, key, number, isWanted);
+            if (decision.Failure is { } failure)
+                return failure;
+            isMade = decision.IsMade;
+        }
+
+        return isMade ? await send(command, StepKey($"{number}")) : null;
     }
 
     /// <summary>Claims the contender's grant for this call. If several calls share the contender, the register picks one.</summary>

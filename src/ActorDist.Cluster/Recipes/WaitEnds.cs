@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Globalization;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
@@ -20,6 +21,21 @@ internal sealed class WaitEnds(NamedEffects effects)
         byte[] written = [.. new byte[sizeof(long)], .. end.Reply.Encode()];
         BinaryPrimitives.WriteInt64LittleEndian(written, end.Version);
         return ResultOf(await effects.ChooseAsync(ScopeOf(recipe), key, request: default, () => Task.FromResult(written)));
+    }
+
+    /// <summary>
+    /// Decides for all copies of a waiting take whether it makes one more attempt, or has ended. The first proposal wins. Otherwise a
+    /// late copy could take an item after the caller was told that the queue is empty.
+    /// </summary>
+    /// <returns>Whether the attempt is made, or else the failure.</returns>
+    public async Task<(bool IsMade, RecipeResult? Failure)> DecideAttemptAsync(RegisterKey queue, string key, int attempt, bool isProposed)
+    {
+        var scope = string.Create(CultureInfo.InvariantCulture, $"attempt {attempt} of a take at {queue.Text}");
+        byte[] proposal = [isProposed ? (byte)1 : (byte)0];
+        var choice = await effects.ChooseAsync(scope, key, request: default, () => Task.FromResult(proposal));
+        if (choice.Standing != ClaimStanding.Answered)
+            return (false, new RecipeResult(GeneratedKey.OutcomeWithoutLookup(key), default, Error: choice.Reason));
+        return (choice.Answer.Span is [1], null);
     }
 
     private static string ScopeOf(RegisterKey recipe) => $"end of a wait at {recipe.Text}";

@@ -144,6 +144,8 @@ public static class RegisterHosting
             var idempotency = services.GetService<IdempotencyStore>()!;
             receipts.DeliverTo(system.ActorOf(IdempotencyArchiver.Props(idempotency, engine, options), IdempotencyArchiver.Name));
             system.ActorOf(IdempotencyExpiry.Props(idempotency, engine, store, options), "receipt-expiry");
+            KeyClockKeeper.Restore(options.Clients, disk.Storage);
+            system.ActorOf(KeyClockKeeper.Props(options.Clients, disk.Storage), KeyClockKeeper.Name);
             var priority = services.GetService<WritePriority>()!;
             priority.DeliverTo(system.ActorOf(ClaimKeeper.Props(priority, directory), ClaimKeeper.Name));
             ReplicaMembership.Get(system).Follow(new ReplicaMembership.Source(

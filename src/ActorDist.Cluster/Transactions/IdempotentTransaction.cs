@@ -20,6 +20,12 @@ internal sealed class IdempotentTransaction(TransactionRequest request, string n
 
     public ulong Fingerprint { get; } = FingerprintOf(request);
 
+    /// <summary>
+    /// A caller's own name is used again with new reads, so their rejection is not stored. A generated key's is: a register that was read
+    /// as absent can become absent again, and a late copy would then commit.
+    /// </summary>
+    public bool ServesOneRequest { get; } = GeneratedKey.Is(name);
+
     /// <summary>Notes that a majority was asked for the record, so that a later failure is certain.</summary>
     public void NoteLookedUp() => _isLookedUp = true;
 

@@ -147,14 +147,14 @@ internal sealed class TransactionClient(
             return earlier;
         if (keyed is not null && await idempotency.RefusalAsync(keyed.Fingerprint) is { } refusal)
             return TransactionAnswer.Failed(refusal);
-        if (RejectChangedRead(keys, states) is { } rejection)
-        {
+        var changed = RejectChangedRead(keys, states);
+        if (changed is not null)
             reads.InvalidateSnapshots(states.Keys);
-            return rejection;
-        }
+        if (changed is not null && keyed is not { ServesOneRequest: true })
+            return changed;
 
         var draft = NewDraft(request, states);
-        var answer = TransactionPlan.Execute(request, draft) with { Memo = request.Memo };
+        var answer = changed ?? TransactionPlan.Execute(request, draft) with { Memo = request.Memo };
         if (answer.Outcome == OutcomeKind.Done && request.Timestamp is { } timestamp && keys.MayWrite)
             answer = answer with { Timestamp = await clock.TakeTimestampAsync(timestamp) };
 

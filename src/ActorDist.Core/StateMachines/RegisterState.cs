@@ -22,6 +22,12 @@ public sealed class RegisterState
     /// </summary>
     public const int MaxKeyedOperations = 24;
 
+    /// <summary>
+    /// The same limit together with short-lived keys. The places above <see cref="MaxKeyedOperations"/> stay free for them, because the
+    /// other records cannot leave while the cluster is at its limit of keys. A full batch and the release mark still fit.
+    /// </summary>
+    internal const int MaxKeyedWithShortLived = MaxOperations / 2 - 1;
+
     /// <summary>Largest reply that is remembered with an operation, in bytes.</summary>
     public const int MaxReplyBytes = 1024;
 

@@ -254,7 +254,7 @@ public sealed class StateEvaluation
             return NotApplied(Evaluation.LookAgain);
 
         // Evicting a keyed operation before its idempotency record is written would let a retry run again.
-        return IsFullOfKeyed() ? NotApplied(Evaluation.NoRoom) : null;
+        return HasNoRoomFor(command) ? NotApplied(Evaluation.NoRoom) : null;
     }
 
     /// <summary>Returns the reason that a call with an acknowledged key and no record must not run now, or null.</summary>
@@ -295,16 +295,22 @@ public sealed class StateEvaluation
         return releases > 0 || _forgotten >= 0;
     }
 
-    private bool IsFullOfKeyed()
+    private bool HasNoRoomFor(Command command)
     {
         var keyed = 0;
+        var ordinary = 0;
         foreach (ref readonly var operation in Records)
         {
-            if (operation.IsKeyed && operation.Call is null)
-                keyed++;
+            if (!operation.IsKeyed || operation.Call is not null)
+                continue;
+            keyed++;
+            if (KeyedRequest.EpochOf(operation.Settled) is null)
+                ordinary++;
         }
 
-        return keyed >= RegisterState.MaxKeyedOperations;
+        if (keyed >= RegisterState.MaxKeyedWithShortLived)
+            return true;
+        return KeyedRequest.EpochOf(command.Settled) is null && ordinary >= RegisterState.MaxKeyedOperations;
     }
 
     /// <summary>

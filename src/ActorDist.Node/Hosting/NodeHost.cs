@@ -90,6 +90,7 @@ internal static class NodeHost
         app.UseMemberOrigins();
         app.UseClusterGuard(() => node.Directory.Identity.ClusterId);
         app.UseNodeCondition();
+        app.UseKeyHeaders();
         app.UseTokenGuard(settings.HttpTokens, settings.AuthenticatesReads);
         app.UseHeadRequests();
         app.UseWebSockets();

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using ActorDist.Cluster.Backups.Snapshots;
@@ -35,9 +34,7 @@ internal static class IdempotentRequests
         {
             if (TokenGuard.IsRead(http.Request.Method) || !http.Request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key))
                 return next(http);
-            if (effects.Value.EpochFor(key.ToString()) is { } epoch)
-                http.Response.Headers["Idempotency-Epoch"] = epoch.ToString(CultureInfo.InvariantCulture);
-            if (GeneratedKey.Is(key.ToString()) && ExchangeProgress(http, key.ToString(), acknowledged.Value) is { } error)
+            if (acknowledged.Value.Receive(key.ToString(), http.Request.Headers["Idempotency-Progress"]) is { } error)
                 return NodeJson.WriteErrorAsync(http, StatusCodes.Status400BadRequest, error);
             return IsBelow(http.Request.Path) ? ServeChangeAsync(http, next) : next(http);
         });
@@ -67,22 +64,6 @@ internal static class IdempotentRequests
     /// <summary>A client that generated its key has seen every attempt, and combines their outcomes itself.</summary>
     public static bool MayBeRetry(HttpRequest request) =>
         request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key) && !GeneratedKey.Is(key.ToString());
-
-    /// <summary>Takes a retry's report, and offers the key clock. Returns the error if the key or the report is malformed.</summary>
-    private static string? ExchangeProgress(HttpContext http, string key, AcknowledgedKeys acknowledged)
-    {
-        // The clock is read last, because serving the request may advance it.
-        if (acknowledged.AreEnabled)
-        {
-            http.Response.OnStarting(() =>
-            {
-                http.Response.Headers["Idempotency-Clock"] = acknowledged.Clock.ToString(CultureInfo.InvariantCulture);
-                return Task.CompletedTask;
-            });
-        }
-
-        return acknowledged.Receive(key, http.Request.Headers["Idempotency-Progress"]);
-    }
 
     private static async Task ServeOnceAsync(HttpContext http, RequestDelegate next, NamedEffects effects, string key, RouteEndpoint endpoint)
     {

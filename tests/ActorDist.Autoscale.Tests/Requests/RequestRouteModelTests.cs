@@ -93,10 +93,10 @@ public sealed class RequestRouteModelTests
         foreach (var (group, answer) in id.Keys.Where(key => key.Answer.IsCompleted && key.Answer.Result.Reply is not null))
             Assert.True(answer.Result.Reply!.Outcome == GroupOutcome.Done == byGroup.Contains(group), $"{label} got {answer.Result.Reply}");
 
-        // An ambiguous name is refused before the ID is bound, so only a group's rejection is final.
+        // Each final rejection asks for a new ID: that of a group, and that of an ambiguous name.
         var writes = id.Requests.Where(write => write.IsCompleted).Select(write => write.Result).ToList();
         var isExecuted = writes.Exists(write => write.Status == EffectWriteStatus.Written);
-        var isRejected = writes.Exists(write => write.Error?.Contains("refused it", StringComparison.Ordinal) == true);
+        var isRejected = writes.Exists(write => write.Error?.Contains("use a new", StringComparison.Ordinal) == true);
         Assert.False(isExecuted && applied.Count == 0, $"{label} was lost");
         Assert.False(isRejected && (isExecuted || byRequest.Count > 0), $"{label} was rejected, but applied");
         return isExecuted;

@@ -9,6 +9,7 @@ using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
+using Akka.Actor;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers;
@@ -101,6 +102,27 @@ public sealed class AcknowledgedKeySpec
 
         Assert.Equal((OutcomeKind.Done, 4), await WriteAsync(node, key, inTransaction));
     }
+
+    [Theory]
+    [MemberData(nameof(InTransaction))]
+    public async Task A_call_from_a_clock_that_was_ahead_is_settled_after_a_restart_of_all_nodes(bool inTransaction)
+    {
+        await using var nodes = await StartAsync(1);
+        Advance(nodes["n1"], Year);
+        var open = Key(nodes["n1"], client: 1);
+        var storage = nodes["n1"].Part<NodeDisk>().Storage;
+        await Eventually.HoldsAsync(() => SavedKeyClock.Load(storage)?.Time > KnownClients.WallTime + Year / 2);
+
+        var node = await RestartWithClockAsync(nodes);
+
+        Assert.Equal((OutcomeKind.Done, 1), await WriteAsync(node, open, inTransaction));
+    }
+
+    [Theory]
+    [InlineData(1300, 5300)]
+    [InlineData(200, 5000)]
+    public void A_saved_clock_counts_the_downtime_and_never_goes_back(long wallTime, long expected) =>
+        Assert.Equal(expected, new SavedKeyClock(Time: 5000, WallTime: 1000).At(wallTime));
 
     [Fact]
     [FullTier]
@@ -349,8 +371,20 @@ public sealed class AcknowledgedKeySpec
         return nodes;
     }
 
-    /// <summary>The node forgets its clients' reports, and its key clock starts from the wall clock again.</summary>
+    /// <summary>The node forgets its clients' reports and its key clock, like a replica that never saw them.</summary>
     private static async Task<RegisterNode> RestartAsync(RegisterNodes nodes)
+    {
+        var node = nodes["n1"];
+        var keeper = await node.Part<ActorSystem>().ActorSelection($"/user/{KeyClockKeeper.Name}").ResolveOne(Eventually.Patience, Cancel);
+        await keeper.GracefulStop(Eventually.Patience);
+        var storage = node.Part<NodeDisk>().Storage;
+        var wallClock = new SavedKeyClock(KnownClients.WallTime, KnownClients.WallTime);
+        Assert.True(wallClock.TrySave(storage));
+        await Eventually.HoldsAsync(() => SavedKeyClock.Load(storage) == wallClock);
+        return await RestartWithClockAsync(nodes);
+    }
+
+    private static async Task<RegisterNode> RestartWithClockAsync(RegisterNodes nodes)
     {
         await nodes.StopAsync("n1");
         var node = await nodes.StartAsync("n1", Cancel);

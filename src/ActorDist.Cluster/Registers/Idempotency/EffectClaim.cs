@@ -17,6 +17,9 @@ public sealed record EffectClaim(ClaimStanding Standing)
     /// <summary>The outcome to report for a refused claim. It is unknown if an earlier attempt with the key may have succeeded.</summary>
     public OutcomeKind RefusedAs { get; init; } = OutcomeKind.Failed;
 
+    /// <summary>The reason that the original request was rejected, or null. Such a claim is answered, with an empty answer.</summary>
+    internal string? Rejection { get; init; }
+
     internal (OpId Id, Receipt Begun)? Claimed { get; init; }
 }
 

@@ -18,6 +18,9 @@ internal static class GeneratedKey
 
     public static bool Is(string key) => key.StartsWith(Prefix, StringComparison.Ordinal);
 
+    /// <summary>Whether the key shows that its client does not know the epoch yet.</summary>
+    public static bool LacksEpoch(string key) => key.StartsWith(Prefix + ".", StringComparison.Ordinal);
+
     /// <summary>The fingerprint to store for a request under any key.</summary>
     public static ulong Fingerprint(string key, ReadOnlySpan<byte> request)
     {

@@ -13,7 +13,14 @@ internal sealed class KnownClients : IKnownClients
     private readonly long _started = Stopwatch.GetTimestamp();
     private Dictionary<ulong, ClientProgress> _recent = [];
     private Dictionary<ulong, ClientProgress> _earlier = [];
-    private long _clockAtStart = Math.Max(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), 1) * 1000;
+    private long _clockAtStart = WallTime;
+    private long _reports;
+
+    /// <summary>The Unix time in microseconds.</summary>
+    public static long WallTime => Math.Max(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), 1) * 1000;
+
+    /// <summary>How many reports this node has received.</summary>
+    public long Reports => Volatile.Read(ref _reports);
 
     /// <summary>It starts at the Unix time, and never goes back. Nodes exchange it, so all follow the one that is furthest ahead.</summary>
     public long Now => Volatile.Read(ref _clockAtStart) + (long)Stopwatch.GetElapsedTime(_started).TotalMicroseconds;
@@ -40,6 +47,7 @@ internal sealed class KnownClients : IKnownClients
     {
         lock (_lock)
         {
+            _reports++;
             var newest = Find(progress.Client)?.Merge(progress) ?? progress;
             if (_recent.Count >= ClientsPerGeneration)
             {

@@ -1,3 +1,4 @@
+using System.Text;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
@@ -17,6 +18,13 @@ public sealed class NamedEffects
 
     private const byte Begun = 0;
     private const byte Ended = 1;
+
+    /// <summary>Followed by the reason. Older nodes take it for <see cref="Begun"/>, so they do not run the request either.</summary>
+    private const byte Rejected = 2;
+
+    /// <summary>A character takes up to three bytes.</summary>
+    private const int MaxReasonLength = MaxAnswer / 3;
+
     private readonly ConsensusClient _registers;
     private readonly IdempotencyStore _book;
 
@@ -79,6 +87,16 @@ public sealed class NamedEffects
             await ExecuteAsync(id, ReceiptStateMachine.Withdraw(begun));
     }
 
+    /// <summary>
+    /// Stores a rejection after <see cref="ChooseAsync"/> has stored nothing, so that no copy of the request can succeed later.
+    /// </summary>
+    /// <returns>The claim with its <see cref="EffectClaim.Rejection"/>, unless another copy was first or the write failed.</returns>
+    internal Task<EffectClaim> RejectAsync(string scope, string name, string reason)
+    {
+        var kept = reason.Length > MaxReasonLength ? reason[..MaxReasonLength] : reason;
+        return WriteAsync(new Attempt(scope, name, request: default), [Rejected, .. Encoding.UTF8.GetBytes(kept)]);
+    }
+
     /// <summary>Reads the value that <see cref="ChooseAsync"/> stored. The answer is empty if there is none.</summary>
     internal async Task<EffectClaim> RecallAsync(string scope, string name, ReadOnlyMemory<byte> request = default) =>
         await FindAsync(new Attempt(scope, name, request.Span)) ?? new EffectClaim(ClaimStanding.Answered);
@@ -91,10 +109,19 @@ public sealed class NamedEffects
     private static EffectClaim NotLookedUp(Attempt attempt, string? reason) =>
         Refused(IdempotencyStore.NotLookedUp(reason)) with { RefusedAs = attempt.OutcomeWithoutLookup };
 
-    private static EffectClaim Of(in Receipt standing, Attempt attempt) =>
-        !attempt.IsRetryOf(standing) ? new EffectClaim(ClaimStanding.Reused)
-        : standing.Reply.Span[0] == Ended ? new EffectClaim(ClaimStanding.Answered) { Answer = standing.Reply[1..] }
-        : new EffectClaim(ClaimStanding.Begun);
+    private static EffectClaim Of(in Receipt standing, Attempt attempt)
+    {
+        if (!attempt.IsRetryOf(standing))
+            return new EffectClaim(ClaimStanding.Reused);
+
+        var content = standing.Reply[1..];
+        return standing.Reply.Span[0] switch
+        {
+            Ended => new EffectClaim(ClaimStanding.Answered) { Answer = content },
+            Rejected => new EffectClaim(ClaimStanding.Answered) { Rejection = Encoding.UTF8.GetString(content.Span) },
+            _ => new EffectClaim(ClaimStanding.Begun),
+        };
+    }
 
     /// <summary>Looks up a key. Returns null if it is new and may be admitted.</summary>
     private async Task<EffectClaim?> FindAsync(Attempt attempt) => await _book.FindAsync(attempt.Id) switch
@@ -124,7 +151,7 @@ public sealed class NamedEffects
         if (!standing.Reply.Span.SequenceEqual(reply))
             return Of(standing, attempt);
         _book.Count(attempt.Request);
-        if (reply[0] == Ended)
+        if (reply[0] != Begun)
             return Of(standing, attempt);
         var expired = await _book.ExpiredAsync(attempt.Request);
         return (expired is null ? new EffectClaim(ClaimStanding.Mine) : Refused(expired)) with { Claimed = (attempt.Id, claim) };

@@ -38,10 +38,13 @@ internal sealed class LaunchReader(ScalingGroups groups, ICloud? cloud = null) :
         if (cloud is not OpenStackCloud nova)
             return null;
         var answer = CloudAnswer.Done;
-        var passes = await groups.Store.PassesAsync(
-            $"launch {Convert.ToHexString(SHA256.HashData(launch))}",
-            key,
-            async () => (answer = await nova.Launches.CheckAsync(launch)).Outcome is not CloudOutcome.Refused);
-        return !passes ? throw DefinitionReader.InvalidLaunch(answer.Error) : answer.Outcome is CloudOutcome.Done ? null : answer.Error;
+        var rejection = await groups.Store.CheckOnceAsync($"launch {Convert.ToHexString(SHA256.HashData(launch))}", key, async () =>
+        {
+            answer = await nova.Launches.CheckAsync(launch);
+            return answer.Outcome is CloudOutcome.Refused ? answer.Error : null;
+        });
+        if (rejection is not null)
+            throw DefinitionReader.InvalidLaunch(rejection);
+        return answer.Outcome is CloudOutcome.Done ? null : answer.Error;
     }
 }

@@ -40,6 +40,20 @@ public sealed class ReceiptTests
     }
 
     [Fact]
+    public void Short_lived_keys_have_places_that_other_keys_cannot_fill()
+    {
+        for (ulong i = 1; i <= RegisterState.MaxKeyedOperations; i++)
+            Present(i, RegisterCommand.Increment(1));
+
+        var admitted = Enumerable.Range(100, 20).Count(name => PresentShortLived((ulong)name).Kind == Evaluation.Applied);
+
+        Assert.Equal(7, admitted);
+
+        Evaluated PresentShortLived(ulong name) =>
+            Apply(new Command(new OpId(name, name), RegisterCommand.Increment(1)) { Settled = KeyedRequest.ShortLived(0), IsRetry = true });
+    }
+
+    [Fact]
     public void A_retry_of_a_rejected_operation_gets_the_same_rejection()
     {
         Apply(new Command(new OpId(9, 1), RegisterCommand.Put("a"u8)) { Settled = 1 });

@@ -1,0 +1,142 @@
+using ActorDist.SystemTests.MainJob;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Doors;
+
+/// <summary>A request is rejected, its cause goes away, and then a copy of it arrives at another node.</summary>
+[FullTier]
+[Collection(nameof(ThreeNodes))]
+public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
+{
+    private const string Up = """[{"name":"up","cooldown":0,"type":"webhook","change":1}]""";
+    private const string Alarm = """[{"name":"alarm"}]""";
+    private const string Web = """
+        {"groupConfiguration":{"name":"web","cooldown":0,"minEntities":0},
+         "launchConfiguration":{"type":"launch_server","args":{"server":{"flavorRef":"1","imageRef":"i"}}}}
+        """;
+
+    private readonly string _name = $"late-{Guid.NewGuid():N}";
+
+    private string Groups => $"v1.0/{_name}/groups";
+
+    /// <param name="existing">How many of the group, its policy and its webhook exist at first.</param>
+    /// <param name="method">The request's method.</param>
+    /// <param name="path">Its path below the group.</param>
+    /// <param name="body">Its body.</param>
+    [Theory]
+    [InlineData(0, "DELETE", "?force=true", null)]
+    [InlineData(0, "POST", "/scale", """{"change":2}""")]
+    [InlineData(0, "POST", "/policies/up/execute", null)]
+    [InlineData(1, "POST", "/policies/up/execute", null)]
+    [InlineData(1, "DELETE", "/policies/up/webhooks/alarm", null)]
+    [InlineData(2, "DELETE", "/policies/up/webhooks/alarm", null)]
+    public async Task An_unknown_name_stays_unknown(int existing, string method, string path, string? body)
+    {
+        using var http = new KeyedDoor(Cluster.Nodes);
+        var policies = $"{Groups}/web/policies";
+        (string Route, string Body)[] parts = [(Groups, Web), (policies, Up), ($"{policies}/up/webhooks", Alarm)];
+        foreach (var part in parts[..existing])
+            await http.OnceAsync("POST", part.Route, part.Body);
+        var first = await http.SendAsync(method, $"{Groups}/web{path}", body, _name);
+        foreach (var part in parts[existing..])
+            await http.OnceAsync("POST", part.Route, part.Body);
+
+        var copy = await http.SendAsync(method, $"{Groups}/web{path}", body, _name);
+
+        Assert.Equal(404, first.Status);
+        Assert.Equal(first, copy);
+        Assert.Equal(0, await DesiredAsync(http));
+        Assert.Equal(200, (await http.SendAsync("GET", $"{Groups}/web/policies/up/webhooks/alarm")).Status);
+    }
+
+    [Fact]
+    public async Task An_unknown_name_stays_unknown_in_pbm()
+    {
+        using var http = new KeyedDoor(Cluster.Nodes);
+        var first = await DeleteAsync(Cluster.Nodes[0]);
+        await http.OnceAsync("POST", Groups, Web);
+
+        var copy = await DeleteAsync(Cluster.Nodes[1]);
+
+        Assert.NotEqual(0, first.ExitCode);
+        Assert.Equal(first.ExitCode, copy.ExitCode);
+        Assert.Equal(0, await DesiredAsync(http));
+
+        Task<Script.Result> DeleteAsync(NodeProcess node) => Script.RunAsync(
+            "scripts/pbm", Path.GetTempPath(), $"{NodeSpec.Loopback}:{node.Spec.PbmPort}",
+            "autoscale", "delete", "-g", $"{_name}/web", "-k", _name);
+    }
+
+    [Theory]
+    [InlineData("POST", "v1.0/@/groups/web/scale", """{"change":2}""")]
+    [InlineData("PUT", "v1/requests/@", """{"groupId":"@/web","change":2}""")]
+    public async Task An_ambiguous_name_stays_ambiguous(string method, string route, string body)
+    {
+        using var http = new KeyedDoor(Cluster.Nodes);
+        await http.OnceAsync("POST", Groups, Web);
+        var twin = await http.OnceAsync("POST", Groups, Web);
+        var first = await http.SendAsync(method, Fill(route), Fill(body), _name);
+        await http.OnceAsync("DELETE", $"{Groups}/{twin.Json()["group"]!["id"]}");
+
+        var copy = await http.SendAsync(method, Fill(route), Fill(body), _name);
+
+        Assert.Contains("2 groups are called", first.Body, StringComparison.Ordinal);
+        Assert.Equal([409, 409], [first.Status, copy.Status]);
+        Assert.Equal(0, await DesiredAsync(http));
+
+        string Fill(string text) => text.Replace("@", _name, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_take_that_waited_in_vain_takes_no_later_item()
+    {
+        const string Wait = """{"waitMs":200}""";
+        using var http = new KeyedDoor(Cluster.Nodes);
+        var queue = $"v1/recipes/queue/{_name}";
+        var first = await http.SendAsync("POST", $"{queue}/take", Wait, _name);
+        await http.OnceAsync("POST", $"{queue}/put", """{"value":"milk"}""");
+
+        var copy = await http.SendAsync("POST", $"{queue}/take", Wait, _name);
+
+        Assert.Equal([404, 404], [first.Status, copy.Status]);
+        Assert.Equal("milk", (string?)(await http.OnceAsync("POST", $"{queue}/take", Wait)).Json()["value"]);
+    }
+
+    [Fact]
+    public async Task A_transaction_with_a_changed_read_does_not_commit_once_the_register_is_absent_again()
+    {
+        using var http = new KeyedDoor(Cluster.Nodes);
+        var register = $"v1/registers/{_name}";
+        var body = $$"""{"read":[{"key":"{{_name}}","version":0}],"success":[{"put":"{{_name}}","value":"late"}]}""";
+        var key = $"actordist-auto..{_name}";
+        await http.OnceAsync("PUT", register, "taken");
+        var first = await http.SendAsync("POST", "v1/transactions", body, key);
+        await http.OnceAsync("DELETE", register);
+
+        var copy = await http.SendAsync("POST", "v1/transactions", body, key);
+
+        Assert.Equal(412, first.Status);
+        Assert.Equal(first, copy);
+        Assert.Equal(404, (await http.SendAsync("GET", register)).Status);
+    }
+
+    [Theory]
+    [InlineData("alive")]
+    [InlineData("v1/registers/absent")]
+    [InlineData("no-such-route")]
+    public async Task Every_response_has_the_epoch_and_the_clock(string route)
+    {
+        var url = new Uri(Cluster.Nodes[0].Spec.Http, route);
+
+        await Eventually.HoldsAsync(async () =>
+        {
+            var reply = await NodeHttp.SendAsync(HttpMethod.Get, url, body: null, RealCluster.Deadline, Cancellation);
+            return reply.Headers.ContainsKey("Idempotency-Epoch") && reply.Headers.ContainsKey("Idempotency-Clock");
+        });
+    }
+
+    private async Task<int?> DesiredAsync(KeyedDoor http) =>
+        (int?)(await http.SendAsync("GET", $"{Groups}/web/state")).Json()["group"]?["desiredCapacity"];
+}
