@@ -144,7 +144,23 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
         if (reply.Status == (int)HttpStatusCode.MisdirectedRequest && !nodes.IsGiven(node))
             return NotOurCluster(reply);
 
-        return reply;
+        return CouldPassForResult(reply) ? Reply.Foreign(reply.Status) : reply;
+    }
+
+    /// <summary>
+    /// Whether a reply that no node has sent would tell the program something about its data. A proxy's other rejections, such as 403
+    /// or 413, reach the program as they are.
+    /// </summary>
+    private bool CouldPassForResult(Reply reply)
+    {
+        if (reply.ClusterId is not null || reply.Silence is not null)
+            return false;
+
+        // A wrong address or a lost route gives 404, even before the client has heard from any node.
+        if (nodes.ClusterId is null)
+            return reply.Status == 404;
+
+        return reply.Status is < 400 or 404 or 409 or 410 or 412;
     }
 
     /// <returns>Null if the node may get the request, or else the result of the attempt.</returns>

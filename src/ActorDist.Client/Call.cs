@@ -26,10 +26,15 @@ internal sealed record Call(HttpMethod Method, string Route)
     /// <summary>Whether this long poll waits for a lock. Other clients queue behind it, so its node is probed throughout.</summary>
     public bool AwaitsGrant { get; init; }
 
+    /// <summary>Whether a failure ends the lock session of this call, which undoes it. The program can then simply start again.</summary>
+    public bool EndsWithSession { get; init; }
+
     public IReadOnlyList<(string Name, string Value)> Headers { get; private init; } = [];
 
     /// <summary>The ID of a scaling request, which determines its shard. Null for other calls.</summary>
     public string? RequestId { get; init; }
+
+    public bool IsWrite => Repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode);
 
     public static Call Get(string route) => new(HttpMethod.Get, route);
 
@@ -47,6 +52,14 @@ internal sealed record Call(HttpMethod Method, string Route)
 
         return this with { Body = Encoding.UTF8.GetBytes(body.ToJsonString()) };
     }
+
+    public bool HasHeader(string name) => Headers.Any(header => string.Equals(header.Name, name, StringComparison.Ordinal));
+
+    public bool IsSameRequestAs(Call other) =>
+        Method == other.Method
+        && string.Equals(Route, other.Route, StringComparison.Ordinal)
+        && Headers.SequenceEqual(other.Headers)
+        && Body.GetValueOrDefault().Span.SequenceEqual(other.Body.GetValueOrDefault().Span);
 
     /// <summary>Adds a header, unless it has no value.</summary>
     public Call WithHeader(string name, string? value)

@@ -6,13 +6,17 @@ namespace ActorDist.Client;
 /// The attempts of one call. A failed attempt is retried as the <see cref="RetryPolicy"/> decides. An attempt on a sick node is hedged: it
 /// stays outstanding while the next one runs, and the first definite response ends the call.
 /// </summary>
-internal sealed class CallAttempts(Call call, CallAttempts.Parts client, CancellationToken cancellation) : IDisposable
+/// <param name="call">The call.</param>
+/// <param name="key">Its idempotency key, or null.</param>
+/// <param name="began">The timestamp from which the patience is counted.</param>
+/// <param name="client">The client's shared parts.</param>
+/// <param name="cancellation">Ends the call.</param>
+internal sealed class CallAttempts(Call call, CallKey? key, long began, CallAttempts.Parts client, CancellationToken cancellation)
+    : IDisposable
 {
     private const string HedgeHeader = "Hedged-Attempt";
 
-    private readonly long _began = Stopwatch.GetTimestamp();
     private readonly RetryPolicy _policy = new(call.Repetition, client.Patience, Random.Shared);
-    private readonly CallKey? _key = call.Repetition == Repetition.Named ? new CallKey(client.Keys, client.Patience, call) : null;
     private readonly CancellationTokenSource _ended = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
     private readonly List<Attempt> _outstanding = [];
     private Attempt? _newest;
@@ -23,10 +27,16 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
     /// <summary>The planned retry, or null while the newest attempt runs.</summary>
     private RetryPolicy.Retry? _retry;
 
-    private TimeSpan Elapsed => Stopwatch.GetElapsedTime(_began);
+    /// <summary>The reply that made the call give up, or null.</summary>
+    public Reply? LastFailure { get; private set; }
+
+    private TimeSpan Elapsed => Stopwatch.GetElapsedTime(began);
 
     /// <summary>An attempt without a reply may still take effect.</summary>
     private bool MayBeDone => _policy.MayBeDone || (_outstanding.Count > 0 && _policy.IsWrite);
+
+    /// <inheritdoc cref="RetryPolicy.AssumeMayBeDone"/>
+    public void AssumeMayBeDone() => _policy.AssumeMayBeDone();
 
     /// <param name="owner">The node that a hint names, or null to start at the preferred node.</param>
     /// <exception cref="NotDoneException">No node gave a definite response in time.</exception>
@@ -55,14 +65,13 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
     /// <summary>Cancels the attempts that have lost.</summary>
     public void Dispose()
     {
-        _key?.Dispose();
         _ended.Cancel();
         _ended.Dispose();
     }
 
     private void Start(Uri node, bool followsHint)
     {
-        var request = _key?.AddTo(call) ?? call;
+        var request = key?.AddTo(call, client.Keys.Clock) ?? call;
         if (_outstanding.Count > 0)
             request = request.WithHeader(HedgeHeader, "true");
 
@@ -116,8 +125,8 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
             return false;
 
         // These rejections say nothing about an earlier attempt.
-        var isFromProxy = reply.Status is 403 or 408 or 429 && reply.ClusterId is null && client.Nodes.ClusterId is not null;
-        var isAboutThisAttempt = reply.Status == 401 || isFromProxy || _key?.IsMisreadIn(reply) == true;
+        var isFromProxy = reply.ClusterId is null && client.Nodes.ClusterId is not null;
+        var isAboutThisAttempt = reply.Status == 401 || isFromProxy || key?.IsMisreadIn(reply) == true;
         if (MayBeDone && isAboutThisAttempt)
             return false;
 
@@ -129,22 +138,24 @@ internal sealed class CallAttempts(Call call, CallAttempts.Parts client, Cancell
     /// <exception cref="NotDoneException">The policy gives up, and no attempt is outstanding.</exception>
     private void PlanRetry(Attempt failed, Reply reply)
     {
-        var hadNoEffect = !MayBeDone && reply.Outcome != Outcome.Unknown;
-        var hasNewKey = hadNoEffect && _key?.TryReplace() == true;
-        var retryAfter = hasNewKey ? null : reply.RetryAfter;
+        var hasExpiredKey = reply.Failure == Failure.Transient && key?.IsExpiredIn(reply) == true;
+        var failure = hasExpiredKey ? Failure.Permanent : reply.Failure;
 
         // The node may be silent or in a minority. This call may end before it finds a better one, so the next call continues the search.
-        if (reply.Failure != Failure.Permanent)
+        if (failure != Failure.Permanent)
             client.Nodes.Leave(failed.Node);
 
         client.Probes.CheckUnused();
-        var retry = _policy.After(failed.Node, reply.Failure, retryAfter, Elapsed, IdleNodes(), client.Nodes.IsAvoided);
+        var retry = _policy.After(failed.Node, failure, reply.RetryAfter, Elapsed, IdleNodes(), client.Nodes.IsAvoided);
         var hasSuccessor = _retry is not null || _outstanding.Contains(_newest!);
         if (hasSuccessor)
             return;
 
         if (retry is null && _outstanding.Count == 0)
+        {
+            LastFailure = reply;
             throw new NotDoneException($"{failed.Node.Authority}: {reply.Error}", _policy.MayBeDone);
+        }
 
         _retry = retry;
         _wake = retry is null ? null : Task.Delay(retry.Pause, _ended.Token);

@@ -1,6 +1,10 @@
+using System.Diagnostics;
+
 namespace ActorDist.Client;
 
-/// <summary>The idempotency key of one call.</summary>
+/// <summary>
+/// The idempotency key of one call. It never changes: even after "failed", a copy that a proxy has made may have taken effect.
+/// </summary>
 internal sealed class CallKey : IDisposable
 {
     public const string Header = "Idempotency-Key";
@@ -10,37 +14,45 @@ internal sealed class CallKey : IDisposable
     /// <summary>On a slow link, a larger body could take so long that a register rejects every attempt as outdated.</summary>
     private const int MaxNumberedBytes = 16 * 1024;
 
+    /// <summary>Half of the time for which a cluster keeps a key without an epoch.</summary>
+    private static readonly TimeSpan OrdinaryLife = TimeSpan.FromHours(12);
+
+    private readonly long _created = Stopwatch.GetTimestamp();
     private readonly GeneratedKeys _keys;
-    private readonly TimeSpan _patience;
-    private int? _epoch;
-    private string _text;
-    private bool _wasSent;
+    private readonly int? _epoch;
+    private readonly string _text;
 
     /// <summary>Set if the key is an acknowledged one.</summary>
-    private OpenCalls? _calls;
+    private readonly OpenCalls? _calls;
 
-    private long _number;
+    private readonly long _number;
+    private bool _wasSent;
+    private bool _staysOpen;
 
     public CallKey(GeneratedKeys keys, TimeSpan patience, Call call)
     {
         _keys = keys;
-        _patience = patience;
         _epoch = keys.EpochFor(patience);
 
         // An open call holds back the acknowledgement of all later ones, so a long one takes no number.
         var mayTakeLong = call.Lane == Lane.LongPoll || call.Body?.Length > MaxNumberedBytes;
         _calls = _epoch is null || mayTakeLong ? null : keys.Calls;
-        var opened = _calls?.Open(_epoch!.Value);
+        var opened = _calls?.Open(_epoch!.Value, keys.Clock);
         _number = opened?.Number ?? 0;
         _text = opened?.Key ?? GeneratedKeys.Next(_epoch);
     }
 
+    /// <summary>Whether the cluster could soon take this key for a new one. With an epoch, it rejects an expired key instead.</summary>
+    public bool MayBeForgotten => _epoch is null && Stopwatch.GetElapsedTime(_created) > OrdinaryLife;
+
     /// <summary>Returns the request of the next attempt.</summary>
-    public Call AddTo(Call call)
+    /// <param name="call">The call.</param>
+    /// <param name="clock">The cluster's key clock.</param>
+    public Call AddTo(Call call, long clock)
     {
         var request = call.WithHeader(Header, _text);
         if (_wasSent && _calls is not null)
-            request = request.WithHeader(ProgressHeader, _calls.Progress());
+            request = request.WithHeader(ProgressHeader, _calls.Progress(clock));
 
         _wasSent = true;
         return request;
@@ -53,30 +65,22 @@ internal sealed class CallKey : IDisposable
         return _epoch is not null && reply.Status == 422 && isFromOlderNode;
     }
 
-    /// <summary>
-    /// Takes a new key without a number if this one may have been rejected: for its epoch, its form or its time.
-    /// That is safe only if no attempt can have succeeded.
-    /// </summary>
-    public bool TryReplace()
-    {
-        var current = _keys.EpochFor(_patience);
-        var hasNewEpoch = current is not null && current != _epoch;
-        var hasUnusableNumber = _calls is not null && _calls != _keys.Calls;
-        if (!hasNewEpoch && !hasUnusableNumber)
-            return false;
+    /// <summary>Whether the reply shows that the cluster does not accept this key's epoch, for example after a restore.</summary>
+    public bool IsExpiredIn(Reply reply) =>
+        _epoch is { } epoch && GeneratedKeys.EpochIn(reply) is { } current && !GeneratedKeys.IsAccepted(epoch, current);
 
-        EndCall();
-        _epoch = current;
-        _text = GeneratedKeys.Next(current);
-        return true;
+    /// <summary>Never acknowledges this call, so that the cluster keeps its result until the key expires.</summary>
+    public void KeepOpen()
+    {
+        _staysOpen = true;
+        if (_calls is not null)
+            _keys.Retire(_calls);
     }
 
     /// <summary>Lets the next request acknowledge this call. The cluster may then drop its result.</summary>
-    public void Dispose() => EndCall();
-
-    private void EndCall()
+    public void Dispose()
     {
-        _calls?.End(_number);
-        _calls = null;
+        if (!_staysOpen)
+            _calls?.End(_number);
     }
 }

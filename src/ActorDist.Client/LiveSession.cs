@@ -41,7 +41,7 @@ internal sealed class LiveSession : IAsyncDisposable
     {
         var sentAt = Stopwatch.GetTimestamp();
         var body = new JsonObject { ["leaseMs"] = (long)lease.TotalMilliseconds, ["owner"] = Environment.MachineName };
-        var call = Call.Post("v1/recipes/sessions", body) with { Repetition = Repetition.Harmless };
+        var call = Call.Post("v1/recipes/sessions", body) with { Repetition = Repetition.Harmless, EndsWithSession = true };
         var reply = await nodes.SendAsync(call, cancellation);
         var id = reply.Expect().Text("session")!;
         if (Stopwatch.GetElapsedTime(sentAt) < lease / 3)
@@ -71,7 +71,11 @@ internal sealed class LiveSession : IAsyncDisposable
     {
         command["session"] = Id;
         var lane = command.ContainsKey("waitMs") ? Lane.LongPoll : Lane.Ordinary;
-        var call = Call.Post($"v1/recipes/{recipe}/{operation}", command) with { Lane = lane };
+        var call = Call.Post($"v1/recipes/{recipe}/{operation}", command) with
+        {
+            Lane = lane,
+            EndsWithSession = operation is "acquire" or "take",
+        };
         return _nodes.SendAsync(call, cancellation);
     }
 

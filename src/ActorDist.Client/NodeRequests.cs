@@ -76,8 +76,25 @@ internal sealed class NodeRequests : IDisposable
     {
         Routes.CheckLength(call.Route);
         _probes.CheckUnused();
-        using var attempts = new CallAttempts(call, _shared, cancellation);
-        return await attempts.RunAsync(OwnerToTry(call));
+        var began = Stopwatch.GetTimestamp();
+        var earlier = UnsettledWrite.RepeatedBy(call);
+        var isKeyed = call.Repetition == Repetition.Named;
+        if (isKeyed && _keys.MustAsk(_options.Patience))
+            await AskForEpochAsync(call, began, cancellation);
+
+        using var key = isKeyed ? KeyFor(call, earlier) : null;
+        using var attempts = new CallAttempts(call, key, began, _shared, cancellation);
+        if (earlier is not null)
+            attempts.AssumeMayBeDone();
+
+        try
+        {
+            return await attempts.RunAsync(OwnerToTry(call));
+        }
+        catch (NotDoneException failure) when (failure.MayBeDone && !call.EndsWithSession)
+        {
+            throw new NotDoneException(failure.Reason, mayBeDone: true) { Write = new UnsettledWrite(call, key) };
+        }
     }
 
     /// <summary>Streams server-sent events. If the connection ends, the stream resumes on the next node after the last event.</summary>
@@ -113,6 +130,22 @@ internal sealed class NodeRequests : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _attempts.Dispose();
+
+    private CallKey KeyFor(Call call, UnsettledWrite? earlier) => earlier?.Key ?? new CallKey(_keys, _options.Patience, call);
+
+    /// <exception cref="NotDoneException">No node answers, so the write was not sent.</exception>
+    private async Task AskForEpochAsync(Call write, long began, CancellationToken cancellation)
+    {
+        using var attempts = new CallAttempts(GeneratedKeys.QuestionBefore(write), key: null, began, _shared, cancellation);
+        try
+        {
+            await attempts.RunAsync(owner: null);
+        }
+        catch (NotDoneException) when (attempts.LastFailure is { IsForeign: true })
+        {
+            // A proxy may forward only the data routes. The write takes a key without an epoch, and its reply brings one.
+        }
+    }
 
     private async Task<(Uri Node, HttpResponseMessage Response)> OpenStreamAsync(Call call, CancellationToken cancellation)
     {
@@ -171,8 +204,7 @@ internal sealed class NodeRequests : IDisposable
 
         _probes.Learn(node, call, reply);
         LearnOwner(node, call, reply.Headers.GetValueOrDefault(ShardOwners.Header));
-        if (call.Repetition == Repetition.Named)
-            _keys.Learn(reply, sentAt);
+        _keys.Learn(call, reply, sentAt);
 
         var isTooOld = call.Repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
 

@@ -63,7 +63,7 @@ internal sealed record Reply
             if (Outcome == Outcome.Unknown)
                 return Failure.Unknown;
 
-            if (IsFromAnotherCluster || Silence?.InnerException is AuthenticationException)
+            if (IsFromAnotherCluster || IsForeign || Silence?.InnerException is AuthenticationException)
                 return Failure.UnusableAddress;
 
             return Text("retryable") is "false" ? Failure.Permanent : Failure.Transient;
@@ -80,6 +80,9 @@ internal sealed record Reply
     public bool LacksQuorum => Headers.GetValueOrDefault(ConditionHeader) is "no-quorum";
 
     public bool IsFromAnotherCluster { get; init; }
+
+    /// <summary>Whether something other than a node answered, such as a proxy that has lost its route.</summary>
+    public bool IsForeign { get; private init; }
 
     public bool IsDone => Status is >= 200 and < 300;
 
@@ -129,6 +132,14 @@ internal sealed record Reply
 
     /// <summary>Creates a reply for a request that reached no node that could execute it.</summary>
     public static Reply Unsent(string reason) => Without(new HttpRequestException(HttpRequestError.ConnectionError, reason));
+
+    /// <summary>Creates a reply for a response that did not come from a node. Only a rejection shows that nothing was forwarded.</summary>
+    public static Reply Foreign(int status)
+    {
+        var reason = $"HTTP {status} came without the header {ClusterHeader}, so it is not from a node. Check the address and its proxy";
+        var reply = status >= 400 ? Unsent(reason) : Without(new IOException(reason));
+        return reply with { IsForeign = true };
+    }
 
     /// <summary>
     /// Whether an exception is a transport error or timeout rather than the caller's own cancellation. .NET throws a bare SocketException

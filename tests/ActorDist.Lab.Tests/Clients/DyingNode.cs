@@ -8,7 +8,7 @@ namespace ActorDist.Lab.Tests.Clients;
 
 /// <summary>
 /// A fake node with one scripted answer per request, such as <c>503 {"outcome":"failed"}</c>. An empty answer simulates a crash before the
-/// reply. The node also dies after its last answer.
+/// reply. The node also dies after its last answer. A client's question for the key epoch uses up no answer.
 /// </summary>
 internal sealed class DyingNode : IDisposable
 {
@@ -32,14 +32,23 @@ internal sealed class DyingNode : IDisposable
     private async Task AnswerAsync(string[] answers)
     {
         var cancellation = TestContext.Current.CancellationToken;
-        for (var i = 0; i < answers.Length; i++)
+        var next = 0;
+        while (next < answers.Length)
         {
             using var caller = await _door.AcceptTcpClientAsync(cancellation);
-            if (i == answers.Length - 1)
-                _door.Stop();
             var request = new byte[4096];
-            _asked.Enqueue(Encoding.ASCII.GetString(request, 0, await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, cancellation)));
-            if (answers[i] is not [_, _, _, ' ', ..] answer)
+            var length = await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, cancellation);
+            var asked = Encoding.ASCII.GetString(request, 0, length);
+            var answer = "405 ";
+            if (!asked.StartsWith("POST /alive ", StringComparison.Ordinal))
+            {
+                _asked.Enqueue(asked);
+                answer = answers[next++];
+            }
+
+            if (next == answers.Length)
+                _door.Stop();
+            if (answer is not [_, _, _, ' ', ..])
                 continue;
             var body = answer[4..];
             await caller.GetStream().WriteAsync(

@@ -45,7 +45,8 @@ public sealed class BrokenConnectionSpec
         using var door = new TcpListener(System.Net.IPAddress.Loopback, 0);
         door.Start();
         var node = DieAtTheSecondRequestAsync(door);
-        using var client = new ClusterClient(new ClientOptions(new Uri($"http://{door.LocalEndpoint}")) { Patience = TimeSpan.FromMilliseconds(300) });
+        var options = new ClientOptions(new Uri($"http://{door.LocalEndpoint}")) { DiscoversMembers = false };
+        using var client = new ClusterClient(options with { Patience = TimeSpan.FromMilliseconds(300) });
         Assert.Null(await client.Registers.GetAsync("a", Cancellation));
         Assert.True((await Assert.ThrowsAsync<NotDoneException>(() => client.Registers.DeleteAsync("a", Cancellation))).MayBeDone);
         await node;
@@ -101,7 +102,8 @@ public sealed class BrokenConnectionSpec
         door.Stop();
         var request = new byte[4096];
         _ = await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, Cancellation);
-        await caller.GetStream().WriteAsync("HTTP/1.1 404 None\r\nContent-Length: 0\r\n\r\n"u8.ToArray(), Cancellation);
+        await caller.GetStream().WriteAsync(
+            "HTTP/1.1 404 None\r\nCluster-Id: ours\r\nIdempotency-Epoch: 3\r\nContent-Length: 0\r\n\r\n"u8.ToArray(), Cancellation);
         _ = await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, Cancellation);
     }
 }

@@ -119,6 +119,34 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         Assert.NotEmpty(third.Paths);
     }
 
+    [Theory]
+    [InlineData(404, false)]
+    [InlineData(404, true)]
+    [InlineData(200, true)]
+    [InlineData(412, true)]
+    public async Task A_reply_without_the_cluster_id_is_not_a_result(int status, bool knowsCluster)
+    {
+        _first.ClusterId = "ours";
+        _second.ClusterId = "ours";
+        using var client = new ClusterClient(new ClientOptions(_first.Address, _second.Address));
+        if (knowsCluster)
+            await client.AskAsync("cluster/members", Cancellation);
+
+        _first.ClusterId = null;
+        _first.Answer = http =>
+        {
+            http.Response.StatusCode = status;
+            return Task.CompletedTask;
+        };
+        _second.Answer = http =>
+        {
+            http.Response.Headers.ETag = "\"7\"";
+            return Task.CompletedTask;
+        };
+
+        Assert.Equal(7, (await client.Registers.GetAsync("color", Cancellation))?.Version);
+    }
+
     [Fact]
     public async Task Streams_with_a_short_deadline_fail_over_from_a_silent_node()
     {

@@ -27,6 +27,9 @@ internal sealed class StubNode : IAsyncDisposable
 
     public RequestDelegate AnswerAlive { get; set; } = _ => Task.CompletedTask;
 
+    /// <summary>Answers the request by which a client asks for the key epoch.</summary>
+    public RequestDelegate AnswerKeyQuestion { get; set; } = _ => Task.CompletedTask;
+
     /// <summary>The paths that reached <see cref="Answer"/>.</summary>
     public ConcurrentQueue<string> Paths { get; } = [];
 
@@ -78,6 +81,8 @@ internal sealed class StubNode : IAsyncDisposable
         http.Response.Headers["Cluster-Id"] = ClusterId;
         switch (http.Request.Path.Value)
         {
+            case "/alive" when HttpMethods.IsPost(http.Request.Method):
+                return AnswerKeyQuestion(http);
             case "/alive":
                 return AnswerAlive(http);
             case "/cluster/members":

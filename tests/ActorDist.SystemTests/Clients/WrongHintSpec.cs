@@ -171,6 +171,7 @@ public sealed class WrongHintSpec : IAsyncLifetime
         server.MapGet("/v1/registers/{key}", http =>
         {
             _receivers.Enqueue(name);
+            http.Response.Headers["Cluster-Id"] = "ours";
             http.Response.StatusCode = 404;
             return Task.CompletedTask;
         });

@@ -33,6 +33,28 @@ public sealed class KeyBudgetSpec() : ClusterTest(RealCluster.Of(1, Downing.Off,
     }
 
     [Fact]
+    public async Task New_clients_write_a_register_that_is_full_of_ordinary_keys()
+    {
+        using var door = new KeyedDoor(Home.Nodes);
+        var sum = 0;
+        while (sum < 1000 && (await door.SendAsync("POST", "v1/registers/visits/increment", key: $"{sum}")).Status == 200)
+            sum++;
+        Assert.InRange(sum, 24, 999);
+
+        var options = new ClientOptions(Home.Nodes[0].Spec.Http);
+        for (var call = 0; call < 40; call++)
+        {
+            using var client = new ClusterClient(options);
+            Assert.Equal(++sum, await client.Registers.IncrementAsync("visits", 1, Cancellation));
+        }
+
+        // A large request has a plain short-lived key.
+        using var uploader = new ClusterClient(options);
+        for (var call = 0; call < 40; call++)
+            Assert.Equal(++sum, await uploader.Registers.PutAsync("visits", new byte[20_000], Cancellation));
+    }
+
+    [Fact]
     public async Task Should_refuse_new_keys_and_replay_old_ones()
     {
         using var door = new KeyedDoor(Home.Nodes);
