@@ -55,18 +55,18 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
     public async Task An_unknown_name_stays_unknown_in_pbm()
     {
         using var http = new KeyedDoor(Cluster.Nodes);
-        var first = await DeleteAsync(Cluster.Nodes[0]);
+        var first = await ExecuteAsync(Cluster.Nodes[0]);
         await http.OnceAsync("POST", Groups, Web);
+        await http.OnceAsync("POST", $"{Groups}/web/policies", Up);
 
-        var copy = await DeleteAsync(Cluster.Nodes[1]);
+        var copy = await ExecuteAsync(Cluster.Nodes[1]);
 
-        Assert.NotEqual(0, first.ExitCode);
-        Assert.Equal(first.ExitCode, copy.ExitCode);
+        Assert.All([first, copy], run => Assert.Contains("There is no group", run.Output + run.Error, StringComparison.Ordinal));
         Assert.Equal(0, await DesiredAsync(http));
 
-        Task<Script.Result> DeleteAsync(NodeProcess node) => Script.RunAsync(
+        Task<Script.Result> ExecuteAsync(NodeProcess node) => Script.RunAsync(
             "scripts/pbm", Path.GetTempPath(), $"{NodeSpec.Loopback}:{node.Spec.PbmPort}",
-            "autoscale", "delete", "-g", $"{_name}/web", "-k", _name);
+            "autoscale", "execute", "-g", $"{_name}/web", "-p", "up", "-k", _name);
     }
 
     [Theory]
