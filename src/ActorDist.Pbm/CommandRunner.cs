@@ -22,6 +22,7 @@ internal static class CommandRunner
             ?.Find(invocation.Words.Skip(1));
         var streaming = definition is { Streaming: true };
         var load = LoadRun.Of(invocation.Words, definition);
+        var keyed = KeyedCommand.Of(invocation.Words, definition, connection.KeyEpoch);
         var transfer = BackupTransfer.Of(connection, invocation.Words, definition);
         var limit = invocation.Timeout ?? (streaming || transfer is not null ? Timeout.InfiniteTimeSpan : DefaultTimeout);
         var unread = streaming ? OutputReader.Gone : CancellationToken.None;
@@ -33,13 +34,13 @@ internal static class CommandRunner
             var responses = transfer is not null ? transfer.RunAsync(ending.Token)
                 : failover is not null && StreamPosition.CanResume(invocation.Words)
                     ? failover.FollowAsync(connection, invocation, ending.Token)
-                : connection.RunAsync(load?.Command ?? invocation.Words, ending.Token, invocation.Tables == true);
+                : connection.RunAsync(load?.Command ?? invocation.Words, ending.Token, invocation.Tables == true, keyed?.GeneratedKey);
             await foreach (var response in responses)
             {
                 writer.Write(response);
                 load?.Progress = response.Progress ?? load.Progress;
                 if (response.Error == true)
-                    code = response.Usage == true ? ExitCode.Usage : ExitCode.Of(response.Fault, invocation.Outcomes);
+                    code = Conclude(response, keyed, connection, invocation, writer);
             }
 
             return code;
@@ -49,9 +50,9 @@ internal static class CommandRunner
             writer.Error(e.Message);
             return ExitCode.CommandError;
         }
-        catch (CannotConnectException lost) when (load is not null)
+        catch (CannotConnectException lost) when (Advice(hasNodeFailed: true) is { } advice)
         {
-            throw new CannotConnectException($"{lost.Message}\n{load.Advice(connection, hasNodeFailed: true)}");
+            throw new CannotConnectException($"{lost.Message}\n{advice}");
         }
         catch (OperationCanceledException) when (unread.IsCancellationRequested)
         {
@@ -59,17 +60,31 @@ internal static class CommandRunner
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
-            writer.Remark(load?.Advice(connection, hasNodeFailed: false));
-            if (streaming)
-                return ExitCode.Ok;
-            writer.Error("cancelled; the node may or may not have run the command");
-            return ExitCode.Of("unknown", invocation.Outcomes);
+            if (!streaming)
+                writer.Error("cancelled; the node may or may not have run the command");
+            writer.Remark(Advice(hasNodeFailed: false));
+            return streaming ? ExitCode.Ok : ExitCode.Of("unknown", invocation.Outcomes);
         }
         catch (OperationCanceledException)
         {
             writer.Error($"no final answer within {limit.TotalSeconds:0.###} s; the node may or may not have run the command");
-            writer.Remark(load?.Advice(connection, hasNodeFailed: false));
+            writer.Remark(Advice(hasNodeFailed: false));
             return ExitCode.TimedOut;
         }
+
+        string? Advice(bool hasNodeFailed) => load?.Advice(connection, hasNodeFailed) ?? keyed?.Advice(connection, hasNodeFailed);
+    }
+
+    /// <summary>Offers the safe retry after an unknown outcome, and returns the error's exit code.</summary>
+    private static int Conclude(
+        PbmFrames.Incoming error, KeyedCommand? keyed, PbmConnection connection, Invocation invocation, AnswerWriter writer)
+    {
+        if (error.Usage == true)
+            return ExitCode.Usage;
+        if (keyed is null || !keyed.IsLeftUnknownBy(error))
+            return ExitCode.Of(error.Fault, invocation.Outcomes);
+
+        writer.Remark(keyed.Advice(connection, hasNodeFailed: false));
+        return ExitCode.Of("unknown", invocation.Outcomes);
     }
 }

@@ -24,18 +24,8 @@ internal sealed class LoadRun(IReadOnlyList<string> command)
     /// <summary>How far the load got, and the command that completes it. If the node failed, the command names another one.</summary>
     public string Advice(PbmConnection connection, bool hasNodeFailed)
     {
-        // Behind a tunnel, another node's address may lead to another cluster.
-        var mayMove = hasNodeFailed && (connection.UsesTls || ExpectedCluster.Of(connection).WasReachedDirectly());
-        var other = connection.Hello.Nodes?.FirstOrDefault(node =>
-            mayMove && node.Pbm.Length > 0 && !string.Equals(node.Name, connection.Hello.Node, StringComparison.Ordinal));
-        var program = Environment.GetEnvironmentVariable("PBM_COMMAND") is { Length: > 0 } invoked ? invoked : "pbm";
-        string[] line = [program, other?.Pbm ?? connection.Address.ToString(), .. command];
         var count = Progress is { } last ? $" after at least {last.Done} of {last.Total} answers" : "";
         return $"The load stopped{count}. Resend the same IDs, and each request still executes once:\n"
-            + $"  {string.Join(' ', line.Select(ShellWord))}";
+            + $"  {ResendLine.Of(connection, command, hasNodeFailed)}";
     }
-
-    private static string ShellWord(string word) => word.Length > 0 && word.All(c => char.IsAsciiLetterOrDigit(c) || "-_./:".Contains(c))
-        ? word
-        : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 }

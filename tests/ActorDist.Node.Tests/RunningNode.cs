@@ -19,7 +19,11 @@ public sealed class RunningNode : IAsyncLifetime
     private Task<int> _process = Task.FromResult(0);
     private int _pbmPort;
 
-    public HttpClient Http { get; } = new(new SocketsHttpHandler { AllowAutoRedirect = false, ResponseDrainTimeout = TimeSpan.Zero });
+    /// <summary>A client that declines idempotency keys, unless a request has one.</summary>
+    public HttpClient Http { get; } = new(new SocketsHttpHandler { AllowAutoRedirect = false, ResponseDrainTimeout = TimeSpan.Zero })
+    {
+        DefaultRequestHeaders = { { "Idempotency-Key", "none" } },
+    };
 
     public IServiceProvider Services => _recorder.Routes.ServiceProvider;
 
@@ -52,17 +56,18 @@ public sealed class RunningNode : IAsyncLifetime
         await Eventually.HoldsAsync(async () => (await Http.GetAsync("/ready", _leave.Token)).IsSuccessStatusCode, "the node is ready");
     }
 
-    /// <summary>Runs a pbm command, and returns its first response.</summary>
-    public async Task<JsonElement> PbmAsync(string line, bool isForTerminal = false)
+    /// <summary>Runs a pbm command, and returns its first response. The key stands for the one that pbm generates.</summary>
+    public async Task<JsonElement> PbmAsync(string line, bool isForTerminal = false, string? key = null)
     {
-        using var client = await StartPbmAsync(line, isForTerminal);
+        using var client = await StartPbmAsync(line, isForTerminal, key);
         return (await client.ReadAsync())!.Value;
     }
 
-    internal async Task<RawClient> StartPbmAsync(string line, bool isForTerminal = false)
+    internal async Task<RawClient> StartPbmAsync(string line, bool isForTerminal = false, string? key = null)
     {
         var client = await RawClient.GreetAsync(_pbmPort);
-        await client.SendAsync(JsonSerializer.Serialize(new { type = "run", id = 1, words = line.Split(' '), terminal = isForTerminal }));
+        var words = line.Split(' ');
+        await client.SendAsync(JsonSerializer.Serialize(new { type = "run", id = 1, words, terminal = isForTerminal, key }));
         return client;
     }
 

@@ -20,7 +20,7 @@ internal sealed partial class AutoscaleCommands
         Process("launch", (_, arguments) => Show(arguments, (_, group) =>
             new CommandResponse(Encoding.UTF8.GetString(group.Launch.Span), data: JsonElement.Parse(group.Launch.Span))));
         Process("set-launch", (_, arguments) =>
-            Answer(() => SetLaunchAsync(Text(arguments, "group")!, Text(arguments, "key"), arguments.Required("launch"))));
+            Answer(() => SetLaunchAsync(Text(arguments, "group")!, KeyOf(arguments), arguments.Required("launch"))));
     }
 
     private async Task<CommandResponse> CreateAsync(string tenant, string? key, GroupConfiguration configuration, string? json)

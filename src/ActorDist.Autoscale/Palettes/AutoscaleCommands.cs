@@ -45,7 +45,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
 
             var configuration = new GroupConfiguration(
                 Text(arguments, "name")!, arguments.Integer("cooldown", 0, GroupLimits.MaxCooldownSeconds), min, max, DeletionOrder.OldestFirst, []);
-            Answer(() => CreateAsync(Text(arguments, "tenant")!, Text(arguments, "key"), configuration, arguments.ArgumentValue("launch")));
+            Answer(() => CreateAsync(Text(arguments, "tenant")!, KeyOf(arguments), configuration, arguments.ArgumentValue("launch")));
         });
         Process("groups", (command, arguments) =>
             Answer(() => ListAsync(Text(arguments, "tenant"), arguments.Has("long"), command.IsForTerminal)));
@@ -124,7 +124,11 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         ]),
         data: explained);
 
-    private static string? Text(CommandArguments arguments, string name) => arguments.ArgumentValue(name) switch
+    private static string? KeyOf(CommandArguments arguments) => Limited("key", arguments.IdempotencyKey("key"));
+
+    private static string? Text(CommandArguments arguments, string name) => Limited(name, arguments.ArgumentValue(name));
+
+    private static string? Limited(string name, string? value) => value switch
     {
         null => null,
         { Length: 0 or > MaxKey } text => throw new CommandRefusedException($"'{name}' has 1 to {MaxKey} characters; it has {text.Length}"),
@@ -145,9 +149,8 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         };
         if (answer.Reply is not { } reply)
         {
-            return new ErroredCommandResponse(
-                RowText.Of($"{answer.Group} | {(answer.Kind is OutcomeKind.Failed ? "failed, nothing was done" : "unknown; ask again with the same key")} | {answer.Error}"),
-                data: data)
+            var outcome = answer.Kind is OutcomeKind.Failed ? "failed, nothing was done" : "unknown, it may have been done";
+            return new ErroredCommandResponse(RowText.Of($"{answer.Group} | {outcome} | {answer.Error}"), data: data)
             {
                 Fault = CommandFaults.Of(answer.Kind),
             };
@@ -215,7 +218,8 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
 
     private void Decide(CommandArguments arguments, string? policy, string what, Func<CommandStamp, Guid, GroupCommand> command)
     {
-        var (group, key) = (Text(arguments, "group")!, arguments.Takes("key") ? Text(arguments, "key") : null);
+        var group = Text(arguments, "group")!;
+        var key = KeyOf(arguments);
         Answer(async () => await _groups.AddresseeAsync(group, policy, webhook: null, key) switch
         {
             { Outcome: GroupOutcome.Done } meant =>

@@ -40,7 +40,7 @@ public sealed class AutoscalePalette(
             .WithArgument(b => b.WithName("max")
                 .WithDescription("the maximum number of servers").WithSwitch("--max").WithDefaultValues("1000"))
             .WithArgument(b => b.WithName("cooldown").WithDescription("seconds between executed policies").WithSwitch("--cooldown").WithDefaultValues("0"))
-            .WithArgument(b => Launch(b)).WithArgument(Key).Build(),
+            .WithArgument(b => Launch(b)).WithArgument(GeneratedKey).Build(),
         new CommandDefinitionBuilder().WithName("launch")
             .WithDescription("shows a group's launch configuration").WithArgument(Group).Build(),
         new CommandDefinitionBuilder().WithName("set-launch")
@@ -59,11 +59,11 @@ public sealed class AutoscalePalette(
             .WithArgument(b => b.WithName("change").WithDescription("servers to add, or to remove if negative")
                 .WithSwitch("-c").WithSwitch("-C").WithSwitch("--change").IsMandatory(true).WithDefaultValues("1", "-1"))
             .WithArgument(b => b.WithName("cron").WithDescription("a schedule in UTC, as five cron fields").WithSwitch("--cron"))
-            .WithArgument(Key).Build(),
+            .WithArgument(GeneratedKey).Build(),
         new CommandDefinitionBuilder().WithName("execute").WithDescription("executes a policy; repeating the key does not execute it again")
             .WithArgument(Group)
             .WithArgument(b => b.WithName("policy").WithDescription("its name or ID").WithSwitch("-p").WithSwitch("-P").WithSwitch("--policy").IsMandatory(true).WithDefaultValue("up"))
-            .WithArgument(Key).Build(),
+            .WithArgument(GeneratedKey).Build(),
         new CommandDefinitionBuilder().WithName("submit")
             .WithDescription("scales a group within its limits; repeating the ID does not scale it again")
             .WithArgument(Id)
@@ -128,4 +128,10 @@ public sealed class AutoscalePalette(
 
     private static void Key(ArgumentDefinitionBuilder argument) =>
         argument.WithName("key").WithDescription($"idempotency key: {ReceiptSettings.Promise}").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key");
+
+    private static void GeneratedKey(ArgumentDefinitionBuilder argument)
+    {
+        Key(argument);
+        argument.IsGeneratedKey();
+    }
 }

@@ -62,8 +62,11 @@ internal static class ItemOperations
         return SendAsync(node, Call.Put($"{route}/{BenchKeys.Name(item)}", value), cancellation);
     };
 
-    private static Task<EndpointReply> PostAsync(NodeConnection node, string path, object body, CancellationToken cancellation) =>
-        SendAsync(node, Call.Post(path, JsonSerializer.SerializeToNode(body, NodeHttp.Format)!.AsObject()), cancellation);
+    private static Task<EndpointReply> PostAsync(NodeConnection node, string path, object body, CancellationToken cancellation)
+    {
+        var call = Call.Post(path, JsonSerializer.SerializeToNode(body, NodeHttp.Format)!.AsObject());
+        return SendAsync(node, call.WithHeader(NodeHttp.KeyHeader, NodeHttp.NoKey), cancellation);
+    }
 
     /// <summary>Sends no idempotency key, because its record would count as one more stored item.</summary>
     private static Task<EndpointReply> SendAsync(NodeConnection node, Call write, CancellationToken cancellation) =>

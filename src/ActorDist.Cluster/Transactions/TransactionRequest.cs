@@ -35,6 +35,13 @@ public sealed record TransactionRequest(
 
     /// <summary>Whether this is a retry after a conflict. It does not wait for claims, because one of them may be its own.</summary>
     internal bool IsRetry { get; init; }
+
+    /// <summary>Whether a second run could change a value again. After one branch has written, the next run may take the other.</summary>
+    internal bool NeedsKey =>
+        Success.Concat(Failure).Any(step => step.Kind is TransactionOperationKind.Increment or TransactionOperationKind.Append)
+        || (Success.Any(IsWrite) && Failure.Any(IsWrite));
+
+    private static bool IsWrite(TransactionOperation step) => step.Kind != TransactionOperationKind.Get;
 }
 
 /// <summary>Requests an externally consistent timestamp: a transaction that starts after another's reply gets a later one.</summary>

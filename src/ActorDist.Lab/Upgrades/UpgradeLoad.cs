@@ -177,9 +177,11 @@ internal sealed class UpgradeLoad(Stopwatch clock, ClusterClient client)
     private static async Task<string?> TryAsync(NodeProcess node, string store, int number)
     {
         var (method, route, body) = Stores[store](number);
-        // Only the increments need an idempotency key. The other writes are safe to repeat.
-        var name = store is "register" or "transaction" ? $"{number}" : null;
-        var reply = await NodeHttp.SendAsync(method, new Uri(node.Spec.Http, route), body, TryTimeout, CancellationToken.None, ("Idempotency-Key", name));
+        // Only the increments need an idempotency key. The others must not decline one, which an older node would take for a key.
+        using var request = new HttpRequestMessage(method, new Uri(node.Spec.Http, route)) { Content = body };
+        if (store is "register" or "transaction")
+            request.Headers.Add(NodeHttp.KeyHeader, $"{number}");
+        var reply = await NodeHttp.Shared.SendAsync(LabCredentials.Authorize(request), TryTimeout, CancellationToken.None);
         return reply.IsDone ? null : reply.Error;
     }
 }

@@ -15,4 +15,8 @@ public sealed record ArgumentDefinition(
     bool IsMandatory,
     bool AllowsMultiple,
     bool TakesValue,
-    IReadOnlyList<string> DefaultValues);
+    IReadOnlyList<string> DefaultValues)
+{
+    /// <summary>Whether this is an idempotency key that pbm generates if the user gives none.</summary>
+    internal bool IsGeneratedKey { get; init; }
+}

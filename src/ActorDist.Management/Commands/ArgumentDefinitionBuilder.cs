@@ -9,6 +9,7 @@ public sealed class ArgumentDefinitionBuilder
     private bool _mandatory;
     private bool _multiple;
     private bool _takesValue = true;
+    private bool _isGeneratedKey;
     private string[] _defaultValues = [];
 
     /// <summary>Sets the name shown in help and used by handlers to read the values.</summary>
@@ -63,6 +64,13 @@ public sealed class ArgumentDefinitionBuilder
         return this;
     }
 
+    /// <inheritdoc cref="ArgumentDefinition.IsGeneratedKey"/>
+    internal ArgumentDefinitionBuilder IsGeneratedKey()
+    {
+        _isGeneratedKey = true;
+        return WithDescription($"{_description}. By default, pbm generates a short-lived one");
+    }
+
     /// <summary>Builds the definition.</summary>
     /// <exception cref="InvalidOperationException">The name or switch is missing, or a switch does not start with a dash.</exception>
     public ArgumentDefinition Build()
@@ -71,6 +79,9 @@ public sealed class ArgumentDefinitionBuilder
             throw new InvalidOperationException("An argument needs a name.");
         if (_switches.Count == 0 || _switches.Exists(s => s.Length < 2 || s[0] != '-'))
             throw new InvalidOperationException($"Argument '{_name}' needs switches, each starting with a dash.");
-        return new ArgumentDefinition(_name, _description, [.. _switches], _mandatory, _multiple, _takesValue, [.. _defaultValues]);
+        return new ArgumentDefinition(_name, _description, [.. _switches], _mandatory, _multiple, _takesValue, [.. _defaultValues])
+        {
+            IsGeneratedKey = _isGeneratedKey,
+        };
     }
 }

@@ -12,4 +12,7 @@ public sealed record Command(CommandDefinition Definition, IReadOnlyList<(string
     /// Whether the client prints to a terminal. If not, a handler can skip reads that only <see cref="CommandResponse.OnTerminal"/> needs.
     /// </summary>
     internal bool IsForTerminal { get; init; }
+
+    /// <summary>The idempotency key that the client generated. See <see cref="CommandArguments.IdempotencyKey"/>.</summary>
+    internal string? OfferedKey { get; init; }
 }

@@ -21,6 +21,9 @@ public static class CommandHostProtocol
     public sealed record Run(long Id, IReadOnlyList<string> Words)
     {
         internal bool IsForTerminal { get; init; }
+
+        /// <inheritdoc cref="Command.OfferedKey"/>
+        internal string? OfferedKey { get; init; }
     }
 
     /// <summary>Cancels a command, which then sends an empty final response. Ignored if the command has already ended.</summary>

@@ -68,7 +68,7 @@ public sealed class CommandSession : ReceiveActor
         var actor = Context.ActorOf(CommandRun.Props());
         _running = (run.Id, actor);
         _isForTerminal = run.IsForTerminal;
-        handler.Tell(command with { IsForTerminal = _isForTerminal }, actor);
+        handler.Tell(command with { IsForTerminal = _isForTerminal, OfferedKey = run.OfferedKey }, actor);
     }
 
     private void Answer(CommandResponse response)

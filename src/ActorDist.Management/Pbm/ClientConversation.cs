@@ -123,13 +123,13 @@ internal sealed class ClientConversation(ClientConnection connection, ListenerSe
         switch (frame)
         {
             case { Type: "run", Id: { } id, Words: { } words } when words.All(word => word is not null):
-                session.Tell(new CommandHostProtocol.Run(id, words) { IsForTerminal = frame.Terminal == true });
+                session.Tell(new CommandHostProtocol.Run(id, words) { IsForTerminal = frame.Terminal == true, OfferedKey = frame.Key });
                 break;
             case { Type: "cancel", Id: { } id }:
                 session.Tell(new CommandHostProtocol.Cancel(id));
                 break;
             case { Type: "ping" }:
-                _outbox.Send(new ServerFrame("pong"));
+                _outbox.Send(new ServerFrame("pong") { Epoch = identity.KeyEpoch() });
                 break;
             default:
                 _outbox.Send(new ServerFrame("error")
@@ -195,6 +195,7 @@ internal sealed class ClientConversation(ClientConnection connection, ListenerSe
         Version = identity.Version,
         Node = identity.Node,
         Cluster = identity.ClusterId(),
+        Epoch = identity.KeyEpoch(),
         Palettes = [.. palettes.Select(palette => PaletteFrames.Of(palette, options))],
         Nodes = identity.Nodes(),
     };

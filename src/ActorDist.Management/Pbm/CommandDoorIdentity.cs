@@ -11,4 +11,7 @@ public sealed record CommandDoorIdentity(string Node, string Version, Func<IRead
 
     /// <summary>The ID of the node's cluster, or null if it has none. Called from any thread.</summary>
     internal Func<string?> ClusterId { get; init; } = () => null;
+
+    /// <summary>The epoch for short-lived idempotency keys, or null if the node does not know it. Called from any thread.</summary>
+    internal Func<long?> KeyEpoch { get; init; } = () => null;
 }

@@ -28,6 +28,9 @@ internal static class CommandFrames
     {
         /// <summary>Asks for tables and names instead of rows. Older nodes ignore it.</summary>
         public bool? Terminal { get; init; }
+
+        /// <summary>A generated idempotency key, for a command with a <see cref="ArgumentFrame.Generated"/> argument.</summary>
+        public string? Key { get; init; }
     }
 
     /// <summary>A line to the client; fields that are null are left out.</summary>
@@ -70,6 +73,9 @@ internal static class CommandFrames
         /// <summary>The cluster ID. A fatal error has it too, so that a client can identify a node before it shows its token.</summary>
         public string? Cluster { get; init; }
 
+        /// <summary>The current epoch of short-lived idempotency keys, in a hello or a pong.</summary>
+        public long? Epoch { get; init; }
+
         public IReadOnlyList<PaletteFrame>? Palettes { get; init; }
 
         public IReadOnlyList<CommandNode>? Nodes { get; init; }
@@ -86,5 +92,8 @@ internal static class CommandFrames
     {
         /// <summary>The kind of resource name to complete with <c>names list</c>, or null.</summary>
         public string? Names { get; init; }
+
+        /// <summary>True for an idempotency key that the client should generate if the user gives none.</summary>
+        public bool? Generated { get; init; }
     }
 }

@@ -22,5 +22,8 @@ internal static class PaletteFrames
         argument.IsMandatory,
         argument.AllowsMultiple,
         Flag: !argument.TakesValue,
-        argument.DefaultValues);
+        argument.DefaultValues)
+    {
+        Generated = argument.IsGeneratedKey ? true : null,
+    };
 }

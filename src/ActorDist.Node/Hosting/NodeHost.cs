@@ -6,6 +6,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tls;
 using ActorDist.Core.StateMachines;
@@ -75,6 +76,7 @@ internal static class NodeHost
         {
             Outage = () => services.GetRequiredService<ClusterDoctor>().Outage(),
             ClusterId = () => node.Directory.Identity.ClusterId,
+            KeyEpoch = () => services.GetRequiredService<IdempotencyStore>().Epoch,
         });
         AddActors(builder.Services, node, capabilities, resources.Log);
 
@@ -96,6 +98,7 @@ internal static class NodeHost
         app.UseRouting();
         app.UseArgumentGuard();
         app.UseGate();
+        app.UseRequiredKeys();
         app.UseIdempotentRequests([.. capabilities.SelectMany(each => each.RoutesAnsweredOnce)]);
         app.UseSpanNames();
         app.MapNodeRoutes(capabilities, settings.Stage);

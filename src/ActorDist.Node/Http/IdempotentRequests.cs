@@ -66,7 +66,9 @@ internal static class IdempotentRequests
 
     /// <summary>A client that generated its key has seen every attempt, and combines their outcomes itself.</summary>
     public static bool MayBeRetry(HttpRequest request) =>
-        request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key) && !GeneratedKey.Is(key.ToString());
+        request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key)
+        && !GeneratedKey.Is(key.ToString())
+        && !RequiredKeys.IsDeclined(request);
 
     /// <summary>Takes a retry's report, and offers the key clock. Returns the error if the key or the report is malformed.</summary>
     private static string? ExchangeProgress(HttpContext http, string key, AcknowledgedKeys acknowledged)
@@ -136,7 +138,9 @@ internal static class IdempotentRequests
                     + "If this answer persists, read the object, and send the change with a new key if it is missing.");
                 break;
             default:
-                await NotDoneAsync(http, claim.RefusedAs == OutcomeKind.Failed ? "failed" : "unknown", claim.Reason);
+                var isCrdt = http.Request.RouteValues.ContainsKey("name");
+                var advice = isCrdt ? ". To make a new update on this node alone, send it with w=local and no key" : "";
+                await NotDoneAsync(http, claim.RefusedAs == OutcomeKind.Failed ? "failed" : "unknown", claim.Reason + advice);
                 break;
         }
     }
@@ -214,11 +218,8 @@ internal static class IdempotentRequests
     private static ValueTask WriteAsync(HttpResponse response, byte[] body) =>
         body.Length > 0 ? response.Body.WriteAsync(body, response.HttpContext.RequestAborted) : ValueTask.CompletedTask;
 
-    private static Task NotDoneAsync(HttpContext http, string outcome, string error)
-    {
-        RegisterAnswer.SayRetry(http.Response);
-        return NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new RegisterJson.NotDoneBody(outcome, error));
-    }
+    private static Task NotDoneAsync(HttpContext http, string outcome, string error) =>
+        NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new RegisterJson.NotDoneBody(outcome, error));
 }
 
 /// <summary>The stored response to a request with an idempotency key.</summary>

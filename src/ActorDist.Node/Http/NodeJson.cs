@@ -159,7 +159,8 @@ public static class NodeJson
         var json = Line(body);
         if (status == StatusCodes.Status503ServiceUnavailable)
         {
-            http.Response.Headers.RetryAfter = Soon;
+            if (RequiredKeys.MayRetry(http, json))
+                http.Response.Headers.RetryAfter = Soon;
             if (http.RequestServices?.GetService<ClusterDoctor>()?.Outage() is { } outage)
                 json = WithOutage(json, outage);
         }

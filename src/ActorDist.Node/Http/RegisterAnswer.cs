@@ -12,9 +12,6 @@ namespace ActorDist.Node.Http;
 /// <summary>Writes the HTTP response for a register operation.</summary>
 internal static class RegisterAnswer
 {
-    /// <summary>Sent with 503, because the loss of a quorum is often brief.</summary>
-    private const string RetryAfterSeconds = "1";
-
     private const string AgeHeader = "Register-Age-Ms";
     private const string QuorumContactHeader = "Register-Quorum-Contact-Ms";
     private const string BytesType = "application/octet-stream";
@@ -64,7 +61,6 @@ internal static class RegisterAnswer
             return NodeJson.WriteErrorAsync(http, StatusCodes.Status422UnprocessableEntity, RegisterHeaders.KeyReused);
         if (result.Outcome != OutcomeKind.Done)
         {
-            SayRetry(http.Response);
             return NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new RegisterJson.NotDoneBody(
                 result.Outcome == OutcomeKind.Failed ? "failed" : "unknown", result.Error ?? "The reason is not known."));
         }
@@ -103,9 +99,6 @@ internal static class RegisterAnswer
             result.Age is { } age ? Milliseconds(age) : null,
             result.LastQuorumContact is { } contact ? Milliseconds(contact) : null));
     }
-
-    /// <summary>Sets Retry-After for a 503 response.</summary>
-    public static void SayRetry(HttpResponse response) => response.Headers.RetryAfter = RetryAfterSeconds;
 
     private static void SetTag(HttpResponse response, long? version)
     {

@@ -23,6 +23,8 @@ internal static class FrameText
                 writer.WriteNumber("id", id);
             if (frame.Terminal)
                 writer.WriteBoolean("terminal", value: true);
+            if (frame.Key is { } key)
+                writer.WriteString("key", key);
             if (frame.Words is { } words)
             {
                 writer.WriteStartArray("words");
@@ -74,6 +76,7 @@ internal static class FrameText
         Cluster = Text(frame, "cluster"),
         Fault = Text(frame, "fault"),
         Note = Text(frame, "note"),
+        Epoch = Find(frame, "epoch")?.GetInt64(),
         Formatted = Find(frame, "formatted")?.GetBoolean() == true,
     };
 
@@ -92,7 +95,7 @@ internal static class FrameText
         argument.GetProperty("multiple").GetBoolean(),
         argument.GetProperty("flag").GetBoolean(),
         List(argument.GetProperty("values"), one => one.GetString()!))
-    { Names = Text(argument, "names") };
+    { Names = Text(argument, "names"), Generated = Find(argument, "generated")?.GetBoolean() == true };
 
     private static T[] List<T>(JsonElement list, Func<JsonElement, T> item)
     {

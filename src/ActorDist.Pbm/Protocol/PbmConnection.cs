@@ -22,6 +22,7 @@ internal sealed class PbmConnection : IAsyncDisposable
     private Task _pinging = Task.CompletedTask;
     private long _lastId;
     private int _unansweredPings;
+    private volatile PbmFrames.Incoming? _lastPong;
 
     private PbmConnection(Stream stream, NodeAddress address) => (_stream, Address) = (stream, address);
 
@@ -44,6 +45,9 @@ internal sealed class PbmConnection : IAsyncDisposable
     public PbmFrames.Incoming Hello { get; private set; } = null!;
 
     public IReadOnlyList<PbmFrames.Palette> Palettes => Hello.Palettes ?? [];
+
+    /// <summary>The node's current epoch for short-lived idempotency keys, or null if it knows none.</summary>
+    public long? KeyEpoch => (_lastPong ?? Hello).Epoch;
 
     /// <exception cref="CannotConnectException">The connection failed, timed out or was rejected.</exception>
     public static Task<PbmConnection> OpenAsync(NodeAddress address, string? token, TimeSpan limit, CancellationToken cancel) =>
@@ -87,10 +91,10 @@ internal sealed class PbmConnection : IAsyncDisposable
     /// </summary>
     /// <exception cref="CannotConnectException">The connection ended before the final response.</exception>
     public async IAsyncEnumerable<PbmFrames.Incoming> RunAsync(
-        IReadOnlyList<string> words, [EnumeratorCancellation] CancellationToken cancel, bool tables = false)
+        IReadOnlyList<string> words, [EnumeratorCancellation] CancellationToken cancel, bool tables = false, string? key = null)
     {
         var id = ++_lastId;
-        await SendAsync(new PbmFrames.Outgoing("run") { Id = id, Words = words, Terminal = tables }, cancel);
+        await SendAsync(new PbmFrames.Outgoing("run") { Id = id, Words = words, Terminal = tables, Key = key }, cancel);
         while (true)
         {
             PbmFrames.Incoming frame;
@@ -200,7 +204,9 @@ internal sealed class PbmConnection : IAsyncDisposable
             {
                 var frame = FrameText.Read(line.Span);
                 Volatile.Write(ref _unansweredPings, 0);
-                if (frame is not { Type: "pong" })
+                if (frame is { Type: "pong" })
+                    _lastPong = frame;
+                else
                     await _frames.Writer.WriteAsync(frame, _closing.Token);
             }
         }

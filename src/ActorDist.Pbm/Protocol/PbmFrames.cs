@@ -19,6 +19,9 @@ internal static class PbmFrames
 
         /// <summary>Asks for tables and names. An older node ignores it and sends rows.</summary>
         public bool Terminal { get; init; }
+
+        /// <summary>The generated idempotency key of a run.</summary>
+        public string? Key { get; init; }
     }
 
     public sealed record Incoming(
@@ -49,6 +52,9 @@ internal static class PbmFrames
 
         /// <summary>Whether the node has laid the message out for a terminal.</summary>
         public bool Formatted { get; init; }
+
+        /// <summary>The epoch for short-lived idempotency keys, in a hello or a pong.</summary>
+        public long? Epoch { get; init; }
     }
 
     public sealed record Node(string Name, string Address, string Pbm);
@@ -76,5 +82,8 @@ internal static class PbmFrames
     {
         /// <summary>The kind of resource name to complete, or null if there is none or the node is too old.</summary>
         public string? Names { get; init; }
+
+        /// <summary>Whether this is an idempotency key that pbm generates if the user gives none.</summary>
+        public bool Generated { get; init; }
     }
 }

@@ -12,6 +12,11 @@ namespace ActorDist.Testbed.Clients;
 /// </summary>
 internal static class NodeHttp
 {
+    public const string KeyHeader = "Idempotency-Key";
+
+    /// <summary>The key that declines the protection from a resend. Nodes of 0.1.1652 take it for a real key.</summary>
+    public const string NoKey = "none";
+
     /// <summary>The shared connection pool.</summary>
     public static readonly SingleRequests Shared = new(new SocketsHttpHandler
     {
@@ -33,7 +38,7 @@ internal static class NodeHttp
     public static HttpContent Json(object body) =>
         new ByteArrayContent(JsonSerializer.SerializeToUtf8Bytes(body, body.GetType(), Format)) { Headers = { ContentType = new("application/json", "utf-8") } };
 
-    /// <summary>Sends one request with a timeout. Headers with a null value are omitted.</summary>
+    /// <summary>Sends one request with a timeout. Null headers are omitted. A POST without a key declines one.</summary>
     public static async Task<Reply> SendAsync(
         HttpMethod method, Uri at, HttpContent? body, TimeSpan patience, CancellationToken cancellation, params IEnumerable<(string Name, string? Value)> headers)
     {
@@ -44,7 +49,15 @@ internal static class NodeHttp
                 request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        return await Shared.SendAsync(LabCredentials.Authorize(RequestTrail.Note(request)), patience, cancellation);
+        return await Shared.SendAsync(LabCredentials.Authorize(RequestTrail.Note(DeclineKey(request))), patience, cancellation);
+    }
+
+    /// <summary>Makes a POST without an idempotency key decline one, for a caller that never resends it.</summary>
+    public static HttpRequestMessage DeclineKey(HttpRequestMessage request)
+    {
+        if (request.Method == HttpMethod.Post && !request.Headers.Contains(KeyHeader))
+            request.Headers.Add(KeyHeader, NoKey);
+        return request;
     }
 
     /// <summary>Opens an event stream, resuming after the given event ID unless it is empty.</summary>

@@ -42,6 +42,28 @@ public sealed class DescriptionSpec : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Every_write_states_how_it_treats_a_repeat()
+    {
+        var document = await DocumentAsync("/openapi.json");
+        var writes = (
+            from route in Routes()
+            from method in route.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? []
+            where method is not ("GET" or "HEAD" or "OPTIONS")
+            let path = route.RoutePattern.RawText!
+            select (Name: $"{method} {path}", Operation: document["paths"]![path]?[method.ToLowerInvariant()])).ToArray();
+
+        Assert.True(writes.Length > 50, $"only {writes.Length} writes were found");
+        Assert.Empty(writes.Where(write => write.Operation?["x-repeat"] is null).Select(write => write.Name));
+        Assert.All(writes, write =>
+        {
+            var rule = (string?)write.Operation!["x-repeat"];
+            var key = write.Operation["parameters"]?.AsArray().FirstOrDefault(input => (string?)input!["name"] is "Idempotency-Key");
+            Assert.Equal(rule is "needs-key" or "depends", write.Operation["responses"]!["428"] is not null);
+            Assert.Equal(rule is "needs-key", (bool?)key?["required"] == true);
+        });
+    }
+
+    [Fact]
     public async Task Every_capability_has_a_document_with_the_shapes_of_its_bodies()
     {
         foreach (var capability in Routes().Select(route => route.Metadata.GetMetadata<RouteDescription>()?.Capability).OfType<string>().Append("autoscale").Distinct(StringComparer.Ordinal))

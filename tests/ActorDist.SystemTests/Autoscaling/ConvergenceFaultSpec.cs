@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
@@ -97,6 +98,7 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
         var slash = group.IndexOf('/', StringComparison.Ordinal);
         var policy = new { name = "late", cooldown = 0, type = "schedule", change = 1, args = new { at = at.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ss.fff'Z'", CultureInfo.InvariantCulture) } };
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(10) };
+        http.DefaultRequestHeaders.Add(NodeHttp.KeyHeader, NodeHttp.NoKey);
         using var reply = await http.PostAsJsonAsync(
             new Uri(Home.Nodes[0].Spec.Http, $"v1.0/{group[..slash]}/groups/{group[(slash + 1)..]}/policies"), Enumerable.Repeat(policy, count), Cancellation);
         reply.EnsureSuccessStatusCode();

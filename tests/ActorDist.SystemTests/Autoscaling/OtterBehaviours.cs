@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
 using Xunit;
@@ -185,7 +186,7 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
             request.Content = new StringContent(body, Encoding.UTF8, "application/json");
         if (key is not null)
             request.Headers.Add("Idempotency-Key", key);
-        using var response = await Http.SendAsync(request, Cancel);
+        using var response = await Http.SendAsync(NodeHttp.DeclineKey(request), Cancel);
         var text = await response.Content.ReadAsStringAsync(Cancel);
         return (response.StatusCode, text.Length == 0 ? new JsonObject() : JsonNode.Parse(text)!);
     }

@@ -37,7 +37,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         using var client = await DiscoverAsync(Short);
         _first.Answer = StubNode.FailAsync;
 
-        await Assert.ThrowsAsync<NotDoneException>(() => CountAsync(client, Cancellation));
+        await Assert.ThrowsAsync<NotDoneException>(() => WriteWithoutKeyAsync(client, Cancellation));
 
         Assert.False(_second.SawToken);
         Assert.Empty(_second.Paths);
@@ -65,7 +65,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         using var client = await DiscoverAsync(RealCluster.Deadline);
         _first.Answer = StubNode.FailAsync;
 
-        await CountAsync(client, Cancellation);
+        await WriteWithoutKeyAsync(client, Cancellation);
 
         Assert.Single(_second.Paths);
     }
@@ -80,10 +80,10 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
 
         _first.ClusterId = "restored";
         _first.Members = [_first.Address];
-        await CountAsync(client, Cancellation);
+        await WriteWithoutKeyAsync(client, Cancellation);
 
         _first.Answer = StubNode.FailAsync;
-        await Assert.ThrowsAsync<NotDoneException>(() => CountAsync(client, Cancellation));
+        await Assert.ThrowsAsync<NotDoneException>(() => WriteWithoutKeyAsync(client, Cancellation));
         Assert.Empty(_second.Paths);
     }
 
@@ -99,7 +99,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         for (var calls = 0; calls < 10 && _second.Paths.IsEmpty; calls++)
         {
             using var deadline = new CancellationTokenSource(hasOwnDeadline ? Short : RealCluster.Deadline);
-            await Record.ExceptionAsync(() => CountAsync(client, deadline.Token));
+            await Record.ExceptionAsync(() => WriteWithoutKeyAsync(client, deadline.Token));
         }
 
         Assert.NotEmpty(_second.Paths);
@@ -114,7 +114,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         using var client = new ClusterClient(new ClientOptions(_first.Address, _second.Address, third.Address) { Timeout = 3 * Short });
 
         for (var calls = 0; calls < 4 && third.Paths.IsEmpty; calls++)
-            await Record.ExceptionAsync(() => CountAsync(client, Cancellation));
+            await Record.ExceptionAsync(() => WriteWithoutKeyAsync(client, Cancellation));
 
         Assert.NotEmpty(third.Paths);
     }
@@ -195,8 +195,8 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         Assert.Empty(_first.Paths);
     }
 
-    private static Task CountAsync(ClusterClient client, CancellationToken cancellation) =>
-        client.Objects.CountAsync("visits", cancellation: cancellation);
+    private static Task WriteWithoutKeyAsync(ClusterClient client, CancellationToken cancellation) =>
+        client.Objects.ChangeAsync("resettable-counter", "visits", new() { ["act"] = "reset" }, cancellation: cancellation);
 
     private async Task WatchBrieflyAsync(int mostCalls, bool alsoReads = false)
     {

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Net.ServerSentEvents;
 using System.Text.Json.Nodes;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;
 using Xunit;
 
@@ -209,7 +210,9 @@ public sealed class CrdtResumeSpec() : ClusterTest(RealCluster.Of(3))
 
     private async Task UpdateAsync(HttpClient http, CrdtType type, int number, string level, string node = "n1")
     {
-        using var reply = await http.PostAsJsonAsync(Route(node, type, $"?w={level}"), type.Update(number), Cancellation);
+        using var update = new HttpRequestMessage(HttpMethod.Post, Route(node, type, $"?w={level}"));
+        update.Content = JsonContent.Create(type.Update(number));
+        using var reply = await http.SendAsync(NodeHttp.DeclineKey(update), Cancellation);
         reply.EnsureSuccessStatusCode();
     }
 

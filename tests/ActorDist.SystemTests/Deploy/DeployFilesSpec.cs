@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ActorDist.SystemTests.Machines;
 using ActorDist.SystemTests.Page;
+using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.Deploy;
@@ -74,6 +75,7 @@ public sealed class DeployFilesSpec : IAsyncLifetime
         await cluster.ResetAsync(Cancel);
         // The lowest address leads, and only the leader counts the groups.
         using var node = new HttpClient { BaseAddress = cluster.Nodes.MinBy(each => each.Spec.Port)!.Spec.Http };
+        node.DefaultRequestHeaders.Add(NodeHttp.KeyHeader, NodeHttp.NoKey);
         (HttpMethod Method, string Route, string Body)[] uses =
         [
             (HttpMethod.Put, "v1/registers/color", "green"),

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -32,6 +33,7 @@ public sealed class NginxSpec
         using var proxy = StartProxy(folder.Path, url, files, cluster.Nodes[0].Spec.Http);
         using var http = new HttpClient(new SocketsHttpHandler { SslOptions = LabCredentials.ClientOptions(), UseProxy = false });
         http.BaseAddress = url;
+        http.DefaultRequestHeaders.Add(NodeHttp.KeyHeader, NodeHttp.NoKey);
         await Eventually.HoldsAsync(async () => proxy.HasEnded || (await http.GetAsync("ready", Cancel)).IsSuccessStatusCode);
         if (proxy.HasEnded)
             Assert.Fail($"{await proxy.EndAsync()}");

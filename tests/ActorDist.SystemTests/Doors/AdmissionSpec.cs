@@ -1,3 +1,4 @@
+using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
@@ -44,6 +45,7 @@ public sealed class AdmissionSpec() : ClusterTest(
     {
         using var http = new KeyedDoor([Cluster.Nodes[0]]);
         using var impatient = new HttpClient { BaseAddress = Cluster.Nodes[0].Spec.Http, Timeout = TimeSpan.FromMilliseconds(30) };
+        impatient.DefaultRequestHeaders.Add(NodeHttp.KeyHeader, NodeHttp.NoKey);
         await PausePeersAsync();
         var running = http.SendAsync("POST", "v1/registers/dropped/increment");
         await Task.Delay(20, Cancellation);
@@ -60,6 +62,7 @@ public sealed class AdmissionSpec() : ClusterTest(
     {
         using var http = new KeyedDoor([Cluster.Nodes[0]]);
         using var impatient = new HttpClient { BaseAddress = Cluster.Nodes[0].Spec.Http, Timeout = TimeSpan.FromMilliseconds(30) };
+        impatient.DefaultRequestHeaders.Add(NodeHttp.KeyHeader, NodeHttp.NoKey);
         await http.SendAsync("POST", "v1/registers/left/increment");
         await PausePeersAsync();
         await Assert.ThrowsAsync<TaskCanceledException>(() => impatient.PostAsync("v1/registers/left/increment", content: null, Cancellation));

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using ActorDist.SystemTests.Page;
+using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
@@ -46,6 +47,7 @@ public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluste
     {
         var node = Cluster.Nodes[0];
         using var http = new HttpClient { BaseAddress = node.Spec.Http, Timeout = TimeSpan.FromSeconds(20) };
+        http.DefaultRequestHeaders.Add(NodeHttp.KeyHeader, NodeHttp.NoKey);
         var tenant = $"tenant-{Guid.NewGuid():N}";
         await SendAsync(http, "POST", $"/v1.0/{tenant}/groups", NewGroup);
         await SendAsync(http, "POST", $"/v1.0/{tenant}/groups/web/policies/up/webhooks", """[{"name":"w"}]""");

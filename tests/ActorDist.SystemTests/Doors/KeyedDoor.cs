@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -19,7 +20,7 @@ internal sealed class KeyedDoor(IReadOnlyList<NodeProcess> nodes) : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Sends a request. The key is encoded as Latin-1, so each character is one byte.</summary>
+    /// <summary>Sends a request. The key is encoded as Latin-1, so each character is one byte. A POST without one declines it.</summary>
     public async Task<Answer> SendAsync(string method, string route, string? body = null, string? key = null, string? context = null)
     {
         using var request = new HttpRequestMessage(new HttpMethod(method), new Uri(nodes[Interlocked.Increment(ref _turn) % nodes.Count].Spec.Http, route));
@@ -28,7 +29,7 @@ internal sealed class KeyedDoor(IReadOnlyList<NodeProcess> nodes) : IDisposable
             request.Headers.TryAddWithoutValidation("Idempotency-Key", key);
         if (context is not null)
             request.Headers.Add("Quorum-Context", context);
-        using var response = await _http.SendAsync(request, TestContext.Current.CancellationToken);
+        using var response = await _http.SendAsync(NodeHttp.DeclineKey(request), TestContext.Current.CancellationToken);
         LastContext = response.Headers.TryGetValues("Quorum-Context", out var contexts) ? contexts.Single() : null;
         return new Answer($"{method} {route}", (int)response.StatusCode, await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
     }

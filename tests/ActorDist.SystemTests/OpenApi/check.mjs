@@ -43,10 +43,13 @@ async function validDocument(path) {
 async function send(method, path, body, headers = {}) {
   const operation = operations.find(each => each.method === method && each.pattern.test(path.split('?')[0]));
   const isJson = typeof body === 'object';
+  const key = operation.responses[428] && { 'Idempotency-Key': 'none' };
   const reply = await fetch(base + path, {
     method,
     body: isJson ? JSON.stringify(body) : body,
-    headers: { Authorization: `Bearer ${token}`, Accept: 'application/json', ...isJson && { 'Content-Type': 'application/json' }, ...headers },
+    headers: {
+      Authorization: `Bearer ${token}`, Accept: 'application/json', ...isJson && { 'Content-Type': 'application/json' }, ...key, ...headers,
+    },
     signal: AbortSignal.timeout(60_000),
   });
   const [type, declared] = [reply.headers.get('Content-Type')?.split(';')[0], operation.responses[reply.status]];

@@ -187,6 +187,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
     private static async Task ShowGroupAsync(IPage page, NodeProcess node)
     {
         using var client = new HttpClient { BaseAddress = node.Spec.Http };
+        client.DefaultRequestHeaders.Add(NodeHttp.KeyHeader, NodeHttp.NoKey);
         using var made = await client.PostAsync("v1.0/acme/groups", new StringContent(
             """
             {"groupConfiguration":{"name":"web","cooldown":0,"minEntities":3,"maxEntities":9},

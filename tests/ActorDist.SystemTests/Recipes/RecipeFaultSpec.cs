@@ -196,6 +196,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     public async Task Should_refuse_bad_input_and_stay_as_it_was()
     {
         using var http = new HttpClient { BaseAddress = Cluster.Nodes[0].Spec.Http };
+        http.DefaultRequestHeaders.Add(NodeHttp.KeyHeader, NodeHttp.NoKey);
         foreach (var (path, body, code, said) in new[]
                  {
                      ("lock/x/acquire", "{", HttpStatusCode.BadRequest, "The body must be"),

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -74,6 +75,7 @@ internal sealed class Accounts(IReadOnlyList<NodeProcess> nodes)
     private static async Task<(HttpStatusCode Status, JsonElement Body)?> SendAsync(NodeProcess node, object transaction, CancellationToken cancellation)
     {
         using var http = new HttpClient { BaseAddress = node.Spec.Http, Timeout = Patience };
+        http.DefaultRequestHeaders.Add(NodeHttp.KeyHeader, NodeHttp.NoKey);
         try
         {
             using var answer = await http.PostAsJsonAsync("v1/transactions", transaction, cancellation);

@@ -5,6 +5,7 @@ using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Client;
+using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Bench.Crdts.Updates;
 
@@ -58,6 +59,7 @@ internal sealed class UpdateLoad(IReadOnlyList<ISystemMember> members) : IDispos
             : Encoding.UTF8.GetBytes(string.Create(
                 CultureInfo.InvariantCulture,
                 $$"""{"act":"{{(Random.Shared.Next(2) == 0 ? "add" : "remove")}}","element":"element-{{Random.Shared.Next(Elements)}}"}"""));
-        return new Call(HttpMethod.Post, path) { Body = body, Repetition = Repetition.Never };
+        return new Call(HttpMethod.Post, path) { Body = body, Repetition = Repetition.Never }
+            .WithHeader(NodeHttp.KeyHeader, NodeHttp.NoKey);
     }
 }

@@ -13,11 +13,13 @@ internal sealed class CrdtCommands : CommandHandlerActor
     private static readonly string[] Acts = ["inc", "dec", "reset", "add", "remove", "set", "enable", "disable", "edge", "edit"];
 
     private readonly ICrdts _crdts;
+    private readonly KeyedCrdtChanges? _keyed;
 
-    public CrdtCommands(ICrdts crdts)
+    public CrdtCommands(ICrdts crdts, KeyedCrdtChanges? keyed)
         : base(CrdtPalette.Definition)
     {
         _crdts = crdts;
+        _keyed = keyed;
         Process("types", _ => Sender.Tell(CrdtRows.Types()));
         Process("list", _ => Answer(crdts.ListAsync(default), CrdtRows.Names));
         Process("create", (_, arguments) => Change(arguments, "created", (name, level) => crdts.CreateAsync(name, level, default)));
@@ -56,7 +58,16 @@ internal sealed class CrdtCommands : CommandHandlerActor
     private void Answer<T>(Task<T> task, Func<T, CommandResponse> response) => _ = task.PipeTo(Sender, Self, response, Failure);
 
     private void Change(CommandArguments arguments, string done, CrdtChange change) =>
-        Change(arguments, done, (name, level) => _crdts.ChangeAsync(name, change, level, default));
+        Change(arguments, done, (name, level) => ApplyAsync(arguments, name, change, level));
+
+    private Task<CrdtOutcome> ApplyAsync(CommandArguments arguments, CrdtName name, CrdtChange change, CrdtLevel level)
+    {
+        if (arguments.IdempotencyKey("id", needsKey: level != CrdtLevel.Local && _keyed is not null) is not { } key)
+            return _crdts.ChangeAsync(name, change, level, default);
+
+        var keyed = _keyed ?? throw new CrdtRefusedException(CrdtRefusal.Malformed, "this host cannot store idempotency keys; omit --id");
+        return keyed.ChangeAsync(name, change, level, key);
+    }
 
     private void Change(CommandArguments arguments, string done, Func<CrdtName, CrdtLevel, Task<CrdtOutcome>> change) =>
         Answer(ChangeAsync(arguments, done, change), response => response);

@@ -13,10 +13,10 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
         new CommandDefinitionBuilder().WithName("types").WithDescription("lists the types and their operations").Build(),
         new CommandDefinitionBuilder().WithName("list").WithDescription("lists the CRDTs known to this node").Build(),
         Change("create", "creates an empty CRDT: crdt create -k hits -t pncounter").Build(),
-        Change("inc", "adds to a counter: crdt inc -k hits -t pncounter -b 5").WithArgument(By).WithArgument(Path).Build(),
-        Change("dec", "subtracts from a counter").WithArgument(By).WithArgument(Path).Build(),
+        Relative("inc", "adds to a counter: crdt inc -k hits -t pncounter -b 5").WithArgument(By).WithArgument(Path).Build(),
+        Relative("dec", "subtracts from a counter").WithArgument(By).WithArgument(Path).Build(),
         Change("reset", "resets a resettable counter; concurrent increments survive").Build(),
-        Change("transfer", "gives rights of a bounded counter to another node: crdt transfer -k stock -n n2 -b 3")
+        Relative("transfer", "gives rights of a bounded counter to another node: crdt transfer -k stock -n n2 -b 3")
             .WithArgument(b => b.WithName("node").WithDescription("the node that gets them").WithSwitch("-n").WithSwitch("-N").WithSwitch("--node").IsMandatory(true))
             .WithArgument(By).Build(),
         Change("add", "adds an element to a set or a vertex to a graph: crdt add -k cart -t aw-set -e milk")
@@ -30,7 +30,7 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
         Change("enable", "turns a flag on").WithArgument(Path).Build(),
         Change("disable", "turns a flag off").WithArgument(Path).Build(),
         Change("edge", "adds an edge to a graph: crdt edge -k deps -t aw-graph --from a --to b").WithArgument(From).WithArgument(To).Build(),
-        Change("edit", "edits a text: crdt edit -k note -t text -i 0 -x 3 -s bye")
+        Relative("edit", "edits a text: crdt edit -k note -t text -i 0 -x 3 -s bye")
             .WithArgument(b => b.WithName("index").WithDescription("the position, in UTF-16 code units").WithSwitch("-i").WithSwitch("-I").WithSwitch("--index").WithDefaultValue("0"))
             .WithArgument(b => b.WithName("delete").WithDescription("the number of UTF-16 code units to delete").WithSwitch("-x").WithSwitch("-X").WithSwitch("--delete").WithDefaultValue("0"))
             .WithArgument(b => b.WithName("insert").WithDescription("what comes").WithSwitch("-s").WithSwitch("-S").WithSwitch("--insert").WithDefaultValue(""))
@@ -45,8 +45,11 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
         Change("delete", "deletes a CRDT permanently; its name cannot be reused").Build(),
     ]);
 
+    /// <summary>Null in a host without registers, which cannot store idempotency keys.</summary>
+    internal KeyedCrdtChanges? Keyed { get; init; }
+
     /// <inheritdoc />
-    public override Props HandlerProps => TracedCommands.Around(Props.Create(() => new CrdtCommands(crdts)), "crdt");
+    public override Props HandlerProps => TracedCommands.Around(Props.Create(() => new CrdtCommands(crdts, Keyed)), "crdt");
 
     private static CommandDefinitionBuilder Named(string name, string description) => new CommandDefinitionBuilder().WithName(name).WithDescription(description)
         .WithArgument(b => b.WithName("key").WithDescription("the object's name").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key").IsMandatory(true))
@@ -56,6 +59,9 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
         .WithArgument(b => b.WithName("level").WithDescription("the nodes that must store the update before the reply: local, majority, all")
             .WithSwitch("-w").WithSwitch("-W").WithSwitch("--write").WithDefaultValues("local", "majority", "all"))
         .WithArgument(TracedCommands.Flag);
+
+    private static CommandDefinitionBuilder Relative(string name, string description) =>
+        Change(name, description).WithArgument(KeyedCrdtChanges.Id);
 
     private static void By(ArgumentDefinitionBuilder argument) =>
         argument.WithName("by").WithDescription("how much").WithSwitch("-b").WithSwitch("-B").WithSwitch("--by").WithDefaultValue("1");

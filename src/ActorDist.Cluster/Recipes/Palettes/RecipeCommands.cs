@@ -171,7 +171,7 @@ internal sealed class RecipeCommands : CommandHandlerActor
         {
             var command = fill(new RecipeCommand(operation), arguments);
             var opens = operation == RecipeOperation.Join;
-            var id = arguments.Takes("id") ? arguments.ArgumentValue("id") : null;
+            var id = arguments.IdempotencyKey("id");
             Answer(() => ExecuteAsync(
                 kind, arguments.Required("key"), command, opens ? arguments.ArgumentValue("session") ?? "" : null,
                 opens ? LeaseOfNew(arguments, arguments.ArgumentValue("session") ?? "") : default, id, TimeSpan.Zero, CancellationToken.None));
@@ -182,7 +182,7 @@ internal sealed class RecipeCommands : CommandHandlerActor
     {
         var patience = doesWait ? arguments.Duration("for", TimeSpan.Zero, LongestWait) : TimeSpan.Zero;
         var lease = LeaseOfNew(arguments, session);
-        var id = arguments.Takes("id") ? arguments.ArgumentValue("id") : null;
+        var id = arguments.IdempotencyKey("id", needsKey: command.Operation != RecipeOperation.Acquire || command.Reentrant);
         var wait = new CancellationTokenSource();
         _waiting[Sender] = wait;
         Context.Watch(Sender);

@@ -15,7 +15,7 @@ public sealed class RecipePalette(IRecipes recipes, RecipeSettings settings) : C
         Command("session renew", "renews a session once", Session),
         Command("session keep", "renews a session until Ctrl+C", isStreaming: true, Session),
         Command("session close", "ends a session and releases everything that it holds", Session),
-        .. Granting("lock", "the lock", Reentrant),
+        .. Granting("lock", "the lock", Reentrant, GeneratedId),
         Command("rwlock read", "asks to read", isStreaming: true, Key, MaySession, Name, Wait, For, Lease),
         Command("rwlock write", "asks to write", isStreaming: true, Key, MaySession, Name, Wait, For, Lease),
         Command("rwlock release", "releases the lock", Key, Session, Name, MayToken),
@@ -32,16 +32,18 @@ public sealed class RecipePalette(IRecipes recipes, RecipeSettings settings) : C
         Command("double-barrier enter", "enters, and waits until the required number of members have entered", isStreaming: true, Key, MaySession, Member, Count, For, Lease),
         Command("double-barrier leave", "waits until all have left", isStreaming: true, Key, Session, Member, For),
         Command("double-barrier show", "who is in", Key),
-        Command("counter add", "adds to a counter", Key, Delta, Id),
+        Command("counter add", "adds to a counter", Key, Delta, GeneratedId),
         Command("counter set", "sets a counter", Key, Number, Id),
         Command("counter show", "the value", Key),
-        Command("queue put", "appends an item", Key, Item, Id),
-        Command("queue take", "takes the first item, at most once: it is gone if the taker dies", isStreaming: true, Key, Wait, For, Id),
+        Command("queue put", "appends an item", Key, Item, GeneratedId),
+        Command(
+            "queue take", "takes the first item, at most once: it is gone if the taker dies", isStreaming: true,
+            Key, Wait, For, GeneratedId),
         Command("queue show", "the items", Key),
-        Command("work-queue put", "appends an item", Key, Item, Deliveries, Id),
+        Command("work-queue put", "appends an item", Key, Item, Deliveries, GeneratedId),
         Command(
             "work-queue take", "leases the first item; it is delivered again unless it is acknowledged", isStreaming: true,
-            Key, MaySession, Wait, For, Lease),
+            Key, MaySession, Wait, For, Lease, GeneratedId),
         Command("work-queue ack", "acknowledges an item and removes it", Key, Token),
         Command("work-queue reject", "returns an item for redelivery, or makes it a dead letter at its delivery limit", Key, Token),
         Command("work-queue requeue", "moves a dead letter to the end of the queue", Key, Letter),
@@ -63,7 +65,7 @@ public sealed class RecipePalette(IRecipes recipes, RecipeSettings settings) : C
     [
         Command($"{kind} acquire", $"asks for {what}".Replace("for to", "to", StringComparison.Ordinal), isStreaming: true,
             [Key, MaySession, Name, Wait, For, Lease, .. more]),
-        Command($"{kind} release", "releases the grant, or leaves the queue", Key, Session, Name, MayToken),
+        Command($"{kind} release", "releases the grant, or leaves the queue", Key, Session, Name, MayToken, GeneratedId),
         Command($"{kind} show", "shows the holders, and the waiters in order", Key),
     ];
 
@@ -161,4 +163,10 @@ public sealed class RecipePalette(IRecipes recipes, RecipeSettings settings) : C
 
     private static void Id(ArgumentDefinitionBuilder b) => b.WithName("id")
         .WithDescription($"an idempotency key: {ReceiptSettings.Promise}").WithSwitch("-i").WithSwitch("--id");
+
+    private static void GeneratedId(ArgumentDefinitionBuilder argument)
+    {
+        Id(argument);
+        argument.IsGeneratedKey();
+    }
 }

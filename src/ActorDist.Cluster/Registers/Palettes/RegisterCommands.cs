@@ -85,7 +85,7 @@ internal sealed class RegisterCommands : CommandHandlerActor
 
     private static byte[] Bytes(CommandArguments arguments, string name) => Encoding.UTF8.GetBytes(arguments.Required(name));
 
-    private static string? Id(CommandArguments arguments) => arguments.ArgumentValue("id") switch
+    private static string? Id(CommandArguments arguments) => arguments.IdempotencyKey("id") switch
     {
         "" => throw new CommandRefusedException("'id' is empty; omit it or pass an idempotency key"),
         var id => id,

@@ -26,9 +26,9 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
             .WithArgument(Key)
             .WithArgument(b => b.WithName("delta").WithDescription("the amount to add, negative to subtract")
                 .WithSwitch("-d").WithSwitch("-D").WithSwitch("--delta").WithDefaultValues("1", "-1", "10"))
-            .WithArgument(Id).WithArgument(TracedCommands.Flag).Build(),
+            .WithArgument(GeneratedId).WithArgument(TracedCommands.Flag).Build(),
         new CommandDefinitionBuilder().WithName("append").WithDescription("adds to the end of the value; an absent register counts as empty")
-            .WithArgument(Key).WithArgument(Value).WithArgument(Id).WithArgument(TracedCommands.Flag).Build(),
+            .WithArgument(Key).WithArgument(Value).WithArgument(GeneratedId).WithArgument(TracedCommands.Flag).Build(),
         new CommandDefinitionBuilder().WithName("delete").WithDescription("removes the register; versions keep increasing if it is created again")
             .WithArgument(Key).WithArgument(IfVersion).WithArgument(Id).WithArgument(TracedCommands.Flag).Build(),
         new CommandDefinitionBuilder().WithName("stat").WithDescription("shows each replica's ballots and version for a key")
@@ -69,4 +69,10 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
     private static void Id(ArgumentDefinitionBuilder argument) =>
         argument.WithName("id").WithDescription($"the idempotency key: {ReceiptSettings.Promise}")
             .WithSwitch("-i").WithSwitch("-I").WithSwitch("--id");
+
+    private static void GeneratedId(ArgumentDefinitionBuilder argument)
+    {
+        Id(argument);
+        argument.IsGeneratedKey();
+    }
 }

@@ -26,18 +26,18 @@ internal sealed class TransactionCommands : CommandHandlerActor
     {
         try
         {
-            return new TransactionRequest(
+            var request = new TransactionRequest(
                 Parse(arguments, "compare", TransactionText.Conditions),
                 Parse(arguments, "then", TransactionText.Steps),
                 Parse(arguments, "else", TransactionText.Steps))
             {
-                Name = arguments.ArgumentValue("id"),
                 Isolation = arguments.ArgumentValue("isolation") is { } isolation ? IsolationLevels.Parse(isolation) : default,
                 Reads = Parse(arguments, "read", TransactionText.Reads),
                 Timestamp = arguments.ArgumentValue("clock-bound") is not { } text ? null
                     : DurationText.TryParse(text, out var bound) ? new CommitTimestamp(bound)
                     : throw new FormatException($"--clock-bound must be a duration such as 20ms, not '{text}'"),
             };
+            return request with { Name = arguments.IdempotencyKey("id", request.NeedsKey) };
         }
         catch (FormatException e)
         {

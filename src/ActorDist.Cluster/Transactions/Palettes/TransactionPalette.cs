@@ -24,7 +24,7 @@ public sealed class TransactionPalette(ITransactions transactions, IConsensus co
             .WithArgument(b => b.WithName("else").WithDescription("steps if a condition is false")
                 .WithSwitch("-e").WithSwitch("-E").WithSwitch("--else"))
             .WithArgument(b => b.WithName("id").WithDescription($"the idempotency key: {ReceiptSettings.Promise}")
-                .WithSwitch("-i").WithSwitch("-I").WithSwitch("--id"))
+                .WithSwitch("-i").WithSwitch("-I").WithSwitch("--id").IsGeneratedKey())
             .WithArgument(b => b.WithName("isolation").WithDescription($"the isolation level: {string.Join(", ", IsolationLevels.Names)}")
                 .WithSwitch("-l").WithSwitch("-L").WithSwitch("--isolation"))
             .WithArgument(b => b.WithName("read").WithDescription("earlier reads that must still be current: KEY version N; KEY absent")

@@ -37,7 +37,8 @@ public static class AutoscaleRoutes
         PolicyRoutes.Map(served);
         WebhookRoutes.Map(served);
         ServerRoutes.Map(served);
-        routes.MapGet("/v1.0/openapi.json", ServeDescriptionAsync).ExcludeFromDescription().WithMetadata(new WrittenDescription(Capability, Description));
+        routes.MapGet("/v1.0/openapi.json", ServeDescriptionAsync).ExcludeFromDescription()
+            .WithMetadata(new WrittenDescription(Capability, () => Description(routes.ServiceProvider)));
     }
 
     /// <summary>The tenant of a request.</summary>
@@ -113,7 +114,7 @@ public static class AutoscaleRoutes
             throw new OtterRefusalException(
                 StatusCodes.Status503ServiceUnavailable,
                 answer.Kind == OutcomeKind.Unknown ? "OutcomeUnknown" : "ServiceUnavailable",
-                $"{answer.Error}. Send it again with the same Idempotency-Key.");
+                $"{answer.Error}. {RetryAdvice(http, answer.Kind)}");
         }
 
         http.Response.Headers["X-Response-Id"] = $"{reply.RequestId}";
@@ -124,12 +125,26 @@ public static class AutoscaleRoutes
 
     internal static void NoContent(HttpContext http) => http.Response.StatusCode = StatusCodes.Status204NoContent;
 
-    /// <summary>The OpenAPI document, which follows the one that Otter has published.</summary>
-    private static JsonObject Description()
+    private static string RetryAdvice(HttpContext http, OutcomeKind outcome)
     {
-        using var description = typeof(AutoscaleRoutes).Assembly.GetManifestResourceStream(Resource)!;
-        return OpenApiDocument.WithGuards(JsonNode.Parse(description)!.AsObject(), "Error");
+        if (RegisterHeaders.IdempotencyKey(http.Request) is not null)
+            return "Send it again with the same Idempotency-Key.";
+        if (outcome == OutcomeKind.Unknown && RequiredKeys.IsUnprotected(http))
+            return "It may have been done, and it has no idempotency key. Check the group before you repeat it.";
+
+        return "Send it again.";
     }
 
-    private static Task ServeDescriptionAsync(HttpContext http) => NodeJson.WriteAsync(http, StatusCodes.Status200OK, Description());
+    /// <summary>The OpenAPI document, which follows the one that Otter has published.</summary>
+    private static JsonObject Description(IServiceProvider services)
+    {
+        using var description = typeof(AutoscaleRoutes).Assembly.GetManifestResourceStream(Resource)!;
+        var document = JsonNode.Parse(description)!.AsObject();
+        var routes = services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>();
+        OpenApiDocument.AddRepeatRules(document, routes, "Error");
+        return OpenApiDocument.WithGuards(document, "Error");
+    }
+
+    private static Task ServeDescriptionAsync(HttpContext http) =>
+        NodeJson.WriteAsync(http, StatusCodes.Status200OK, Description(http.RequestServices));
 }

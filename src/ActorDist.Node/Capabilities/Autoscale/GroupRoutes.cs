@@ -16,14 +16,14 @@ internal static class GroupRoutes
     public static void Map(ServedRoutes routes)
     {
         routes.Map("GET", Groups, ListAsync);
-        routes.Map("POST", Groups, CreateAsync);
+        routes.Map("POST", Groups, RepeatRule.NeedsKey, CreateAsync);
         routes.Map("GET", Group, ShowAsync);
-        routes.Map("DELETE", Group, DeleteAsync);
+        routes.Map("DELETE", Group, RepeatRule.Harmless, DeleteAsync);
         routes.Map("GET", Group + "/state", async (http, groups) =>
             await OtterAnswer.WriteAsync(http, StatusCodes.Status200OK, new JsonObject { ["group"] = DefinitionJson.State(await ReadAsync(http, groups)) }));
         routes.Map("GET", Group + "/config", async (http, groups) => await OtterAnswer.WriteAsync(
             http, StatusCodes.Status200OK, new JsonObject { ["groupConfiguration"] = DefinitionJson.Configuration((await ReadAsync(http, groups)).Configuration) }));
-        routes.Map("PUT", Group + "/config", async (http, groups) =>
+        routes.Map("PUT", Group + "/config", RepeatRule.Harmless, async (http, groups) =>
         {
             var configuration = DefinitionReader.Configuration(await DefinitionReader.BodyAsync(http.Request), isNew: false);
             await DecideAsync(http, groups, stamp => new GroupCommand.Configure(stamp, configuration));
@@ -31,17 +31,20 @@ internal static class GroupRoutes
         });
         routes.Map("GET", Group + "/launch", async (http, groups) => await OtterAnswer.WriteAsync(
             http, StatusCodes.Status200OK, new JsonObject { ["launchConfiguration"] = DefinitionJson.Launch(await ReadAsync(http, groups)) }));
-        routes.Map("PUT", Group + "/launch", async (http, groups) =>
+        routes.Map("PUT", Group + "/launch", RepeatRule.Harmless, async (http, groups) =>
         {
             var launch = DefinitionReader.Launch(await DefinitionReader.BodyAsync(http.Request));
             await CheckLaunchAsync(http, launch);
             await DecideAsync(http, groups, stamp => new GroupCommand.SetLaunch(stamp, launch));
             NoContent(http);
         });
-        routes.Map("POST", Group + "/pause", (http, groups) => ChangeAsync(http, groups, stamp => new GroupCommand.Pause(stamp)));
-        routes.Map("POST", Group + "/resume", (http, groups) => ChangeAsync(http, groups, stamp => new GroupCommand.Resume(stamp)));
-        routes.Map("POST", Group + "/converge", (http, groups) => ChangeAsync(http, groups, stamp => new GroupCommand.Converge(stamp)));
-        routes.Map("POST", Scale, async (http, groups) =>
+        routes.Map("POST", Group + "/pause", RepeatRule.Harmless, (http, groups) =>
+            ChangeAsync(http, groups, stamp => new GroupCommand.Pause(stamp)));
+        routes.Map("POST", Group + "/resume", RepeatRule.Harmless, (http, groups) =>
+            ChangeAsync(http, groups, stamp => new GroupCommand.Resume(stamp)));
+        routes.Map("POST", Group + "/converge", RepeatRule.Harmless, (http, groups) =>
+            ChangeAsync(http, groups, stamp => new GroupCommand.Converge(stamp)));
+        routes.Map("POST", Scale, RepeatRule.NeedsKey, async (http, groups) =>
         {
             var change = DefinitionReader.Scale(await DefinitionReader.BodyAsync(http.Request));
             var checksName = http.RequestServices.GetService<NodeDirectory>()?.AllSpeak(NodeDescription.WireOfGroupNames) == true;

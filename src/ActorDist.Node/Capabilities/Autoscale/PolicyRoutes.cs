@@ -18,7 +18,7 @@ internal static class PolicyRoutes
     public static void Map(ServedRoutes routes)
     {
         routes.Map("GET", Policies, ListAsync);
-        routes.Map("POST", Policies, AddAsync);
+        routes.Map("POST", Policies, RepeatRule.NeedsKey, AddAsync);
         routes.Map("GET", Policy, async (http, groups) =>
         {
             var group = await ReadAsync(http, groups);
@@ -27,19 +27,19 @@ internal static class PolicyRoutes
                 ["policy"] = DefinitionJson.Policy(Tenant(http), Id(http, "groupId"), PolicyOf(http, group), WithWebhooks(http) ? group : null),
             });
         });
-        routes.Map("PUT", Policy, async (http, groups) =>
+        routes.Map("PUT", Policy, RepeatRule.Harmless, async (http, groups) =>
         {
             var draft = DefinitionReader.Policy(await DefinitionReader.BodyAsync(http.Request), "the body");
             await DemandFutureAsync(http, groups, [draft]);
             await DecideAsync(http, groups, stamp => new GroupCommand.PutPolicy(stamp, Id(http, "policyId"), draft));
             NoContent(http);
         });
-        routes.Map("DELETE", Policy, async (http, groups) =>
+        routes.Map("DELETE", Policy, RepeatRule.Harmless, async (http, groups) =>
         {
             await DecideAsync(http, groups, stamp => new GroupCommand.DeletePolicy(stamp, Id(http, "policyId")));
             NoContent(http);
         });
-        routes.Map("POST", Policy + "/execute", async (http, groups) =>
+        routes.Map("POST", Policy + "/execute", RepeatRule.Cooldown, async (http, groups) =>
         {
             var metric = DefinitionReader.Metric(http.Request);
             await DecideAsync(http, groups, stamp => new GroupCommand.Execute(stamp, Id(http, "policyId"), metric));

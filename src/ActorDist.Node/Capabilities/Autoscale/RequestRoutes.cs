@@ -25,7 +25,7 @@ public static class RequestRoutes
     public static void MapRequestRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapPut(Prefix + "{requestId}", RefusedRequestException.Answered<IScalingRequests>(routes.ServiceProvider, SubmitAsync))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "requests", "Executes a scaling request once. Repeating the ID returns the same result.")
             {
                 Body = typeof(NodeJson.SubmitBody),

@@ -18,10 +18,14 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
     /// <summary>The released name, which log filters may select.</summary>
     private const string LogCategory = "ActorDist.Node.Http.Autoscale.ServedRoutes";
 
-    public void Map(string method, string path, Func<HttpContext, ScalingGroups, Task> serve) => routes.MapMethods(
+    public IEndpointConventionBuilder Map(string method, string path, Func<HttpContext, ScalingGroups, Task> serve) => routes.MapMethods(
         path,
         [method],
         RefusedRequestException.Answered<ScalingGroups>(routes.ServiceProvider, (http, groups) => ServeAsync(http, groups, path, serve)));
+
+    /// <summary>Maps a write.</summary>
+    public void Map(string method, string path, RepeatRule repeats, Func<HttpContext, ScalingGroups, Task> serve) =>
+        Map(method, path, serve).WithMetadata(repeats);
 
     private static async Task ServeAsync(HttpContext http, ScalingGroups groups, string path, Func<HttpContext, ScalingGroups, Task> serve)
     {

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Node.Http;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
 namespace ActorDist.Node.Capabilities.Autoscale;
@@ -32,14 +33,14 @@ internal static class ServerRoutes
                 ["server"] = DefinitionJson.Server(
                     (await ReadAsync(http, groups)).Servers.Find(ServerId(http)) ?? throw OtterRefusalException.Of(GroupOutcome.NoSuchServer)),
             }));
-        routes.Map("DELETE", Server, async (http, groups) =>
+        routes.Map("DELETE", Server, RepeatRule.Harmless, async (http, groups) =>
         {
             var (replace, purge) = (Flag(http, "replace", otherwise: true), Flag(http, "purge", otherwise: true));
             await DecideAsync(http, groups, stamp => new GroupCommand.RemoveServer(stamp, ServerId(http), replace, purge));
             await OtterAnswer.WriteAsync(http, StatusCodes.Status202Accepted, new JsonObject());
         });
-        routes.Map("PUT", Server + "/protection", (http, groups) => ProtectAsync(http, groups, isProtected: true));
-        routes.Map("DELETE", Server + "/protection", (http, groups) => ProtectAsync(http, groups, isProtected: false));
+        routes.Map("PUT", Server + "/protection", RepeatRule.Harmless, (http, groups) => ProtectAsync(http, groups, isProtected: true));
+        routes.Map("DELETE", Server + "/protection", RepeatRule.Harmless, (http, groups) => ProtectAsync(http, groups, isProtected: false));
     }
 
     private static string ServerId(HttpContext http) => (string)http.Request.RouteValues["serverId"]!;

@@ -22,7 +22,7 @@ internal static class WebhookRoutes
     public static void Map(ServedRoutes routes)
     {
         routes.Map("GET", Webhooks, ListAsync);
-        routes.Map("POST", Webhooks, AddAsync);
+        routes.Map("POST", Webhooks, RepeatRule.NeedsKey, AddAsync);
         routes.Map("GET", OneWebhook, async (http, groups) =>
         {
             DemandToken(http);
@@ -31,18 +31,18 @@ internal static class WebhookRoutes
                 ?? throw OtterRefusalException.NoSuchWebhook();
             await OtterAnswer.WriteAsync(http, StatusCodes.Status200OK, new JsonObject { ["webhook"] = DefinitionJson.Webhook(PathOf(http), group, webhook) });
         });
-        routes.Map("PUT", OneWebhook, async (http, groups) =>
+        routes.Map("PUT", OneWebhook, RepeatRule.Harmless, async (http, groups) =>
         {
             var draft = DefinitionReader.Webhook(await DefinitionReader.BodyAsync(http.Request), "the body", isNew: false);
             await DecideAsync(http, groups, stamp => new GroupCommand.PutWebhook(stamp, Id(http, "policyId"), Id(http, "webhookId"), draft));
             NoContent(http);
         });
-        routes.Map("DELETE", OneWebhook, async (http, groups) =>
+        routes.Map("DELETE", OneWebhook, RepeatRule.Harmless, async (http, groups) =>
         {
             await DecideAsync(http, groups, stamp => new GroupCommand.DeleteWebhook(stamp, Id(http, "policyId"), Id(http, "webhookId")));
             NoContent(http);
         });
-        routes.Map("POST", Execute + "/{version}/{capability}", ExecuteAsync);
+        routes.Map("POST", Execute + "/{version}/{capability}", RepeatRule.Cooldown, ExecuteAsync);
     }
 
     private static string PathOf(HttpContext http) => DefinitionJson.PolicyPath(Tenant(http), Id(http, "groupId"), Id(http, "policyId"));

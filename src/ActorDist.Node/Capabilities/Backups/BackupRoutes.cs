@@ -19,7 +19,7 @@ public static partial class BackupRoutes
             Answer = typeof(BackupJson.BackupBody),
             Refusals = [404],
         });
-        routes.MapPut(Route, Serve(StartAsync)).WithMetadata(new RouteDescription(
+        routes.MapPut(Route, Serve(StartAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
             "backups", "Starts a backup of the cluster on this node. If the name exists, returns 200 with alreadyExisted and starts nothing.")
         {
             Answer = typeof(BackupJson.BackupBody),

@@ -15,7 +15,8 @@ public static class LogRoutes
         routes.MapGet("/v1/log/level", Serve((http, log) => WriteAsync(http, log)))
             .WithMetadata(new RouteDescription("cluster", "Returns this node's log level.") { Answer = typeof(NodeJson.LogLevelBody) });
         routes.MapPut("/v1/log/level", Serve(SetAsync))
-            .WithMetadata(new RouteDescription("cluster", "Sets the log level until the next restart: debug, info, warning or error.")
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
+                "cluster", "Sets the log level until the next restart: debug, info, warning or error.")
             {
                 Body = typeof(NodeJson.LogLevelBody),
                 Answer = typeof(NodeJson.LogLevelBody),

@@ -17,11 +17,11 @@ public static class MemberRoutes
                 "cluster", "Returns a member by address or name.")
             { Answer = typeof(NodeJson.MemberBody), Refusals = [404] });
         routes.MapDelete(Route, Serve((http, system) => ChangeAsync(http, system, "leave")))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "cluster", "Makes the member leave the cluster gracefully.")
             { Answer = typeof(NodeJson.MemberChangeBody), Status = 202, Refusals = [404] });
         routes.MapPut(Route, Serve((http, system) => ChangeAsync(http, system, http.Request.Query["operation"].ToString().ToLowerInvariant())))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "cluster", "Makes the member leave, or downs it if it is unreachable.",
                 RouteInput.Query("operation", "The operation to apply to the member.", "leave", "down"),
                 RouteInput.Switch("force", "Downs the member even if it is reachable."))

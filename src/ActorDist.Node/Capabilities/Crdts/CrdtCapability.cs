@@ -1,7 +1,9 @@
+using ActorDist.Cluster.Backups.Snapshots;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Crdts.Palettes;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
@@ -27,7 +29,13 @@ internal sealed class CrdtCapability(Config config) : Capability
     }
 
     /// <inheritdoc/>
-    public override IEnumerable<CommandPaletteHandler> Palettes(IServiceProvider services) => [new CrdtPalette(services.GetRequiredService<ICrdts>())];
+    public override IEnumerable<CommandPaletteHandler> Palettes(IServiceProvider services)
+    {
+        var crdts = services.GetRequiredService<ICrdts>();
+        var writes = services.GetRequiredService<KeyedWrites>();
+        var keyed = new KeyedCrdtChanges(crdts, services.GetRequiredService<NamedEffects>(), writes.EnterAsync);
+        return [new CrdtPalette(crdts) { Keyed = keyed }];
+    }
 
     /// <inheritdoc/>
     public override void MapRoutes(IEndpointRouteBuilder routes)

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Crdts.Palettes;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Core.Consensus;
@@ -14,6 +15,13 @@ public static class CrdtRoutes
     private const int MaxBody = 1024 * 1024;
     private const string Prefix = "/v1/crdts";
     private const string Route = Prefix + "/{type}/{name}";
+
+    /// <summary>A key needs a majority, so a caller that asks for the local level declines it.</summary>
+    private static readonly RepeatRule UpdateRepeats =
+        RepeatRule.NeedsKeyFor("Unless w is local, each of inc, dec, transfer and edit", NeedsKeyAsync) with
+        {
+            IsDeclinedBy = static request => request.Query["w"] is ["local"],
+        };
 
     /// <summary>Maps the routes under /v1/crdts.</summary>
     public static void MapCrdtRoutes(this IEndpointRouteBuilder routes)
@@ -34,7 +42,8 @@ public static class CrdtRoutes
             Answer = typeof(CrdtJson.CrdtBody),
             Refusals = [404, 409],
         });
-        routes.MapPut(Route, Serve((http, crdts) => ChangeAsync(http, crdts, crdts.CreateAsync))).WithMetadata(new RouteDescription(
+        routes.MapPut(Route, Serve((http, crdts) => ChangeAsync(http, crdts, crdts.CreateAsync)))
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "crdts", "Creates an empty CRDT.",
                 RouteInput.Query(
                     "w",
@@ -49,9 +58,7 @@ public static class CrdtRoutes
         });
         routes.MapPost(Route, Serve(async (http, crdts) =>
         {
-            var body = await RequestBody.ReadJsonAsync(
-                http.Request, NodeJsonContext.Default.ChangeCrdtBody, MaxBody, """such as {"act": "add", "element": "milk"}""")
-                ?? throw RefusedRequestException.BadRequest("""The body is empty. Send an operation such as {"act": "add", "element": "milk"}.""");
+            var body = await ReadUpdateAsync(http.Request);
             var change = new CrdtChange(body.Act)
             {
                 By = body.By,
@@ -66,7 +73,7 @@ public static class CrdtRoutes
                 Field = body.Field,
             };
             await ChangeAsync(http, crdts, (name, level, cancellation) => crdts.ChangeAsync(name, change, level, cancellation));
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(UpdateRepeats, new RouteDescription(
                 "crdts", "Applies an operation to a CRDT.", RouteInput.Query(
                     "w",
                     "The write consistency level: the replicas that must sync the update before the reply.",
@@ -87,7 +94,7 @@ public static class CrdtRoutes
                 http.Response.StatusCode = StatusCodes.Status204NoContent;
             else
                 await WriteNotDoneAsync(http, name, outcome);
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "crdts", "Deletes a CRDT permanently.",
                 RouteInput.Query(
                     "w",
@@ -116,6 +123,19 @@ public static class CrdtRoutes
 
         RequestDelegate Serve(Func<HttpContext, ICrdts, Task> serve) => RefusedRequestException.Answered<ICrdts>(
             routes.ServiceProvider, (http, crdts) => CrdtRefusals.AnsweredAsync(() => serve(http, crdts)));
+    }
+
+    private static async ValueTask<CrdtJson.ChangeCrdtBody> ReadUpdateAsync(HttpRequest request)
+    {
+        const string Example = """such as {"act": "add", "element": "milk"}""";
+        return await RequestBody.ReadJsonAsync(request, NodeJsonContext.Default.ChangeCrdtBody, MaxBody, Example)
+            ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an operation {Example}.");
+    }
+
+    private static async ValueTask<bool> NeedsKeyAsync(HttpRequest request)
+    {
+        var update = await RequiredKeys.PeekAsync(request, MaxBody, ReadUpdateAsync);
+        return KeyedCrdtChanges.NeedsKey(update.Act);
     }
 
     private static async Task GetAsync(HttpContext http, ICrdts crdts)

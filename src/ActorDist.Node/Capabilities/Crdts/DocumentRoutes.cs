@@ -32,14 +32,14 @@ public static class DocumentRoutes
             IsStream = true,
             Refusals = [404, 409],
         });
-        routes.MapPost(Route + "/edits", Serve(EditAsync)).WithMetadata(new RouteDescription(
+        routes.MapPost(Route + "/edits", Serve(EditAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "documents", "Edits the text of the latest revision.", RouteInput.IdempotencyKey)
         {
             Body = typeof(DocumentJson.EditBody),
             Answer = typeof(DocumentJson.EditedBody),
             Refusals = [404, 409, 413],
         });
-        routes.MapPost(Route + "/cursors", Serve(MoveAsync)).WithMetadata(new RouteDescription(
+        routes.MapPost(Route + "/cursors", Serve(MoveAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "documents", "Publishes a cursor position to the other editors.")
         { Body = typeof(DocumentJson.CursorBody), Status = 204, Refusals = [404, 409] });
 

@@ -23,7 +23,8 @@ public static class DistributedDataRoutes
         routes.MapGet(Route, RefusedRequestException.Answered<ActorSystem>(routes.ServiceProvider, GetAsync)).WithMetadata(new RouteDescription(
                 "distributed-data", "Reads the value from a majority of the nodes.")
         { Answer = RouteDescription.Bytes, Refusals = [404] });
-        routes.MapPut(Route, RefusedRequestException.Answered<ActorSystem>(routes.ServiceProvider, PutAsync)).WithMetadata(new RouteDescription(
+        routes.MapPut(Route, RefusedRequestException.Answered<ActorSystem>(routes.ServiceProvider, PutAsync))
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "distributed-data", "Writes the value to a majority of the nodes.")
         {
             Body = RouteDescription.Bytes,

@@ -35,6 +35,8 @@ public static class FaultRoutes
     private const string NodeProcessExample = """{"fault": "pause", "for": "5s"}""";
     private const string NodeClockExample = """{"skew": "-5s"}""";
 
+    private static readonly RepeatRule ProcessRepeats = RepeatRule.Accepted("A repeat pauses or kills the process again.");
+
     /// <summary>Maps the routes under /v1/faults. If faults are disabled, they all return 403.</summary>
     public static void MapFaultRoutes(this IEndpointRouteBuilder routes, bool isEnabled)
     {
@@ -46,7 +48,7 @@ public static class FaultRoutes
         {
             var body = await BodyAsync(http, NodeJsonContext.Default.ShapeBody, MaxShapeBody, ShapeExample);
             await ReportAsync(http, await faults.MakeAsync(body.ToShape(), http.RequestAborted));
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "faults", "Injects a network fault, given as a shape and its parameters.")
         {
             Body = typeof(FaultJson.ShapeBody),
@@ -54,14 +56,14 @@ public static class FaultRoutes
             Refusals = [403, 502],
         });
         routes.MapDelete("/v1/faults", Serve<IFaults>(async (http, faults) =>
-            await ReportAsync(http, await faults.HealAsync(http.RequestAborted)))).WithMetadata(new RouteDescription(
+            await ReportAsync(http, await faults.HealAsync(http.RequestAborted)))).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "faults", "Heals all links.")
             { Answer = typeof(FaultJson.OutcomeBody), Refusals = [403, 502] });
         routes.MapPut("/v1/faults/clock", Serve<IFaults>(async (http, faults) =>
         {
             var body = await BodyAsync(http, NodeJsonContext.Default.ClockBody, MaxShapeBody, ClockExample);
             await ReportAsync(http, await faults.SkewAsync(body.Node, Skew(body.Skew), http.RequestAborted));
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "faults", "Skews a node's last-write-wins clock.")
         {
             Body = typeof(FaultJson.ClockBody),
@@ -72,7 +74,7 @@ public static class FaultRoutes
         {
             var body = await BodyAsync(http, NodeJsonContext.Default.ProcessBody, MaxShapeBody, ProcessExample);
             await ReportAsync(http, await faults.BreakAsync(body.Node, ProcessFault.Of(body.Fault, body.For), http.RequestAborted));
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(ProcessRepeats, new RouteDescription(
                 "faults", "Pauses or kills a node's process.")
         {
             Body = typeof(FaultJson.ProcessBody),
@@ -90,7 +92,7 @@ public static class FaultRoutes
             own.Apply([.. body.Rules.Select(rule =>
                 (rule ?? throw RefusedRequestException.BadRequest($"A rule is null. Example of valid rules: {RulesExample}.")).ToFault())]);
             await AnswerAsync(http, own.Status());
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "faults", "Sets link rules on this node only.",
                 RouteInput.Header(BeforeHeader, "The deadline in Unix milliseconds. A request that arrives later is rejected."))
         {
@@ -103,7 +105,7 @@ public static class FaultRoutes
             CheckTime(http);
             own.Heal();
             return AnswerAsync(http, own.Status());
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "faults", "Removes the link rules of this node only.",
                 RouteInput.Header(BeforeHeader, "The deadline in Unix milliseconds. A request that arrives later is rejected."))
         {
@@ -116,7 +118,7 @@ public static class FaultRoutes
             CheckTime(http);
             own.Skew(Skew(body.Skew));
             await AnswerAsync(http, own.Status());
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "faults", "Skews this node's last-write-wins clock.",
                 RouteInput.Header(BeforeHeader, "The deadline in Unix milliseconds. A request that arrives later is rejected."))
         {
@@ -131,7 +133,7 @@ public static class FaultRoutes
             CheckTime(http);
             own.Break(ProcessFault.Of(body.Fault, body.For));
             await AnswerAsync(http, own.Status());
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(ProcessRepeats, new RouteDescription(
                 "faults", "Pauses or kills this node's process.",
                 RouteInput.Header(BeforeHeader, "The deadline in Unix milliseconds. A request that arrives later is rejected."))
         {

@@ -77,7 +77,6 @@ internal static class QuorumAnswer
         if (outcome.IsOverLimit)
             body = body with { Retryable = false };
 
-        RegisterAnswer.SayRetry(http.Response);
         return NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, body);
     }
 

@@ -44,7 +44,7 @@ public static class QuorumRoutes
             var value = await RequestBody.ReadAsync(http.Request, settings.Value.Buckets.Of(key).ValueLimit, "value");
             var outcome = await quorum.PutAsync(key, value, context, options);
             await QuorumAnswer.WriteWrittenAsync(http, key, outcome, options.ReturnBody, replicas.Value.Ring);
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "quorum",
                 "Writes a value, replacing the values covered by the context.",
                 RouteInput.Query("n", "The number of replicas of the key."),
@@ -68,7 +68,7 @@ public static class QuorumRoutes
             var options = QuorumQuery.Writing(http.Request);
             var outcome = await quorum.DeleteAsync(key, QuorumQuery.Context(http.Request), options);
             await QuorumAnswer.WriteWrittenAsync(http, key, outcome, options.ReturnBody, replicas.Value.Ring);
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "quorum", "Deletes the values covered by the context.", RouteInput.Query("n", "The number of replicas of the key."),
                 RouteInput.Query("w", "Replicas that must have it on disk: a number, one, quorum or all."),
                 RouteInput.Query("pw", "The number of replies that must come from primaries."),
@@ -84,7 +84,8 @@ public static class QuorumRoutes
                 "quorum", "Returns the status of each replica.")
             { Answer = typeof(QuorumJson.ReportsBody) });
         routes.MapPost("/v1/quorum/repair", RefusedRequestException.Answered<IQuorumReplicas>(services, async (http, on) =>
-            await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new QuorumJson.RepairsBody(await on.RepairAsync())))).WithMetadata(new RouteDescription(
+            await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new QuorumJson.RepairsBody(await on.RepairAsync()))))
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "quorum", "Runs anti-entropy between the replicas now.")
             { Answer = typeof(QuorumJson.RepairsBody) });
         routes.MapGet("/v1/quorum-replicas/{bucket}/{key}", RefusedRequestException.Answered<IQuorumReplicas>(services, InspectAsync)).WithMetadata(new RouteDescription(

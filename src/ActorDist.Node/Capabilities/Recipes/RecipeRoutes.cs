@@ -3,10 +3,13 @@ using System.Text;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Recipes.Sessions;
+using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Gathering;
+using ActorDist.Core.Recipes.Granting;
+using ActorDist.Core.Recipes.Queueing;
 using ActorDist.Core.Recipes.Sessions;
 using ActorDist.Node.Capabilities.Registers;
 using ActorDist.Node.Gates;
@@ -44,10 +47,13 @@ public static class RecipeRoutes
         ["wait"] = RecipeOperation.Get,
     };
 
+    private static readonly RepeatRule CommandRepeats = RepeatRule.NeedsKeyFor(
+        "An add, a take, a put into a queue, a re-entrant acquire, or the release of a re-entered grant", NeedsKeyAsync);
+
     /// <summary>Maps /v1/recipes.</summary>
     public static void MapRecipeRoutes(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost(Prefix + "sessions", Serve(OpenAsync)).WithMetadata(new RouteDescription(
+        routes.MapPost(Prefix + "sessions", Serve(OpenAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "recipes", "Opens a session, which must be renewed within its lease.", RouteInput.IdempotencyKey)
         {
             Body = typeof(RecipeJson.OpenBody),
@@ -55,13 +61,13 @@ public static class RecipeRoutes
             Status = 201,
             Refusals = [409, 507],
         });
-        routes.MapPost(Prefix + "sessions/renew", Serve(RenewAsync)).WithMetadata(new RouteDescription(
+        routes.MapPost(Prefix + "sessions/renew", Serve(RenewAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "recipes", "Renews sessions and reports those that have ended.")
         {
             Body = typeof(RecipeJson.RenewBody),
             Answer = typeof(RecipeJson.RenewedBody),
         });
-        routes.MapDelete(Prefix + "sessions/{session}", Serve(CloseAsync)).WithMetadata(new RouteDescription(
+        routes.MapDelete(Prefix + "sessions/{session}", Serve(CloseAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "recipes", "Closes a session and releases everything that it holds.")
         { Answer = typeof(System.Text.Json.Nodes.JsonObject), Refusals = [404, 410] });
         routes.MapGet(Prefix + "{kind}/{name}", Serve(ShowAsync)).WithMetadata(new RouteDescription(
@@ -72,7 +78,7 @@ public static class RecipeRoutes
             Answer = typeof(System.Text.Json.Nodes.JsonObject),
             OtherAnswers = [(304, null)],
         });
-        routes.MapPost(Prefix + "{kind}/{name}/{operation}", Serve(ExecuteAsync)).WithMetadata(new RouteDescription(
+        routes.MapPost(Prefix + "{kind}/{name}/{operation}", Serve(ExecuteAsync)).WithMetadata(CommandRepeats, new RouteDescription(
                 "recipes", "Executes a command, such as lock/deploy/acquire. With waitMs it waits in line. On timeout it leaves the line "
                     + "unless keepPlace is true.",
                 RouteInput.IdempotencyKey)
@@ -128,7 +134,6 @@ public static class RecipeRoutes
 
     private static async Task ExecuteAsync(HttpContext http, IRecipes recipes)
     {
-        const string Example = """{"session": "n1-1-1.7", "waitMs": 10000}""";
         var (kind, name) = Key(http);
         var word = (string)http.Request.RouteValues["operation"]!;
         if (!Operations.TryGetValue(word, out var operation) || string.Equals(kind, SessionMachine.KindName, StringComparison.Ordinal)
@@ -139,8 +144,7 @@ public static class RecipeRoutes
         }
 
         var id = RegisterHeaders.IdempotencyKey(http.Request);
-        var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.CommandBody, MaxBody, Example)
-            ?? new RecipeJson.CommandBody();
+        var body = await ReadCommandAsync(http.Request);
         var wait = Wait(body.WaitMs);
         if (wait > TimeSpan.Zero)
             HttpGate.ReleasePermit(http);
@@ -167,6 +171,44 @@ public static class RecipeRoutes
         {
             // The client has disconnected.
         }
+    }
+
+    private static async ValueTask<RecipeJson.CommandBody> ReadCommandAsync(HttpRequest request)
+    {
+        const string Example = """{"session": "n1-1-1.7", "waitMs": 10000}""";
+        return await RequestBody.ReadJsonAsync(request, NodeJsonContext.Default.CommandBody, MaxBody, Example)
+            ?? new RecipeJson.CommandBody();
+    }
+
+    private static async ValueTask<bool> NeedsKeyAsync(HttpRequest request)
+    {
+        var http = request.HttpContext;
+        var (kind, name) = Key(http);
+        switch (request.RouteValues["operation"])
+        {
+            case "add" or "take":
+                return true;
+            case "put":
+                return kind is QueueMachine.KindName or WorkQueueMachine.KindName;
+            case "acquire":
+                return (await RequiredKeys.PeekAsync(request, MaxBody, ReadCommandAsync)).Reentrant;
+            case "release" when RecipeMachines.Of(kind) is GrantMachine:
+                var release = await RequiredKeys.PeekAsync(request, MaxBody, ReadCommandAsync);
+                return await IsReenteredAsync(http.RequestServices.GetRequiredService<IRecipes>(), kind, name, release);
+            default:
+                return false;
+        }
+    }
+
+    /// <summary>Each release of a re-entered grant gives up one level, so a repeat would free the lock too early.</summary>
+    private static async Task<bool> IsReenteredAsync(IRecipes recipes, string kind, string name, RecipeJson.CommandBody release)
+    {
+        var shown = await recipes.ExecuteAsync(kind, name, new RecipeCommand(RecipeOperation.Get));
+        if (shown.Outcome != OutcomeKind.Done)
+            throw new QuorumUnavailableException($"Nothing was released: {shown.Error}.");
+
+        var holders = RecipeMachine<GrantState>.StateOf(shown.Reply.Data).Holders;
+        return holders.Any(holder => holder.Depth > 1 && holder.Is(release.Session, release.Name));
     }
 
     private static async Task ShowAsync(HttpContext http, IRecipes recipes)

@@ -32,13 +32,13 @@ public static class RegisterRoutes
                 Refusals = [404],
             });
         routes.MapPut(Key, Serve(PutAsync))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "registers", "Replaces the value.", RouteInput.Header("If-Match", "Requires this version, given as an ETag."),
                 RouteInput.Header("If-None-Match", "* requires an absent register."),
                 RouteInput.IdempotencyKey)
             { Body = RouteDescription.Bytes, Status = 204, Refusals = [412, 413] });
         routes.MapDelete(Key, Serve(DeleteAsync))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "registers", "Deletes the register. Versions keep increasing if it is created again.",
                 RouteInput.Header("If-Match", "Requires this version, given as an ETag."),
                 RouteInput.IdempotencyKey)
@@ -47,7 +47,7 @@ public static class RegisterRoutes
                 Refusals = [404, 412],
             });
         routes.MapPost(Key + "/increment", Serve(IncrementAsync))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(RepeatRule.NeedsKey, new RouteDescription(
                 "registers", "Adds to an integer. An absent register counts as 0.", RouteInput.IdempotencyKey)
             {
                 Body = typeof(RegisterJson.IncrementBody),
@@ -55,7 +55,7 @@ public static class RegisterRoutes
                 Refusals = [409],
             });
         routes.MapPost(Key + "/append", Serve(AppendAsync))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(RepeatRule.NeedsKey, new RouteDescription(
                 "registers", "Appends bytes to the value.", RouteInput.IdempotencyKey)
             {
                 Body = RouteDescription.Bytes,
@@ -63,7 +63,7 @@ public static class RegisterRoutes
                 Refusals = [413],
             });
         routes.MapPost(Key + "/cas", Serve(CompareAndSwapAsync))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "registers", "Replaces the value if it is the expected one.", RouteInput.IdempotencyKey)
             {
                 Body = typeof(RegisterJson.SwapBody),

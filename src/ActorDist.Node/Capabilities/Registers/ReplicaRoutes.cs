@@ -21,7 +21,7 @@ public static class ReplicaRoutes
                 "replicas", "Returns the replica set and each node's status.")
             { Answer = typeof(RegisterJson.ReplicasBody) });
         routes.MapPost("/v1/replicas", Serve((http, replicas) => ChangeAsync(http, replicas, lifetime.ApplicationStopping)))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "replicas", "Adds and removes replicas. Returns when the change is complete.")
             {
                 Body = typeof(RegisterJson.ChangeBody),

@@ -16,11 +16,14 @@ public static class TransactionRoutes
     private const string Example =
         """{"name": "order-17", "compare": [{"key": "stock", "version": 7}], "success": [{"increment": "stock", "delta": -1}], "failure": [{"get": "stock"}]}""";
 
+    private static readonly RepeatRule Repeats = RepeatRule.NeedsKeyFor(
+        "Unless it has a name, a transaction that increments, appends, or writes in both branches", NeedsKeyAsync);
+
     /// <summary>Maps /v1/transactions.</summary>
     public static void MapTransactionRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapPost("/v1/transactions", RefusedRequestException.Answered<ITransactions>(routes.ServiceProvider, ExecuteAsync))
-            .WithMetadata(new RouteDescription(
+            .WithMetadata(Repeats, new RouteDescription(
                 "transactions", "Atomically checks the conditions and runs the success or failure steps.", RouteInput.IdempotencyKey)
             {
                 Body = typeof(TransactionJson.TransactionBody),
@@ -35,14 +38,20 @@ public static class TransactionRoutes
             });
     }
 
-    private static async Task ExecuteAsync(HttpContext http, ITransactions transactions)
+    private static async Task ExecuteAsync(HttpContext http, ITransactions transactions) =>
+        await WriteAsync(http, await transactions.ExecuteAsync(await ReadAsync(http.Request)));
+
+    private static async ValueTask<bool> NeedsKeyAsync(HttpRequest request) =>
+        await RequiredKeys.PeekAsync(request, MaxBody, ReadAsync) is { Name: null, NeedsKey: true };
+
+    private static async ValueTask<TransactionRequest> ReadAsync(HttpRequest request)
     {
-        var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.TransactionBody, MaxBody, Example)
+        var body = await RequestBody.ReadJsonAsync(request, NodeJsonContext.Default.TransactionBody, MaxBody, Example)
             ?? throw RefusedRequestException.BadRequest($"The body is empty. Send JSON like {Example}.");
         if (body.Name is not null && AcknowledgedKey.IsMarked(body.Name))
             throw RefusedRequestException.BadRequest($"'{body.Name}' is an acknowledged key. Send it as Idempotency-Key, not as name.");
-        var name = body.Name ?? RegisterHeaders.IdempotencyKey(http.Request);
-        var answer = await transactions.ExecuteAsync(new TransactionRequest(
+        var name = body.Name ?? RegisterHeaders.IdempotencyKey(request);
+        return new TransactionRequest(
             [.. (body.Compare ?? []).Select((condition, i) => Condition(condition, $"compare[{i}]"))],
             [.. (body.Success ?? []).Select((step, i) => Operation(step, $"success[{i}]"))],
             [.. (body.Failure ?? []).Select((step, i) => Operation(step, $"failure[{i}]"))])
@@ -51,8 +60,7 @@ public static class TransactionRoutes
             Isolation = body.Isolation is { } isolation ? IsolationLevels.Parse(isolation) : default,
             Reads = [.. (body.Read ?? []).Select((read, i) => Read(read, $"read[{i}]"))],
             Timestamp = Timestamp(body),
-        });
-        await WriteAsync(http, answer);
+        };
     }
 
     private static async Task FindAsync(HttpContext http, ITransactions transactions)
@@ -77,7 +85,6 @@ public static class TransactionRoutes
 
         if (answer.Refusal == TransactionRefusal.None)
         {
-            RegisterAnswer.SayRetry(http.Response);
             await NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new RegisterJson.NotDoneBody(
                 answer.Outcome == OutcomeKind.Failed ? "failed" : "unknown", answer.Error!));
             return;

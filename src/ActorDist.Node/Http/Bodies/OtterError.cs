@@ -30,6 +30,7 @@ internal static class OtterError
         StatusCodes.Status401Unauthorized => "Unauthorized",
         StatusCodes.Status403Forbidden => "Forbidden",
         StatusCodes.Status413PayloadTooLarge => "RequestTooLarge",
+        StatusCodes.Status428PreconditionRequired => "IdempotencyKeyRequired",
         StatusCodes.Status503ServiceUnavailable => "ServiceUnavailable",
         >= StatusCodes.Status500InternalServerError => "InternalError",
         _ => "ValidationError",

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.WebUtilities;
@@ -9,9 +10,10 @@ namespace ActorDist.Node.Http.Description;
 internal static partial class OpenApiDocument
 {
     private const string Problem = "Problem";
+    private const int KeyRequired = StatusCodes.Status428PreconditionRequired;
 
     /// <summary>Generates the document. Routes without a description are skipped.</summary>
-    public static JsonObject Of(string title, IEnumerable<RouteEndpoint> routes)
+    public static JsonObject Of(string title, IReadOnlyList<RouteEndpoint> routes)
     {
         var paths = new JsonObject();
         foreach (var route in routes.OrderBy(PathOf, StringComparer.Ordinal))
@@ -40,7 +42,31 @@ internal static partial class OpenApiDocument
                 ["schemas"] = new JsonObject { [Problem] = BodySchemas.Problem() },
             },
         };
+        AddRepeatRules(document, routes, Problem);
         return WithGuards(document, Problem);
+    }
+
+    /// <summary>Adds the <see cref="RepeatRule"/> of each route to its operation, if the document has that operation.</summary>
+    /// <param name="document">The document to change.</param>
+    /// <param name="routes">The node's routes.</param>
+    /// <param name="schema">The name of the document's error schema.</param>
+    public static void AddRepeatRules(JsonObject document, IEnumerable<RouteEndpoint> routes, string schema)
+    {
+        foreach (var route in routes)
+        {
+            if (route.Metadata.GetMetadata<RepeatRule>() is not { } rule)
+                continue;
+            var method = route.Metadata.GetRequiredMetadata<IHttpMethodMetadata>().HttpMethods.Single().ToLowerInvariant();
+            if (document["paths"]![PathOf(route)]?[method] is not JsonObject operation)
+                continue;
+
+            operation["description"] = $"{operation["description"]} {rule.Description}".TrimStart();
+            operation["x-repeat"] = JsonNamingPolicy.KebabCaseLower.ConvertName(rule.Kind.ToString());
+            if (rule.Kind is RepeatKind.NeedsKey or RepeatKind.Depends)
+                operation["responses"]![Text(KeyRequired)] = Error(KeyRequired, schema);
+            if (rule.Kind is RepeatKind.NeedsKey)
+                RequireKey(document, operation["parameters"]!.AsArray());
+        }
     }
 
     /// <summary>Adds to each operation the errors that come before its handler: token, origin, host and body size.</summary>
@@ -61,6 +87,18 @@ internal static partial class OpenApiDocument
 
     /// <summary>The route's path template without constraints.</summary>
     public static string PathOf(RouteEndpoint route) => Constraint().Replace(route.RoutePattern.RawText!, "}");
+
+    private static void RequireKey(JsonObject document, JsonArray parameters)
+    {
+        for (var i = 0; i < parameters.Count; i++)
+        {
+            // A reference cannot override a field of the shared parameter, so copy that.
+            if ((string?)parameters[i]!["$ref"] is "#/components/parameters/IdempotencyKey")
+                parameters[i] = document["components"]!["parameters"]!["IdempotencyKey"]!.DeepClone();
+            if ((string?)parameters[i]!["name"] is RegisterHeaders.IdempotencyKeyName)
+                parameters[i]!["required"] = true;
+        }
+    }
 
     private static JsonObject Operation(string path, string method, RouteDescription description)
     {

@@ -1,4 +1,5 @@
 import { find } from './render.js';
+import { noteEpoch } from './retries.js';
 
 // The access token. It lives in this tab's session storage and never appears in a URL.
 
@@ -29,6 +30,7 @@ export async function request(url, options = {}) {
   // A header cannot carry other characters, and fetch would fail as if the node were down.
   if (sent && /^[ -~]+$/.test(sent)) headers.set('Authorization', `Bearer ${sent}`);
   const reply = await fetch(url, { ...options, headers, cache: 'no-store' });
+  noteEpoch(reply);
   if (reply.status !== 401) return reply;
   find('#access').hidden = false;
   if (sent === null) {

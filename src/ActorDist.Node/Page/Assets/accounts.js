@@ -1,11 +1,13 @@
 import { request } from './access.js';
 import { byId, element, setText } from './dom.js';
+import { newKeyHeader } from './retries.js';
 
 const interval = 1000;
 const accounts = ['checking', 'savings'];
 
 /**
- * Two accounts, and transfers between them: one transaction each, under a name, so that a transfer without an answer is sent again and done once.
+ * Two accounts, and transfers between them: one transaction each, with an idempotency key.
+ * So a transfer without an answer is sent again and done once.
  * Shown while its panel is open.
  */
 export function startAccounts() {
@@ -33,16 +35,15 @@ async function show() {
 
 function transfer(from, to) {
   return tell(`10 moved to ${accounts[to]}.`, {
-    name: `transfer ${crypto.randomUUID()}`,
     success: [{ increment: accounts[from], delta: -10 }, { increment: accounts[to], delta: 10 }],
   });
 }
 
-async function tell(done, transaction) {
+async function tell(done, transaction, key = newKeyHeader()) {
   const result = byId('accounts-result');
   for (let attempt = 1; attempt <= 5; attempt++) {
     try {
-      await send(transaction);
+      await send(transaction, key);
       setText(result, attempt === 1 ? done : `${done} It was sent ${attempt} times, and done once.`);
       return await show();
     } catch (error) {
@@ -51,12 +52,14 @@ async function tell(done, transaction) {
       await new Promise(wait => setTimeout(wait, interval));
     }
   }
+  setText(result, 'The outcome is unknown. ');
+  result.append(element('button', { type: 'button', onclick: () => tell(done, transaction, key) }, 'Retry safely'));
 }
 
-async function send(transaction) {
+async function send(transaction, key = {}) {
   const answer = await request('/v1/transactions', {
     method: 'POST',
-    headers: { 'Content-Type': 'application/json' },
+    headers: { 'Content-Type': 'application/json', ...key },
     body: JSON.stringify(transaction),
     signal: AbortSignal.timeout(6000),
   });

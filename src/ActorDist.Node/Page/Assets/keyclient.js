@@ -40,7 +40,7 @@ export class KeyClient {
 
   /** @param {Record<string, string | number>} change */
   async changeCrdt(change) {
-    await this.#send('POST', '', JSON.stringify(change), { 'Content-Type': 'application/json' });
+    await this.#send('POST', '?w=local', JSON.stringify(change), { 'Content-Type': 'application/json' });
     return 'applied, without waiting for the other copies';
   }
 

@@ -1,5 +1,6 @@
 import { request } from './access.js';
 import { byId, element, setText } from './dom.js';
+import { newKeyHeader } from './retries.js';
 import { Strip } from './strip.js';
 
 // Both stores under one hand: the same operation goes to a register and to an object of the quorum store, and what becomes of it stands side by side.
@@ -12,7 +13,7 @@ const stores = {
   registers: {
     read: (ask, key) => ask('GET', `registers/${key}`),
     write: (ask, key, value) => ask('PUT', `registers/${key}`, value),
-    increment: (ask, key) => ask('POST', `registers/${key}/increment`),
+    increment: (ask, key) => increment(ask, key, newKeyHeader()),
     swap: (ask, key, value, expected) => ask('POST', `registers/${key}/cas`, JSON.stringify({ expected, value })),
   },
   // The store compares nothing and adds nothing: its clients read, decide and write, as clients of such stores do.
@@ -33,6 +34,13 @@ const stores = {
     },
   },
 };
+
+/** An unknown outcome comes with a retry that has the same key. A retry that fails says nothing about the earlier attempt. */
+async function increment(ask, key, header, isRetry = false) {
+  const result = await ask('POST', `registers/${key}/increment`, undefined, header);
+  const isUnknown = result.outcome === 'unknown' || (isRetry && result.hasFailed);
+  return isUnknown ? { outcome: 'unknown', retry: other => increment(other, key, header, true) } : result;
+}
 
 export class Stores {
   #model;
@@ -78,32 +86,41 @@ export class Stores {
     byId('work-expected').parentElement.hidden = what !== 'swap';
   }
 
-  async #do(name) {
-    const [node, what, key] = [byId('work-node').value, byId('work-do').value, encodeURIComponent(byId('work-key').value)];
+  #do(name) {
+    const what = byId('work-do').value;
+    const key = encodeURIComponent(byId('work-key').value);
+    return this.#run(name, what, ask => stores[name][what](ask, key, byId('work-value').value, byId('work-expected').value));
+  }
+
+  async #run(name, what, operation) {
+    const node = byId('work-node').value;
     const answer = byId(`answer-${name}`);
     const began = performance.now();
     setText(answer, `Sending to ${node} …`);
-    const ask = (method, path, body) => this.#ask(this.#way(node), method, path, body);
-    const { outcome, text } = await stores[name][what](ask, key, byId('work-value').value, byId('work-expected').value);
+    const ask = (method, path, body, headers) => this.#ask(this.#way(node), method, path, body, headers);
+    const { outcome, text, retry } = await operation(ask);
     const took = `${Math.round(performance.now() - began)} ms`;
     answer.dataset.outcome = outcome;
     setText(answer, { ok: `${node}: ${text || 'done'}`, refused: `${node} rejected it: ${text}`, unknown: `${node} did not reply. The outcome is unknown` }[outcome] + ` (${took})`);
+    if (retry) answer.append(' ', element('button', { type: 'button', onclick: () => this.#run(name, what, retry) }, 'Retry safely'));
     this.#strips[name].take({ node, kind: what === 'read' ? 'read' : 'write', outcome, at: Date.now() });
   }
 
-  async #ask(way, method, path, body) {
+  async #ask(way, method, path, body, headers = {}) {
     try {
       const reply = await request(`${way}/v1/${path}`, {
         method,
         body,
         signal: AbortSignal.timeout(timeout),
-        headers: path.endsWith('/cas') ? { 'Content-Type': 'application/json' } : {},
+        headers: path.endsWith('/cas') ? { 'Content-Type': 'application/json' } : headers,
       });
       const text = await reply.text();
       if (reply.status === 404 && method === 'GET') return { outcome: 'ok', text: '' };
       if (reply.ok) return { outcome: 'ok', text: path.endsWith('/increment') ? String(JSON.parse(text).value) : text };
       const said = parsed(text);
-      return { outcome: said.outcome === 'unknown' ? 'unknown' : 'refused', text: said.error ?? `status ${reply.status}` };
+      const hasFailed = said.outcome === 'failed';
+      const mayBeDone = reply.status >= 500 && !hasFailed && method !== 'GET';
+      return { outcome: mayBeDone ? 'unknown' : 'refused', hasFailed, text: said.error ?? `status ${reply.status}` };
     } catch {
       return { outcome: 'unknown', text: '' };
     }

@@ -1,11 +1,13 @@
 import { request } from './access.js';
 import { find, h, render } from './render.js';
+import { newKeyHeader } from './retries.js';
 import { drawSequence } from './sequence.js';
 
 // Sends one pbm command with --trace and draws its path.
 
 /** @typedef {{ name: string, from: string, to?: string, text: string, voters: string[], problem?: string }} Phase */
 /** @typedef {{ rows: import('./sequence.js').Row[], phases?: Phase[], gaps: string[] }} Trace */
+/** @typedef {{ line: string, key?: Record<string, string> }} Command */
 
 const examples = {
   'Scaling request': 'autoscale submit -i traced-1 -g demo/traced -c 2',
@@ -27,28 +29,50 @@ export function startTrace() {
   field.value = examples['Quorum write'];
   render(find('#trace-examples'), Object.entries(examples).map(([name, command]) =>
     h('button', { type: 'button', onclick: () => { field.value = command; field.focus(); } }, name)));
-  find('#trace-form').onsubmit = async event => {
+  find('#trace-form').onsubmit = event => {
     event.preventDefault();
+    return run({ line: field.value });
+  };
+
+  /** @param {Command} command */
+  async function run(command) {
     const number = ++latest;
     render(result, [h('p', { role: 'status' }, 'Running …')]);
-    const parts = await send(field.value, Math.max(600, Math.min(1100, result.clientWidth)))
-      .catch(error => [h('p', { role: 'status' }, `This page's node did not answer (${error.message}). The command may have run.`)]);
-    if (number === latest) render(result, parts);
-  };
+    const { succeeded, parts } = await send(command, Math.max(600, Math.min(1100, result.clientWidth))).catch(error => ({
+      succeeded: false,
+      parts: [h('p', { role: 'status' }, `This page's node did not answer (${error.message}). The command may have run.`)],
+    }));
+    const retry = !succeeded && command.key && h('button', { type: 'button', onclick: () => run(command) }, 'Retry safely');
+    if (number === latest) render(result, [retry, ...parts]);
+  }
 }
 
-/** @param {string} line @param {number} width */
-async function send(line, width) {
-  const response = await request('v1/traces', {
-    method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ command: wordsOf(line) }), signal: AbortSignal.timeout(100_000),
+/** @param {Command} command */
+function post({ line, key }) {
+  return request('v1/traces', {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json', ...key },
+    body: JSON.stringify({ command: wordsOf(line) }),
+    signal: AbortSignal.timeout(100_000),
   });
+}
+
+/** @param {Command} command @param {number} width */
+async function send(command, width) {
+  let response = await post(command);
+  // Only the node knows whether a key protects this command.
+  if (response.status === 428) {
+    command.key = newKeyHeader();
+    response = await post(command);
+  }
   /** @type {{ error?: string, reply?: string, display?: string, succeeded?: boolean, trace?: Trace }} */
   const { error, reply, display, succeeded, trace } = await response.json();
-  return [
+  const parts = [
     h('p', { role: 'status', class: succeeded ? '' : 'violated' }, error ?? h('samp', {}, display ?? reply)),
     trace && h('p', { class: 'unknown' }, trace.gaps.join(' ')),
     ...trace ? drawTrace(trace, width) : [],
   ];
+  return { succeeded, parts };
 }
 
 /** A trace with phases shows those, and folds its messages. @param {Trace} trace @param {number} width */
