@@ -63,7 +63,9 @@ internal static class IdempotentRequests
 
     /// <summary>A client that generated its key has seen every attempt, and combines their outcomes itself.</summary>
     public static bool MayBeRetry(HttpRequest request) =>
-        request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key) && !GeneratedKey.Is(key.ToString());
+        request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key)
+        && !GeneratedKey.Is(key.ToString())
+        && !RequiredKeys.IsDeclined(request);
 
     private static async Task ServeOnceAsync(HttpContext http, RequestDelegate next, NamedEffects effects, string key, RouteEndpoint endpoint)
     {
@@ -117,7 +119,9 @@ internal static class IdempotentRequests
                     + "If this answer persists, read the object, and send the change with a new key if it is missing.");
                 break;
             default:
-                await NotDoneAsync(http, claim.RefusedAs == OutcomeKind.Failed ? "failed" : "unknown", claim.Reason);
+                var isCrdt = http.Request.RouteValues.ContainsKey("name");
+                var advice = isCrdt ? ". To make a new update on this node alone, send it with w=local and no key" : "";
+                await NotDoneAsync(http, claim.RefusedAs == OutcomeKind.Failed ? "failed" : "unknown", claim.Reason + advice);
                 break;
         }
     }
@@ -195,11 +199,8 @@ internal static class IdempotentRequests
     private static ValueTask WriteAsync(HttpResponse response, byte[] body) =>
         body.Length > 0 ? response.Body.WriteAsync(body, response.HttpContext.RequestAborted) : ValueTask.CompletedTask;
 
-    private static Task NotDoneAsync(HttpContext http, string outcome, string error)
-    {
-        RegisterAnswer.SayRetry(http.Response);
-        return NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new RegisterJson.NotDoneBody(outcome, error));
-    }
+    private static Task NotDoneAsync(HttpContext http, string outcome, string error) =>
+        NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new RegisterJson.NotDoneBody(outcome, error));
 }
 
 /// <summary>The stored response to a request with an idempotency key.</summary>

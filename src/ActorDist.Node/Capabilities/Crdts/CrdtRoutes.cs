@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Crdts.Palettes;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Core.Consensus;
@@ -19,6 +20,13 @@ public static class CrdtRoutes
     internal static RouteInput WriteLevel => RouteInput.Query(
         "w", "The replicas that must sync the update before the reply. The default is majority.", "local", "majority", "all");
 
+    /// <summary>A key needs a majority, so a caller that asks for the local level declines it.</summary>
+    private static readonly RepeatRule UpdateRepeats =
+        RepeatRule.NeedsKeyFor("Unless w is local, each of inc, dec, transfer and edit", NeedsKeyAsync) with
+        {
+            IsDeclinedBy = static request => request.Query["w"] is ["local"],
+        };
+
     /// <summary>Maps the routes under /v1/crdts.</summary>
     public static void MapCrdtRoutes(this IEndpointRouteBuilder routes)
     {
@@ -38,7 +46,8 @@ public static class CrdtRoutes
             Answer = typeof(CrdtJson.CrdtBody),
             Refusals = [404, 409],
         });
-        routes.MapPut(Route, Serve((http, crdts) => ChangeAsync(http, crdts, crdts.CreateAsync))).WithMetadata(new RouteDescription(
+        routes.MapPut(Route, Serve((http, crdts) => ChangeAsync(http, crdts, crdts.CreateAsync)))
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "crdts", "Creates an empty CRDT.",
                 WriteLevel,
                 RouteInput.IdempotencyKey)
@@ -48,9 +57,7 @@ public static class CrdtRoutes
         });
         routes.MapPost(Route, Serve(async (http, crdts) =>
         {
-            var body = await RequestBody.ReadJsonAsync(
-                http.Request, NodeJsonContext.Default.ChangeCrdtBody, MaxBody, Example)
-                ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an operation such as {Example}.");
+            var body = await ReadUpdateAsync(http.Request);
             var change = new CrdtChange(body.Act)
             {
                 By = body.By,
@@ -65,7 +72,7 @@ public static class CrdtRoutes
                 Field = body.Field,
             };
             await ChangeAsync(http, crdts, (name, level, cancellation) => crdts.ChangeAsync(name, change, level, cancellation));
-        })).WithMetadata(new RouteDescription(
+        })).WithMetadata(UpdateRepeats, new RouteDescription(
                 "crdts", "Applies an operation to a CRDT.", WriteLevel,
                 RouteInput.IdempotencyKey)
         {
@@ -73,7 +80,8 @@ public static class CrdtRoutes
             Status = 204,
             Refusals = [404, 409, 413],
         });
-        routes.MapDelete(Route, Serve((http, crdts) => ChangeAsync(http, crdts, crdts.DeleteAsync))).WithMetadata(new RouteDescription(
+        routes.MapDelete(Route, Serve((http, crdts) => ChangeAsync(http, crdts, crdts.DeleteAsync)))
+            .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "crdts", "Deletes a CRDT permanently.",
                 WriteLevel,
                 RouteInput.IdempotencyKey)
@@ -97,6 +105,18 @@ public static class CrdtRoutes
 
         RequestDelegate Serve(Func<HttpContext, ICrdts, Task> serve) => RefusedRequestException.Answered<ICrdts>(
             routes.ServiceProvider, (http, crdts) => CrdtRefusals.AnsweredAsync(() => serve(http, crdts)));
+    }
+
+    private static async ValueTask<CrdtJson.ChangeCrdtBody> ReadUpdateAsync(HttpRequest request)
+    {
+        return await RequestBody.ReadJsonAsync(request, NodeJsonContext.Default.ChangeCrdtBody, MaxBody, Example)
+            ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an operation such as {Example}.");
+    }
+
+    private static async ValueTask<bool> NeedsKeyAsync(HttpRequest request)
+    {
+        var update = await RequiredKeys.PeekAsync(request, MaxBody, ReadUpdateAsync);
+        return KeyedCrdtChanges.NeedsKey(update.Act);
     }
 
     private static async Task GetAsync(HttpContext http, ICrdts crdts)
