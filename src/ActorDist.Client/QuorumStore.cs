@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Client;
 
 /// <summary>
-/// A Dynamo-style store that stays available in a minority partition. Concurrent writes are kept as siblings
+/// A Dynamo-style store that needs only a key's own replicas, not a majority of the cluster. Concurrent writes are kept as siblings
 /// until a client that has read them writes a replacement.
 /// </summary>
 public sealed class QuorumStore

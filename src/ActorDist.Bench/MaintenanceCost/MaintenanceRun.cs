@@ -29,7 +29,8 @@ internal sealed class MaintenanceRun(int items, int bytes, TimeSpan rest, BenchT
     /// <exception cref="ClusterException">A step failed, or did not end in time.</exception>
     public async Task<IReadOnlyList<MaintenanceStep>> RunAsync(string? program, CancellationToken cancellation)
     {
-        await using var system = new NodeSystem("production", ["actordist.quorum.buckets.lww.n=2"], program);
+        string[] settings = ["actordist.quorum.buckets.lww.n=2", "actordist.quorum.buckets.lww.sloppy=on"];
+        await using var system = new NodeSystem("production", settings, program);
         return await timeline.ShowAsync("upkeep", async progress =>
         {
             await system.StartAsync(progress, cancellation);

@@ -87,7 +87,9 @@ internal sealed record Assessment(
             ("crdts", "local CRDT access", Here(IsMember ? Available : Unknown)),
         ];
 
-        bool DependsOnKey() => !Bucket.Sloppy || hasFullDisk || Size(Bucket.PR) + Size(Bucket.PW) > 0 || Size(Bucket.R) != Size(Bucket.W);
+        bool DependsOnKey() => HasOwnReplicas() || hasFullDisk || Size(Bucket.PR) + Size(Bucket.PW) > 0 || Size(Bucket.R) != Size(Bucket.W);
+
+        bool HasOwnReplicas() => !Bucket.Sloppy && Replicas.Members.Length > Bucket.N;
 
         int Size(QuorumSize size) => size.Resolve(Math.Min(Bucket.N, Replicas.Members.Length), QuorumSize.Default);
 

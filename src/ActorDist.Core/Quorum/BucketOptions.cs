@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Quorum;
 
-/// <summary>Mode, defaults of requests and limits of a bucket. The defaults and limits are Riak KV's where it has them.</summary>
+/// <summary>Mode, defaults of requests and limits of a bucket. They follow Riak KV's, except that quorums are strict.</summary>
 public sealed record BucketOptions
 {
     /// <summary>What it does with concurrent writes. Must not change while the bucket holds anything.</summary>
@@ -27,10 +27,10 @@ public sealed record BucketOptions
     /// <summary>How many of a put's replies must come from primaries.</summary>
     public QuorumSize PW { get; init; } = QuorumSize.None;
 
-    /// <summary>Fallbacks stand in for primaries that cannot be reached.</summary>
-    public bool Sloppy { get; init; } = true;
+    /// <summary>Fallbacks stand in for primaries that cannot be reached. A get can then miss an acknowledged put.</summary>
+    public bool Sloppy { get; init; }
 
-    /// <summary>Whether a "not found" reply counts towards a get's quorum.</summary>
+    /// <summary>Whether a primary's "not found" reply counts towards a get's quorum.</summary>
     public bool NotFoundOk { get; init; } = true;
 
     /// <summary>

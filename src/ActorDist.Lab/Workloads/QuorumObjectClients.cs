@@ -43,7 +43,7 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
             allAnswered = true;
             foreach (var number in added.Except(found).ToList())
             {
-                var read = await _nodes[number % _nodes.Length].GetAsync(Key(number), "r=all&timeout=3s", token);
+                var read = await _nodes[number % _nodes.Length].GetAsync(Key(number), "r=all&sloppy=on&timeout=3s", token);
                 allAnswered &= read.IsAnswered;
                 if (read.Values.Contains($"{number}", StringComparer.Ordinal))
                     found.Add(number);
@@ -64,6 +64,10 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
     {
         var number = Interlocked.Increment(ref _objects);
         return History.DoAsync(client, "add", key: null, number, async () =>
-            ((await random.NextDoor(_nodes).PutAsync(Key(number), $"{number}", "timeout=2s", context: null, CancellationToken.None)).Outcome, (JsonNode)number));
+        {
+            var put = await random.NextDoor(_nodes)
+                .PutAsync(Key(number), $"{number}", "sloppy=on&timeout=2s", context: null, CancellationToken.None);
+            return (put.Outcome, (JsonNode)number);
+        });
     }
 }

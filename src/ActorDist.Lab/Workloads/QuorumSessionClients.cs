@@ -13,7 +13,7 @@ namespace ActorDist.Lab.Workloads;
 internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
 {
     private const int ValuesOfAClient = 1_000_000;
-    private const string Query = "timeout=2s";
+    private const string Query = "sloppy=on&timeout=2s";
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(120);
     private readonly QuorumHttpClient[] _doors = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
     private readonly Dictionary<string, string>[] _tokens =

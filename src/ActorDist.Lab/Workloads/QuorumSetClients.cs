@@ -66,7 +66,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
                 SortedSet<long> elements = [];
                 for (var key = 0; key < Keys; key++)
                 {
-                    var read = await door.GetAsync(Key(key), "r=2&timeout=3s", cancellation);
+                    var read = await door.GetAsync(Key(key), "r=2&sloppy=on&timeout=3s", cancellation);
                     if (!read.IsAnswered)
                         return (OperationOutcome.Failed, null);
                     elements.UnionWith(read.Values.SelectMany(Elements));
@@ -101,13 +101,13 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     private async Task AddAsync(int client, ClientRandom random)
     {
         var (key, door) = (Key(random.Next(Keys)), random.NextDoor(_doors));
-        var read = await door.GetAsync(key, "r=2&timeout=2s", CancellationToken.None);
+        var read = await door.GetAsync(key, "r=2&sloppy=on&timeout=2s", CancellationToken.None);
         if (!read.IsAnswered)
             return;
         var element = (client * (long)ElementsOfAClient) + _added[client]++;
         var union = string.Join(',', read.Values.SelectMany(Elements).Append(element).Distinct().Order());
         await History.DoAsync(client, "add", key: null, element, async () =>
-            ((await door.PutAsync(key, union, "w=2&timeout=2s", read.Context, CancellationToken.None)).Outcome, (JsonNode)element));
+            ((await door.PutAsync(key, union, "w=2&sloppy=on&timeout=2s", read.Context, CancellationToken.None)).Outcome, (JsonNode)element));
     }
 
     private static IEnumerable<long> Elements(string value) =>

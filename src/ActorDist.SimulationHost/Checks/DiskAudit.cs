@@ -108,7 +108,7 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
     {
         var left = Writes.ToList();
         var reads = left.Where(write => ReadsObjects && write.Store == Store.Quorum && !IsEverywhere(write))
-            .SelectMany(write => (string[])[$"v1/quorum/siblings/{write.Key}?r=all", $"v1/quorum/lww/{write.Key}?r=all"]);
+            .SelectMany(_ => (string[])["siblings", "lww"], (write, bucket) => $"v1/quorum/{bucket}/{write.Key}?r=all&sloppy=on");
         foreach (var path in reads)
             await NodeHttp.SendAsync(HttpMethod.Get, new Uri(nodes[0].Spec.Http, path), body: null, Timeout, CancellationToken.None);
         await Polling.UntilAsync(_ => Task.FromResult((left = [.. left.SkipWhile(IsEverywhere)]).Count == 0), RepairTimeout, Interval, CancellationToken.None);

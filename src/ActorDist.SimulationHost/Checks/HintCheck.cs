@@ -21,7 +21,8 @@ internal static class HintCheck
         await faults.ApplyAsync(new ScheduledFault("kill", At: 0, For: 0, [primary.Name]), async () =>
         {
             // With n=2, even three replicas include a fallback.
-            var put = await new QuorumHttpClient(via.Spec.Http).PutAsync(Key, Marker, "n=2&w=2", context: null, CancellationToken.None);
+            var put = await new QuorumHttpClient(via.Spec.Http)
+                .PutAsync(Key, Marker, "n=2&w=2&sloppy=on", context: null, CancellationToken.None);
             areWritten = put.Outcome == OperationOutcome.Ok && await disks.WriteAsync(via, DiskAudit.Store.Quorum);
         });
         await faults.HealAsync(CancellationToken.None);

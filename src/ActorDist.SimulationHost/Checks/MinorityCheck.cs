@@ -19,7 +19,7 @@ internal sealed class MinorityCheck(SimulatedNode cutOff, SimulatedNode inMajori
             ExpectAsync(isServed: false, HttpMethod.Get, "v1/registers/minority"),
             ExpectAsync(isServed: false, HttpMethod.Post, "v1/transactions", new { Success = new[] { new { Put = "t", Value = "x" } } }),
             ExpectAsync(isServed: false, HttpMethod.Post, "v1/recipes/sessions", new { LeaseMs = 1000 }),
-            ExpectAsync(isServed: true, HttpMethod.Put, "v1/quorum/siblings/minority?w=1", "x"),
+            ExpectAsync(isServed: true, HttpMethod.Put, "v1/quorum/siblings/minority?w=1&sloppy=on", "x"),
             ExpectAsync(isServed: true, HttpMethod.Post, "v1/crdts/pncounter/minority?w=local", Increment),
             ExpectAsync(isServed: false, HttpMethod.Post, "v1/crdts/pncounter/minority?w=local", Increment, key: "minority"),
             ScaleAsync(),

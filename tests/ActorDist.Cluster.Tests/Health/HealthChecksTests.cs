@@ -9,6 +9,7 @@ namespace ActorDist.Cluster.Tests.Health;
 
 public sealed class HealthChecksTests
 {
+    private const string DefaultQuorums = "quorum store with default r and w";
     private static readonly Member[] Members = [.. Enumerable.Range(1, 5).Select(i => new Member(ReplicaId.From((UInt128)i), $"n{i}"))];
 
     [Theory]
@@ -107,9 +108,10 @@ public sealed class HealthChecksTests
 
     [Theory]
     [InlineData(5, 5, true, "Ok", "Available: registers, scaling requests, quorum store, local CRDT access.")]
-    [InlineData(3, 3, true, "Warning", "Available: registers, scaling requests, quorum store, local CRDT access.")]
-    [InlineData(3, 5, true, "Warning", "May fail: scaling requests. Available: registers, quorum store, local CRDT access.")]
-    [InlineData(2, 2, false, "Critical", "Unavailable: registers, scaling requests. Available: quorum store, local CRDT access.")]
+    [InlineData(4, 4, true, "Warning", "Available: registers, scaling requests, quorum store, local CRDT access.")]
+    [InlineData(3, 3, true, "Critical", $"May fail: {DefaultQuorums}. Available: registers, scaling requests, local CRDT access.")]
+    [InlineData(3, 5, true, "Critical", $"May fail: scaling requests, {DefaultQuorums}. Available: registers, local CRDT access.")]
+    [InlineData(2, 2, false, "Critical", $"Unavailable: registers, scaling requests. May fail: {DefaultQuorums}. Available: local CRDT access.")]
     [InlineData(1, 2, false, "Critical", "Unavailable: registers, scaling requests, quorum store with default r and w. Available: local CRDT access.")]
     [InlineData(5, 5, false, "Warning", "Unknown: registers, scaling requests. Available: quorum store, local CRDT access.")]
     public void The_summary_counts_replicas_and_needs_a_real_read_to_agree(int up, int members, bool reads, string status, string services)

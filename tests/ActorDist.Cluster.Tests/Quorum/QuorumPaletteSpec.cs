@@ -1,3 +1,4 @@
+using System.Text;
 using ActorDist.Cluster.Quorum.Palettes;
 using ActorDist.Cluster.Tests.Registers.Palettes;
 using Xunit;
@@ -36,7 +37,8 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
         var siblings = await _pbm.RunAsync("quorum", "siblings", "-k", "cart/alice", "-r", "all");
         Assert.EndsWith("n3 holds 2 siblings {n1:2} | 9 bytes | epoch 1 | d1", siblings.Msg, StringComparison.Ordinal);
 
-        var resolved = await _pbm.RunAsync("quorum", "resolve", "-k", "cart/alice", "--pick", "2", "-r", "all", "-w", "all");
+        var seen = lines[3]["context ".Length..];
+        var resolved = await _pbm.RunAsync("quorum", "resolve", "-k", "cart/alice", "-c", seen, "--pick", "2", "-r", "all", "-w", "all");
         Assert.StartsWith("cart/alice | resolved 2 siblings | n1:3 | ", resolved.Msg, StringComparison.Ordinal);
         var one = await _pbm.RunAsync("quorum", "get", "-k", "cart/alice", "-r", "all");
         Assert.Equal("1 | n1:3 | bread", one.Msg.Split('\n')[1]);
@@ -47,6 +49,46 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
         var gone = await _pbm.RunAsync("quorum", "get", "-k", "cart/alice", "-r", "all");
         Assert.True(gone.IsError);
         Assert.StartsWith("cart/alice | deleted | context ", gone.Msg, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--seen n1:1,n1:2 -v both")]
+    [InlineData("--seen n1:1,n1:2 --pick n1:2")]
+    [InlineData("-c CONTEXT -v both")]
+    [InlineData("-c CONTEXT --pick 2")]
+    public async Task Resolve_is_rejected_if_a_sibling_arrived_after_its_user_looked(string arguments)
+    {
+        await PutAsync("milk", "bread");
+        var context = (await _quorum.GetAsync(new("cart/a"))).Context!.Value.ToString();
+        await PutAsync("eggs");
+
+        var rejected = await ResolveAsync(arguments.Replace("CONTEXT", context, StringComparison.Ordinal));
+
+        Assert.True(rejected.IsError);
+        Assert.Contains("nothing was written", rejected.Msg, StringComparison.Ordinal);
+        Assert.Contains("3 | n1:3 | eggs", rejected.Msg, StringComparison.Ordinal);
+        Assert.Equal("milk bread eggs", await ValuesAsync());
+    }
+
+    [Theory]
+    [InlineData("--seen n1:2,n1:1 --pick n1:1", "milk")]
+    [InlineData("--seen n1:2,n1:1 --pick n1:2", "bread")]
+    [InlineData("--seen n1:1,n1:2 -v both", "both")]
+    [InlineData("-c CONTEXT --pick n1:2", "bread")]
+    [InlineData("-c CONTEXT --pick 3", "milk bread")]
+    [InlineData("--seen n1:2,n1:1 --pick 1", "milk bread")]
+    [InlineData("--seen n1:2 -v both", "milk bread")]
+    [InlineData("-v both", "milk bread")]
+    [InlineData("--pick 1", "milk bread")]
+    public async Task Resolve_keeps_the_chosen_value_only_if_it_names_every_sibling(string arguments, string left)
+    {
+        await PutAsync("milk", "bread");
+        var context = (await _quorum.GetAsync(new("cart/a"))).Context!.Value.ToString();
+
+        var response = await ResolveAsync(arguments.Replace("CONTEXT", context, StringComparison.Ordinal));
+
+        Assert.Equal(left, await ValuesAsync());
+        Assert.Equal(left is "milk bread", response.IsError);
     }
 
     [Fact]
@@ -134,4 +176,22 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
 
     /// <summary>Lists the replicas in the order of the key's preference list.</summary>
     private string Found() => string.Join(", ", _quorum.PreferenceList(new("cart/alice")).Select(place => $"{place.Node} found"));
+
+    private async Task PutAsync(params string[] values)
+    {
+        foreach (var value in values)
+            Assert.False((await _pbm.RunAsync("quorum", "put", "-k", "cart/a", "-v", value, "-w", "all")).IsError);
+    }
+
+    private async Task<(bool IsError, string Msg)> ResolveAsync(string arguments)
+    {
+        var response = await _pbm.RunAsync(["quorum", "resolve", "-k", "cart/a", .. arguments.Split(' ')]);
+        return (response.IsError, response.Msg);
+    }
+
+    private async Task<string> ValuesAsync()
+    {
+        var siblings = (await _quorum.GetAsync(new("cart/a"))).Siblings;
+        return string.Join(' ', siblings.Select(sibling => Encoding.UTF8.GetString(sibling.Content.Value.Span)));
+    }
 }

@@ -181,7 +181,7 @@ public sealed class CoordinatorTests
     private sealed record Scene(
         int N, int Least, int FromPrimaries, int Down, bool Flag, bool OtherFlag, Reply[] Replies, int[] Order);
 
-    /// <summary>The model, which follows the rules in Riak's documentation.</summary>
+    /// <summary>The model follows Riak's documentation, except that only r primaries can show that a key is absent.</summary>
     private sealed class GetModel(Scene scene, int primaries)
     {
         private readonly List<int> _found = [];
@@ -200,7 +200,8 @@ public sealed class CoordinatorTests
             ? []
             : _found.Where(at => Held(scene.Replies[at])!.Digest != Merged.Digest).Concat(_notFound);
 
-        private IEnumerable<int> Counted => scene.Flag ? _found.Concat(_notFound) : _found;
+        private IEnumerable<int> Counted =>
+            _found.Concat(_notFound.Where(at => scene.Flag && (at < primaries || Merged is { IsDeleted: false })));
 
         public void Hear(int at, VersionedObject? held)
         {
@@ -221,11 +222,14 @@ public sealed class CoordinatorTests
             var enough = scene.N - scene.Least + 1;
             if (scene.OtherFlag)
                 enough = Math.Min(enough, scene.N / 2 + 1);
-            if (failures < enough && _found.Count + _notFound.Count + _refused < scene.N)
+            var isWaiting = _found.Count + _notFound.Count + _refused < scene.N;
+            if (failures < enough && isWaiting)
                 return;
-            if (_refused == 0 && (Merged is null || _found.All(each => Held(scene.Replies[each])!.IsDeleted)))
+            var mayBeAbsent = _refused == 0 && _found.All(each => Held(scene.Replies[each])!.IsDeleted);
+            var emptyPrimaries = _found.Concat(_notFound).Count(each => each < primaries);
+            if (mayBeAbsent && emptyPrimaries >= Math.Max(scene.Least, scene.FromPrimaries))
                 Show();
-            else
+            else if (!mayBeAbsent || !isWaiting)
                 Fail();
         }
 
@@ -259,7 +263,8 @@ public sealed class CoordinatorTests
 
         public Stage(Scene scene)
         {
-            var options = new QuorumReplicaOptions(_self, 1, "c", new BucketSet(new BucketOptions())) { FallbackAfter = long.MaxValue / 4 };
+            var buckets = new BucketSet(new BucketOptions { Sloppy = true });
+            var options = new QuorumReplicaOptions(_self, 1, "c", buckets) { FallbackAfter = long.MaxValue / 4 };
             _coordinator = new QuorumReplica(options, new MemoryQuorumStore());
             var ring = new ReplicaRing(Enumerable.Range(1, scene.N + scene.Down).Select(QuorumCluster.Member));
             Step((now, outbox) => _coordinator.Install(now, ring, outbox));

@@ -36,7 +36,7 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
 
         await client.Quorum.PutAsync("client", name, "book"u8.ToArray(), cancellation: Cancellation);
         await client.Quorum.PutAsync("client", name, "pen"u8.ToArray(), cancellation: Cancellation);
-        // A sloppy get may miss a put, and a slow primary may add its copy of one later.
+        // A put that a slow primary answered late can be stored twice.
         await Eventually.HoldsAsync(async () => Texts(await GetAsync()).ToList() is ["book", "pen"]);
         await Eventually.HoldsAsync(async () =>
         {

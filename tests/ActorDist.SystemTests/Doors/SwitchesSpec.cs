@@ -54,7 +54,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         ["txn run --fail"] = "-c {K}=1",
         ["events tail"] = "-s 1h",
         ["autoscale load"] = "-n 5",
-        ["quorum resolve"] = "-v 2",
+        ["quorum resolve"] = "-v 2 --seen n1:1",
         ["crdt remove"] = "-e x -t aw-set",
         ["crdt edge"] = "--from a --to b -t aw-graph",
         ["fault slow"] = "-d 1ms --from n1 --to n2",

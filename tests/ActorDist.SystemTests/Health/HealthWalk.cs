@@ -184,6 +184,8 @@ public abstract class HealthWalk : ClusterTest
         return (service, state) switch
         {
             ("crdts", "unknown") => akka.Member(node) is null,
+            ("quorum-store", "partial") => Home.Nodes.Count > 3
+                && Home.Nodes.Any(other => akka.Suspects(other.Name) || akka.Member(other.Name) is not { IsUp: true }),
             ("requests", "partial") => akka.Member(node) is null
                 || Home.Nodes.Any(other => akka.Suspects(other.Name) || akka.Member(other.Name) is { IsUp: false }),
             _ => false,

@@ -212,7 +212,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         using var client = new HttpClient { BaseAddress = node.Spec.Http };
         for (var i = 0; i < 40; i++)
         {
-            using var put = await client.PutAsync($"v1/quorum/cart/{i}?w=all", new StringContent("milk"), Cancellation);
+            using var put = await client.PutAsync($"v1/quorum/cart/{i}?w=all&sloppy=on", new StringContent("milk"), Cancellation);
             put.EnsureSuccessStatusCode();
         }
 

@@ -25,7 +25,8 @@ internal sealed class HandOffRun(int hints, string profile, IReadOnlyList<string
     /// <exception cref="ClusterException">The handoff timed out.</exception>
     public async Task<HandOffRow> RunAsync(CancellationToken cancellation)
     {
-        await using var system = new NodeSystem(profile, [.. settings, $"actordist.quorum.buckets.{Bucket}.n=2"]);
+        const string Section = $"actordist.quorum.buckets.{Bucket}";
+        await using var system = new NodeSystem(profile, [.. settings, $"{Section}.n=2", $"{Section}.sloppy=on"]);
         return await timeline.ShowAsync("hand-off", async progress =>
         {
             await system.StartAsync(progress, cancellation);

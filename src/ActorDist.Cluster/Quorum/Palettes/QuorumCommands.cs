@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using ActorDist.Cluster.Commands;
 using ActorDist.Core.Consensus;
@@ -114,25 +113,29 @@ internal sealed class QuorumCommands : CommandHandlerActor
 
     private void Resolve(CommandArguments arguments)
     {
-        var (key, value, pick) = (Key(arguments), arguments.ArgumentValue("value"), arguments.ArgumentValue("pick"));
-        if (value is null == pick is null)
-            throw new CommandRefusedException("resolve needs either --value or --pick, to choose the value that replaces the siblings");
-        var number = pick is null ? 0 : arguments.Integer("pick", 1, int.MaxValue);
-        var (reading, writing) = (Common(arguments) with { R = Size(arguments, "r") }, Writing(arguments));
-        Answer(ResolveAsync(key, value is null ? null : Bytes(value), number, reading, writing), response => response);
+        var key = Key(arguments);
+        var resolution = Resolution.Of(arguments, Token(arguments));
+        var reading = Common(arguments) with { R = Size(arguments, "r") };
+        Answer(ResolveAsync(key, resolution, reading, Writing(arguments)), response => response);
     }
 
-    private async Task<CommandResponse> ResolveAsync(QuorumKey key, byte[]? value, int pick, QuorumOptions reading, QuorumOptions writing)
+    private async Task<CommandResponse> ResolveAsync(QuorumKey key, Resolution resolution, QuorumOptions reading, QuorumOptions writing)
     {
-        var seen = await _quorum.GetAsync(key, reading);
-        if (seen.Kind != OutcomeKind.Done || seen.Siblings.Count == 0)
-            return QuorumRows.Values(key, seen, _replicas.Ring);
-        if (value is null && pick > seen.Siblings.Count)
-            return new ErroredCommandResponse(string.Create(
-                CultureInfo.InvariantCulture, $"{key} has {seen.Siblings.Count} siblings, there is no {pick}; see quorum siblings -k {key}"));
-        var written = await _quorum.PutAsync(
-            key, value ?? seen.Siblings[pick - 1].Content.Value, seen.Context, writing with { Session = seen.Session });
-        return QuorumRows.Written(key, written, $"resolved {seen.Siblings.Count} siblings", _replicas.Ring);
+        var ring = _replicas.Ring;
+        var current = await _quorum.GetAsync(key, reading);
+        if (current.Kind != OutcomeKind.Done || current.Siblings.Count == 0)
+            return QuorumRows.Values(key, current, ring);
+        if (!resolution.HasSeen(current, ring))
+            return QuorumRows.Changed(key, current, ring);
+        if (resolution.ValueFrom(current, ring) is not { } value)
+        {
+            var error = RowText.Of($"{key} has no sibling '{resolution.Pick}'; see quorum get -k {key}");
+            return new ErroredCommandResponse(error) { Fault = CommandFault.Refused };
+        }
+
+        // A put that arrives after the read is not in this context, so it stays as a sibling.
+        var written = await _quorum.PutAsync(key, value, current.Context, writing with { Session = current.Session });
+        return QuorumRows.Written(key, written, $"resolved {current.Siblings.Count} siblings", ring);
     }
 
     private void Preflist(QuorumKey key)

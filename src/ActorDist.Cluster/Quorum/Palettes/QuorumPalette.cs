@@ -20,9 +20,12 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
         Read(new CommandDefinitionBuilder().WithName("siblings")
             .WithDescription("every sibling with its dot, and what each replica holds")).Build(),
         Write(new CommandDefinitionBuilder().WithName("resolve")
-            .WithDescription("replaces all current siblings with one value: quorum resolve -k cart/alice --pick 1"))
-            .WithArgument(b => Value(b)).WithArgument(b => b.WithName("pick").WithDescription("the number of the sibling to keep")
+            .WithDescription("replaces the siblings that you saw with one value: quorum resolve -k cart/alice --seen n1:1,n2:1 --pick n2:1"))
+            .WithArgument(b => Value(b))
+            .WithArgument(b => b.WithName("pick").WithDescription("the dot of the sibling to keep, or with --context its number")
                 .WithSwitch("-p").WithSwitch("-P").WithSwitch("--pick"))
+            .WithArgument(b => b.WithName("seen").WithDescription("the dots of all siblings, separated by commas").WithSwitch("--seen"))
+            .WithArgument(b => Context(b, "the context of the get that showed the siblings, instead of --seen"))
             .WithArgument(Replies).Build(),
         new CommandDefinitionBuilder().WithName("repair")
             .WithDescription("runs anti-entropy between all replicas now").Build(),
@@ -49,8 +52,10 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
     private static CommandDefinitionBuilder Request(CommandDefinitionBuilder command) => command
         .WithArgument(Key)
         .WithArgument(b => b.WithName("n").WithDescription("the number of copies of the key").WithSwitch("-n").WithSwitch("-N").WithSwitch("--n"))
-        .WithArgument(b => b.WithName("sloppy").WithDescription("fallbacks may stand in for primaries").WithSwitch("--sloppy").IsFlag())
-        .WithArgument(b => b.WithName("strict").WithDescription("uses only primaries").WithSwitch("--strict").IsFlag())
+        .WithArgument(b => b.WithName("sloppy").WithDescription("fallbacks may stand in for primaries, so a get can miss a put")
+            .WithSwitch("--sloppy").IsFlag())
+        .WithArgument(b => b.WithName("strict").WithDescription("uses only primaries, even in a sloppy bucket")
+            .WithSwitch("--strict").IsFlag())
         .WithArgument(b => b.WithName("session")
             .WithDescription("new, or this key's last session token, for read-your-writes and monotonic reads")
             .WithSwitch("-s").WithSwitch("-S").WithSwitch("--session"))

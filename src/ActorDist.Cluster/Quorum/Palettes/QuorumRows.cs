@@ -30,6 +30,16 @@ internal static class QuorumRows
             .OnTerminal(() => QuorumTables.Values(key, outcome, ring, Replicas(outcome)));
     }
 
+    /// <summary>Rejects a resolve, and shows the siblings that the object has now.</summary>
+    public static CommandResponse Changed(QuorumKey key, QuorumOutcome current, ReplicaRing ring)
+    {
+        const string Reason = "the siblings are not the ones that you named, so nothing was written. Resolve these instead";
+        var values = Values(key, current, ring);
+        var data = Data(key, current with { Kind = OutcomeKind.Failed, Reason = Reason }, ring);
+        return new ErroredCommandResponse($"{key} | failed | {Reason}\n{values.Msg}", data: data) { Fault = CommandFault.Refused }
+            .OnTerminal(() => TextTable.Lines($"{key}: {Reason}", values.ForTerminal().Msg));
+    }
+
     /// <summary>Formats a get, followed by each replica's local copy.</summary>
     public static CommandResponse Siblings(
         QuorumKey key, QuorumOutcome outcome, IReadOnlyList<QuorumInspection> inspections, ReplicaRing ring)

@@ -106,16 +106,31 @@ internal sealed class GetRequest(
     /// <summary>Whether the merged object is at least as new as everything the session has seen.</summary>
     private bool IsSessionServed(VersionedObject? merged) => (merged?.Context ?? CausalContext.None).Covers(Settings.Seen);
 
+    private static bool HasValue(Target target) => target.Object is { IsDeleted: false };
+
+    private static bool IsPrimaryWithoutValue(Target target) =>
+        target is { IsPrimary: true, Kind: ReplicaAnswerKind.Found or ReplicaAnswerKind.NotFound } && !HasValue(target);
+
+    /// <summary>
+    /// Whether a reply counts towards r. A fallback holds only the writes that it stood in for, so its empty reply is no evidence that
+    /// the key is absent. It can only complete the quorum for a value that another replica has returned.
+    /// </summary>
     private bool HasReplied(Target target) => target.Kind switch
     {
         ReplicaAnswerKind.Found => true,
-        ReplicaAnswerKind.NotFound => Settings.NotFoundOk,
+        ReplicaAnswerKind.NotFound when target.IsPrimary => Settings.NotFoundOk,
+        ReplicaAnswerKind.NotFound => Settings.NotFoundOk && Merged() is { IsDeleted: false },
         _ => false,
     };
 
     private bool HasRepliedAsPrimary(Target target) => target.IsPrimary && HasReplied(target);
 
-    private bool HasFailed(Target target) => target.Kind != ReplicaAnswerKind.Waiting && !HasReplied(target);
+    private bool HasFailed(Target target) => target.Kind switch
+    {
+        ReplicaAnswerKind.Refused => true,
+        ReplicaAnswerKind.NotFound => !Settings.NotFoundOk,
+        _ => false,
+    };
 
     private int TooManyFailures(QuorumSizes sizes) =>
         Settings.BasicQuorum ? Math.Min(WriteBack(sizes), sizes.N / 2 + 1) : WriteBack(sizes);
@@ -142,7 +157,19 @@ internal sealed class GetRequest(
             return;
         }
 
-        if (Targets.HasSomewhere(HasFailed, TooManyFailures) || Targets.All.All(target => target.Kind != ReplicaAnswerKind.Waiting))
+        var haveAllAnswered = Targets.All.All(target => target.Kind != ReplicaAnswerKind.Waiting);
+        if (haveAllAnswered || Targets.HasSomewhere(HasFailed, TooManyFailures))
+            DecideWithoutQuorum(haveAllAnswered);
+    }
+
+    /// <summary>If "not found" replies do not count, a key is still absent once r primaries have no value for it.</summary>
+    private void DecideWithoutQuorum(bool haveAllAnswered)
+    {
+        var mayBeAbsent = !Targets.All.Any(target => target.Kind == ReplicaAnswerKind.Refused || HasValue(target));
+        var isAbsent = mayBeAbsent && Targets.Has(IsPrimaryWithoutValue, sizes => Math.Max(sizes.R, sizes.PR));
+        if (isAbsent && IsSessionServed(Merged()))
+            Show();
+        else if (haveAllAnswered || !mayBeAbsent)
             Fail(isTimeout: false);
     }
 
@@ -191,20 +218,7 @@ internal sealed class GetRequest(
         Warning = _shown is null ? null : ObjectLimits.Warning(Request.Key, _shown, Settings.Bucket),
     });
 
-    private void Fail(bool isTimeout)
-    {
-        var answered = Targets.All.Where(target => target.Object is not null);
-        var isRefused = Targets.All.Any(target => target.Kind == ReplicaAnswerKind.Refused);
-        var foundNoValue = !isTimeout && !isRefused && answered.All(target => target.Object!.IsDeleted);
-        if (foundNoValue && IsSessionServed(Merged()))
-        {
-            // Every reply was "not found" or a tombstone.
-            Show();
-            return;
-        }
-
-        Answer(QuorumOutcome.Failed(DescribeFailure(isTimeout) + Rejection));
-    }
+    private void Fail(bool isTimeout) => Answer(QuorumOutcome.Failed(DescribeFailure(isTimeout) + Rejection));
 
     private string DescribeFailure(bool isTimeout)
     {
@@ -216,6 +230,8 @@ internal sealed class GetRequest(
             return $"not all primaries answered{when}, and the others do not have the object";
         if (_isWritingBack)
             return $"{holding} of {WriteBack(holdingSizes)} replicas that blocking repair needs hold the object{when}";
+        if (ok < sizes.R && Targets.All.Any(target => target is { IsPrimary: false, Kind: ReplicaAnswerKind.NotFound }))
+            return $"r is {sizes.R}, but {ok} replicas answered{when}, not counting fallbacks that have no copy";
         if (ok < sizes.R)
             return $"r is {sizes.R}, but {ok} replicas answered{when}";
         if (fromPrimaries < primarySizes.PR)

@@ -123,7 +123,9 @@ internal static class SingleWriterScripts
         while (await script.NextAsync(Steps * 3))
         {
             var (key, began, value) = ($"siblings/{script.Name}.{script.Step}", place.Run.Now, "");
-            var (path, stored, holders) = ($"v1/quorum/{key}?n=2&timeout=1s", place.Disks?.WatchPrimaries(key, 2), Array.Empty<string>());
+            var path = $"v1/quorum/{key}?n=2&sloppy=on&timeout=1s";
+            var stored = place.Disks?.WatchPrimaries(key, 2);
+            string[] holders = [];
             objects.Add(new TrackedObject(key, () => value, () => ReadAsync($"{path}&r=2&pr=2"))
             {
                 Lag = WorkloadPlace.Convergence,

@@ -30,7 +30,7 @@ internal sealed class QuorumNode(Member self, int r, int w) : PlaygroundNode(sel
     public override void Start()
     {
         var buckets = new BucketSet(
-            new BucketOptions { R = QuorumSize.Of(r), W = QuorumSize.Of(w), Sloppy = false, Timeout = RequestTimeout });
+            new BucketOptions { R = QuorumSize.Of(r), W = QuorumSize.Of(w), Timeout = RequestTimeout });
         _replica = new QuorumReplica(new QuorumReplicaOptions(Self.Id, ++_incarnation, Cluster, buckets) { TreeBits = 2, ExchangeEvery = Never }, _disk);
         _replica.Install(_now, Ring, _outbox);
     }

@@ -27,7 +27,7 @@ public static class QuorumRoutes
                 RouteInput.Query("r", "Replicas that must answer: a number, one, quorum or all."),
                 RouteInput.Query("pr", "The number of replies that must come from primaries."),
                 RouteInput.Switch("sloppy", "Whether fallbacks may stand in for primaries."),
-                RouteInput.Switch("notfound-ok", "Whether a not-found reply counts towards r."),
+                RouteInput.Switch("notfound-ok", "Whether a primary's not-found reply counts towards r."),
                 RouteInput.Switch("basic-quorum", "Whether to stop once a majority has replied not found."),
                 RouteInput.Switch("blocking-repair", "Completes read repair before replying, so that no later get returns an older value."),
                 RouteInput.Query("timeout", "The request timeout, such as 500ms."),

@@ -27,6 +27,8 @@ export async function resultOf(operation) {
   }
 }
 
+/** @typedef {{ r: string, w: string, sloppy: boolean }} Quorums */
+
 export class KeyClient {
   #url;
 
@@ -55,26 +57,31 @@ export class KeyClient {
     return 'accepted by a majority';
   }
 
-  /** @param {string} r */
-  async readObject(r) {
-    const { body, headers } = await this.#send('GET', `?r=${r}`);
+  /** @param {Quorums} quorums */
+  async readObject({ r, sloppy }) {
+    const { body, headers } = await this.#send('GET', `?r=${r}&sloppy=${sloppy}`);
     return `${body.siblings?.map(quote).join(' and ') ?? 'not found'} (${headers.get('Quorum-Replicas')})`;
   }
 
   /**
    * Reads the object for its context, and writes over the values that the read returned.
-   * @param {string} value @param {string} r @param {string} w
+   * @param {string} value @param {Quorums} quorums
    * @param {(string | undefined)[]} resolvedDots the siblings that the user has seen and wants to replace
    */
-  async writeObject(value, r, w, resolvedDots) {
-    const read = await this.#send('GET', `?r=${r}`);
+  async writeObject(value, { r, w, sloppy }, resolvedDots) {
+    const isResolving = resolvedDots.length > 0;
+    const read = await this.#send('GET', `?r=${r}&sloppy=${sloppy}`).catch(error => {
+      // Empty fallbacks cannot answer a read, but they can store a write. Without a context it replaces nothing.
+      if (sloppy && !isResolving && error instanceof NotDone) return null;
+      throw error;
+    });
     /** @type {Sibling[]} */
-    const siblings = read.body.siblings ?? [];
-    if (siblings.length > 1 && siblings.some(({ dot }) => !resolvedDots.includes(dot))) {
-      throw new NotDone('refused', `the read found the siblings ${siblings.map(quote).join(' and ')}. Press Resolve to replace them.`);
+    const siblings = read?.body.siblings ?? [];
+    if ((isResolving || siblings.length > 1) && siblings.some(({ dot }) => !resolvedDots.includes(dot))) {
+      throw new NotDone('refused', `the read found ${siblings.map(quote).join(' and ')}. Press Resolve to replace all siblings.`);
     }
-    const context = read.headers.get('Quorum-Context');
-    const { headers } = await this.#send('PUT', `?w=${w}`, value, context ? { 'Quorum-Context': context } : {});
+    const context = read?.headers.get('Quorum-Context');
+    const { headers } = await this.#send('PUT', `?w=${w}&sloppy=${sloppy}`, value, context ? { 'Quorum-Context': context } : {});
     const effect = siblings.length > 0 ? `replaced ${siblings.map(quote).join(' and ')}` : 'written';
     return `${effect} (${headers.get('Quorum-Replicas')})`;
   }

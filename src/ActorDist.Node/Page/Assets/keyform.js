@@ -21,7 +21,8 @@ const headlines = { refused: 'refused – ', unknown: 'outcome unknown – ' };
 /** @type {Record<string, string>} */
 const hints = {
   register: 'A read or write needs a majority of the replicas.',
-  quorum: 'Write first reads from r replicas, then replaces that value on w. A node that is alone needs r = 1 and w = 1.',
+  quorum: 'Write first reads from r replicas, then replaces that value on w. A node that is alone needs r = 1 and w = 1, '
+    + 'and a sloppy quorum if it is not a primary.',
 };
 
 export class KeyForm {
@@ -72,17 +73,20 @@ export class KeyForm {
     const sizes = primaries.map((_, i) => String(i + 1));
     fields.r ??= sizes[Math.floor(sizes.length / 2)];
     fields.w ??= fields.r;
+    fields.quorum ??= 'strict';
     fields.value ??= '';
+    const quorums = () => ({ r: fields.r, w: fields.w, sloppy: fields.quorum === 'sloppy' });
     const shownDots = target.copies.flatMap(copy => copy.values.map(({ dot }) => dot));
     const describe = () => `write “${fields.value}”, r=${fields.r}, w=${fields.w}`;
     return [
       this.#choice('r', 'r', sizes),
       this.#choice('w', 'w', sizes),
+      this.#choice('quorum', 'Quorum', ['strict', 'sloppy']),
       this.#input('value'),
-      this.#button(target, 'Write', describe, client => client.writeObject(fields.value, fields.r, fields.w, [])),
-      this.#button(target, 'Read', () => `read, r=${fields.r}`, client => client.readObject(fields.r)),
+      this.#button(target, 'Write', describe, client => client.writeObject(fields.value, quorums(), [])),
+      this.#button(target, 'Read', () => `read, r=${fields.r}`, client => client.readObject(quorums())),
       target.copies.some(copy => copy.values.length > 1)
-        && this.#button(target, 'Resolve', describe, client => client.writeObject(fields.value, fields.r, fields.w, shownDots)),
+        && this.#button(target, 'Resolve', describe, client => client.writeObject(fields.value, quorums(), shownDots)),
     ];
   }
 
