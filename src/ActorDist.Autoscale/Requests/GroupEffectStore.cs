@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
+using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Requests.Compatibility;
 using ActorDist.Autoscale.Requests.Records;
@@ -17,6 +19,7 @@ public sealed partial class GroupEffectStore : IEffectStore
 {
     private readonly RequestRegisters _registers;
     private readonly GroupNames _names;
+    private readonly TimeProvider _time;
     private readonly TimeSpan _maxWait;
     private readonly RequestCompatibility _compatibility;
 
@@ -30,6 +33,7 @@ public sealed partial class GroupEffectStore : IEffectStore
     {
         _registers = new RequestRegisters(consensus);
         _names = groups.Names;
+        _time = time;
         _maxWait = settings.OperationTimeout;
         _compatibility = new RequestCompatibility(effects, groups, consensus, settings, time, features);
         Claimed = new ClaimedRequests(_compatibility, groups, consensus, time);
@@ -102,7 +106,7 @@ public sealed partial class GroupEffectStore : IEffectStore
 
         return record.State switch
         {
-            RequestState.New when _compatibility.MayClaim(effect) => await WithGroupAsync(effect, ClaimAsync),
+            RequestState.New when _compatibility.MayClaim(effect) => await WithGroupAsync(effect, ClaimAsync, RejectAsync),
             RequestState.Claimed => await Claimed.ResumeAsync(record.Claim!),
             RequestState.Executed => EffectWrite.Replay(effect, record.Effect!),
             RequestState.Rejected => record.Claim!.Replay!,
@@ -117,13 +121,31 @@ public sealed partial class GroupEffectStore : IEffectStore
         return result ?? await ContinueAsync(effect, earlier!);
     }
 
+    /// <summary>Binds an ID to the rejection of its ambiguous name. Otherwise a late copy would apply once the name is unique.</summary>
+    private async Task<EffectWrite> RejectAsync(ScalingEffect effect, string reason)
+    {
+        var target = new RequestTarget(effect, AbsentId.GroupFor(effect.GroupId), _time.GetUtcNow().ToUnixTimeMilliseconds());
+        var claim = new RequestClaim(target, (ulong)Random.Shared.NextInt64(), Sequence: 0) { Rejection = GroupOutcome.NoSuchGroup };
+        var record = await _compatibility.ClaimAsync(claim);
+        if (record.State == RequestState.Rejected && record.Claim == claim)
+            return new EffectWrite(EffectWriteStatus.Refused, $"{reason}, and use a new request ID");
+        return await ContinueAsync(effect, record);
+    }
+
     /// <summary>Finds or creates the group that a new request names, and starts the request there.</summary>
-    private async Task<EffectWrite> WithGroupAsync(ScalingEffect effect, Func<ScalingEffect, string, Task<EffectWrite>> start)
+    private async Task<EffectWrite> WithGroupAsync(
+        ScalingEffect effect,
+        Func<ScalingEffect, string, Task<EffectWrite>> start,
+        Func<ScalingEffect, string, Task<EffectWrite>>? rejectAmbiguous = null)
     {
         GroupAnswer found;
         try
         {
             found = await _names.FindOrCreateAsync(effect.GroupId);
+        }
+        catch (AmbiguousNameException ambiguous) when (rejectAmbiguous is not null)
+        {
+            return await rejectAmbiguous(effect, ambiguous.Message);
         }
         catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
         {

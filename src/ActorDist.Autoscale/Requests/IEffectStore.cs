@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 
@@ -74,6 +75,9 @@ public sealed record EffectWrite(EffectWriteStatus Status, string? Error = null,
 
     internal static EffectWrite RejectedBy(string group, GroupOutcome outcome)
     {
+        if (AbsentId.IsGroup(group))
+            return new EffectWrite(EffectWriteStatus.Refused, "Its group name was ambiguous. Name it by ID, and use a new request ID.");
+
         var hint = outcome == GroupOutcome.NoSuchGroup ? " (missing or renamed)" : "";
         return new EffectWrite(
             EffectWriteStatus.Refused, $"Group {group} refused it: {outcome}{hint}. Nothing was done; use a new ID for the next try.");

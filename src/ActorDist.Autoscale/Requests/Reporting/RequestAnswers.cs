@@ -1,5 +1,6 @@
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
@@ -85,7 +86,11 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
         if (storedEffect is not null && storedEffect != effect)
             return null;
 
+        // No group has answered a request whose name was ambiguous.
         var group = target?.Group;
+        if (group is not null && AbsentId.IsGroup(group))
+            return null;
+
         group ??= await FirstMeantAsync(effect, record);
         group ??= await groups.Finder.FindAsync(effect.GroupId);
         var reply = group is not null && record.Claim is null
