@@ -45,9 +45,13 @@ internal static class RequestBody
     {
         try
         {
-            return await JsonBody.ReadAsync(request, limit) is { } body
-                ? Deserialize(WithoutGaps(body), type)
-                : null;
+            if (await JsonBody.ReadAsync(request, limit) is not { } json)
+                return null;
+
+            var body = Deserialize(WithoutGaps(json), type);
+            if (ExplicitNulls.Find(json, body, type, request.RouteValues["type"] as string) is { } path)
+                throw new JsonException($"'{path}' must not be null. Give a value, or leave the field out.");
+            return body;
         }
         catch (JsonException e)
         {

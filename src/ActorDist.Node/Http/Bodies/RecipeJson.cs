@@ -6,7 +6,7 @@ namespace ActorDist.Node.Http;
 public static class RecipeJson
 {
     /// <summary>The body of POST /v1/recipes/sessions.</summary>
-    /// <param name="LeaseMs">The session's lifetime without renewal, or null for the configured default.</param>
+    /// <param name="LeaseMs">The session's lifetime without renewal. Leave it out for the configured default.</param>
     /// <param name="Owner">A human-readable label for the client.</param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record OpenBody(long? LeaseMs = null, string Owner = "");
