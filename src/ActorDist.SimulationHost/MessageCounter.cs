@@ -21,7 +21,10 @@ internal sealed class MessageCounter(IReadOnlyList<SimulatedNode> nodes)
     public async Task<MessageCounts> RunAsync()
     {
         await AwaitBalanceAsync();
-        // Creates the groups, opens the connections, and lets the members learn where the shards are.
+        for (var group = 0; group < Groups; group++)
+            await SubmitAsync(group, change: 1);
+
+        // Opens the connections, and lets the members learn where the shards are.
         await SendAsync(Clients, each: nodes.Count);
         await Task.Delay(Idle, CancellationToken.None);
         var before = Packets;
@@ -52,11 +55,14 @@ internal sealed class MessageCounter(IReadOnlyList<SimulatedNode> nodes)
     private Task SendAsync(int clients, int each) => Task.WhenAll(Enumerable.Range(0, clients).Select(async _ =>
     {
         for (var i = 0; i < each; i++)
-        {
-            var request = new ScalingRequest($"counted-{_sent++}", $"counted/g{Random.Shared.Next(Groups)}", i % 2 == 0 ? 1 : -1);
-            var reply = await nodes[Random.Shared.Next(nodes.Count)].Client.SubmitAsync(request, Timeout, CancellationToken.None);
-            if (reply.Outcome != SubmitOutcome.Executed)
-                throw new ClusterException($"{request.RequestId} was not executed: {reply.Error}");
-        }
+            await SubmitAsync(Random.Shared.Next(Groups), i % 2 == 0 ? 1 : -1);
     }));
+
+    private async Task SubmitAsync(int group, int change)
+    {
+        var request = new ScalingRequest($"counted-{_sent++}", $"counted/g{group}", change);
+        var reply = await nodes[Random.Shared.Next(nodes.Count)].Client.SubmitAsync(request, Timeout, CancellationToken.None);
+        if (reply.Outcome != SubmitOutcome.Executed)
+            throw new ClusterException($"{request.RequestId} was not executed: {reply.Error}");
+    }
 }

@@ -71,8 +71,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
                 cron is null ? null : new PolicySchedule(null, cron));
             Decide(arguments, stamp => new GroupCommand.AddPolicies(stamp, [draft]));
         });
-        Process("execute", (_, arguments) =>
-            Decide(arguments, Text(arguments, "policy"), "executed", (stamp, policy) => new GroupCommand.Execute(stamp, policy, double.NaN)));
+        Process("execute", (_, arguments) => Execute(arguments));
         Process("converge", (_, arguments) => Decide(arguments, stamp => new GroupCommand.Converge(stamp)));
         Process("pause", (_, arguments) => Decide(arguments, stamp => new GroupCommand.Pause(stamp)));
         Process("resume", (_, arguments) => Decide(arguments, stamp => new GroupCommand.Resume(stamp)));
@@ -224,6 +223,14 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
                 new ErroredCommandResponse($"Group {name} has no policy '{policy}'; add one with: autoscale policy -g {name} -n {policy} -c 1") { Fault = CommandFault.Absent },
             _ => NoGroup(group),
         });
+    }
+
+    private void Execute(CommandArguments arguments)
+    {
+        var metric = double.NaN;
+        if (arguments.ArgumentValue("metric") is { } text && !MetricText.TryParse(text, out metric))
+            throw new CommandRefusedException(MetricText.Error(text));
+        Decide(arguments, Text(arguments, "policy"), "executed", (stamp, policy) => new GroupCommand.Execute(stamp, policy, metric));
     }
 
     private void Show(CommandArguments arguments, Func<string, GroupState, CommandResponse> show)

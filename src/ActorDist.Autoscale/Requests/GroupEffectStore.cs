@@ -121,7 +121,7 @@ public sealed partial class GroupEffectStore : IEffectStore
         return result ?? await ContinueAsync(effect, earlier!);
     }
 
-    /// <summary>Binds an ID to the rejection of its ambiguous name. Otherwise a late copy would apply once the name is unique.</summary>
+    /// <summary>Binds an ID to the rejection of its name. Otherwise a late copy would apply once exactly one group has that name.</summary>
     private async Task<EffectWrite> RejectAsync(ScalingEffect effect, string reason)
     {
         var target = new RequestTarget(effect, AbsentId.GroupFor(effect.GroupId), _time.GetUtcNow().ToUnixTimeMilliseconds());
@@ -136,21 +136,27 @@ public sealed partial class GroupEffectStore : IEffectStore
     private async Task<EffectWrite> WithGroupAsync(
         ScalingEffect effect,
         Func<ScalingEffect, string, Task<EffectWrite>> start,
-        Func<ScalingEffect, string, Task<EffectWrite>>? rejectAmbiguous = null)
+        Func<ScalingEffect, string, Task<EffectWrite>>? reject = null)
     {
-        GroupAnswer found;
+        GroupAnswer? found;
         try
         {
-            found = await _names.FindOrCreateAsync(effect.GroupId);
+            found = await _names.FindForChangeAsync(effect.GroupId, effect.Change);
         }
-        catch (AmbiguousNameException ambiguous) when (rejectAmbiguous is not null)
+        catch (AmbiguousNameException ambiguous) when (reject is not null)
         {
-            return await rejectAmbiguous(effect, ambiguous.Message);
+            return await reject(effect, ambiguous.Message);
         }
         catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
         {
             return new EffectWrite(e is QuorumUnavailableException ? EffectWriteStatus.Failed : EffectWriteStatus.Refused, e.Message);
         }
+
+        // A keyed request has no record for a rejection, so it is bound to a group that never exists.
+        if (found is null && reject is null)
+            return await start(effect, AbsentId.GroupFor(effect.GroupId));
+        if (found is null)
+            return await reject!(effect, $"There is no group '{effect.GroupId}', and a removal does not create one. Check the name");
 
         // A renamed group rejects the request itself, so that every retry gets the same answer.
         var rejectsItself = found.WasRenamed && _compatibility.ChecksNames();

@@ -19,8 +19,8 @@ internal sealed class FinalizationCheck(ClusterHome home, string newerProgram)
 
     public async Task AfterRestartAsync(bool isMixed, CancellationToken cancellation)
     {
-        if (_renames == 0 && await ScaleAsync(home.Nodes[0], name: 0, cancellation) is not 200 and var status)
-            throw new ClusterException($"Creating the group to rename got status {status}.");
+        if (_renames == 0)
+            await CreateGroupAsync(home.Nodes[0], cancellation);
         foreach (var node in home.Nodes)
         {
             // An older node rightly confirms that its own version is finalized.
@@ -65,9 +65,22 @@ internal sealed class FinalizationCheck(ClusterHome home, string newerProgram)
             Violation ??= $"renaming a group through {node.Name} got status {status}";
     }
 
-    /// <summary>Sends a removal, so that a group that it creates has no servers.</summary>
+    private static async Task CreateGroupAsync(NodeProcess node, CancellationToken cancellation)
+    {
+        var group = NodeHttp.Json(new
+        {
+            GroupConfiguration = new { Name = "name-0", Cooldown = 0, MinEntities = 0 },
+            LaunchConfiguration = new { Type = "launch_server", Args = new { Server = new { FlavorRef = "1", ImageRef = "i" } } },
+        });
+        var reply = await NodeHttp.SendAsync(
+            HttpMethod.Post, new Uri(node.Spec.Http, "v1.0/upgrade/groups"), group, Timeout, cancellation, ("Idempotency-Key", "name-0"));
+        if (!reply.IsDone)
+            throw new ClusterException($"Creating the group to rename got status {reply.Status}: {reply.Error}");
+    }
+
+    /// <summary>Sends an addition, which would create a group if the name were unknown.</summary>
     private static Task<int> ScaleAsync(NodeProcess node, int name, CancellationToken cancellation) =>
-        PutAsync(node, $"v1/requests/name-{name}", new { GroupId = $"upgrade/name-{name}", Change = -1 }, cancellation);
+        PutAsync(node, $"v1/requests/name-{name}", new { GroupId = $"upgrade/name-{name}", Change = 1 }, cancellation);
 
     private static async Task<int> PutAsync(NodeProcess node, string route, object? body, CancellationToken cancellation) =>
         (await NodeHttp.SendAsync(

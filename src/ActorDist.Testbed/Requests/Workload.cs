@@ -5,11 +5,11 @@ namespace ActorDist.Testbed.Requests;
 /// <summary>Generates a demo's scaling requests deterministically from a seed.</summary>
 internal static class Workload
 {
-    private const int MaxChange = 5;
+    private const int MaxChange = 2;
     private const int RequestsPerGroup = 200;
     private static readonly string[] Groups = ["web", "api", "jobs", "cache"];
 
-    /// <summary>Requests with IDs of their own, spread over a few groups; some add servers, some remove them.</summary>
+    /// <summary>Requests with IDs of their own, spread over a few groups. All add servers, so any of them can come first.</summary>
     public static IReadOnlyList<ScalingRequest> Of(int seed, int requests)
     {
         var random = new Random(seed);
@@ -18,7 +18,7 @@ internal static class Workload
             .. Enumerable.Range(1, requests).Select(i => new ScalingRequest(
                 $"demo-{seed}-{i:D6}",
                 Groups[random.Next(Groups.Length)],
-                random.Next(1, MaxChange + 1) * (random.Next(3) == 0 ? -1 : 1))),
+                random.Next(1, MaxChange + 1))),
         ];
     }
 

@@ -273,6 +273,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
         await DesiredAfterAsync(group, least: 2, most: 10);
         await RefusedAsync("POST", policy + "/execute", null, HttpStatusCode.BadRequest, "ValidationError");
         await RefusedAsync("POST", policy + "/execute?metric=x", null, HttpStatusCode.BadRequest, "InvalidQueryArgument");
+        await RefusedAsync("POST", policy + "/execute?metric=-1", null, HttpStatusCode.BadRequest, "InvalidQueryArgument");
         Assert.Equal(HttpStatusCode.Accepted, (await SendAsync("POST", policy + "/execute?metric=100")).Status);
         Assert.Equal(4, (int)(await SendAsync("GET", group + "/state")).Body["group"]!["desiredCapacity"]!);
         await RefusedAsync(

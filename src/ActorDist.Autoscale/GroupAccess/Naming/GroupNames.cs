@@ -35,7 +35,13 @@ public sealed class GroupNames
     /// <summary>Finds a group, or creates an empty one. A name without a tenant is created in the default tenant.</summary>
     /// <param name="called">The group's name or ID, optionally prefixed with <c>TENANT/</c>.</param>
     /// <inheritdoc cref="ScalingGroups.FindAsync"/>
-    public async Task<GroupAnswer> FindOrCreateAsync(string called)
+    public async Task<GroupAnswer> FindOrCreateAsync(string called) => await FindAsync(called) ?? await CreateAsync(called);
+
+    /// <summary>Finds the group of a request. Returns null for a removal from an unknown group, whose name is probably mistyped.</summary>
+    internal async Task<GroupAnswer?> FindForChangeAsync(string called, int change) =>
+        change > 0 ? await FindOrCreateAsync(called) : await FindAsync(called);
+
+    private async Task<GroupAnswer?> FindAsync(string called)
     {
         if (Known(called) is { } known && (GroupFinder.NameIn(called, known) is not { } name || await _finder.HasNameAsync(known, name)))
             return new GroupAnswer(known, OutcomeKind.Done, null, "");
@@ -49,7 +55,11 @@ public sealed class GroupNames
 
         if (renamed is not null)
             return new GroupAnswer(renamed, OutcomeKind.Failed, null, $"The group '{called}' was renamed.") { WasRenamed = true };
+        return null;
+    }
 
+    private async Task<GroupAnswer> CreateAsync(string called)
+    {
         // Concurrent callers share one creation, whether or not they spell out the default tenant.
         var slash = called.IndexOf('/', StringComparison.Ordinal);
         var meant = slash > 0 ? (called[..slash], called[(slash + 1)..]) : (UsualTenant, called);

@@ -86,7 +86,7 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
         if (storedEffect is not null && storedEffect != effect)
             return null;
 
-        // No group has answered a request whose name was ambiguous.
+        // No group has answered a request whose name was unknown or ambiguous.
         var group = target?.Group;
         if (group is not null && AbsentId.IsGroup(group))
             return null;

@@ -18,6 +18,7 @@ internal sealed class WaitedNodes(ClusterSpec spec) : IWaitedCluster
     public async Task StartAsync(CancellationToken cancellation)
     {
         await new ClusterControl(_home).StartAllAsync(spec, new Progress<string>(), cancellation);
+        await CreateGroupsAsync(cancellation);
         if (!File.Exists(GuideBalancer.Program))
             return;
 
@@ -63,6 +64,14 @@ internal sealed class WaitedNodes(ClusterSpec spec) : IWaitedCluster
         Directory.Delete(_home.Folder, recursive: true);
     }
 
+    /// <summary>A removal would not create its group.</summary>
+    private async Task CreateGroupsAsync(CancellationToken cancellation)
+    {
+        using var client = new ClusterClient(LabCredentials.Secure(new ClientOptions([.. spec.Nodes.Select(node => node.Http)])));
+        for (var group = 0; group < Groups; group++)
+            await client.Groups.SubmitAsync(NewId(), GroupName(group), 1, cancellation);
+    }
+
     private static Caller Through(ClusterClient client) => new(
         Caller.Client,
         new(Caller.ScalingRequest, stop => client.Groups.SubmitAsync(NewId(), AnyGroup(), AnyChange(), stop)),
@@ -88,7 +97,9 @@ internal sealed class WaitedNodes(ClusterSpec spec) : IWaitedCluster
 
     private static string AnyKey(string prefix) => $"{prefix}-{Random.Shared.Next(Keys)}";
 
-    private static string AnyGroup() => $"bench/web{Random.Shared.Next(Groups)}";
+    private static string GroupName(int number) => $"bench/web{number}";
+
+    private static string AnyGroup() => GroupName(Random.Shared.Next(Groups));
 
     /// <summary>Half of the requests remove a server, so the groups stay small.</summary>
     private static int AnyChange() => Random.Shared.GetItems([-1, 1], 1)[0];

@@ -21,6 +21,7 @@ internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit
     private readonly Dictionary<NodeProcess, List<LoadConnection>> _connections = nodes.ToDictionary(node => node, _ => new List<LoadConnection>());
     private readonly string _prefix = Random.Shared.GetHexString(8);
     private readonly ConcurrentQueue<(OperationOutcome Outcome, double Ms)> _answers = [];
+    private readonly bool[] _exists = new bool[Groups];
     private int _sent;
     private int _open;
 
@@ -95,13 +96,19 @@ internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit
         Interlocked.Increment(ref _open);
         var (number, began, targets) = (Interlocked.Increment(ref _sent), Stopwatch.GetTimestamp(), Nodes);
         var (id, isSampled) = ($"{_prefix}-{number}", number % AuditEvery == 0);
+        var group = number % Groups;
+
+        // Only an addition creates a group, so removals wait until one has succeeded.
+        var removes = _exists[group] && number / Groups % 2 == 1;
         var request = isSampled
             ? new ScalingRequest(id, $"sample/{_prefix}-{number / AuditEvery / AuditedPerGroup}", 1)
-            : new ScalingRequest(id, $"load/g{number % Groups}", number / Groups % 2 == 0 ? 1 : -1);
+            : new ScalingRequest(id, $"load/g{group}", removes ? -1 : 1);
         var checker = isSampled ? audit : null;
         checker?.Sent(request);
         var outcome = await SubmitAsync(targets[number % targets.Count], request);
         checker?.Ended(request, outcome);
+        if (!isSampled && outcome == OperationOutcome.Ok)
+            _exists[group] = true;
         _answers.Enqueue((outcome, Stopwatch.GetElapsedTime(began).TotalMilliseconds));
         Interlocked.Decrement(ref _open);
     }

@@ -175,8 +175,8 @@ internal static class DefinitionReader
     public static double Metric(HttpRequest request) => request.Query["metric"] switch
     {
         [] => double.NaN,
-        [{ } text] when double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var metric) && double.IsFinite(metric) => metric,
-        var other => throw OtterRefusalException.Query($"metric must be one number; it is '{other}'."),
+        [{ } text] when MetricText.TryParse(text, out var metric) => metric,
+        var other => throw OtterRefusalException.Query(MetricText.Error($"{other}")),
     };
 
     private static Adjustment Adjustment(StrictObject body, string path, string[] also)

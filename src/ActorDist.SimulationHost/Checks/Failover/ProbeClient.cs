@@ -20,27 +20,29 @@ internal sealed class ProbeClient(SimulatedNode node, MajorityAnswersRule rule, 
     /// <summary>Runs until the simulation ends.</summary>
     public async Task RunAsync()
     {
+        var hasGroup = false;
         for (var number = 0; ; number++)
         {
             while (run.CurrentPhase is not ("faults" or "outage") || !rule.MustAnswer(node.Name, Now))
                 await MachineFaults.SleepAsync(RetrySeconds);
 
-            // The group is empty, so a removal makes all writes of a request but causes no work in the cloud.
-            var request = new { GroupId = $"{Tenant}/{node.Name}", Change = -1 };
-            await Task.WhenAll(
-                ProbeAsync($"v1/registers/{Tenant}-{node.Name}", number, Exemption.SlowDisk),
-                ProbeAsync($"v1/requests/{Tenant}-{node.Name}-{number}", request, Exemption.SlowOwner),
-                MachineFaults.SleepAsync(IntervalSeconds));
+            // An addition creates the group. Once it is empty again, a removal makes all writes of a request but no work in the cloud.
+            var request = new { GroupId = $"{Tenant}/{node.Name}", Change = hasGroup ? -1 : 1 };
+            var writing = ProbeAsync($"v1/registers/{Tenant}-{node.Name}", number, Exemption.SlowDisk);
+            var scaling = ProbeAsync($"v1/requests/{Tenant}-{node.Name}-{number}", request, Exemption.SlowOwner);
+            await Task.WhenAll(writing, scaling, MachineFaults.SleepAsync(IntervalSeconds));
+            hasGroup |= await scaling;
         }
     }
 
-    private async Task ProbeAsync(string route, object body, Exemption exemption)
+    /// <summary>Returns whether the write succeeded.</summary>
+    private async Task<bool> ProbeAsync(string route, object body, Exemption exemption)
     {
         var began = run.Now;
         var sentAt = Now;
         var failure = await PutAsync(route, body, sentAt + MajorityAnswersRule.AnswerSeconds);
         if (!rule.MustAnswer(node.Name, sentAt))
-            return;
+            return failure is null;
 
         var isWaived = failure is not null && monitor.Faults.Waives(exemption, began, run.Now);
         monitor.Checks.Add(MajorityAnswersRule.Check, isWaived);
@@ -49,6 +51,8 @@ internal sealed class ProbeClient(SimulatedNode node, MajorityAnswersRule rule, 
             monitor.Report(MajorityAnswersRule.Check, node.Name, $"is in a connected majority, but PUT /{route} did not succeed within "
                 + $"{MajorityAnswersRule.AnswerSeconds} s: {failure}");
         }
+
+        return failure is null;
     }
 
     /// <summary>Retries until the deadline. Returns the last failure, or null after a success.</summary>
