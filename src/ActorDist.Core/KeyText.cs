@@ -11,7 +11,8 @@ internal static class KeyText
     /// <summary>Why a text is not a key, or null.</summary>
     /// <param name="text">The text.</param>
     /// <param name="form">What its parts are called, such as <c>kind/name</c>.</param>
-    public static string? Fault(string text, string form)
+    /// <param name="countsFirstPart">False if users give only the second part, so that an error states the size of their input.</param>
+    public static string? Fault(string text, string form, bool countsFirstPart = true)
     {
         var slash = text.IndexOf('/', StringComparison.Ordinal);
         if (slash <= 0 || slash == text.Length - 1)
@@ -28,7 +29,13 @@ internal static class KeyText
         }
 
         var bytes = Encoding.UTF8.GetByteCount(text);
-        return bytes > MaxBytes ? $"key is {bytes} bytes of UTF-8, the limit is {MaxBytes}" : null;
+        if (bytes <= MaxBytes)
+            return null;
+
+        var prefix = Encoding.UTF8.GetByteCount(text.AsSpan(0, slash + 1));
+        if (countsFirstPart || prefix >= MaxBytes)
+            return $"key is {bytes} bytes of UTF-8, the limit is {MaxBytes}";
+        return $"{text[..slash]} name is {bytes - prefix} bytes of UTF-8, the limit is {MaxBytes - prefix}";
     }
 
     /// <summary>Order of the UTF-8 bytes, which is also the order of an ordered byte store.</summary>

@@ -76,5 +76,5 @@ public readonly struct RegisterKey : IEquatable<RegisterKey>, IComparable<Regist
     /// <summary>Later in byte order, or the same.</summary>
     public static bool operator >=(RegisterKey left, RegisterKey right) => left.CompareTo(right) >= 0;
 
-    private static string? Fault(string text) => KeyText.Fault(text, "kind/name");
+    private static string? Fault(string text) => KeyText.Fault(text, "kind/name", countsFirstPart: false);
 }

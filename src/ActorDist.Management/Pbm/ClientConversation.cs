@@ -13,9 +13,10 @@ internal sealed class ClientConversation(ClientConnection connection, ListenerSe
     private const string Revoked = "the token was revoked; reconnect with a current token";
     private const string Left = "the client left";
 
-    private readonly LineReader _reader = new(connection.Input, options.MaxLineBytes);
+    private readonly LineReader _reader = new(connection.Input);
     private readonly ClientOutbox _outbox = new(connection, options, identity.Outage);
     private string? _token;
+    private int _maxLineBytes = options.MaxHelloBytes;
 
     /// <summary>Serves the client until either side ends it.</summary>
     /// <returns>Why it ended, for the log.</returns>
@@ -102,6 +103,7 @@ internal sealed class ClientConversation(ClientConnection connection, ListenerSe
 
     private async Task<string> ServeAsync(IActorRef session, CancellationToken ending)
     {
+        _maxLineBytes = options.MaxLineBytes;
         while (true)
         {
             var (line, silent) = await ReadAsync(options.SilenceTimeout, ending);
@@ -146,7 +148,7 @@ internal sealed class ClientConversation(ClientConnection connection, ListenerSe
         (frame, error) = (null!, "");
         if (ReferenceEquals(line, LineReader.Oversized))
         {
-            error = $"a line may have at most {options.MaxLineBytes} bytes";
+            error = $"a line may have at most {_maxLineBytes} bytes";
             return false;
         }
 
@@ -174,7 +176,7 @@ internal sealed class ClientConversation(ClientConnection connection, ListenerSe
         silence.CancelAfter(limit);
         try
         {
-            return (await _reader.ReadAsync(silence.Token), false);
+            return (await _reader.ReadAsync(_maxLineBytes, silence.Token), false);
         }
         catch (OperationCanceledException) when (!ending.IsCancellationRequested)
         {

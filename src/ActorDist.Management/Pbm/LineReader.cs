@@ -6,18 +6,19 @@ namespace ActorDist.Management.Pbm;
 /// <summary>
 /// Splits a byte stream into lines with bounded buffering. An oversized line is discarded as it arrives, so the connection stays usable.
 /// </summary>
-internal sealed class LineReader(PipeReader pipe, int maxLineBytes)
+internal sealed class LineReader(PipeReader pipe)
 {
     private bool _skipping;
 
     /// <summary>The next line, or <see cref="Oversized"/>, or null at the end of the stream.</summary>
-    public async ValueTask<byte[]?> ReadAsync(CancellationToken cancel)
+    public async ValueTask<byte[]?> ReadAsync(int maxLineBytes, CancellationToken cancel)
     {
+        var searched = 0L;
         while (true)
         {
             var read = await pipe.ReadAsync(cancel);
             var buffer = read.Buffer;
-            if (buffer.PositionOf((byte)'\n') is { } end)
+            if (buffer.Slice(searched).PositionOf((byte)'\n') is { } end)
             {
                 var line = buffer.Slice(0, end);
                 var oversized = !_skipping && line.Length > maxLineBytes;
@@ -48,6 +49,7 @@ internal sealed class LineReader(PipeReader pipe, int maxLineBytes)
             }
             else
             {
+                searched = buffer.Length;
                 pipe.AdvanceTo(buffer.Start, buffer.End);
             }
         }

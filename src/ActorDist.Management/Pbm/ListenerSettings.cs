@@ -18,7 +18,11 @@ internal sealed class ListenerSettings
 
     public int MaxClients { get; init; } = 64;
 
-    public int MaxLineBytes { get; init; } = 64 * 1024;
+    /// <summary>Fits the largest write, 1 MiB, even if JSON needs six bytes for each of its bytes.</summary>
+    public int MaxLineBytes { get; init; } = 8 * 1024 * 1024;
+
+    /// <summary>The limit of the first line, which arrives before the client has shown its token.</summary>
+    public int MaxHelloBytes => Math.Min(MaxLineBytes, 64 * 1024);
 
     public int MaxAnswerBytes { get; init; } = 8 * 1024 * 1024;
 

@@ -31,7 +31,7 @@ public sealed class RegisterKeyTests
     {
         Assert.True(RegisterKey.TryParse("register/" + new string('x', RegisterKey.MaxBytes - 9), out _, out _));
         Assert.False(RegisterKey.TryParse("register/" + new string('x', RegisterKey.MaxBytes - 8), out _, out var error));
-        Assert.Contains("513 bytes of UTF-8, the limit is 512", error, StringComparison.Ordinal);
+        Assert.Contains("register name is 504 bytes of UTF-8, the limit is 503", error, StringComparison.Ordinal);
     }
 
     [Fact]

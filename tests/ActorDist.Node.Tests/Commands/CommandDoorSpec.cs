@@ -52,15 +52,25 @@ public sealed class CommandDoorSpec
     }
 
     [Theory]
-    [InlineData(64 * 1024 + 1)]
-    [InlineData(3 * 1024 * 1024)]
+    [InlineData(8 * 1024 * 1024 + 1)]
+    [InlineData(11 * 1024 * 1024)]
     public async Task An_oversized_line_is_refused_with_the_limit_and_thrown_away(int length)
     {
         await using var host = await DoorHost.StartAsync();
         using var client = await RawClient.GreetAsync(host.Port);
         await client.SendBytesAsync([.. Enumerable.Repeat((byte)'x', length), (byte)'\n', .. Encoding.UTF8.GetBytes($"{Show}\n")]);
-        Assert.Contains("at most 65536 bytes", (await client.ReadAsync())!.Value.GetProperty("message").GetString(), StringComparison.Ordinal);
+        Assert.Contains("at most 8388608 bytes", (await client.ReadAsync())!.Value.GetProperty("message").GetString(), StringComparison.Ordinal);
         await AssertLeaderAsync(host, client);
+    }
+
+    [Fact]
+    public async Task A_client_that_has_not_greeted_has_a_smaller_line_limit()
+    {
+        await using var host = await DoorHost.StartAsync();
+        using var client = await RawClient.ConnectAsync(host.Port);
+        await client.SendAsync(new string('x', 64 * 1024 + 1));
+        var error = (await client.ReadAsync())!.Value;
+        Assert.Contains("at most 65536 bytes", error.GetProperty("message").GetString(), StringComparison.Ordinal);
     }
 
     [Theory]

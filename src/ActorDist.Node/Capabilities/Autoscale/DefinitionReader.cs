@@ -77,12 +77,10 @@ internal static class DefinitionReader
         _ = server.Text("flavorRef", GroupLimits.MaxText);
         CheckBalancing(args);
         args.End();
-        using var buffer = new MemoryStream();
-        using (var writer = new Utf8JsonWriter(buffer))
-            element.WriteTo(writer);
-        return buffer.Length <= GroupLimits.MaxLaunchBytes
-            ? buffer.ToArray()
-            : throw InvalidLaunch($"launchConfiguration has {buffer.Length} bytes; the limit is {GroupLimits.MaxLaunchBytes}.");
+        var stored = LaunchJson.Of(element);
+        return stored.Length <= GroupLimits.MaxLaunchBytes
+            ? stored
+            : throw InvalidLaunch($"launchConfiguration has {stored.Length} bytes; the limit is {GroupLimits.MaxLaunchBytes}.");
     }
 
     private static void CheckBalancing(StrictObject args)

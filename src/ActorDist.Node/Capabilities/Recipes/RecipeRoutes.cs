@@ -20,7 +20,9 @@ public static class RecipeRoutes
     /// <summary>The maximum wait of one call. To queue for longer, send the command without a wait and watch the recipe's state.</summary>
     public const int MaxWaitMs = 60_000;
 
-    private const int MaxBody = 64 * 1024;
+    /// <summary>Fits the largest command, even if JSON needs six bytes for each of its bytes.</summary>
+    private const int MaxBody = 8 * RecipeLimits.MaxCommandBytes;
+
     private const string Prefix = "/v1/recipes/";
 
     /// <summary>The operations available to clients. The others are internal to the cluster.</summary>

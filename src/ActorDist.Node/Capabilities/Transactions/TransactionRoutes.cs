@@ -12,7 +12,9 @@ namespace ActorDist.Node.Http;
 /// <summary>The HTTP API for transactions. As in etcd, a transaction has conditions, a success branch and a failure branch.</summary>
 public static class TransactionRoutes
 {
-    private const int MaxBody = 2 * 1024 * 1024;
+    /// <summary>Fits the largest transaction, even if JSON needs six bytes for each byte written.</summary>
+    private const int MaxBody = 8 * 1024 * 1024;
+
     private const string Example =
         """{"name": "order-17", "compare": [{"key": "stock", "version": 7}], "success": [{"increment": "stock", "delta": -1}], "failure": [{"get": "stock"}]}""";
 

@@ -139,7 +139,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     {
         await _pbm.AssertFailsAsync("key holds the control character U+0007", "register", "get", "-k", "a\a");
         await _pbm.AssertFailsAsync(
-            $"key is 513 bytes of UTF-8, the limit is {RegisterKey.MaxBytes}", "register", "stat", "-k", new string('n', 504));
+            "register name is 504 bytes of UTF-8, the limit is 503", "register", "stat", "-k", new string('n', 504));
     }
 
     [Fact]
