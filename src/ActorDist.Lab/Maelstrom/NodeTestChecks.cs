@@ -27,7 +27,7 @@ internal sealed class NodeTestChecks(
     public Dictionary<string, Judgement> Run(Complaint? complaint, RunCoverage coverage, bool isCancelled)
     {
         using var timeout = new CancellationTokenSource(CheckerTimeout);
-        var reading = new HistoryReading(Initial: null, FailedCas.NeverHappened, NilRead.Observation);
+        var reading = new HistoryReading(Initial: null, FailedCas.ByError, NilRead.Observation);
 
         // Skip the checkers if the final reads were cancelled. Without them, a node that was merely behind would seem to have lost data.
         var judges = isCancelled && workload.IsEventuallyConsistent ? [] : workload.Judges;

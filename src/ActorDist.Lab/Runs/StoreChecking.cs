@@ -52,6 +52,6 @@ internal static class StoreChecking
     public static Judgement Judge(string judge, IReadOnlyList<HistoryEvent> events)
     {
         using var bound = new CancellationTokenSource(string.Equals(judge, Sequential, StringComparison.Ordinal) ? SequentialPatience : Patience);
-        return HistoryCheckers.Run(judge, events, new HistoryReading(Initial: null, FailedCas.NeverHappened, NilRead.Observation), bound.Token);
+        return HistoryCheckers.Run(judge, events, new HistoryReading(Initial: null, FailedCas.ByError, NilRead.Observation), bound.Token);
     }
 }

@@ -83,7 +83,16 @@ internal sealed class StoreHistory(RunRecorder run, string store, int clients, F
         return operations;
     }
 
-    /// <summary>The operations so far as events.</summary>
-    public IReadOnlyList<HistoryEvent> Events() =>
-        EventHistory.FromOperations(Operations(), new CasRegisterCodec(FailedCas.NeverHappened, NilRead.Observation));
+    /// <summary>The operations so far as events. A CAS that found another value differs from one that did not run by its error.</summary>
+    public IReadOnlyList<HistoryEvent> Events()
+    {
+        var operations = Operations();
+        var mismatches = operations.Where(each => each is { Outcome: OperationOutcome.Ok, Output.Succeeded: false })
+            .Select(each => (each.Process, (long?)each.Return))
+            .ToHashSet();
+        var events = EventHistory.FromOperations(operations, new CasRegisterCodec(FailedCas.ByError, NilRead.Observation));
+        return [.. events.Select(each => IsMismatch(each) ? each with { Error = CasRegisterCodec.MismatchError } : each)];
+
+        bool IsMismatch(HistoryEvent each) => each.Type == EventType.Fail && mismatches.Contains((each.Process, each.Time));
+    }
 }

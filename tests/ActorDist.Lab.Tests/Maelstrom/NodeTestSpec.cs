@@ -28,6 +28,13 @@ public sealed class NodeTestSpec
     }
 
     [Theory]
+    [InlineData(20, Verdict.Violated)]
+    [InlineData(22, Verdict.Violated)]
+    [InlineData(11, Verdict.Held)]
+    public void A_node_may_reject_a_valid_cas_only_with_an_error_that_says_nothing_about_the_value(int code, Verdict verdict) =>
+        Expect(verdict, Run("-w lin-kv --node-count 1 --concurrency 1 --rate 100", $"cas-error-{code}"));
+
+    [Theory]
     [FullTier]
     [MemberData(nameof(Defects))]
     public void Should_catch_a_defect_on_any_one_node(string workload, string defect) => Assert.All(FirstMiddleLast, node =>

@@ -9,6 +9,11 @@ namespace ActorDist.Verification.Models.CasRegister;
 /// <param name="nilRead">How to interpret a read of nil.</param>
 public sealed class CasRegisterCodec(FailedCas failedCas, NilRead nilRead) : IOperationCodec<CasRegisterInput, CasRegisterOutput>
 {
+    /// <summary>The error of a CAS that found another value.</summary>
+    public const string MismatchError = "precondition-failed";
+
+    private const string AbsentError = "key-does-not-exist";
+
     /// <inheritdoc/>
     public CasRegisterInput ReadInput(HistoryEvent invocation)
     {
@@ -30,7 +35,7 @@ public sealed class CasRegisterCodec(FailedCas failedCas, NilRead nilRead) : IOp
         output = CasRegisterOutput.Done;
         if (completion.Type == EventType.Fail)
         {
-            if (input.Function != CasRegisterFunction.Cas || failedCas == FailedCas.NeverHappened)
+            if (input.Function != CasRegisterFunction.Cas || !HasCompared(completion))
                 return OperationOutcome.Failed;
             output = CasRegisterOutput.Mismatch;
         }
@@ -57,4 +62,14 @@ public sealed class CasRegisterCodec(FailedCas failedCas, NilRead nilRead) : IOp
         input.Function == CasRegisterFunction.Read
             ? (EventType.Ok, output.Value is null ? null : JsonValue.Create(output.Value))
             : (output.Succeeded ? EventType.Ok : EventType.Fail, WriteInput(input).Value);
+
+    private bool HasCompared(HistoryEvent failure)
+    {
+        if (failedCas != FailedCas.ByError)
+            return failedCas == FailedCas.Observation;
+
+        // The name may be followed by a text, after a colon or as the next item of a list.
+        var error = failure.Error is JsonArray { Count: > 0 } parts ? parts[0] : failure.Error;
+        return $"{error}".Split(':')[0] is MismatchError or AbsentError;
+    }
 }

@@ -8,4 +8,10 @@ public enum FailedCas
 
     /// <summary>The operation had no effect and says nothing about the value (the meaning of <c>:fail</c> in Jepsen and Knossos).</summary>
     NeverHappened,
+
+    /// <summary>
+    /// An <see cref="Observation"/> if its error is <c>precondition-failed</c> or <c>key-does-not-exist</c>, as Maelstrom names them.
+    /// Otherwise <see cref="NeverHappened"/>.
+    /// </summary>
+    ByError,
 }

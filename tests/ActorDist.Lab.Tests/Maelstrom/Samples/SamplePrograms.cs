@@ -124,6 +124,8 @@ internal static class SamplePrograms
                     return Reply("value", cached);
                 case ("write", "loses-writes"):
                     return [];
+                case ("cas", { } defect) when defect.StartsWith("cas-error-", StringComparison.Ordinal) && ++swaps % 2 == 0:
+                    return Message.Error(int.Parse(defect["cas-error-".Length..], CultureInfo.InvariantCulture), "rejected");
                 case ("cas", "cas-does-not-compare"):
                     (request["type"], request["value"]) = ("write", request["to"]!.DeepClone());
                     break;
