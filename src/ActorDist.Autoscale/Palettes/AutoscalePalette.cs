@@ -62,14 +62,15 @@ public sealed class AutoscalePalette(
             .WithArgument(Key).Build(),
         new CommandDefinitionBuilder().WithName("execute").WithDescription("executes a policy; repeating the key does not execute it again")
             .WithArgument(Group)
-            .WithArgument(b => b.WithName("metric").WithDescription("the measured value, for steps and target tracking").WithSwitch("--metric"))
+            .WithArgument(b => b.WithName("metric").WithDescription("the measured value, for steps and target tracking")
+                .WithSwitch("--metric"))
             .WithArgument(b => b.WithName("policy").WithDescription("its name or ID").WithSwitch("-p").WithSwitch("-P").WithSwitch("--policy").IsMandatory(true).WithDefaultValue("up"))
             .WithArgument(Key).Build(),
         new CommandDefinitionBuilder().WithName("submit")
             .WithDescription("scales a group within its limits; repeating the ID does not scale it again")
             .WithArgument(Id)
             .WithArgument(b => b.WithName("group")
-                .WithDescription("TENANT/ID, TENANT/NAME or NAME; adding to an unknown name creates a group, by default in the tenant 'default'")
+                .WithDescription("TENANT/ID, TENANT/NAME or NAME; adding to a new name creates a group, by default in the tenant 'default'")
                 .WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web"))
             .WithArgument(b => b.WithName("change").WithDescription("servers to add, or to remove if negative")
                 .WithSwitch("-c").WithSwitch("-C").WithSwitch("--change").IsMandatory(true).WithDefaultValues("1", "-1"))

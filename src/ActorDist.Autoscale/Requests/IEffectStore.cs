@@ -76,7 +76,7 @@ public sealed record EffectWrite(EffectWriteStatus Status, string? Error = null,
     internal static EffectWrite RejectedBy(string group, GroupOutcome outcome)
     {
         if (AbsentId.IsGroup(group))
-            return new EffectWrite(EffectWriteStatus.Refused, "Its group name was ambiguous. Name it by ID, and use a new request ID.");
+            return new EffectWrite(EffectWriteStatus.Refused, "No single group had that name. Correct it, and use a new request ID.");
 
         var hint = outcome == GroupOutcome.NoSuchGroup ? " (missing or renamed)" : "";
         return new EffectWrite(

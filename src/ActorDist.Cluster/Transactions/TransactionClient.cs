@@ -260,8 +260,8 @@ internal sealed class TransactionClient(
     {
         if (recordBytes > RegisterState.MaxContentBytes)
             return $"the answer has {recordBytes} bytes, too many to store for a named transaction";
-        if (writtenBytes + recordBytes > TransactionPlan.MaxBytes)
-            return $"it writes {writtenBytes + recordBytes} bytes; the limit is {TransactionPlan.MaxBytes}";
+        if (writtenBytes > TransactionPlan.MaxBytes)
+            return $"it writes {writtenBytes} bytes; the limit is {TransactionPlan.MaxBytes}";
         return null;
     }
 }

@@ -45,8 +45,8 @@ internal static class CheckHistoryCommand
         var initial = new Option<string>("--initial") { Description = "The initial value of the registers, an integer or text (default: none)." };
         var failedCas = new Option<FailedCas>("--failed-cas")
         {
-            Description = "The meaning of a failed cas: it saw another value (Observation), it proves nothing (NeverHappened, as in Jepsen), "
-                + "or its Maelstrom error says which (ByError).",
+            Description = "The meaning of a failed cas: it saw another value (Observation), "
+                + "it proves nothing (NeverHappened, as in Jepsen), or its Maelstrom error says which (ByError).",
             DefaultValueFactory = _ => FailedCas.NeverHappened,
         };
         var nilRead = new Option<NilRead>("--nil-read")

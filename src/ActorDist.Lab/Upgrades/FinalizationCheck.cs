@@ -72,8 +72,8 @@ internal sealed class FinalizationCheck(ClusterHome home, string newerProgram)
             GroupConfiguration = new { Name = "name-0", Cooldown = 0, MinEntities = 0 },
             LaunchConfiguration = new { Type = "launch_server", Args = new { Server = new { FlavorRef = "1", ImageRef = "i" } } },
         });
-        var reply = await NodeHttp.SendAsync(
-            HttpMethod.Post, new Uri(node.Spec.Http, "v1.0/upgrade/groups"), group, Timeout, cancellation, ("Idempotency-Key", "name-0"));
+        var url = new Uri(node.Spec.Http, "v1.0/upgrade/groups");
+        var reply = await NodeHttp.SendAsync(HttpMethod.Post, url, group, RequestTimeout, cancellation, ("Idempotency-Key", "name-0"));
         if (!reply.IsDone)
             throw new ClusterException($"Creating the group to rename got status {reply.Status}: {reply.Error}");
     }

@@ -107,7 +107,10 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
         var element = (client * (long)ElementsOfAClient) + _added[client]++;
         var union = string.Join(',', read.Values.SelectMany(Elements).Append(element).Distinct().Order());
         await History.DoAsync(client, "add", key: null, element, async () =>
-            ((await door.PutAsync(key, union, "w=2&sloppy=on&timeout=2s", read.Context, CancellationToken.None)).Outcome, (JsonNode)element));
+        {
+            var put = await door.PutAsync(key, union, "w=2&sloppy=on&timeout=2s", read.Context, CancellationToken.None);
+            return (put.Outcome, (JsonNode)element);
+        });
     }
 
     private static IEnumerable<long> Elements(string value) =>

@@ -109,9 +109,10 @@ public sealed class HealthChecksTests
     [Theory]
     [InlineData(5, 5, true, "Ok", "Available: registers, scaling requests, quorum store, local CRDT access.")]
     [InlineData(4, 4, true, "Warning", "Available: registers, scaling requests, quorum store, local CRDT access.")]
-    [InlineData(3, 3, true, "Critical", $"May fail: {DefaultQuorums}. Available: registers, scaling requests, local CRDT access.")]
-    [InlineData(3, 5, true, "Critical", $"May fail: scaling requests, {DefaultQuorums}. Available: registers, local CRDT access.")]
-    [InlineData(2, 2, false, "Critical", $"Unavailable: registers, scaling requests. May fail: {DefaultQuorums}. Available: local CRDT access.")]
+    [InlineData(3, 3, true, "Warning", $"May fail: {DefaultQuorums}. Available: registers, scaling requests, local CRDT access.")]
+    [InlineData(3, 5, true, "Warning", $"May fail: scaling requests, {DefaultQuorums}. Available: registers, local CRDT access.")]
+    [InlineData(
+        2, 2, false, "Critical", $"Unavailable: registers, scaling requests. May fail: {DefaultQuorums}. Available: local CRDT access.")]
     [InlineData(1, 2, false, "Critical", "Unavailable: registers, scaling requests, quorum store with default r and w. Available: local CRDT access.")]
     [InlineData(5, 5, false, "Warning", "Unknown: registers, scaling requests. Available: quorum store, local CRDT access.")]
     public void The_summary_counts_replicas_and_needs_a_real_read_to_agree(int up, int members, bool reads, string status, string services)

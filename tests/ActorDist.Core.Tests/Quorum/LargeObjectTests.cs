@@ -90,7 +90,7 @@ public sealed class LargeObjectTests
 
     private static QuorumCluster Cluster(int members)
     {
-        var cluster = new QuorumCluster(members, customize: options => options with { TreeBits = 2 });
+        var cluster = new QuorumCluster(members, QuorumCluster.SloppyBucket, options => options with { TreeBits = 2 });
         cluster.BuildTrees();
         return cluster;
     }

@@ -14,7 +14,7 @@ namespace ActorDist.Core.Tests.Quorum;
 /// </summary>
 public sealed class LostClockTests
 {
-    private readonly QuorumCluster _cluster = new(members: 5);
+    private readonly QuorumCluster _cluster = new(members: 5, QuorumCluster.SloppyBucket);
     private readonly int[] _order;
     private int[] _down = [];
 

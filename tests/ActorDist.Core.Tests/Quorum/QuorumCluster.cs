@@ -43,6 +43,9 @@ internal sealed class QuorumCluster
     /// <summary>Every message that was sent, lost or not.</summary>
     public List<QuorumEnvelope> Sent { get; } = [];
 
+    /// <summary>The bucket for tests of fallbacks and hints.</summary>
+    public static BucketOptions SloppyBucket { get; } = new() { Sloppy = true };
+
     public static QuorumKey Key { get; } = new("test/x");
 
     public QuorumNode this[int number] => Nodes[number - 1];

@@ -12,7 +12,8 @@ public sealed class QuorumLimitTests
     [Fact]
     public void AFullHintStore_RejectsMore_AndDrains()
     {
-        var cluster = new QuorumCluster(2, new BucketOptions { N = 1 }, options => options with { MaxHints = 4, BatchObjects = 2 });
+        var cluster = new QuorumCluster(
+            2, QuorumCluster.SloppyBucket with { N = 1 }, options => options with { MaxHints = 4, BatchObjects = 2 });
         var keys = Enumerable.Range(0, 100).Select(i => new QuorumKey($"test/{i}")).Where(key => cluster.Order(key)[0] == 2).ToArray();
         cluster.Believe(isReachable: false, 2);
         Assert.All(keys[..4], key => Assert.Equal(OutcomeKind.Done, cluster.Put(1, "x", key: key).Kind));
@@ -47,7 +48,7 @@ public sealed class QuorumLimitTests
     [Fact]
     public void Hints_Drain_IfAnswersTakeLongerThanTheResendInterval()
     {
-        var cluster = new QuorumCluster(2, new BucketOptions { N = 1 });
+        var cluster = new QuorumCluster(2, new BucketOptions { Sloppy = true, N = 1 });
         var order = cluster.Order(QuorumCluster.Key);
         cluster.Believe(isReachable: false, order[0]);
         cluster.Put(order[1], "x");
@@ -67,7 +68,7 @@ public sealed class QuorumLimitTests
     [InlineData(3 << 20, 4000)]
     public void AHint_IsResentOneIntervalLaterPerMebibyte(int bytes, long interval)
     {
-        var cluster = new QuorumCluster(2, new BucketOptions { N = 1, ValueLimit = bytes, ObjectLimit = bytes });
+        var cluster = new QuorumCluster(2, new BucketOptions { Sloppy = true, N = 1, ValueLimit = bytes, ObjectLimit = bytes });
         var order = cluster.Order(QuorumCluster.Key);
         cluster.Believe(isReachable: false, order[0]);
         Assert.Equal(OutcomeKind.Done, cluster.Put(order[1], new string('x', bytes)).Kind);

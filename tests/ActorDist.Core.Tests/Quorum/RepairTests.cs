@@ -16,7 +16,7 @@ public sealed class RepairTests
     [InlineData(4)]
     public void ADeletionThatReachedOneCopy_ReachesEveryCopyOfALargerN(int deletedAt)
     {
-        var cluster = new QuorumCluster(members: 5);
+        var cluster = new QuorumCluster(members: 5, QuorumCluster.SloppyBucket);
         var order = cluster.Order(QuorumCluster.Key);
         cluster.Put(1, "old", with: request => request with { N = 5, W = QuorumSize.All });
         var seen = cluster.Get(1).Context;
@@ -95,7 +95,7 @@ public sealed class RepairTests
     [Fact]
     public void Hints_AreHandedOff_WhenTheirPrimaryComesBack()
     {
-        var cluster = new QuorumCluster(members: 5, customize: options => options with { BatchObjects = 7 });
+        var cluster = new QuorumCluster(members: 5, QuorumCluster.SloppyBucket, options => options with { BatchObjects = 7 });
         var keys = Enumerable.Range(0, 100).Select(i => new QuorumKey("test", i.ToString(CultureInfo.InvariantCulture))).ToArray();
         cluster.Drop = QuorumCluster.Isolated(2);
         cluster.Believe(isReachable: false, 2);
@@ -115,7 +115,7 @@ public sealed class RepairTests
     [Fact]
     public void AHintThatGrew_WhileItWasHandedOff_IsHandedOffAgain()
     {
-        var cluster = new QuorumCluster(members: 5);
+        var cluster = new QuorumCluster(members: 5, QuorumCluster.SloppyBucket);
         var order = cluster.Order(QuorumCluster.Key);
         cluster.Believe(isReachable: false, order[0]);
         cluster.Put(order[1], "a");
@@ -143,7 +143,7 @@ public sealed class RepairTests
     [Fact]
     public void Hints_for_a_removed_disk_go_to_the_current_primaries()
     {
-        var cluster = new QuorumCluster(members: 5);
+        var cluster = new QuorumCluster(members: 5, QuorumCluster.SloppyBucket);
         var order = cluster.Order(QuorumCluster.Key);
         cluster.Drop = QuorumCluster.Isolated(order[0], order[1], order[2]);
         cluster.Believe(isReachable: false, order[..3]);
@@ -178,7 +178,7 @@ public sealed class RepairTests
     {
         _cluster.Put(1, "a");
         var saved = _cluster[1].Store.Load(hintFor: null, QuorumCluster.Key, out _)!.Object;
-        var found = new QuorumCluster(members: 5);
+        var found = new QuorumCluster(members: 5, QuorumCluster.SloppyBucket);
         var order = found.Order(QuorumCluster.Key);
         var node = found[order[4]];
 
@@ -191,7 +191,7 @@ public sealed class RepairTests
     [Fact]
     public void TooManyHints_AreRefused()
     {
-        var cluster = new QuorumCluster(members: 5, customize: options => options with { MaxHints = 0 });
+        var cluster = new QuorumCluster(members: 5, QuorumCluster.SloppyBucket, options => options with { MaxHints = 0 });
         var order = cluster.Order(QuorumCluster.Key);
         cluster.Drop = QuorumCluster.Isolated(order[0], order[1], order[2]);
         cluster.Believe(isReachable: false, order[..3]);
@@ -334,7 +334,7 @@ public sealed class RepairTests
     [Fact]
     public void KeysWhosePrimariesChanged_MoveToThem()
     {
-        var cluster = new QuorumCluster(members: 6);
+        var cluster = new QuorumCluster(members: 6, QuorumCluster.SloppyBucket);
         cluster.Install(1, 2, 3);
         var keys = Enumerable.Range(0, 60).Select(i => new QuorumKey("test", i.ToString(CultureInfo.InvariantCulture))).ToArray();
         foreach (var key in keys)
@@ -352,7 +352,7 @@ public sealed class RepairTests
     [Fact]
     public void Hints_for_a_leaving_replica_reach_the_new_primaries_before_its_removal()
     {
-        var cluster = new QuorumCluster(members: 6);
+        var cluster = new QuorumCluster(members: 6, QuorumCluster.SloppyBucket);
         cluster.Install(1, 2, 3, 4, 5);
         var order = cluster.Order(QuorumCluster.Key);
 
@@ -377,7 +377,7 @@ public sealed class RepairTests
     {
         // Otherwise it would read and write on replicas that the other coordinators no longer use.
         var rings = Enumerable.Range(0, 3).Select(first => new ReplicaRing(Enumerable.Range(1 + first, 3).Select(QuorumCluster.Member))).ToArray();
-        var cluster = new QuorumCluster(members: 5);
+        var cluster = new QuorumCluster(members: 5, QuorumCluster.SloppyBucket);
         cluster.Place(new Placement(1, rings[0]));
         var left = cluster[1].Replica;
         cluster.Place(new Placement(2, rings[0], rings[1]), 2, 3, 4, 5);

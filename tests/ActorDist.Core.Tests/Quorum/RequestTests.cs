@@ -8,7 +8,7 @@ namespace ActorDist.Core.Tests.Quorum;
 
 public sealed class RequestTests
 {
-    private readonly QuorumCluster _cluster = new(members: 5, new BucketOptions { Sloppy = true });
+    private readonly QuorumCluster _cluster = new(members: 5, SloppyBucket);
 
     /// <summary>Resending a whole value to a slow replica would slow its link down even more.</summary>
     [Fact]

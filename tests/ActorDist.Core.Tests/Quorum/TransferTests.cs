@@ -142,12 +142,12 @@ public sealed class TransferTests
     [Fact]
     public void AHintOfTheFormerMode_IsNotOverwritten()
     {
-        var cluster = new QuorumCluster(2, Latest with { N = 1 });
+        var cluster = new QuorumCluster(2, Latest with { N = 1, Sloppy = true });
         var order = cluster.Order(QuorumCluster.Key);
         cluster[order[0]].IsUp = false;
         cluster.Believe(isReachable: false, order[0]);
         Assert.Equal(OutcomeKind.Done, cluster.Put(order[1], "old").Kind);
-        RestartWith(cluster, order[1], new BucketOptions { N = 1 });
+        RestartWith(cluster, order[1], new BucketOptions { N = 1, Sloppy = true });
         cluster.Believe(isReachable: false, order[0]);
 
         Assert.Contains("buckets.test.mode", cluster.Put(order[1], "new").Reason, StringComparison.Ordinal);

@@ -206,7 +206,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     {
         using var longest = await SendAsync("PUT", $"/v1/registers/{new string('n', 503)}", "x"u8.ToArray());
         Assert.Equal(HttpStatusCode.NoContent, longest.StatusCode);
-        await AssertErrorAsync(await SendAsync("GET", $"/v1/registers/{new string('n', 504)}"), HttpStatusCode.BadRequest, "the limit is 512");
+        await AssertErrorAsync(await SendAsync("GET", $"/v1/registers/{new string('n', 504)}"), HttpStatusCode.BadRequest, "the limit is 503");
     }
 
     [Theory]

@@ -76,7 +76,8 @@ public sealed partial class ExplicitNullSpec(ThreeNodes cluster) : ClusterTest(c
         const string Counter = "/v1/crdts/pncounter/nulls-counted";
         const string Unused = "\"value\":null,\"from\":null,\"to\":null,\"index\":null,\"delete\":null,\"insert\":null,\"path\":null";
         Assert.Equal(204, (await SendAsync("POST", Counter, $$"""{"act":"inc","by":100,"element":null,{{Unused}}}""")).Status);
-        Assert.Equal(204, (await SendAsync("POST", "/v1/crdts/orset/nulls-set", $$"""{"act":"add","element":"a","by":null,{{Unused}}}""")).Status);
+        const string Add = $$"""{"act":"add","element":"a","by":null,{{Unused}}}""";
+        Assert.Equal(204, (await SendAsync("POST", "/v1/crdts/orset/nulls-set", Add)).Status);
         const string Put = """{"success":[{"put":"nulls-put","value":"a","get":null,"delta":null}],"failure":null}""";
         Assert.Equal(200, (await SendAsync("POST", "/v1/transactions", Put)).Status);
 

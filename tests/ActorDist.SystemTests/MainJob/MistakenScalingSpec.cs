@@ -22,7 +22,8 @@ public sealed class MistakenScalingSpec(ThreeNodes cluster) : ClusterTest(cluste
         foreach (var node in Cluster.Nodes)
         {
             using var pbm = await PbmSocket.ConnectAsync(node.Spec.PbmPort, Cancellation);
-            var (text, _) = await pbm.RunAsync("autoscale submit -i typo -g mistakes/wbe -c -2".Split(' '), isStreaming: false, Cancellation);
+            var words = "autoscale submit -i typo -g mistakes/wbe -c -2".Split(' ');
+            var (text, _) = await pbm.RunAsync(words, isStreaming: false, Cancellation);
             Assert.EndsWith("use a new request ID. (failed)", text, StringComparison.Ordinal);
         }
 

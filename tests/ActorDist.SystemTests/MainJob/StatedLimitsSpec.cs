@@ -6,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;
 
-/// <summary>Stores inputs of exactly the sizes in docs/reference/limits.md, and of one byte more. JSON bodies escape all they can.</summary>
+/// <summary>Sends inputs of exactly the sizes in docs/reference/limits.md, and of one byte more.</summary>
 [Collection(nameof(ThreeNodes))]
 public sealed class StatedLimitsSpec(ThreeNodes cluster) : ClusterTest(cluster)
 {
@@ -156,6 +156,7 @@ public sealed class StatedLimitsSpec(ThreeNodes cluster) : ClusterTest(cluster)
     {
         var takesKey = method != HttpMethod.Get && !route.StartsWith("v1/requests/", StringComparison.Ordinal);
         var url = new Uri(Cluster.Nodes[0].Spec.Http, route);
-        return NodeHttp.SendAsync(method, url, body, RealCluster.Deadline, Cancellation, ("Idempotency-Key", takesKey ? $"{Guid.NewGuid()}" : null));
+        var key = takesKey ? $"{Guid.NewGuid()}" : null;
+        return NodeHttp.SendAsync(method, url, body, RealCluster.Deadline, Cancellation, ("Idempotency-Key", key));
     }
 }

@@ -207,7 +207,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
                      ("locks/x/acquire", "{}", HttpStatusCode.BadRequest, "there is no recipe"),
                      ("semaphore/x/acquire", """{"session": "a.1", "limit": 1000, "number": 1}""", HttpStatusCode.BadRequest, "256"),
                      ("queue/x/put", $$"""{"value": "{{new string('x', 961)}}"}""", HttpStatusCode.BadRequest, "960"),
-                     ("queue/x/put", $$"""{"value": "{{new string('x', 70_000)}}"}""", HttpStatusCode.RequestEntityTooLarge, "65536"),
+                     ("queue/x/put", $$"""{"value": "{{new string('x', 400_000)}}"}""", HttpStatusCode.RequestEntityTooLarge, "393216"),
                      ("fenced/x/put", """{"token": -1}""", HttpStatusCode.BadRequest, "the token"),
                      ("sessions", """{"leaseMs": 1}""", HttpStatusCode.BadRequest, "from 500"),
                      ("sessions/renew", """{"sessions": []}""", HttpStatusCode.BadRequest, "1 to 64"),

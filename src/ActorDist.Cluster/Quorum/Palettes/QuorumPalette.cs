@@ -20,7 +20,7 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
         Read(new CommandDefinitionBuilder().WithName("siblings")
             .WithDescription("every sibling with its dot, and what each replica holds")).Build(),
         Write(new CommandDefinitionBuilder().WithName("resolve")
-            .WithDescription("replaces the siblings that you saw with one value: quorum resolve -k cart/alice --seen n1:1,n2:1 --pick n2:1"))
+            .WithDescription("replaces the siblings that you saw: quorum resolve -k cart/alice --seen n1:1,n2:1 --pick n2:1"))
             .WithArgument(b => Value(b))
             .WithArgument(b => b.WithName("pick").WithDescription("the dot of the sibling to keep, or with --context its number")
                 .WithSwitch("-p").WithSwitch("-P").WithSwitch("--pick"))

@@ -33,7 +33,7 @@ internal sealed record Resolution(ContextToken? Context, IReadOnlySet<string> Do
         return new Resolution(context, dots, value, pick);
     }
 
-    /// <summary>Whether a get returned exactly the siblings that the user saw. With the same context, their order is the same too.</summary>
+    /// <summary>Whether a get returned exactly the siblings that the user saw. The same context implies the same order.</summary>
     public bool HasSeen(QuorumOutcome current, ReplicaRing ring)
     {
         if (Context is not null)

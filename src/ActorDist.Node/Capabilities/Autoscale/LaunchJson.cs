@@ -21,11 +21,13 @@ internal static class LaunchJson
 
     private static string Shortest(JsonElement json) => json.ValueKind switch
     {
-        JsonValueKind.Object => $"{{{string.Join(',', json.EnumerateObject().Select(field => $"{Quote(field.Name)}:{Shortest(field.Value)}"))}}}",
+        JsonValueKind.Object => $"{{{string.Join(',', json.EnumerateObject().Select(Shortest))}}}",
         JsonValueKind.Array => $"[{string.Join(',', json.EnumerateArray().Select(Shortest))}]",
         JsonValueKind.String => Quote(json.GetString()!),
         _ => json.GetRawText(),
     };
+
+    private static string Shortest(JsonProperty field) => $"{Quote(field.Name)}:{Shortest(field.Value)}";
 
     /// <summary>Escapes only what JSON requires. Even the library's relaxed encoder escapes emoji.</summary>
     private static string Quote(string text)

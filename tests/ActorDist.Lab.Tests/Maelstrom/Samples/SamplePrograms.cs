@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Simulation;
@@ -114,6 +115,7 @@ internal static class SamplePrograms
     private static Handler Register(SampleNode node)
     {
         JsonNode? cached = null;
+        var swaps = 0;
         return async (type, request) =>
         {
             switch (type, node.Defect)

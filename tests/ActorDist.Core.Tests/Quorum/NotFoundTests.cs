@@ -6,7 +6,7 @@ using static ActorDist.Core.Tests.Quorum.QuorumCluster;
 namespace ActorDist.Core.Tests.Quorum;
 
 /// <summary>A get may fail, but it must not report that an acknowledged key is absent.</summary>
-public sealed class AcknowledgedKeyTests
+public sealed class NotFoundTests
 {
     private const int Members = 5;
     private readonly QuorumCluster _cluster = new(Members, new BucketOptions { Timeout = 2000 });
@@ -47,7 +47,8 @@ public sealed class AcknowledgedKeyTests
         Assert.Equal(OutcomeKind.Done, _cluster.Put(1, "a").Kind);
         Separate(_cluster, fallbacks, isNoticed: true);
 
-        var get = _cluster.Get(fallbacks[0], with: request => request with { Sloppy = true, R = QuorumSize.Of(r), NotFoundOk = notFoundOk });
+        var get = _cluster.Get(
+            fallbacks[0], with: request => request with { Sloppy = true, R = QuorumSize.Of(r), NotFoundOk = notFoundOk });
 
         Assert.Equal(OutcomeKind.Failed, get.Kind);
         Assert.EndsWith("not counting fallbacks that have no copy", get.Reason, StringComparison.Ordinal);
