@@ -77,12 +77,10 @@ internal static class DefinitionReader
         _ = server.Text("flavorRef", GroupLimits.MaxText);
         CheckBalancing(args);
         args.End();
-        using var buffer = new MemoryStream();
-        using (var writer = new Utf8JsonWriter(buffer))
-            element.WriteTo(writer);
-        return buffer.Length <= GroupLimits.MaxLaunchBytes
-            ? buffer.ToArray()
-            : throw InvalidLaunch($"launchConfiguration has {buffer.Length} bytes; the limit is {GroupLimits.MaxLaunchBytes}.");
+        var stored = LaunchJson.Of(element);
+        return stored.Length <= GroupLimits.MaxLaunchBytes
+            ? stored
+            : throw InvalidLaunch($"launchConfiguration has {stored.Length} bytes; the limit is {GroupLimits.MaxLaunchBytes}.");
     }
 
     private static void CheckBalancing(StrictObject args)
@@ -175,8 +173,8 @@ internal static class DefinitionReader
     public static double Metric(HttpRequest request) => request.Query["metric"] switch
     {
         [] => double.NaN,
-        [{ } text] when double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var metric) && double.IsFinite(metric) => metric,
-        var other => throw OtterRefusalException.Query($"metric must be one number; it is '{other}'."),
+        [{ } text] when MetricText.TryParse(text, out var metric) => metric,
+        var other => throw OtterRefusalException.Query(MetricText.Error($"{other}")),
     };
 
     private static Adjustment Adjustment(StrictObject body, string path, string[] also)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Simulation;
@@ -114,6 +115,7 @@ internal static class SamplePrograms
     private static Handler Register(SampleNode node)
     {
         JsonNode? cached = null;
+        var swaps = 0;
         return async (type, request) =>
         {
             switch (type, node.Defect)
@@ -124,6 +126,8 @@ internal static class SamplePrograms
                     return Reply("value", cached);
                 case ("write", "loses-writes"):
                     return [];
+                case ("cas", { } defect) when defect.StartsWith("cas-error-", StringComparison.Ordinal) && ++swaps % 2 == 0:
+                    return Message.Error(int.Parse(defect["cas-error-".Length..], CultureInfo.InvariantCulture), "rejected");
                 case ("cas", "cas-does-not-compare"):
                     (request["type"], request["value"]) = ("write", request["to"]!.DeepClone());
                     break;
