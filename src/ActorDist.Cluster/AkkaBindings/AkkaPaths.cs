@@ -5,7 +5,10 @@ namespace ActorDist.Cluster.AkkaBindings;
 /// <summary>The actors that receive <see cref="AkkaTicks"/> and <see cref="ShardHomes"/>. A wrong path only delays a failover.</summary>
 internal static class AkkaPaths
 {
-    public const string ClusterDaemon = "/system/cluster/core/daemon";
+    /// <summary>The daemon's supervisor, which logs its crash.</summary>
+    public const string ClusterCore = "/system/cluster/core";
+
+    public const string ClusterDaemon = ClusterCore + "/daemon";
 
     private const string CoordinatorSuffix = "Coordinator/singleton/coordinator";
 

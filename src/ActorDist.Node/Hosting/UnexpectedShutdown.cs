@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using ActorDist.Cluster.AkkaBindings;
 using Akka;
 using Akka.Actor;
 using Akka.Cluster;
@@ -13,8 +14,6 @@ namespace ActorDist.Node.Hosting;
 [SuppressMessage("Design", "MA0097", Justification = "The ordering is inherited from Akka's actor references.")]
 internal sealed class UnexpectedShutdown(ExtendedActorSystem system) : MinimalActorRef
 {
-    private const string ClusterCore = "/system/cluster/core";
-
     private volatile bool _isDowned;
     private Exception? _crash;
 
@@ -40,8 +39,8 @@ internal sealed class UnexpectedShutdown(ExtendedActorSystem system) : MinimalAc
     {
         if (message is ClusterEvent.MemberDowned downed)
             _isDowned |= downed.Member.UniqueAddress.Equals(Akka.Cluster.Cluster.Get(system).SelfUniqueAddress);
-        else if (message is Error { Cause: { } cause } error && error.LogSource.Contains(ClusterCore, StringComparison.Ordinal))
-            Volatile.Write(ref _crash, cause);
+        else if (message is Error { Cause: not null } error && error.LogSource.Contains(AkkaPaths.ClusterCore, StringComparison.Ordinal))
+            Volatile.Write(ref _crash, error.Cause);
     }
 
     private bool IsExpected(CoordinatedShutdown.Reason reason) => reason switch
