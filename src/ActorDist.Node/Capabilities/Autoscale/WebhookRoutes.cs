@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Node.Http;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
@@ -64,12 +65,28 @@ internal static class WebhookRoutes
         var drafts = DefinitionReader.Webhooks(await DefinitionReader.BodyAsync(http.Request));
         var reply = Decided(http, await groups.AddWebhooksAsync(
             Tenant(http), Id(http, "groupId"), Id(http, "policyId"), RegisterHeaders.IdempotencyKey(http.Request), drafts));
-        var group = await ReadAsync(http, groups);
+        var group = await ReadAfterWriteAsync(http, groups);
         OtterAnswer.Locate(http, PathOf(http) + "webhooks/");
         await OtterAnswer.WriteAsync(http, StatusCodes.Status201Created, new JsonObject
         {
             ["webhooks"] = new JsonArray([.. Webhook.Of(drafts, reply.RequestId).Select(webhook => DefinitionJson.Webhook(PathOf(http), group, webhook))]),
         });
+    }
+
+    /// <summary>The usual answer to a failed read would say that nothing was done.</summary>
+    private static async Task<GroupState> ReadAfterWriteAsync(HttpContext http, ScalingGroups groups)
+    {
+        try
+        {
+            return await ReadAsync(http, groups);
+        }
+        catch (QuorumUnavailableException e)
+        {
+            throw new OtterRefusalException(
+                StatusCodes.Status503ServiceUnavailable,
+                "OutcomeUnknown",
+                $"The webhooks were added, but their URLs could not be read. List the webhooks to get them. {e.Message}");
+        }
     }
 
     /// <summary>
