@@ -199,10 +199,10 @@ internal static class OwnTypes
         { BlindActs = ["add"] },
         new StateType<AddOnlyDag>(
             "dag",
-            "a directed acyclic graph from ^ to $; a new vertex or edge must follow an existing path",
+            "a directed acyclic graph from ^ to $; a new vertex needs an unused name, and it or a new edge must follow an existing path",
             ["add", "edge"],
             (state, origin, change, _) => change.Act is "add"
-                ? state.AddBetween(origin, change.From ?? AddOnlyDag.First, Element(change), change.To ?? AddOnlyDag.Last)
+                ? AddVertex(state, origin, change)
                 : state.AddEdge(change.Need(change.From, "from"), change.Need(change.To, "to")),
             states => Graph(states[0].Vertices, states[0].Edges),
             (state, _) => new JsonObject { ["items"] = StateJson.Texts(state.Items.Select(each => each.ToString())) }),
@@ -247,6 +247,15 @@ internal static class OwnTypes
     /// </summary>
     private static ResetRemoveMap Count(ResetRemoveMap state, Origin origin, long by, string[] path, ChangeContext on) =>
         on.SendsCounterDeltas ? state.Increment(origin, by, path) : state.Merge(state.Increment(origin, by, path));
+
+    /// <summary>The type rejects only a name that this origin has used. A resend through another node would add a second vertex.</summary>
+    private static AddOnlyDag? AddVertex(AddOnlyDag dag, Origin origin, CrdtChange change)
+    {
+        var name = Element(change);
+        var isUsed = dag.Vertices.Any(
+            vertex => vertex.LastIndexOf('@') == name.Length && vertex.StartsWith(name, StringComparison.Ordinal));
+        return isUsed ? null : dag.AddBetween(origin, change.From ?? AddOnlyDag.First, name, change.To ?? AddOnlyDag.Last);
+    }
 
     private static string Element(CrdtChange change) => change.Need(change.Element, "element");
 
