@@ -147,10 +147,6 @@ public sealed partial class GroupEffectStore : IEffectStore
         {
             return await reject(effect, ambiguous.Message);
         }
-        catch (AmbiguousNameException ambiguous) when (rejectAmbiguous is not null)
-        {
-            return await rejectAmbiguous(effect, ambiguous.Message);
-        }
         catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
         {
             return new EffectWrite(e is QuorumUnavailableException ? EffectWriteStatus.Failed : EffectWriteStatus.Refused, e.Message);
