@@ -115,7 +115,7 @@ public sealed class RestoreFinishSpec : RestoreTest
         Assert.Equal("""["new"] ["new"]""", await ValuesAsync());
 
         async Task<string> ValuesAsync() =>
-            string.Join(' ', (await Task.WhenAll(registers.Select(each => JsonAsync("GET", each))))
+            string.Join(' ', (await Task.WhenAll(registers.Select(each => JsonAsync("GET", $"{each}?r=local"))))
                 .Select(read => read["value"]!.ToJsonString()));
     }
 

@@ -239,7 +239,8 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
             Numbers("request").Sum(i => i % 2 == 0 ? 3 : -2),
             (int)(await JsonAsync("GET", "../v1.0/default/groups/web/state"))["group"]!["desiredCapacity"]!);
         Assert.Equal(sent["pncounter"], (int)(await JsonAsync("GET", "crdts/pncounter/pncounter?r=all"))["value"]!);
-        await Eventually.HoldsAsync(async () => (await Task.WhenAll(Cluster.Nodes.Select(_ => JsonAsync("GET", "crdts/op-counter/op-counter"))))
+        const string OwnCopy = "crdts/op-counter/op-counter?r=local";
+        await Eventually.HoldsAsync(async () => (await Task.WhenAll(Cluster.Nodes.Select(_ => JsonAsync("GET", OwnCopy))))
             .All(read => (int)read["value"]! == sent["op-counter"]));
         Assert.Equal(Texts(Numbers("set")), (await JsonAsync("GET", "crdts/aw-set/users?r=all"))["value"]!.AsArray().Select(one => $"{one}").Order());
         var objects = new QuorumHttpClient(Cluster.Nodes[0].Spec.Http);

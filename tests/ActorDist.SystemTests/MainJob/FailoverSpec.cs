@@ -55,8 +55,8 @@ public sealed class FailoverSpec(ThreeNodes cluster) : ClusterTest(cluster)
         [
             ("register put -k kept -v survivor", "register get -k kept"),
             ("quorum put -k kept/one -v survivor", "quorum get -k kept/one"),
-            ("crdt add -k kept -t aw-set -e survivor -w all", "crdt get -k kept -t aw-set"),
-            ("crdt add -k kept-op -t op-set -e survivor -w all", "crdt get -k kept-op -t op-set"),
+            ("crdt add -k kept -t aw-set -e survivor -w all", "crdt get -k kept -t aw-set -r local"),
+            ("crdt add -k kept-op -t op-set -e survivor -w all", "crdt get -k kept-op -t op-set -r local"),
             ("recipe work-queue put -k kept -v survivor", "recipe work-queue take -k kept"),
             ("autoscale submit -i kept -g survivor -c 1", "autoscale request -i kept"),
         ];

@@ -22,12 +22,12 @@ public sealed class RemovedReplicaCrdtSpec() : ClusterTest(RealCluster.Of(4, Dow
         await replica.SendAsync("POST", $"{Counter}?w=all", Increment);
 
         await Assert.ThrowsAnyAsync<IOException>(() => watch.ReadToEndAsync(Cancellation).WaitAsync(TimeSpan.FromSeconds(30), Cancellation));
-        Assert.Equal(2, (int)(await removed.SendAsync("GET", Counter)).Json()["value"]!);
+        Assert.Equal(2, (int)(await removed.SendAsync("GET", $"{Counter}?r=local")).Json()["value"]!);
 
         using var forwarded = new StreamReader(await http.GetStreamAsync($"{Counter}/changes", Cancellation));
         await removed.OnceAsync("POST", $"{Counter}?w=all", """{"act":"inc","by":40}""");
         await removed.AllAreAnsweredTheSameAsync();
-        Assert.Equal(42, (int)(await replica.SendAsync("GET", Counter)).Json()["value"]!);
+        Assert.Equal(42, (int)(await replica.SendAsync("GET", $"{Counter}?r=local")).Json()["value"]!);
         await Eventually.HoldsAsync(async () => (await forwarded.ReadLineAsync(Cancellation))!.Contains(":42", StringComparison.Ordinal));
 
         await replica.OnceAsync("POST", $"{Counter}-2?w=all", Increment);
