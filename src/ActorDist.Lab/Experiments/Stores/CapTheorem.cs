@@ -15,8 +15,8 @@ internal sealed class CapTheorem : IClusterExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "In a partition, registers stay linearizable but are unavailable in the minority. The quorum store stays available on both sides "
-        + "but is not linearizable.";
+        "In a partition, registers stay linearizable but are unavailable in the minority. With small, sloppy quorums, "
+        + "the quorum store stays available on both sides but is not linearizable.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => TwoSides.Cluster;
