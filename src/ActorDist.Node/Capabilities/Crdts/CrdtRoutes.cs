@@ -51,10 +51,10 @@ public static class CrdtRoutes
                 "crdts", "Creates an empty CRDT.",
                 WriteLevel,
                 RouteInput.IdempotencyKey)
-        {
-            Status = 204,
-            Refusals = [404, 409],
-        });
+            {
+                Status = 204,
+                Refusals = [404, 409],
+            });
         routes.MapPost(Route, Serve(async (http, crdts) =>
         {
             var body = await ReadUpdateAsync(http.Request);
@@ -85,10 +85,10 @@ public static class CrdtRoutes
                 "crdts", "Deletes a CRDT permanently.",
                 WriteLevel,
                 RouteInput.IdempotencyKey)
-        {
-            Status = 204,
-            Refusals = [404, 409],
-        });
+            {
+                Status = 204,
+                Refusals = [404, 409],
+            });
         var stopping = routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         routes.MapGet(Route + "/changes", Serve((http, crdts) => WatchAsync(http, crdts, stopping))).WithMetadata(new RouteDescription(
                 "crdts", "Streams the value of a CRDT after each change, with the origin of the change. It ends with the event deleted.",

@@ -26,11 +26,11 @@ public static class DistributedDataRoutes
         routes.MapPut(Route, RefusedRequestException.Answered<ActorSystem>(routes.ServiceProvider, PutAsync))
             .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "distributed-data", "Writes the value to a majority of the nodes.")
-        {
-            Body = RouteDescription.Bytes,
-            Status = 204,
-            Refusals = [413],
-        });
+            {
+                Body = RouteDescription.Bytes,
+                Status = 204,
+                Refusals = [413],
+            });
     }
 
     private static async Task PutAsync(HttpContext http, ActorSystem system)
