@@ -154,7 +154,11 @@ internal sealed class RecipeWaiter(
 
         // Another copy may have gone further, and its attempts count for this one too.
         while (hasWaited && standing.Is(RecipeStatus.Empty) && await AttemptAsync(++attempts, isWanted: false, ends) is { } made)
+        {
+            if (made.IsOk)
+                return made;
             standing = made;
+        }
 
         return standing.IsOk ? standing with { Reply = NotServed } : standing;
 

@@ -72,6 +72,20 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
         static RecipeCommand Acquire(RecipeSession session) => new(RecipeOperation.Acquire) { Session = $"{session.Id}" };
     }
 
+    [Fact]
+    public async Task A_take_whose_wait_runs_out_returns_the_item_of_another_copy()
+    {
+        var take = new RecipeCommand(RecipeOperation.Take);
+        var recipes = _nodes["n1"].Recipes;
+        Assert.True((await recipes.ExecuteAsync(QueueMachine.KindName, "copies", take, "taker")).Is(RecipeStatus.Empty));
+        await recipes.ExecuteAsync(QueueMachine.KindName, "copies", new RecipeCommand(RecipeOperation.Put) { Data = "milk"u8.ToArray() });
+        Assert.True((await recipes.ExecuteAsync(QueueMachine.KindName, "copies", take, "taker", Patience, Cancel)).IsOk);
+
+        var copy = await _nodes["n2"].Recipes.ExecuteAsync(QueueMachine.KindName, "copies", take, "taker", TimeSpan.FromTicks(1), Cancel);
+
+        Assert.True(copy.IsOk, $"{copy}");
+    }
+
     /// <summary>As on a node with a full disk, the retry certainly fails. That says nothing about the first attempt.</summary>
     [Fact]
     public async Task An_acquire_that_may_have_been_granted_is_reported_as_unknown()
