@@ -30,6 +30,12 @@ internal sealed class CallAttempts(Call call, CallKey? key, long began, CallAtte
     /// <summary>The reply that made the call give up, or null.</summary>
     public Reply? LastFailure { get; private set; }
 
+    /// <summary>
+    /// Whether the program's retry must reuse the key although no attempt is in doubt. A proxy can send two copies of an attempt, and
+    /// return only the failure of the second.
+    /// </summary>
+    public bool MustKeepKey { get; private set; }
+
     private TimeSpan Elapsed => Stopwatch.GetElapsedTime(began);
 
     /// <summary>An attempt without a reply may still take effect.</summary>
@@ -140,6 +146,12 @@ internal sealed class CallAttempts(Call call, CallKey? key, long began, CallAtte
     {
         var hasExpiredKey = reply.Failure == Failure.Transient && key?.IsExpiredIn(reply) == true;
         var failure = hasExpiredKey ? Failure.Permanent : reply.Failure;
+        if (key is not null && reply.Silence is null)
+            MustKeepKey = !hasExpiredKey;
+
+        // A proxy can also send its own error page after it has forwarded the write.
+        if (reply.IsForeign && _policy.IsWrite)
+            _policy.AssumeMayBeDone();
 
         // The node may be silent or in a minority. This call may end before it finds a better one, so the next call continues the search.
         if (failure != Failure.Permanent)

@@ -91,9 +91,9 @@ internal sealed class NodeRequests : IDisposable
         {
             return await attempts.RunAsync(OwnerToTry(call));
         }
-        catch (NotDoneException failure) when (failure.MayBeDone && !call.EndsWithSession)
+        catch (NotDoneException failure) when ((failure.MayBeDone || attempts.MustKeepKey) && !call.EndsWithSession)
         {
-            throw new NotDoneException(failure.Reason, mayBeDone: true) { Write = new UnsettledWrite(call, key) };
+            throw new NotDoneException(failure.Reason, failure.MayBeDone) { Write = new UnsettledWrite(call, key) };
         }
     }
 

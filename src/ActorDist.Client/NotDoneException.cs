@@ -18,7 +18,7 @@ public sealed class NotDoneException(string message, bool mayBeDone)
     internal UnsettledWrite? Write { get; init; }
 
     /// <summary>
-    /// Makes the failed call again, so that it applies at most once. If it may be done, the retry has the original idempotency key, and
+    /// Makes the failed call again, so that it applies at most once. If a node has seen it, the retry has the original idempotency key, and
     /// returns the original result. That key is valid for at least 7 minutes from the first attempt. Later, the outcome may stay unknown.
     /// </summary>
     /// <param name="call">The same call with the same arguments, such as <c>() => cluster.Registers.IncrementAsync("visits")</c>.</param>

@@ -133,7 +133,7 @@ internal sealed record Reply
     /// <summary>Creates a reply for a request that reached no node that could execute it.</summary>
     public static Reply Unsent(string reason) => Without(new HttpRequestException(HttpRequestError.ConnectionError, reason));
 
-    /// <summary>Creates a reply for a response that did not come from a node. Only a rejection shows that nothing was forwarded.</summary>
+    /// <summary>Creates a reply for a response that did not come from a node. After a rejection, the address counts as unusable.</summary>
     public static Reply Foreign(int status)
     {
         var reason = $"HTTP {status} came without the header {ClusterHeader}, so it is not from a node. Check the address and its proxy";

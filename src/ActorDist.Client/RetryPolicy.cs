@@ -25,7 +25,7 @@ internal sealed class RetryPolicy(Repetition repetition, TimeSpan patience, Rand
 
     public bool IsWrite => repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode);
 
-    /// <summary>Records that an earlier call with the same key ended as unknown.</summary>
+    /// <summary>Records a doubt that no failure shows, such as an earlier call with the same key that ended as unknown.</summary>
     public void AssumeMayBeDone() => MayBeDone = true;
 
     /// <summary>Chooses the node for a second attempt beside an outstanding one, or returns null if there must be none.</summary>

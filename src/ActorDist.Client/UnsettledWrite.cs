@@ -1,6 +1,6 @@
 namespace ActorDist.Client;
 
-/// <summary>A write whose outcome is unknown, with the key that makes another attempt safe.</summary>
+/// <summary>A write that has no result yet, with the key that makes another attempt safe.</summary>
 internal sealed class UnsettledWrite
 {
     private static readonly AsyncLocal<UnsettledWrite?> Retried = new();

@@ -136,6 +136,22 @@ public sealed class CallKeySpec : IAsyncLifetime
         Assert.Single(_sent.DistinctBy(each => each.Key, StringComparer.Ordinal));
     }
 
+    /// <summary>A proxy may have sent another copy, and lost its reply.</summary>
+    [Fact]
+    public async Task A_retry_by_the_program_keeps_the_key_after_a_failure_too()
+    {
+        using var client = new ClusterClient(new ClientOptions(_node.Address) { Patience = TimeSpan.Zero });
+        _next = NotDone("failed");
+        var failure = await Assert.ThrowsAsync<NotDoneException>(DeleteAsync);
+
+        await failure.RetryAsync(DeleteAsync);
+
+        Assert.Equal(2, _sent.Count);
+        Assert.Single(_sent.DistinctBy(each => each.Key, StringComparer.Ordinal));
+
+        Task<bool> DeleteAsync() => client.Registers.DeleteAsync("color", TestContext.Current.CancellationToken);
+    }
+
     [Fact]
     public async Task A_retry_by_the_program_does_not_send_a_different_write()
     {

@@ -119,6 +119,23 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         Assert.NotEmpty(third.Paths);
     }
 
+    /// <summary>nginx answers 404 after a lost reply if the file of its error page is missing.</summary>
+    [Fact]
+    public async Task A_write_without_a_key_is_not_resent_after_the_404_of_a_proxy()
+    {
+        _first.Answer = http =>
+        {
+            http.Response.StatusCode = 404;
+            return Task.CompletedTask;
+        };
+        using var client = new ClusterClient(new ClientOptions(_first.Address, _second.Address));
+
+        var failure = await Assert.ThrowsAsync<NotDoneException>(() => WriteWithoutKeyAsync(client, Cancellation));
+
+        Assert.True(failure.MayBeDone);
+        Assert.Empty(_second.Paths);
+    }
+
     [Theory]
     [InlineData(404, false)]
     [InlineData(404, true)]
