@@ -6,7 +6,7 @@ namespace ActorDist.SystemTests.WholeApi;
 internal static class Stories
 {
     /// <summary>With two of five nodes dead, about three keys in ten have lost two of their three replicas.</summary>
-    private const int QuorumKeys = 20;
+    public const int QuorumKeys = 20;
 
     public static async Task<List<List<Call>>> ReadAsync(HttpClient http, Uri node, CancellationToken cancellation)
     {

@@ -53,6 +53,8 @@ public sealed class WholeApiSpec() : ClusterTest(RealCluster.Of(5, Downing.OnCra
 
         // Only the quorum store has fewer than five replicas of a key.
         Assert.All(notDone, call => Assert.StartsWith("/v1/quorum/", call.Path, StringComparison.Ordinal));
+        var unreadKeys = notDone.Count(call => call.Path.StartsWith("/v1/quorum/many/", StringComparison.Ordinal));
+        Assert.InRange(unreadKeys, 1, Stories.QuorumKeys * 3 / 4);
     }
 
     [SimulatedFact]
