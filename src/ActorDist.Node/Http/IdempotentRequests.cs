@@ -116,7 +116,8 @@ internal static class IdempotentRequests
                     http,
                     "unknown",
                     "A request with this Idempotency-Key is still running or was interrupted. It may have been done and will not run again. "
-                    + "If this answer persists, read the object, and send the change with a new key if it is missing.");
+                    + "If this answer persists, read the object with r=all once every node is back. "
+                    + "If the change is missing then, send it with a new key.");
                 break;
             default:
                 var isCrdt = http.Request.RouteValues.ContainsKey("name");

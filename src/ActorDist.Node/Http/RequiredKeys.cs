@@ -100,14 +100,17 @@ internal static class RequiredKeys
         }
     }
 
-    /// <summary>Offers a short-lived key, because those do not count towards <c>max-keys</c>.</summary>
+    /// <summary>
+    /// The key to paste is an ordinary one. With a short-lived key, "failed" covers only one attempt, and curl shows only the last.
+    /// </summary>
     private static string Advice(HttpContext http)
     {
         var epoch = http.RequestServices.GetRequiredService<IdempotencyStore>().Epoch?.ToString(CultureInfo.InvariantCulture);
-        var key = $"actordist-auto.{epoch}.{RandomNumberGenerator.GetHexString(RandomDigits, lowercase: true)}";
         return "Nothing was done: a resend would apply this write twice, so it requires an idempotency key. "
-            + $"Add -H 'Idempotency-Key: {key}' to this request and to its retries. "
-            + "For each other write, use actordist-auto.EPOCH.RANDOM with the response header Idempotency-Epoch and new random digits, "
-            + "or a unique ID of your own. If you never resend the write, send the key none.";
+            + $"Add -H 'Idempotency-Key: {NewDigits()}' to this request and to its retries, and use a new key for each other write. "
+            + $"A program that writes often should use short-lived keys such as actordist-auto.{epoch}.{NewDigits()}, "
+            + "whose number is the response header Idempotency-Epoch. If you never resend the write, send the key none.";
+
+        static string NewDigits() => RandomNumberGenerator.GetHexString(RandomDigits, lowercase: true);
     }
 }

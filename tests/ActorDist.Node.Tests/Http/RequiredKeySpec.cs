@@ -92,10 +92,35 @@ public sealed partial class RequiredKeySpec(RunningNode node) : IDisposable
         Assert.Equal(2, await TimesAsync(write));
     }
 
+    /// <summary>With a short-lived key, the node would not compare the requests, and "failed" would cover only the last attempt.</summary>
     [Fact]
-    public Task The_offered_key_is_short_lived() => Eventually.HoldsAsync(
-        async () => OfferedKey().Match((await PostAsync("v1/registers/$/increment", "")).Body).Groups["epoch"].Length > 0,
-        "the node offers a key with its epoch");
+    public async Task The_offered_key_has_the_whole_contract()
+    {
+        const string Route = "v1/registers/$/increment";
+        var key = OfferedKey().Match((await PostAsync(Route, "")).Body).Groups["key"].Value;
+        await DoneAsync(Route, """{"delta":1}""", key);
+
+        Assert.Equal(422, (await PostAsync(Route, """{"delta":2}""", key)).Status);
+    }
+
+    [Fact]
+    public Task A_busy_program_is_shown_a_short_lived_key() => Eventually.HoldsAsync(
+        async () => ShortLivedKey().IsMatch((await PostAsync("v1/registers/$/increment", "")).Body),
+        "the node shows a key with its epoch");
+
+    [Fact]
+    public async Task A_rejected_crdt_command_stays_rejected_under_its_key()
+    {
+        const string Spend = "crdt dec -k $ -t bounded-counter --id order";
+        var first = await node.PbmAsync(Named(Spend));
+        await node.PbmAsync(Named("crdt inc -k $ -t bounded-counter -b 5"));
+
+        var copy = await node.PbmAsync(Named(Spend));
+
+        Assert.True(first.GetProperty("error").GetBoolean(), $"{first}");
+        Assert.Equal($"{first}", $"{copy}");
+        Assert.Equal(5, (int?)(await GetAsync("v1/crdts/bounded-counter/$"))["value"]);
+    }
 
     [Theory]
     [InlineData("v1/transactions", """{"success":[{"get":"$"}]}""")]
@@ -164,8 +189,11 @@ public sealed partial class RequiredKeySpec(RunningNode node) : IDisposable
 
     private static int? Count(JsonNode? list) => list!.AsArray().Count;
 
-    [GeneratedRegex(@"-H 'Idempotency-Key: (?<key>actordist-auto\.(?<epoch>\d*)\.\w+)'", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"-H 'Idempotency-Key: (?<key>[^']+)'", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex OfferedKey();
+
+    [GeneratedRegex(@"actordist-auto\.\d+\.\w+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex ShortLivedKey();
 
     private string Named(string text) => text.Replace("$", _name, StringComparison.Ordinal);
 

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
 
@@ -69,7 +70,10 @@ internal sealed class CrdtCommands : CommandHandlerActor
     }
 
     private void Change(CommandArguments arguments, string done, Func<CrdtName, CrdtLevel, Task<CrdtOutcome>> change) =>
-        Answer(UpdateAsync(arguments, (name, level) => ChangeAsync(name, level, done, change)), response => response);
+        Answer(UpdateAsync(arguments, (name, level) => ChangeAsync(arguments, name, level, done, change)), response => response);
+
+    /// <summary>The key on the command line. Only a command with one can be a retry.</summary>
+    private static string? GivenKey(CommandArguments arguments) => arguments.IdempotencyKey("id", needsKey: false);
 
     private async Task<CommandResponse> UpdateAsync(CommandArguments arguments, Func<CrdtName, CrdtLevel, Task<CommandResponse>> update)
     {
@@ -83,25 +87,29 @@ internal sealed class CrdtCommands : CommandHandlerActor
         }
         catch (CrdtUnansweredException unanswered)
         {
-            return CrdtRows.NotDone(key, type, unanswered.ToFailedUpdate());
+            var outcome = unanswered.ToFailedUpdate();
+            if (GivenKey(arguments) is { } id && GeneratedKey.OutcomeWithoutLookup(id) == OutcomeKind.Unknown)
+                outcome = new CrdtOutcome(OutcomeKind.Unknown, $"an earlier update with this key may have been done: {unanswered.Message}");
+            return CrdtRows.NotDone(key, type, outcome);
         }
 
         return await update(name, level);
     }
 
     private async Task<CommandResponse> ChangeAsync(
-        CrdtName name, CrdtLevel level, string done, Func<CrdtName, CrdtLevel, Task<CrdtOutcome>> change)
+        CommandArguments arguments, CrdtName name, CrdtLevel level, string done, Func<CrdtName, CrdtLevel, Task<CrdtOutcome>> change)
     {
         var outcome = await change(name, level);
         return outcome.Kind == OutcomeKind.Done
-            ? CrdtRows.Shown(await ValueAfterUpdateAsync(name, level), done)
+            ? CrdtRows.Shown(await ValueAfterUpdateAsync(name, level, mayBeReplay: GivenKey(arguments) is not null), done)
             : CrdtRows.NotDone(name.Name, name.Type.Name, outcome);
     }
 
-    /// <summary>An update fetches only one part of a set, and may not wait for other nodes' operations. Those types need a read.</summary>
-    private async Task<CrdtView> ValueAfterUpdateAsync(CrdtName name, CrdtLevel level)
+    /// <summary>An update fetches only one part of a set, and may not wait for other nodes' operations. A replay fetches nothing.</summary>
+    private async Task<CrdtView> ValueAfterUpdateAsync(CrdtName name, CrdtLevel level, bool mayBeReplay)
     {
-        if (level == CrdtLevel.Local || name.Type is ReplicatedDataType { Parts: 1 })
+        var wasFetched = name.Type is ReplicatedDataType { Parts: 1 } && !mayBeReplay;
+        if (level == CrdtLevel.Local || wasFetched)
             return await _crdts.GetAsync(name, CrdtLevel.Local, default);
         try
         {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Registers.Receipts;
@@ -12,6 +13,9 @@ namespace ActorDist.Cluster.Crdts.Palettes;
 /// <param name="admit">Waits until a running backup has saved the object with this name. It returns null after a timeout.</param>
 internal sealed class KeyedCrdtChanges(ICrdts crdts, NamedEffects effects, Func<string, Task<IDisposable?>> admit)
 {
+    private const string Reason = "reason";
+    private const string Error = "error";
+
     /// <summary>A backup recognizes the record of a CRDT update by its JSON answer.</summary>
     private static readonly byte[] DoneAnswer = "{}"u8.ToArray();
 
@@ -39,15 +43,33 @@ internal sealed class KeyedCrdtChanges(ICrdts crdts, NamedEffects effects, Func<
         await effects.WithdrawAsync(claim);
         return claim.Standing switch
         {
-            ClaimStanding.Answered => CrdtOutcome.Done,
+            ClaimStanding.Answered => Replay(claim.Answer),
             ClaimStanding.Reused => throw new CrdtRefusedException(
                 CrdtRefusal.Conflict, $"the idempotency key '{key}' was used for another update, so nothing was done; use a new one"),
             ClaimStanding.Begun => new CrdtOutcome(
                 OutcomeKind.Unknown,
                 "an update with this key is still running or was interrupted. It may have been done and will not run again. "
-                + "If this answer persists, read the value"),
+                + "If this answer persists, read the value with -r all once every node is back"),
             _ => new CrdtOutcome(claim.RefusedAs, $"{claim.Reason}. To make a new update on this node alone, pass -w local"),
         };
+    }
+
+    private static byte[] Encode(CrdtRefusedException refused)
+    {
+        var answer = Of(refused.Message);
+        return answer.Length <= NamedEffects.MaxAnswer ? answer : Of("the update with this key was rejected");
+
+        byte[] Of(string error) => JsonSerializer.SerializeToUtf8Bytes(new JsonObject { [Reason] = $"{refused.Reason}", [Error] = error });
+    }
+
+    /// <exception cref="CrdtRefusedException">The stored answer is a rejection.</exception>
+    private static CrdtOutcome Replay(ReadOnlyMemory<byte> stored)
+    {
+        var answer = JsonNode.Parse(stored.Span)!;
+        if ((string?)answer[Reason] is { } reason)
+            throw new CrdtRefusedException(Enum.Parse<CrdtRefusal>(reason), (string)answer[Error]!);
+
+        return CrdtOutcome.Done;
     }
 
     private async Task<CrdtOutcome> ApplyAsync(CrdtName name, CrdtChange change, CrdtLevel level, EffectClaim claim)
@@ -57,9 +79,10 @@ internal sealed class KeyedCrdtChanges(ICrdts crdts, NamedEffects effects, Func<
         {
             outcome = await crdts.ChangeAsync(name, change, level, CancellationToken.None);
         }
-        catch (CrdtRefusedException)
+        catch (CrdtRefusedException refused)
         {
-            await effects.WithdrawAsync(claim);
+            // Otherwise a late copy would apply once the cause is gone.
+            await effects.EndAsync(claim, Encode(refused));
             throw;
         }
 
