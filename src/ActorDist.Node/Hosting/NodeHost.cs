@@ -159,7 +159,8 @@ internal static class NodeHost
                 .AddSetup(new AkkaLogger.Target(log))
                 .AddTls(node.Settings.Peers.Tls)
                 .AddNodeStorage(node.Storage)
-                .WithActors((system, _) => UnexpectedShutdown.Watch(system, node.OnFatal));
+                .WithActors((system, _) =>
+                    UnexpectedShutdown.Watch(system, provider.GetRequiredService<IHostApplicationLifetime>(), node.OnFatal));
             foreach (var capability in capabilities)
                 capability.AddActors(akka, provider);
             akka.AddCommandHost(_ => capabilities.SelectMany(each => each.Palettes(provider))

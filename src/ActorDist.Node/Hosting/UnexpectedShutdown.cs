@@ -12,7 +12,7 @@ namespace ActorDist.Node.Hosting;
 /// whatever stopped the cluster daemon. This listener has no mailbox, so it has seen every event that was published before the shutdown.
 /// </summary>
 [SuppressMessage("Design", "MA0097", Justification = "The ordering is inherited from Akka's actor references.")]
-internal sealed class UnexpectedShutdown(ExtendedActorSystem system) : MinimalActorRef
+internal sealed class UnexpectedShutdown(ExtendedActorSystem system, IHostApplicationLifetime host) : MinimalActorRef
 {
     private volatile bool _isDowned;
     private Exception? _crash;
@@ -21,9 +21,9 @@ internal sealed class UnexpectedShutdown(ExtendedActorSystem system) : MinimalAc
 
     public override IActorRefProvider Provider => system.Provider;
 
-    public static void Watch(ActorSystem system, Action<Exception> onFatal)
+    public static void Watch(ActorSystem system, IHostApplicationLifetime host, Action<Exception> onFatal)
     {
-        var listener = new UnexpectedShutdown((ExtendedActorSystem)system);
+        var listener = new UnexpectedShutdown((ExtendedActorSystem)system, host);
         system.EventStream.Subscribe(listener, typeof(ClusterEvent.MemberDowned));
         system.EventStream.Subscribe(listener, typeof(Error));
         var shutdown = CoordinatedShutdown.Get(system);
@@ -47,6 +47,8 @@ internal sealed class UnexpectedShutdown(ExtendedActorSystem system) : MinimalAc
     {
         CoordinatedShutdown.ClrExitReason or CoordinatedShutdown.ClusterLeavingReason => true,
         CoordinatedShutdown.ClusterDowningReason => _isDowned,
+        // A host whose start was cancelled or has failed terminates the system. The node reports that cause itself.
+        CoordinatedShutdown.ActorSystemTerminateReason => !host.ApplicationStarted.IsCancellationRequested,
         _ => false,
     };
 
