@@ -29,6 +29,7 @@ public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluste
         ["/v1/registers/{key}/cas"] = """{"expected":"a","value":"b"}""",
         ["/v1/requests/{requestId}"] = """{"groupId":"web","change":1}""",
         ["/v1/crdts/{type}/{name}"] = """{"act":"inc"}""",
+        ["/v1/documents/{name}/edits"] = """{"revision":"9f0c.12","index":0,"delete":0,"insert":"x","session":"a1"}""",
         ["/v1/faults/node"] = """{"rules":[]}""",
         ["/v1/faults/node/clock"] = """{"skew":"0s"}""",
         ["/v1/faults/node/process"] = """{"fault":"pause","for":"1ms"}""",

@@ -8,6 +8,7 @@ namespace ActorDist.SystemTests.Page;
 [FullTier]
 public sealed class CachedSiblingsSpec() : ClusterTest(RealCluster.Of(1))
 {
+    private const string Quorums = "{ r: '1', w: '1', sloppy: false }";
     private const string Key = "v1/quorum/cart/alice";
     private const string PlainRead = $"async () => (await fetch('/{Key}?r=1')).status";
     private const string Client = "new (await import('/keyclient.js')).KeyClient('', 'quorum', 'cart/alice')";
@@ -27,9 +28,9 @@ public sealed class CachedSiblingsSpec() : ClusterTest(RealCluster.Of(1))
         await PutAsync(http, "both", siblings.Headers.GetValues("Quorum-Context").Single());
         Assert.Equal(300, await page.EvaluateAsync<int>(PlainRead));
 
-        var read = await page.EvaluateAsync<string>($"async () => {Client}.readObject('1')");
+        var read = await page.EvaluateAsync<string>($"async () => {Client}.readObject({Quorums})");
         Assert.StartsWith("“both” (", read, StringComparison.Ordinal);
-        var written = await page.EvaluateAsync<string>($"async () => {Client}.writeObject('eggs', '1', '1', [])");
+        var written = await page.EvaluateAsync<string>($"async () => {Client}.writeObject('eggs', {Quorums}, [])");
         Assert.StartsWith("replaced “both” (", written, StringComparison.Ordinal);
     }
 
