@@ -19,11 +19,17 @@ internal static class NodeCondition
         var slowNodes = new Lazy<SlowNodes>(() => SlowNodes.Get(app.ApplicationServices.GetRequiredService<ActorSystem>()));
         app.Use((http, next) =>
         {
-            if (slowNodes.Value.Current.IncludesSelf)
-                http.Response.Headers[Header] = "slow";
-
+            // Decide when the response starts. A long request that began before the verdict would tell its client that the node is healthy.
+            http.Response.OnStarting(MarkAsync, http.Response);
             return next(http);
         });
+
+        Task MarkAsync(object response)
+        {
+            if (slowNodes.Value.Current.IncludesSelf)
+                ((HttpResponse)response).Headers.TryAdd(Header, "slow");
+            return Task.CompletedTask;
+        }
     }
 
     /// <summary>Marks the response unless the node completes a quorum read in time. A broken link or a hung disk prevents that.</summary>
