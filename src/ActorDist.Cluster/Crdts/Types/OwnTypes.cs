@@ -199,7 +199,7 @@ internal static class OwnTypes
         { BlindActs = ["add"] },
         new StateType<AddOnlyDag>(
             "dag",
-            "a directed acyclic graph from ^ to $; a new vertex or edge must follow an existing path, and names are unique",
+            "a directed acyclic graph from ^ to $; a new vertex or edge must follow an existing path (vertex names are unique)",
             ["add", "edge"],
             (state, origin, change, _) => change.Act is "add"
                 ? AddVertex(state, origin, change)
