@@ -92,7 +92,7 @@ spec:
             - {name: ACTORDIST_CONFIG, value: /etc/actordist/node.conf}
             - {name: ACTORDIST__ACTORDIST__NODE__NAME, value: $(POD_NAME)}
             - {name: ACTORDIST__AKKA__REMOTE__DOT_NETTY__TCP__PUBLIC_HOSTNAME, value: $(POD_NAME).actordist.$(POD_NAMESPACE).svc}
-            # For `kubectl exec POD -- pbm`. Do not set ACTORDIST_TOKEN: the node would accept that token until it restarts.
+            # For `kubectl exec POD -- pbm`.
             - {name: ACTORDIST_TOKEN_FILE, value: /etc/actordist/tokens}
             - {name: ACTORDIST_AUTHORITY, value: /etc/actordist/authority.pem}
           ports:

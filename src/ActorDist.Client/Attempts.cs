@@ -123,6 +123,9 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
     private HttpRequestMessage CreateRequest(Uri node, Call call, string? clusterId)
     {
         var request = CreateAnonymousRequest(node, call.Method, call.Route);
+
+        // A route that is an absolute URL replaces the node's address.
+        TokenExposure.Check(options, request.RequestUri!);
         if (options.Token is { } token)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
 

@@ -9,6 +9,12 @@ public sealed record ClientOptions(params IReadOnlyList<Uri> Nodes)
     /// <summary>The bearer token, if the nodes require one.</summary>
     public string? Token { get; init; }
 
+    /// <summary>
+    /// Whether the token may go to another machine over plain HTTP, for example because a service mesh encrypts the connection. If false,
+    /// the client rejects such an address in <see cref="Nodes"/>. It never uses such a discovered address.
+    /// </summary>
+    public bool AllowsUnencryptedToken { get; init; }
+
     /// <summary>The cluster's CA certificates. Leave it empty if the system already trusts the CA.</summary>
     public X509Certificate2Collection Authority { get; init; } = [];
 
@@ -36,6 +42,7 @@ public sealed record ClientOptions(params IReadOnlyList<Uri> Nodes)
         return new ClientOptions([.. addresses.Select(Address)])
         {
             Token = Environment.GetEnvironmentVariable("ACTORDIST_TOKEN") is { Length: > 0 } token ? token : null,
+            AllowsUnencryptedToken = Environment.GetEnvironmentVariable(TokenExposure.Variable) is "1",
             Authority = authority,
         };
     }

@@ -17,6 +17,7 @@ public sealed class ClusterClient : IDisposable
 
     /// <summary>Creates a client. It connects on the first request.</summary>
     /// <param name="options">The addresses, credentials and timeouts.</param>
+    /// <exception cref="ArgumentException">There is no address, or the token would go to another machine unencrypted.</exception>
     public ClusterClient(ClientOptions options)
     {
         _nodes = new NodeRequests(options);

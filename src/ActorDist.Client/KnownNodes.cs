@@ -190,7 +190,7 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
         }
     }
 
-    private bool WouldExposeToken(Uri address) => hasToken && !Connections.UsesTls(address) && !address.IsLoopback;
+    private bool WouldExposeToken(Uri address) => hasToken && TokenExposure.IsExposedAt(address);
 
     private void ReplaceDiscovered(Uri[] discovered)
     {

@@ -25,6 +25,9 @@ internal sealed class NodeRequests : IDisposable
         if (options.Nodes.Count == 0)
             throw new ArgumentException("A client needs the address of at least one node.", nameof(options));
 
+        foreach (var node in options.Nodes)
+            TokenExposure.Check(options, node);
+
         _options = options;
         DiscoversMembers = options.DiscoversMembers;
         _nodes = new KnownNodes(options.Nodes, hasToken: options.Token is not null);

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests;
 
-/// <summary>The lab's dashboard and tour servers must send no cacheable response. No cluster node is started.</summary>
+/// <summary>The lab's dashboard and tour servers must send no cacheable response, and serve no proxy. No node is started.</summary>
 public sealed class LabCacheSpec : IDisposable
 {
     private readonly TemporaryDirectory _folder = new();
@@ -48,6 +48,25 @@ public sealed class LabCacheSpec : IDisposable
         await using var app = await StageHost.StartAsync(_port, director, Cancel);
 
         await WalkAsync(app);
+    }
+
+    [Theory]
+    [MemberData(nameof(Outsiders.Signs), MemberType = typeof(Outsiders))]
+    public async Task The_dashboard_serves_no_proxy(string sign)
+    {
+        await using var watch = await TimelineWatch.StartAsync(_home, ClusterRecorder.PollInterval, Cancel);
+        using var recorder = new ClusterRecorder(_home.Folder, watch);
+        await using var app = DashboardHost.Create(_port, recorder, new ClusterButtons(_home.Folder, Cancel));
+        await app.StartAsync(Cancel);
+        using var http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{_port}") };
+
+        // The reads come first, so that a missing guard fails the test before a button starts a process.
+        foreach (var request in RouteWalk.RequestsOf(app).OrderBy(request => request.Method != HttpMethod.Get))
+        {
+            Outsiders.Mark(request, sign);
+            using var reply = await http.SendAsync(request, Cancel);
+            Assert.True(reply.StatusCode == HttpStatusCode.Forbidden, $"{request.Method} {request.RequestUri}: {reply.StatusCode}");
+        }
     }
 
     private async Task WalkAsync(WebApplication app)

@@ -17,7 +17,6 @@ public sealed class RunningNode : IAsyncLifetime
     private readonly CancellationTokenSource _leave = new();
     private readonly RouteRecorder _recorder = new();
     private Task<int> _process = Task.FromResult(0);
-    private int _pbmPort;
 
     /// <summary>A client that declines idempotency keys, unless a request has one.</summary>
     public HttpClient Http { get; } = new(new SocketsHttpHandler { AllowAutoRedirect = false, ResponseDrainTimeout = TimeSpan.Zero })
@@ -29,6 +28,10 @@ public sealed class RunningNode : IAsyncLifetime
 
     /// <summary>Completes when the node has ended.</summary>
     internal Task<int> ExitCode => _process;
+
+    internal IReadOnlyList<string> Overrides { get; init; } = [];
+
+    internal int PbmPort { get; private set; }
 
     internal string LogFolder => _folder["log"];
 
@@ -46,12 +49,13 @@ public sealed class RunningNode : IAsyncLifetime
             Pbm = 0,
             Replicas = 1,
             Profile = "lab",
+            Overrides = Overrides,
         };
         _process = NodeProcess.RunAsync(options, [_recorder], _leave.Token);
         var file = _folder["endpoints.json"];
         await Eventually.HoldsAsync(() => File.Exists(file) || _process.IsCompleted, "the node listens");
         var endpoints = JsonSerializer.Deserialize<Endpoints>(await File.ReadAllTextAsync(file, _leave.Token), JsonSerializerOptions.Web)!;
-        _pbmPort = IPEndPoint.Parse(endpoints.Pbm).Port;
+        PbmPort = IPEndPoint.Parse(endpoints.Pbm).Port;
         Http.BaseAddress = new Uri($"http://{endpoints.Http}");
         await Eventually.HoldsAsync(async () => (await Http.GetAsync("/ready", _leave.Token)).IsSuccessStatusCode, "the node is ready");
     }
@@ -65,7 +69,7 @@ public sealed class RunningNode : IAsyncLifetime
 
     internal async Task<RawClient> StartPbmAsync(string line, bool isForTerminal = false, string? key = null)
     {
-        var client = await RawClient.GreetAsync(_pbmPort);
+        var client = await RawClient.GreetAsync(PbmPort);
         var words = line.Split(' ');
         await client.SendAsync(JsonSerializer.Serialize(new { type = "run", id = 1, words, terminal = isForTerminal, key }));
         return client;

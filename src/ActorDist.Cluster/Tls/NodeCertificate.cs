@@ -31,19 +31,21 @@ public sealed class NodeCertificate
     public X509Certificate2 Certificate => Current.Context.TargetCertificate;
 
     /// <summary>
-    /// The cluster's trust anchors: the CAs in the CA file, or else the roots in the node's own chain. If empty, the system's CAs apply.
+    /// The cluster's trust anchors: the CAs in the CA file, or else the certificate itself if it is self-signed. If empty, no peer is
+    /// trusted.
     /// </summary>
     public X509Certificate2Collection Authority => Current.Authority;
 
     /// <summary>The error from the last reload, or null. The previous certificate stays in use after an error.</summary>
     public string? Fault => _state?.Fault;
 
+    /// <summary>Whether <see cref="Authority"/> issued this certificate. A separate HTTP certificate may come from a public CA.</summary>
+    internal bool IsFromAuthority => Current.IsTrusted;
+
     private State Current => _fixed ?? _state!.Value;
 
     /// <summary>Wraps a certificate that is already loaded, with its private key. It is never renewed.</summary>
-    public static NodeCertificate Of(X509Certificate2 certificate) => new(new State(
-        SslStreamCertificateContext.Create(certificate, additionalCertificates: null, offline: true),
-        Collection(IsRoot(certificate) ? [certificate] : [])));
+    public static NodeCertificate Of(X509Certificate2 certificate) => new(WithoutAuthority(certificate, chain: null));
 
     /// <summary>Reads the files.</summary>
     /// <exception cref="ConfigurationException">They cannot be used; the message says why in one sentence.</exception>
@@ -63,10 +65,7 @@ public sealed class NodeCertificate
     {
         var (own, others) = CertificateReader.Read(files, content[0], content[1]);
         if (files.Authority.Length == 0)
-        {
-            var roots = Collection([.. others.Prepend(own).Where(IsRoot)]);
-            return new State(SslStreamCertificateContext.Create(own, others, offline: true), roots);
-        }
+            return WithoutAuthority(own, others);
 
         var anchors = Anchors(CertificateReader.ReadAll(content[2]));
         if (anchors.Count == 0)
@@ -76,6 +75,13 @@ public sealed class NodeCertificate
         if (refusal is not null && previous is { IsTrusted: true })
             throw new CryptographicException($"{refusal} (checked against {files.Authority})");
         return new State(SslStreamCertificateContext.Create(own, others, offline: true), anchors, IsTrusted: refusal is null);
+    }
+
+    /// <summary>The root at the end of the chain is no anchor, because it may be a public CA that certifies anyone.</summary>
+    private static State WithoutAuthority(X509Certificate2 own, X509Certificate2Collection? chain)
+    {
+        var context = SslStreamCertificateContext.Create(own, chain, offline: true);
+        return IsRoot(own) ? new State(context, Collection([own]), IsTrusted: true) : new State(context, Collection([]));
     }
 
     /// <summary>The lowest CA of each chain in a file. Trusting its issuer too would admit the certificates of sibling CAs.</summary>

@@ -27,7 +27,7 @@ internal static class TrustAnchors
     public static IEnumerable<X509Certificate2> SentWith(X509Chain? chain) =>
         chain is null ? [] : chain.ChainPolicy.ExtraStore.Concat(chain.ChainElements.Select(element => element.Certificate));
 
-    /// <summary>Why a certificate is rejected, or null if it is valid. Without anchors, the system's CAs apply.</summary>
+    /// <summary>Why a certificate is rejected, or null if it is valid. Without anchors, as pbm may be, the system's CAs apply.</summary>
     public static string? Refusal(X509Certificate2Collection anchors, X509Certificate2 certificate, IEnumerable<X509Certificate2> sent)
     {
         using var chain = new X509Chain();

@@ -3,9 +3,12 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorDist.Dashboard.Page;
 
-/// <summary>Recognizes requests that were made on this machine.</summary>
+/// <summary>Recognizes requests that were made on this machine. The node uses it too, and the lab compiles this file.</summary>
 internal static class LocalRequests
 {
+    /// <summary>The rule of <see cref="IsLocal"/>, for error messages.</summary>
+    public const string Rule = "direct requests to localhost, without a proxy's headers and not in HTTP/1.0";
+
     private static readonly string[] ProxyHeaders = ["Forwarded", "Via", "X-Forwarded-", "X-Original-", "X-Real-IP"];
 
     /// <summary>
@@ -18,6 +21,13 @@ internal static class LocalRequests
         // Treat HTTP/1.0 as proxied. No browser uses it, but most nginx versions do, and they add no forwarding header by default.
         && !HttpProtocol.IsHttp10(http.Request.Protocol)
         && !http.Request.Headers.Keys.Any(name => ProxyHeaders.Any(start => name.StartsWith(start, StringComparison.OrdinalIgnoreCase)));
+
+    /// <summary>False if a browser sent the request for another site's page.</summary>
+    public static bool HasOwnOrigin(HttpRequest request)
+    {
+        var origin = request.Headers.Origin.ToString();
+        return origin.Length == 0 || string.Equals(origin, $"{request.Scheme}://{request.Host}", StringComparison.OrdinalIgnoreCase);
+    }
 
     public static bool IsLoopback(string host) =>
         host is "127.0.0.1"

@@ -54,9 +54,7 @@ internal sealed class CloudHost : IAsyncDisposable
         });
         host = new CloudHost(app, writer, ledger.Fleet);
         app.UseCacheDefault();
-        // A web page in the operator's browser must not be able to start processes.
-        if (ledger.Fleet is not null)
-            app.UseStageGuard();
+        app.UseLocalGuard();
         app.UseRouting();
         new CloudRoutes(writer, new CloudFaults(), new FaultEffects(ledger, time), time).Map(app);
         try

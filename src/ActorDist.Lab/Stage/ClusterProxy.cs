@@ -1,4 +1,5 @@
 using ActorDist.Lab.Web;
+using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -20,7 +21,9 @@ internal static class ClusterProxy
         builder.Services.AddSingleton(services => new NodeProxy(services.GetRequiredService<IHttpForwarder>(), scene));
         var app = builder.Build();
         app.UseCacheDefault();
-        app.UseStageGuard();
+        app.UseLocalGuard();
+        if (LabCredentials.UserToken is { } token)
+            app.UseOwnRouteGuard(token);
         app.UseWebSockets();
         app.UseRouting();
         var nodes = app.Services.GetRequiredService<NodeProxy>();

@@ -41,7 +41,7 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
         var startedFinalized = await IsFinalizedAsync(cancellation);
         var heldLock = await HeldLock.AcquireAsync(home.Nodes[0], cancellation);
 
-        using var client = new ClusterClient(new ClientOptions([.. home.Nodes.Select(node => node.Spec.Http)]));
+        using var client = new ClusterClient(LabCredentials.Secure(new ClientOptions([.. home.Nodes.Select(node => node.Spec.Http)])));
         var load = new UpgradeLoad(timeline.Clock, client);
         load.Use(home.Nodes);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);

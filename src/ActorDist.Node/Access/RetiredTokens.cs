@@ -76,7 +76,7 @@ internal static class RetiredTokens
         }
 
         using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
-        handler.SslOptions = TrustAnchors.ClientOptions(PeerCheck(tls));
+        handler.SslOptions = TrustAnchors.ClientOptions(PeerCheck(tls, settings.HttpTls));
         using var http = new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(5) };
         var peers = hosts.Distinct(StringComparer.Ordinal).Select(host => new Uri($"https://{host}:{settings.Http.Port}/alive")).ToList();
         string? warning = null;
@@ -112,12 +112,11 @@ internal static class RetiredTokens
     /// <summary>
     /// Discovery returns IP addresses, which certificates rarely name. A certificate from the cluster's CA proves a member without that.
     /// </summary>
-    private static RemoteCertificateValidationCallback PeerCheck(TlsSetup tls)
+    private static RemoteCertificateValidationCallback PeerCheck(TlsSetup tls, NodeCertificate? https)
     {
-        var authority = tls.Certificate.Authority;
-        var matchesName = PeerCertificates.ServerCheck(() => authority);
+        var matchesName = PeerCertificates.HttpsCheck(https ?? tls.Certificate);
         return (sender, certificate, chain, errors) => matchesName(sender, certificate, chain, errors)
-            || (authority.Count > 0 && PeerCertificates.Refusal(authority, certificate, chain) is null);
+            || PeerCertificates.Refusal(tls.Certificate.Authority, certificate, chain) is null;
     }
 
     /// <returns>Null if the peer does not answer.</returns>

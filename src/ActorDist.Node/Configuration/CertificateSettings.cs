@@ -29,13 +29,19 @@ internal static class CertificateSettings
             ? new CertificateFiles(path, "", Text(config, AkkaTls + "certificate.password"), Text(config, "actordist.tls.authority"))
             : Shared(config) ?? throw new SettingException(
                 "akka.remote.dot-netty.tcp.enable-ssl = on needs a certificate: set actordist.tls.certificate and actordist.tls.certificate-key, PEM files.");
-        return new TlsSetup(Open(files))
+        var tls = new TlsSetup(Open(files))
         {
             ChecksNames = config.Switch(AkkaTls + "validate-certificate-hostname"),
             // Default to on, as Akka does. This configuration lacks Akka's defaults, so a missing switch would otherwise read as off.
             AsksClients = !config.HasPath(MutualTls) || config.Switch(MutualTls),
             TakesAnybody = config.Switch(AkkaTls + "suppress-validation"),
         };
+        if (tls.Certificate.Authority.Count > 0 || tls.TakesAnybody)
+            return tls;
+
+        throw new SettingException(
+            $"The certificate {files.Certificate} needs actordist.tls.authority, because nodes do not trust the system's CAs. "
+            + "Set it to the PEM file of a CA that certifies only this cluster's nodes (actordist init makes one).");
     }
 
     /// <summary>The certificate for an HTTP or <c>pbm</c> listener, or null without TLS.</summary>

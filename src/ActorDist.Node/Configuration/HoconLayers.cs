@@ -34,6 +34,8 @@ public static class HoconLayers
         ["actordist.autoscale.cloud.openstack.cloud", "actordist.autoscale.cloud.openstack.auth-url"];
 
     private const string EnvironmentPrefix = "ACTORDIST__";
+    private const string TokenVariable = "ACTORDIST_TOKEN";
+    private const string TokenFile = "actordist.token-file";
 
     /// <summary>The settings of a node.</summary>
     /// <param name="folder">Where the HOCON files are.</param>
@@ -87,7 +89,18 @@ public static class HoconLayers
     internal static Config Given(NodeOptions options, IDictionary environment) =>
         GivenLayers(options, environment).Aggregate(Config.Empty, (below, layer) => layer.Settings.WithFallback(below));
 
-    private static IEnumerable<(string Source, Config Settings)> GivenLayers(NodeOptions options, IDictionary environment)
+    private static List<(string Source, Config Settings)> GivenLayers(NodeOptions options, IDictionary environment)
+    {
+        var layers = ReadLayers(options, environment).ToList();
+        var tokenFile = layers.Select(layer => layer.Settings).LastOrDefault(layer => layer.HasPath(TokenFile))?.GetString(TokenFile);
+
+        // An operator exports the variable for pbm. If a node in that shell accepted it, no edit of the file could retire that token.
+        if (!string.IsNullOrEmpty(tokenFile))
+            layers.RemoveAll(layer => layer.Source is TokenVariable);
+        return layers;
+    }
+
+    private static IEnumerable<(string Source, Config Settings)> ReadLayers(NodeOptions options, IDictionary environment)
     {
         if ((options.Config ?? environment["ACTORDIST_CONFIG"] as string) is { Length: > 0 } file)
             yield return (file, ReadOwn(file));
@@ -128,10 +141,10 @@ public static class HoconLayers
     /// </summary>
     private static IEnumerable<(string Source, string Path, string Value)> FromEnvironment(IDictionary environment)
     {
-        if (environment["ACTORDIST_TOKEN"] is string { Length: > 0 } token)
+        if (environment[TokenVariable] is string { Length: > 0 } token)
         {
-            yield return ("ACTORDIST_TOKEN", "actordist.http.token", Quote(token));
-            yield return ("ACTORDIST_TOKEN", "petabridge.cmd.token", Quote(token));
+            yield return (TokenVariable, "actordist.http.token", Quote(token));
+            yield return (TokenVariable, "petabridge.cmd.token", Quote(token));
         }
 
         foreach (var name in environment.Keys.Cast<string>().Order(StringComparer.Ordinal))

@@ -71,10 +71,10 @@ public sealed partial record NodeSettings
         init => HttpTls = value is null ? null : NodeCertificate.Of(value);
     }
 
-    /// <summary>The token required for HTTP writes, or empty.</summary>
+    /// <summary>The token required for HTTP requests, or empty.</summary>
     public required string HttpToken { get; init; }
 
-    /// <summary>The tokens accepted for HTTP writes. They can be rotated at run time.</summary>
+    /// <summary>The tokens accepted for HTTP requests. They can be rotated at run time.</summary>
     public AccessTokens HttpTokens { get => field ?? AccessTokens.Of(HttpToken); init; }
 
     /// <summary>Whether HTTP reads require a token too.</summary>
@@ -117,7 +117,7 @@ public sealed partial record NodeSettings
             Clock = NodeClock.From(config),
             Http = http,
             Http2 = HttpEndPoint(config, "actordist.http.http2-port"),
-            PublicUrl = Url(config, "actordist.http.public-url"),
+            PublicUrl = GuardedPublicUrl(config),
             Stage = new StageSettings(config.Switch("actordist.stage.enabled"), Url(config, "actordist.stage.url")),
             HttpTls = CertificateSettings.OfDoor(config, http.Address),
             HttpToken = config.GetString("actordist.http.token"),
@@ -159,6 +159,17 @@ public sealed partial record NodeSettings
             : throw new SettingException(
                 $"actordist.http.host is {endPoint.Address}, which is not loopback: the token would be sent unencrypted. "
                 + "Set actordist.tls.certificate, or actordist.http.certificate for HTTP alone, and its key, PEM files (actordist init makes them).");
+    }
+
+    private static Uri? GuardedPublicUrl(Config config)
+    {
+        var url = Url(config, "actordist.http.public-url");
+        if (url is null || !Tokens(config, "actordist.http.token").IsEmpty)
+            return url;
+
+        throw new SettingException(
+            $"actordist.http.public-url is {url}, but a node without a token serves only this machine. "
+            + "Set actordist.token-file or ACTORDIST_TOKEN.");
     }
 
     private static Uri? Url(Config config, string setting)

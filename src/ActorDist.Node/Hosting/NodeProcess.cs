@@ -1,5 +1,4 @@
 using ActorDist.Cluster.Storage;
-using ActorDist.Node.Access;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Logging;
@@ -176,8 +175,6 @@ public static class NodeProcess
         var (directory, failure) = (resources.Directory, resources.Failure);
         await using var app = NodeHost.Build(settings, capabilities, resources, replace);
         failure.StopOn(app.Lifetime);
-        if (OpenAccess.Applies(settings))
-            resources.Log.Warning($"{OpenAccess.Problem}. {OpenAccess.Remedy}");
         if (LogThreshold.HidesAkkaDebug(settings.Config))
             resources.Log.Warning("akka.loglevel=DEBUG adds nothing to this log. Set actordist.log.level=debug instead");
         var endpoints = new EndpointsFile(directory.Path);

@@ -38,8 +38,7 @@ internal sealed record NodeStartup(
         RequirePositive("actordist.log.files", path => config.Whole(path));
         RequirePositive("actordist.node.join-retry", path => config.Time(path).Ticks);
 
-        if (settings.AuthenticatesReads && settings.HttpTokens.IsEmpty)
-            throw new SettingException("actordist.http.authenticate-reads requires a token. Set actordist.token-file or ACTORDIST_TOKEN.");
+        RequireTokenIfExpected(settings, options);
         if (config.Switch("actordist.node.verify-tokens") && DataDirectory.Inspect(settings.Data, settings.Name).IsNew)
             return startup with { TokenWarning = await RetiredTokens.VerifyAsync(settings, cancellation) };
         return startup;
@@ -63,5 +62,16 @@ internal sealed record NodeStartup(
             $"actordist is waiting for another node to answer on HTTPS port {Settings.Http.Port}. {TokenWarning}. "
             + "To start without this check, set actordist.node.verify-tokens = off.");
         return this with { TokenWarning = await RetiredTokens.WaitForAnswerAsync(Settings, cancellation) };
+    }
+
+    /// <summary>The default guards reads only if there is a token. An operator who writes the setting out expects one.</summary>
+    private static void RequireTokenIfExpected(NodeSettings settings, NodeOptions options)
+    {
+        const string Setting = "actordist.http.authenticate-reads";
+        if (!settings.AuthenticatesReads || !settings.HttpTokens.IsEmpty)
+            return;
+
+        if (HoconLayers.Given(options, Environment.GetEnvironmentVariables()).HasPath(Setting))
+            throw new SettingException($"{Setting} requires a token. Set actordist.token-file or ACTORDIST_TOKEN.");
     }
 }

@@ -97,7 +97,7 @@ internal static class IgnoredArguments
             return new Inputs(described.Inputs, [.. fields.Select(field => field.Name)], TakesBody: described.Body is not null);
         }
 
-        if (http.Request.Path.StartsWithSegments(TokenGuard.WebhookPath, StringComparison.OrdinalIgnoreCase))
+        if (TokenGuard.ExecutesWebhook(http.Request))
             return null;
         var operation = http.RequestServices.GetRequiredService<EndpointDataSource>().Endpoints
             .Select(each => each.Metadata.GetMetadata<WrittenDescription>()?.Read()["paths"]![OpenApiDocument.PathOf(route)]?[http.Request.Method.ToLowerInvariant()])

@@ -1,5 +1,6 @@
 using System.Net;
 using ActorDist.Cluster.Membership;
+using ActorDist.Dashboard.Page;
 
 namespace ActorDist.Node.Http;
 
@@ -45,7 +46,7 @@ public static class MemberOrigins
 
     /// <summary>Normalizes loopback names, because the browser may use a different one than the node advertises.</summary>
     private static string Canonical(string origin) =>
-        Uri.TryCreate(origin, UriKind.Absolute, out var uri) && OriginGuard.IsLoopback(uri.IdnHost)
+        Uri.TryCreate(origin, UriKind.Absolute, out var uri) && LocalRequests.IsLoopback(uri.IdnHost)
             ? $"{uri.Scheme}://{IPAddress.Loopback}:{uri.Port}"
             : origin;
 }

@@ -1,44 +1,39 @@
+using ActorDist.Dashboard.Page;
 using ActorDist.Node.Access;
+using ActorDist.Node.Page;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Requires a token for HTTP requests, if the node has one.</summary>
-public static class TokenGuard
+/// <summary>Requires a token for HTTP requests. A node without a token serves only local callers.</summary>
+internal static class TokenGuard
 {
     /// <summary>The header in which Otter clients send their token.</summary>
     public const string OtterHeader = "X-Auth-Token";
 
     /// <summary>Webhook URLs under this path contain their own secret and need no token.</summary>
-    internal const string WebhookPath = "/v1.0/execute";
+    public const string WebhookPath = "/v1.0/execute";
 
     private const string Scheme = "Bearer ";
 
-    /// <summary>
-    /// Requires the token for all methods except GET, HEAD and OPTIONS. Webhook URLs contain their own secret and are exempt.
-    /// </summary>
+    /// <summary>Guards every route except the probes, the static files and the execution of webhooks.</summary>
     /// <param name="app">The application.</param>
-    /// <param name="token">The token. Empty disables the check, which the settings allow only on loopback.</param>
-    public static void UseTokenGuard(this IApplicationBuilder app, string token) => app.UseTokenGuard(AccessTokens.Of(token));
-
-    /// <summary>Guards the same routes with tokens that may change.</summary>
-    public static void UseTokenGuard(this IApplicationBuilder app, AccessTokens tokens) => app.UseTokenGuard(tokens, guardsReads: false);
-
-    /// <summary>Optionally guards reads too, except health checks and static files.</summary>
-    internal static void UseTokenGuard(this IApplicationBuilder app, AccessTokens tokens, bool guardsReads)
+    /// <param name="tokens">The valid tokens.</param>
+    /// <param name="guardsReads">If false, GET, HEAD and OPTIONS need no token.</param>
+    public static void UseTokenGuard(this IApplicationBuilder app, AccessTokens tokens, bool guardsReads = true)
     {
         if (tokens.IsEmpty)
         {
+            app.Use(ServeLocalCallersAsync);
             return;
         }
 
         app.Use(async (http, next) =>
         {
-            var (shown, path, isRead) = (Shown(http.Request), http.Request.Path, IsRead(http.Request.Method));
+            var shown = Shown(http.Request);
+            var isRead = IsRead(http.Request.Method);
             var admission = new Admission(tokens.Accept(shown));
             http.Features.Set(admission);
-            var isOpen = isRead
-                ? !guardsReads || IsPublic(path)
-                : path.StartsWithSegments(WebhookPath, StringComparison.OrdinalIgnoreCase);
+            var isOpen = isRead ? !guardsReads || IsPublic(http.Request.Path) : ExecutesWebhook(http.Request);
             if (isOpen || admission.IsGranted)
             {
                 // A read may be an endless stream.
@@ -56,15 +51,35 @@ public static class TokenGuard
     /// <summary>Whether a method changes nothing.</summary>
     public static bool IsRead(string method) => HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || HttpMethods.IsOptions(method);
 
-    /// <summary>Health checks, API descriptions and the dashboard's files, which must load before it can ask for a token.</summary>
+    /// <summary>Matches a webhook URL's whole shape, because the routes of a tenant named "execute" have the same prefix.</summary>
+    public static bool ExecutesWebhook(HttpRequest request) =>
+        HttpMethods.IsPost(request.Method)
+        && request.Path.StartsWithSegments(WebhookPath, StringComparison.OrdinalIgnoreCase, out var rest)
+        && rest.Value?.TrimEnd('/').Split('/') is ["", _, _];
+
+    private static Task ServeLocalCallersAsync(HttpContext http, RequestDelegate next)
+    {
+        if (LocalRequests.IsLocal(http))
+            return next(http);
+
+        const string Error = $"This node has no token, so it serves only {LocalRequests.Rule}. "
+            + "To serve others, set actordist.token-file or ACTORDIST_TOKEN.";
+        return NodeJson.WriteErrorAsync(http, StatusCodes.Status403Forbidden, Error);
+    }
+
+    /// <summary>The probes, the API descriptions and the dashboard's files, which must load before it can ask for a token.</summary>
     private static bool IsPublic(PathString path) => path.Value?.TrimEnd('/') switch
     {
-        null or "" or "/alive" or "/ready" or "/caught-up" or "/may-stop" or "/document" or "/api" or "/v1.0/openapi.json" => true,
-        var other => other.StartsWith("/openapi/", StringComparison.Ordinal) || (other.LastIndexOf('/') == 0 && Path.HasExtension(other)),
+        null or "/alive" or "/ready" or "/caught-up" or "/may-stop" or "/openapi.json" or "/v1.0/openapi.json" => true,
+        var other => PageRoutes.Serves(other) || other.StartsWith("/openapi/", StringComparison.Ordinal),
     };
 
-    private static string? Shown(HttpRequest request) =>
-        request.Headers.Authorization.ToString() is var header && header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) ? header[Scheme.Length..]
-        : request.Headers[OtterHeader].ToString() is { Length: > 0 } otter ? otter
-        : null;
+    private static string? Shown(HttpRequest request)
+    {
+        var header = request.Headers.Authorization.ToString();
+        if (header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase))
+            return header[Scheme.Length..];
+
+        return request.Headers[OtterHeader].ToString();
+    }
 }

@@ -27,6 +27,10 @@ public static class PageRoutes
         }
     }
 
+    /// <summary>Whether a path without its trailing slash is one of these routes.</summary>
+    internal static bool Serves(string path) =>
+        path is "" or "/document" or "/api" or SavedRunPage.Route || Assets.Names.Contains(path[1..], StringComparer.Ordinal);
+
     /// <summary>
     /// Serves a file with a content security policy that allows only local assets. Connections to other nodes are allowed, for failover.
     /// </summary>

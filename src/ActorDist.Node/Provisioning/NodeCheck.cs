@@ -7,7 +7,6 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tls;
-using ActorDist.Node.Access;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Hosting;
 using Akka.Actor;
@@ -72,10 +71,8 @@ internal sealed class NodeCheck(NodeSettings settings)
 
     private IEnumerable<Finding> Access()
     {
-        if (OpenAccess.Applies(settings))
-            yield return Finding.Doubt("access", $"{OpenAccess.Problem}. {OpenAccess.Remedy}");
         if (!settings.AuthenticatesReads && (!IPAddress.IsLoopback(settings.Http.Address) || settings.PublicUrl is not null))
-            yield return Finding.Doubt("access", "stored data can be read without a token. Set actordist.http.authenticate-reads = on");
+            yield return Finding.Doubt("access", "stored data can be read without a token: actordist.http.authenticate-reads is off");
         foreach (var (index, token) in settings.HttpTokens.InFile.Index())
         {
             if (token.Any(letter => letter is <= ' ' or > '~' or '"' or '\''))
@@ -114,10 +111,6 @@ internal sealed class NodeCheck(NodeSettings settings)
         else if (!tls.AsksClients)
         {
             yield return Finding.Doubt("authority", "any process can join: require-mutual-authentication is off");
-        }
-        else if (tls.Certificate.Authority.Count == 0)
-        {
-            yield return Finding.Doubt("authority", "any publicly trusted certificate can join. Set actordist.tls.authority");
         }
     }
 

@@ -5,10 +5,7 @@ internal static class EnvironmentToken
 {
     private const string FileVariable = "ACTORDIST_TOKEN_FILE";
 
-    /// <summary>
-    /// Returns ACTORDIST_TOKEN, or else the first token in the file that ACTORDIST_TOKEN_FILE names. A container should set only the
-    /// latter, because its node would accept ACTORDIST_TOKEN even after a rotation.
-    /// </summary>
+    /// <summary>Returns ACTORDIST_TOKEN, or else the first token in the file that ACTORDIST_TOKEN_FILE names.</summary>
     /// <exception cref="UsageException">The file cannot be read, or has no token.</exception>
     public static string? Read(Func<string, string?> environment)
     {

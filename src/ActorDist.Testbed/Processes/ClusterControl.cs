@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Testbed.Processes;
@@ -207,6 +208,10 @@ internal sealed class ClusterControl(ClusterHome home)
         {
             var view = await node.Client.MembersAsync(cancellation);
             return all.All(other => view.Member(other.Name) is { IsUp: true } && !view.Suspects(other.Name));
+        }
+        catch (HttpRequestException e) when (e.StatusCode == HttpStatusCode.Unauthorized)
+        {
+            throw new ClusterException($"{node.Name} requires a token. Set ACTORDIST_TOKEN to it, and repeat the command.", e);
         }
         catch (HttpRequestException)
         {

@@ -8,17 +8,18 @@ namespace ActorDist.Testbed.Processes;
 
 /// <summary>
 /// The certificate authority (CA) and token of the TLS clusters that this process starts. They are created on first use, and the CA's key
-/// stays in memory. Keys are P-256, like those of <c>actordist init</c>.
+/// stays in memory. Keys are P-256, like those of <c>actordist init</c>. Nodes without TLS get the user's token, if there is one.
 /// </summary>
 internal static class LabCredentials
 {
-    private const string Bearer = "Bearer ";
-
     /// <summary>Certificates are valid this long before and after now, which covers clock faults and the longest soak.</summary>
     private static readonly TimeSpan Validity = TimeSpan.FromDays(60);
 
     private static readonly Lazy<X509Certificate2> Authority = new(CreateAuthority);
-    private static readonly Lazy<string> Authorization = new(() => Bearer + RandomNumberGenerator.GetHexString(48, lowercase: true));
+    private static readonly Lazy<string> Token = new(() => RandomNumberGenerator.GetHexString(48, lowercase: true));
+
+    /// <summary>ACTORDIST_TOKEN, or null. The nodes that this process starts inherit the variable, and then require that token.</summary>
+    public static string? UserToken { get; } = Environment.GetEnvironmentVariable("ACTORDIST_TOKEN") is { Length: > 0 } set ? set : null;
 
     /// <summary>Writes a member's new certificate, its key, the CA's certificate and the token to a private subfolder.</summary>
     public static Files Write(string memberFolder, string name, string host)
@@ -38,7 +39,7 @@ internal static class LabCredentials
             Put("node.pem", certificate.ExportCertificatePem()),
             Put("node.key", key.ExportPkcs8PrivateKeyPem()),
             Put("authority.pem", authority.ExportCertificatePem()),
-            Put("tokens", Authorization.Value[Bearer.Length..]));
+            Put("tokens", Token.Value));
 
         string Put(string file, string text)
         {
@@ -51,26 +52,35 @@ internal static class LabCredentials
     /// <summary>Client options that trust this CA in addition to the system's.</summary>
     public static SslClientAuthenticationOptions ClientOptions() => new() { RemoteCertificateValidationCallback = IsTrusted };
 
-    /// <summary>Adds the token to an HTTPS request, if this process has issued it to a member.</summary>
+    /// <summary>Adds the token of the request's node, unless the request has one.</summary>
     public static HttpRequestMessage Authorize(HttpRequestMessage request)
     {
-        if (Authorization.IsValueCreated && request.RequestUri is { Scheme: "https" })
-            request.Headers.TryAddWithoutValidation("Authorization", Authorization.Value);
+        if (TokenFor(request.RequestUri!) is { } token && !request.Headers.Contains("Authorization"))
+            request.Headers.TryAddWithoutValidation("Authorization", $"Bearer {token}");
         return request;
     }
 
-    /// <summary>Adds the CA and the token to the options of a client whose nodes use HTTPS.</summary>
+    /// <summary>Adds the token to the options of a client, and the CA if its nodes use HTTPS.</summary>
     public static ClientOptions Secure(ClientOptions options) => options.Nodes is [{ Scheme: "https" }, ..]
-        ? options with { Authority = new X509Certificate2Collection(Authority.Value), Token = Authorization.Value[Bearer.Length..] }
-        : options;
+        ? options with { Authority = new X509Certificate2Collection(Authority.Value), Token = Token.Value }
+        : options with { Token = options.Token ?? UserToken };
 
     /// <summary>A client of one node, which trusts the CA and sends the token.</summary>
-    public static HttpClient Client(Uri node, TimeSpan timeout) => new(new SocketsHttpHandler { SslOptions = ClientOptions() })
+    public static HttpClient Client(Uri node, TimeSpan timeout)
     {
-        BaseAddress = node,
-        Timeout = timeout,
-        DefaultRequestHeaders = { { "Authorization", Authorization.Value } },
-    };
+        var client = new HttpClient(new SocketsHttpHandler { SslOptions = ClientOptions() }) { BaseAddress = node, Timeout = timeout };
+        if (TokenFor(node) is { } token)
+            client.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", $"Bearer {token}");
+        return client;
+    }
+
+    private static string? TokenFor(Uri node)
+    {
+        if (node.Scheme is "https")
+            return Token.IsValueCreated ? Token.Value : null;
+
+        return TokenExposure.IsExposedAt(node) ? null : UserToken;
+    }
 
     private static bool IsTrusted(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {

@@ -1,8 +1,10 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Lab.Cloud;
+using ActorDist.Testing.Http;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Cloud;
@@ -297,6 +299,22 @@ public sealed class CloudHostSpec : IAsyncLifetime
         using var reply = await _http.PostAsync("v1/servers", content, Cancellation);
 
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, reply.StatusCode);
+    }
+
+    [Theory]
+    [MemberData(nameof(Outsiders.Signs), MemberType = typeof(Outsiders))]
+    [InlineData("Origin")]
+    [InlineData("Host")]
+    public async Task A_proxy_or_another_site_cannot_create_a_server(string sign)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, "v1/servers");
+        request.Content = new StringContent(JsonSerializer.Serialize(Order("t1", 1, "{}", "g")), Encoding.UTF8, "application/json");
+        Outsiders.Mark(request, sign);
+
+        using var reply = await _http.SendAsync(request, Cancellation);
+
+        Assert.Equal(HttpStatusCode.Forbidden, reply.StatusCode);
+        Assert.Empty(await ListAsync());
     }
 
     private static object Order(string token, long epoch, string launch, string group) =>

@@ -148,7 +148,7 @@ public sealed class RetiredTokensSpec : IAsyncDisposable
             http.Abort();
             return Task.CompletedTask;
         });
-        _peer.UseTokenGuard("current");
+        _peer.UseTokenGuard(AccessTokens.Of("current"));
         await _peer.StartAsync(Cancel);
     }
 

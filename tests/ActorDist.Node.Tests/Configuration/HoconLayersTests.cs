@@ -51,6 +51,17 @@ public sealed class HoconLayersTests
         Assert.Equal("s3cret", config.GetString("petabridge.cmd.token"));
     }
 
+    [Fact]
+    public void A_node_with_a_token_file_ignores_the_token_variable()
+    {
+        var options = new NodeOptions { Overrides = ["actordist.token-file=tokens"] };
+
+        var config = Load(options, new Hashtable { ["ACTORDIST_TOKEN"] = "retired" });
+
+        Assert.Empty(config.GetString("actordist.http.token"));
+        Assert.Empty(config.GetString("petabridge.cmd.token"));
+    }
+
     [Theory]
     [InlineData("akka.clustre.gossip-interval=5ms", "akka.clustre.gossip-interval")]
     [InlineData("actordist.request.shards=5", "actordist.request.shards")]

@@ -1,6 +1,8 @@
 using System.Collections;
 using System.Net;
 using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using ActorDist.Cluster.Tls;
 using ActorDist.Node.Configuration;
 using Xunit;
 
@@ -121,6 +123,25 @@ public sealed class NodeSettingsTests
 
         Assert.Contains("--bind", Refusal(Valid with { Host = "0.0.0.0", Overrides = tls }), StringComparison.Ordinal);
         Assert.Contains("node_1", Refusal(Valid with { Host = "node_1!" }), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_certificate_from_a_CA_requires_the_authority_setting(bool fileHasRoot)
+    {
+        using var folder = new TemporaryDirectory();
+        using var authority = ClusterAuthority.Create("public CA", DateTimeOffset.UtcNow, TimeSpan.FromDays(1));
+        var issued = authority.Issue("n1", ["node1.example"], DateTimeOffset.UtcNow, TimeSpan.FromHours(1));
+        using var leaf = X509Certificate2.CreateFromPem(issued.Certificate);
+        var root = fileHasRoot ? authority.CertificatePem : "";
+        File.WriteAllText(folder["node.pem"], $"{leaf.ExportCertificatePem()}\n{root}\n{issued.Key}");
+        File.WriteAllText(folder["authority.pem"], authority.CertificatePem);
+        var certificate = $"actordist.tls.certificate={HoconLayers.Quote(folder["node.pem"])}";
+        var trust = $"actordist.tls.authority={HoconLayers.Quote(folder["authority.pem"])}";
+
+        Assert.Contains("needs actordist.tls.authority", Refusal(Valid with { Overrides = [certificate] }), StringComparison.Ordinal);
+        Assert.Single(Read(Valid with { Overrides = [certificate, trust] }).Peers.Tls!.Certificate.Authority);
     }
 
     [Fact]

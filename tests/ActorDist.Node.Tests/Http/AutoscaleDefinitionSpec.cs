@@ -88,7 +88,7 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _host = await HttpHost.StartAsync(token: "secret");
+        _host = await HttpHost.StartAsync(token: "secret", guardsReads: false);
         _http = _host.Client(HttpVersion.Version11);
         _http.DefaultRequestHeaders.Authorization = new("Bearer", "secret");
     }

@@ -11,6 +11,7 @@ using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Quorum;
 using ActorDist.Cluster.Tests.Registers.Palettes;
+using ActorDist.Node.Access;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Autoscale;
 using Microsoft.AspNetCore.Builder;
@@ -52,7 +53,7 @@ public sealed class HttpHost : IAsyncDisposable
         .SelectMany(endpoint => endpoint.Metadata.GetRequiredMetadata<IHttpMethodMetadata>().HttpMethods
             .Select(method => $"{method} {endpoint.RoutePattern.RawText}"));
 
-    public static async Task<HttpHost> StartAsync(string token = "", bool faults = false)
+    public static async Task<HttpHost> StartAsync(string token = "", bool faults = false, bool guardsReads = true)
     {
         var builder = LoopbackServer.Create(kestrel => kestrel.ListenHttp(LoopbackServer.Free, LoopbackServer.Free));
         builder.Services.AddSingleton<IRegisters, InMemoryRegisters>();
@@ -68,7 +69,7 @@ public sealed class HttpHost : IAsyncDisposable
         builder.Services.AddSingleton<IDocuments, RecordedDocuments>();
         var app = builder.Build();
         app.UseOriginGuard(IPAddress.Loopback);
-        app.UseTokenGuard(token);
+        app.UseTokenGuard(AccessTokens.Of(token), guardsReads);
         app.UseHeadRequests();
         app.UseWebSockets();
         app.UseRouting();

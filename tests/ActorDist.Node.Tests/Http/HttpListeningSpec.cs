@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using ActorDist.Node.Access;
 using ActorDist.Node.Http;
 using ActorDist.Node.Tests.Configuration;
 using Microsoft.AspNetCore.Builder;
@@ -52,7 +53,7 @@ public sealed class HttpListeningSpec
         var (certificateFile, keyFile) = PemFiles.Write();
         using var certificate = TlsCertificates.Usable(X509Certificate2.CreateFromPemFile(certificateFile, keyFile));
         await using var app = LoopbackServer.Create(kestrel => kestrel.ListenHttp(LoopbackServer.Free, LoopbackServer.Free, certificate)).Build();
-        app.UseTokenGuard("s3cret");
+        app.UseTokenGuard(AccessTokens.Of("s3cret"));
         app.UseRouting();
         app.MapGet("/alive", () => "alive");
         app.MapPut("/change", () => "changed");

@@ -311,9 +311,9 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_write_requires_the_token_if_one_is_configured()
+    public async Task Only_a_write_requires_the_token_if_reads_are_opened()
     {
-        await using var guarded = await HttpHost.StartAsync("s3cret");
+        await using var guarded = await HttpHost.StartAsync("s3cret", guardsReads: false);
         using var http = guarded.Client(version);
         using var refused = await http.PutAsync("/v1/registers/a", new ByteArrayContent([1]), Cancel);
         Assert.Equal(HttpStatusCode.Unauthorized, refused.StatusCode);

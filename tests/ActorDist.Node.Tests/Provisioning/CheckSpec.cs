@@ -35,6 +35,7 @@ public sealed class CheckSpec : IDisposable
     [InlineData("actordist.log.level", "verbose")]
     [InlineData("actordist.log.files", "0")]
     [InlineData("actordist.http.authenticate-reads", "on")]
+    [InlineData("actordist.http.public-url", "\"https://scaling.example\"")]
     [InlineData("akka.loglevel", "loud")]
     [InlineData("akka.cluster.gossip-interval", "fast")]
     [InlineData("akka.cluster.gossip-interval", "off")]
@@ -90,9 +91,11 @@ public sealed class CheckSpec : IDisposable
     [Fact]
     public async Task Should_warn_about_unauthenticated_reads_and_tokens_that_look_like_comments()
     {
-        await ExpectAsync(0, "warning access", "actordist.http.public-url=\"https://scaling.example\"");
         await File.WriteAllTextAsync(_folder["tokens"], "one\n// two\n", TestContext.Current.CancellationToken);
-        await ExpectAsync(0, "warning tokens: token 2", $"actordist.token-file=\"{_folder["tokens"]}\"");
+        var tokens = $"actordist.token-file=\"{_folder["tokens"]}\"";
+        await ExpectAsync(0, "warning tokens: token 2", tokens);
+        await ExpectAsync(
+            0, "warning access", tokens, "actordist.http.public-url=\"https://scaling.example\"", "actordist.http.authenticate-reads=off");
     }
 
     private async Task ExpectAsync(int exitCode, string text, params string[] settings)

@@ -12,7 +12,7 @@ namespace ActorDist.SystemTests.OpenApi;
 /// <summary>Two nodes as in production: TLS, and a token for reads too.</summary>
 [FullTier]
 public sealed class SecuredHttpSpec() : ClusterTest(
-    RealCluster.Of(2, Downing.Off, "actordist.http.authenticate-reads=on").WithTls() with { Cloud = CloudSpec.Of(freePort: true, "0") })
+    RealCluster.Of(2, Downing.Off).WithTls() with { Cloud = CloudSpec.Of(freePort: true, "0") })
 {
     private static readonly string Folder = Path.Combine(Script.Root, "tests/ActorDist.SystemTests/OpenApi");
 

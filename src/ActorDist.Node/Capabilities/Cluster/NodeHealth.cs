@@ -6,7 +6,6 @@ using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
-using ActorDist.Node.Access;
 using Akka.Actor;
 
 namespace ActorDist.Node.Capabilities.Cluster;
@@ -16,7 +15,7 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
 {
     private readonly long _keepFree = NodeStorageOptions.FromConfig(node.Settings.Config.GetConfig("actordist.storage")).KeepFree;
 
-    public IEnumerable<HealthFinding> Check() => [.. Disk(), .. Budgets(), .. Certificates(), .. Replication(), .. Access(), .. Bootstrap()];
+    public IEnumerable<HealthFinding> Check() => [.. Disk(), .. Budgets(), .. Certificates(), .. Replication(), .. Bootstrap()];
 
     private IEnumerable<HealthFinding> Bootstrap()
     {
@@ -32,10 +31,6 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
             : findings.Where(_ => replicas.Any(absent => permit.Obstacle(replicas.Except([absent], StringComparer.Ordinal)) is null))
                 .Select(finding => finding with { Remedy = $"Delete {permit.Path}." });
     }
-
-    private IEnumerable<HealthFinding> Access() => OpenAccess.Applies(node.Settings)
-        ? [new("access", HealthStatus.Warning, $"{OpenAccess.Problem}.", $"{OpenAccess.Remedy}.")]
-        : [];
 
     private IEnumerable<HealthFinding> Disk()
     {

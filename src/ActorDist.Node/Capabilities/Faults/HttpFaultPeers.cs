@@ -41,7 +41,7 @@ public sealed class HttpFaultPeers : IFaultPeers, IDisposable
         (_tokens, _patience) = (tokens, patience);
         var handler = new SocketsHttpHandler { UseProxy = false };
         if (certificate is not null)
-            handler.SslOptions = TrustAnchors.ClientOptions(PeerCertificates.ServerCheck(() => certificate.Authority));
+            handler.SslOptions = TrustAnchors.ClientOptions(PeerCertificates.HttpsCheck(certificate));
         _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
 

@@ -37,7 +37,7 @@ internal static partial class OpenApiDocument
             {
                 ["securitySchemes"] = new JsonObject
                 {
-                    ["token"] = new JsonObject { ["type"] = "http", ["scheme"] = "bearer", ["description"] = "Required for changes if the node has a token." },
+                    ["token"] = new JsonObject { ["type"] = "http", ["scheme"] = "bearer", ["description"] = "Required if the node has a token." },
                 },
                 ["schemas"] = new JsonObject { [Problem] = BodySchemas.Problem() },
             },

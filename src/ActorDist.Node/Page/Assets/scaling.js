@@ -1,3 +1,4 @@
+import { request } from './access.js';
 import { find, h, render } from './render.js';
 
 // The four buttons of "remove two servers". The lab sends the requests, and the page learns their outcomes from the nodes' events.
@@ -46,7 +47,7 @@ export class ScalingButtons {
     this.#error = '';
     this.#onAction();
     const route = name === 'remove' && this.#killsEarly ? 'remove-and-kill' : name;
-    const { error = '' } = await fetch(`/lab/story/${route}`, { method: 'POST' }).then(reply => reply.json())
+    const { error = '' } = await request(`/lab/story/${route}`, { method: 'POST' }).then(reply => reply.json())
       .catch(() => ({ error: 'The lab did not reply, so the outcome is unknown.' }));
     this.#error = error;
     this.#errorAt = Date.now();

@@ -1,3 +1,4 @@
+import { request } from './access.js';
 import { Histories } from './history.js';
 import { Run } from './run.js';
 import { earlierMoves, markFirstSigns } from './steps.js';
@@ -83,7 +84,7 @@ export class Source extends Run {
       if (document.hidden) continue;
       const { history } = this;
       const url = `/lab/history?frames=${history.last.at}&seconds=${this.seconds.at(-1)?.at ?? 0}&groups=${this.groups.at(-1)?.at ?? 0}`;
-      const body = await fetch(url, { signal: AbortSignal.timeout(5000) }).then(reply => reply.json()).catch(() => null);
+      const body = await request(url, { signal: AbortSignal.timeout(5000) }).then(reply => reply.json()).catch(() => null);
       this.problem = body?.frames ? '' : 'Not up to date: the lab does not answer. Start the cluster again with its up command.';
       if (!this.problem && history === this.history) this.take(body);
     }
