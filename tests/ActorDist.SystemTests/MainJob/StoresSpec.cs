@@ -99,11 +99,16 @@ public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
     public async Task Scaling_requests_are_shared_by_pbm_and_the_client()
     {
         using var client = Connect();
-        await PbmAsync("autoscale", "submit", "-i", "order-1", "-g", "web", "-c", "2");
+        await PbmAsync("autoscale", "submit", "-i", "order-1", "-g", "ordered", "-c", "2");
         foreach (var id in (string[])["order-1", "order-2"])
-            await client.DoAsync(HttpMethod.Put, $"v1/requests/{id}", new JsonObject { ["groupId"] = "web", ["change"] = 2 }, Cancellation);
+        {
+            var request = new JsonObject { ["groupId"] = "ordered", ["change"] = 2 };
+            await client.DoAsync(HttpMethod.Put, $"v1/requests/{id}", request, Cancellation);
+        }
+
         Assert.Contains("executed", await PbmAsync("autoscale", "request", "-i", "order-2"), StringComparison.Ordinal);
-        Assert.Contains(new GroupView("web", Capacity: 4, Requests: 2), await Cluster.Nodes[2].Client.GroupsAsync(Cancellation));
+        var groups = await Cluster.Nodes[2].Client.GroupsAsync(Cancellation);
+        Assert.Contains(new GroupView("ordered", Capacity: 4, Requests: 2), groups);
     }
 
     private ClusterClient Connect() => new(new ClientOptions(Cluster.Nodes[1].Spec.Http));
