@@ -23,11 +23,11 @@ public sealed class CrdtLimitSpec(RunningNode node)
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    /// <summary>A dag stores a new vertex three times, with its two edges. The numeric registers hold no strings.</summary>
+    /// <summary>The numeric registers hold no strings.</summary>
     public static TheoryData<string, string> UpdatesWithStrings =>
     [
         .. from type in CrdtTypes.All
-           where type.Name is not ("dag" or "max-register" or "min-register")
+           where type.Name is not ("max-register" or "min-register")
            from act in type.Acts
            where act is "add" or "set" or "edit"
            select (type.Name, act),
@@ -52,7 +52,10 @@ public sealed class CrdtLimitSpec(RunningNode node)
         {
             var route = $"/v1/crdts/{type}/{$"{Guid.NewGuid():N}".PadRight(CrdtName.MaxLength, 'n')}";
             var size = Encoding.UTF8.GetByteCount(character);
-            var text = string.Concat(Enumerable.Repeat(character, CrdtReader.MaxText / size)) + new string('a', CrdtReader.MaxText % size);
+
+            // A dag stores a new vertex three times, with its two edges.
+            var bytes = type is "dag" ? 40 * 1024 : CrdtReader.MaxText;
+            var text = string.Concat(Enumerable.Repeat(character, bytes / size)) + new string('a', bytes % size);
             if (type is "op-text")
                 text = text[..OperationText.MaxEdit];
             var change = CrdtUpdates.Of(CrdtTypes.Named(type), act, 1);
@@ -67,7 +70,7 @@ public sealed class CrdtLimitSpec(RunningNode node)
 
             Assert.True(reply.IsSuccessStatusCode, await reply.Content.ReadAsStringAsync(Cancel));
             var read = await node.Http.GetFromJsonAsync<JsonElement>(route, Cancel);
-            Assert.Contains(JsonSerializer.Serialize(text), JsonSerializer.Serialize(read), StringComparison.Ordinal);
+            Assert.Contains(JsonSerializer.Serialize(text).TrimEnd('"'), JsonSerializer.Serialize(read), StringComparison.Ordinal);
         }
     }
 

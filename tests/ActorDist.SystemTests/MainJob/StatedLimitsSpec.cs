@@ -68,6 +68,22 @@ public sealed class StatedLimitsSpec(ThreeNodes cluster) : ClusterTest(cluster)
         await RejectedAsync("1048576", HttpMethod.Post, "v1/transactions", NodeHttp.Json(new { Success = tooMany }));
     }
 
+    [Fact]
+    public async Task A_transaction_takes_31_registers_through_every_interface()
+    {
+        string[] keys = [.. Enumerable.Range(1, 32).Select(number => $"limit-counted-{number}")];
+        using var client = new ClusterClient(new ClientOptions(Cluster.Nodes[1].Spec.Http));
+
+        await client.Transactions.RunAsync(new Transaction { Then = [.. keys[..31].Select(key => Step.Increment(key))] }, Cancellation);
+        await PbmAsync("txn", "run", "-t", string.Join("; ", keys[..31].Select(key => $"incr {key} 1")));
+        await DoneAsync(HttpMethod.Post, "v1/transactions", Increments(keys[..31]));
+        await RejectedAsync("32 registers, counting its name", HttpMethod.Post, "v1/transactions", Increments(keys));
+
+        Assert.Equal("3", await GetAsync("v1/registers/limit-counted-31"));
+
+        static HttpContent Increments(string[] keys) => NodeHttp.Json(new { Success = keys.Select(key => new { Increment = key }) });
+    }
+
     [Theory]
     [MemberData(nameof(Letters))]
     public async Task A_recipe_takes_the_largest_value_and_contender_name(string letter)
