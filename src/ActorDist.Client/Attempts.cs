@@ -34,7 +34,7 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
         if (reply.Silence is not null || nodes.IsGiven(node))
             return reply;
 
-        if (!ShowsOurCluster(node, reply))
+        if (!ShowsOurCluster(reply))
             return NotOurCluster(reply);
 
         nodes.Admit(node);
@@ -151,14 +151,10 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
     /// Whether a reply that no node has sent would tell the program something about its data. A proxy's other rejections, such as 403
     /// or 413, reach the program as they are.
     /// </summary>
-    private bool CouldPassForResult(Reply reply)
+    private static bool CouldPassForResult(Reply reply)
     {
         if (reply.ClusterId is not null || reply.Silence is not null)
             return false;
-
-        // A wrong address or a lost route gives 404, even before the client has heard from any node.
-        if (nodes.ClusterId is null)
-            return reply.Status == 404;
 
         return reply.Status is < 400 or 404 or 409 or 410 or 412;
     }
@@ -173,7 +169,7 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
         if (reply.Silence is not null)
             return Reply.Unsent(reply.Error);
 
-        if (!ShowsOurCluster(node, reply))
+        if (!ShowsOurCluster(reply))
             return NotOurCluster(reply);
 
         _identifiedAt[node] = Stopwatch.GetTimestamp();
@@ -193,14 +189,8 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
         return !isFresh;
     }
 
-    private bool ShowsOurCluster(Uri node, Reply reply)
-    {
-        if (reply.ClusterId is not null && nodes.ClusterId is not null)
-            return !nodes.IsAnotherCluster(reply.ClusterId);
-
-        // One of the two nodes is too old to name its cluster.
-        return reply.IsDone && nodes.IsValidHere(node);
-    }
+    private bool ShowsOurCluster(Reply reply) =>
+        reply.ClusterId is not null && string.Equals(reply.ClusterId, nodes.ClusterId, StringComparison.Ordinal);
 
     private Reply NotOurCluster(Reply reply)
     {

@@ -34,7 +34,7 @@ internal sealed record Call(HttpMethod Method, string Route)
     /// <summary>The ID of a scaling request, which determines its shard. Null for other calls.</summary>
     public string? RequestId { get; init; }
 
-    public bool IsWrite => Repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode);
+    public bool IsWrite => Repetition != Repetition.Asks;
 
     public static Call Get(string route) => new(HttpMethod.Get, route);
 

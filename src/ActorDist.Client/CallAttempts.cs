@@ -27,19 +27,22 @@ internal sealed class CallAttempts(Call call, CallKey? key, long began, CallAtte
     /// <summary>The planned retry, or null while the newest attempt runs.</summary>
     private RetryPolicy.Retry? _retry;
 
+    /// <summary>Whether a proxy may have sent an attempt twice, and returned only the failure of the second copy.</summary>
+    private bool _mayHaveBeenCopied;
+
     /// <summary>The reply that made the call give up, or null.</summary>
     public Reply? LastFailure { get; private set; }
 
     /// <summary>
-    /// Whether the program's retry must reuse the key although no attempt is in doubt. A proxy can send two copies of an attempt, and
-    /// return only the failure of the second.
+    /// Whether the program's retry must reuse the key although no attempt is in doubt. A proxy that does not name itself can send
+    /// two copies of an attempt too.
     /// </summary>
     public bool MustKeepKey { get; private set; }
 
     private TimeSpan Elapsed => Stopwatch.GetElapsedTime(began);
 
     /// <summary>An attempt without a reply may still take effect.</summary>
-    private bool MayBeDone => _policy.MayBeDone || (_outstanding.Count > 0 && _policy.IsWrite);
+    private bool MayBeDone => _policy.MayBeDone || _mayHaveBeenCopied || (_outstanding.Count > 0 && _policy.IsWrite);
 
     /// <inheritdoc cref="RetryPolicy.AssumeMayBeDone"/>
     public void AssumeMayBeDone() => _policy.AssumeMayBeDone();
@@ -131,8 +134,8 @@ internal sealed class CallAttempts(Call call, CallKey? key, long began, CallAtte
             return false;
 
         // These rejections say nothing about an earlier attempt.
-        var isFromProxy = reply.ClusterId is null && client.Nodes.ClusterId is not null;
-        var isAboutThisAttempt = reply.Status == 401 || isFromProxy || key?.IsMisreadIn(reply) == true;
+        var isFromProxy = reply.ClusterId is null;
+        var isAboutThisAttempt = reply.Status == 401 || isFromProxy;
         if (MayBeDone && isAboutThisAttempt)
             return false;
 
@@ -153,6 +156,10 @@ internal sealed class CallAttempts(Call call, CallKey? key, long began, CallAtte
         if (reply.IsForeign && _policy.IsWrite)
             _policy.AssumeMayBeDone();
 
+        // HTTP lets a proxy resend every method but POST.
+        if (reply.IsRelayed && _policy.IsWrite && call.Method != HttpMethod.Post)
+            _mayHaveBeenCopied = true;
+
         // The node may be silent or in a minority. This call may end before it finds a better one, so the next call continues the search.
         if (failure != Failure.Permanent)
             client.Nodes.Leave(failed.Node);
@@ -166,7 +173,7 @@ internal sealed class CallAttempts(Call call, CallKey? key, long began, CallAtte
         if (retry is null && _outstanding.Count == 0)
         {
             LastFailure = reply;
-            throw new NotDoneException($"{failed.Node.Authority}: {reply.Error}", _policy.MayBeDone);
+            throw new NotDoneException($"{failed.Node.Authority}: {reply.Error}", MayBeDone);
         }
 
         _retry = retry;

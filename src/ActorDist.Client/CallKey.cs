@@ -58,13 +58,6 @@ internal sealed class CallKey : IDisposable
         return request;
     }
 
-    /// <summary>During a downgrade, an older node mistakes a retry with a short-lived key for a different request.</summary>
-    public bool IsMisreadIn(Reply reply)
-    {
-        var isFromOlderNode = !reply.Headers.ContainsKey(GeneratedKeys.EpochHeader);
-        return _epoch is not null && reply.Status == 422 && isFromOlderNode;
-    }
-
     /// <summary>Whether the reply shows that the cluster does not accept this key's epoch, for example after a restore.</summary>
     public bool IsExpiredIn(Reply reply) =>
         _epoch is { } epoch && GeneratedKeys.EpochIn(reply) is { } current && !GeneratedKeys.IsAccepted(epoch, current);

@@ -27,7 +27,7 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     private TimeSpan _unansweredWait;
     private long _nextRefreshMs = long.MinValue;
 
-    /// <summary>Null until a given address has sent it. Nodes of 0.1.1329 and earlier send none.</summary>
+    /// <summary>Null until a given address has sent it.</summary>
     public string? ClusterId => _clusterId;
 
     /// <summary>The usable addresses. The avoided ones come last.</summary>

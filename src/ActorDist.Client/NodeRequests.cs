@@ -26,16 +26,12 @@ internal sealed class NodeRequests : IDisposable
             throw new ArgumentException("A client needs the address of at least one node.", nameof(options));
 
         _options = options;
-        DiscoversMembers = options.DiscoversMembers;
         _nodes = new KnownNodes(options.Nodes, hasToken: options.Token is not null);
         _attempts = new Attempts(options, _nodes);
         _owners = new ShardOwners(options.Nodes);
         _probes = new NodeProbes(_attempts, _nodes);
         _shared = new CallAttempts.Parts(options.Patience, _nodes, _probes, _keys, new HedgeBudget(), AttemptAsync);
     }
-
-    /// <summary>Overrides the option of the same name. The last release's tests set it, and they run with this client.</summary>
-    public bool DiscoversMembers { get; init; }
 
     /// <summary>How long a node may hold a long poll, so that it answers well within the request timeout.</summary>
     public long LongPollMilliseconds => _options.Timeout > TimeSpan.Zero
@@ -64,11 +60,6 @@ internal sealed class NodeRequests : IDisposable
 
         return reply;
     }
-
-    /// <summary>The same, for ActorDist.Coordination 0.1.1329 and earlier, which a program may combine with this version.</summary>
-    public Task<Reply> SendOnceAsync(
-        Uri node, HttpMethod method, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation) =>
-        SendOnceAsync(node, new Call(method, route) { Body = body }, cancellation);
 
     /// <summary>Sends a call until a node gives a definite response.</summary>
     /// <exception cref="NotDoneException">None did in time.</exception>
@@ -206,15 +197,9 @@ internal sealed class NodeRequests : IDisposable
         LearnOwner(node, call, reply.Headers.GetValueOrDefault(ShardOwners.Header));
         _keys.Learn(call, reply, sentAt);
 
-        var isTooOld = call.Repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
-
         // A program may only ever get "not found". The cluster ID shows that such an answer came from a node.
-        var isFromNode = reply.ClusterId is not null && reply.Outcome == Outcome.Decided;
-        if (reply.IsDone || reply.Status == 304 || isTooOld || isFromNode)
+        if (reply.ClusterId is not null && reply.Outcome == Outcome.Decided)
             await RefreshMembersAsync(node, call.Lane, cancellation);
-
-        if (isTooOld)
-            return Reply.Unsent("the node does not support this request. Upgrade it");
 
         return reply;
     }
@@ -241,7 +226,7 @@ internal sealed class NodeRequests : IDisposable
     /// <summary>Periodically fetches the member list from a node that has just responded. If that fails, the old list stays.</summary>
     private async Task RefreshMembersAsync(Uri node, Lane lane, CancellationToken cancellation)
     {
-        if (!DiscoversMembers || !_nodes.TakeDueRefresh(Environment.TickCount64))
+        if (!_options.DiscoversMembers || !_nodes.TakeDueRefresh(Environment.TickCount64))
             return;
 
         var call = Call.Get(MemberList.Route) with { Lane = lane };

@@ -90,8 +90,7 @@ public sealed class Registers
         do
         {
             var route = $"v1/registers?prefix={Uri.EscapeDataString(prefix)}&after={Uri.EscapeDataString(after ?? "")}";
-            var call = Call.Get(route) with { Repetition = Repetition.AsksUpgradedNode };
-            var page = await _nodes.SendAsync(call, cancellation);
+            var page = await _nodes.SendAsync(Call.Get(route), cancellation);
             page.Expect();
             foreach (var entry in page.Json["registers"]!.AsArray())
                 yield return new((string)entry!["key"]!, RegisterValue.Of(entry));
@@ -117,7 +116,7 @@ public sealed class Registers
             if (after is not null)
                 route += $"&after={after}";
 
-            var call = Call.Get(route) with { Repetition = Repetition.AsksUpgradedNode, Lane = Lane.LongPoll };
+            var call = Call.Get(route) with { Lane = Lane.LongPoll };
             var reply = await _nodes.SendAsync(call, cancellation);
             reply.Expect(304);
             if (reply.Status == 304)

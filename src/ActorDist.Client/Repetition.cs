@@ -6,9 +6,6 @@ internal enum Repetition
     /// <summary>A read, which is always safe to retry.</summary>
     Asks,
 
-    /// <summary>A read on a route that older nodes answer with 404. During a rolling upgrade, another node may have it.</summary>
-    AsksUpgradedNode,
-
     /// <summary>A write that is retried with the same idempotency key.</summary>
     Named,
 

@@ -20,7 +20,7 @@ public sealed class ReplicatedObjects
     {
         var act = by < 0 ? "dec" : "inc";
         var change = new JsonObject { ["act"] = act, ["by"] = Math.Abs(by) };
-        return ChangeAsync(Counter, counter, change, RepetitionOf(change, reach), reach, cancellation);
+        return ChangeAsync(Counter, counter, change, reach, cancellation);
     }
 
     /// <summary>Reads a counter. An absent counter is 0.</summary>
@@ -48,7 +48,7 @@ public sealed class ReplicatedObjects
         string set, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
         await GetAsync(Set, set, reach, cancellation) is JsonArray elements ? [.. elements.Select(element => (string)element!)] : [];
 
-    /// <summary>Updates a CRDT of any type. Only an update with an idempotency key is retried.</summary>
+    /// <summary>Updates a CRDT of any type. At <see cref="Reach.Local"/>, an unconfirmed update is not retried.</summary>
     /// <param name="type">A type listed by <c>pbm crdt types</c>.</param>
     /// <param name="name">The CRDT's name. The first update creates it.</param>
     /// <param name="change">Such as <c>{"act": "add", "element": "milk"}</c>.</param>
@@ -58,7 +58,7 @@ public sealed class ReplicatedObjects
     /// <exception cref="NotDoneException">The update failed, or its outcome is unknown.</exception>
     public Task ChangeAsync(
         string type, string name, JsonObject change, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
-        ChangeAsync(type, name, change, RepetitionOf(change, reach), reach, cancellation);
+        ChangeAsync(type, name, change, Repetition.Never, reach, cancellation);
 
     /// <summary>Reads a CRDT of any type. Returns null if it does not exist.</summary>
     /// <exception cref="NotDoneException">Too few nodes answered.</exception>
@@ -74,27 +74,21 @@ public sealed class ReplicatedObjects
     }
 
     private async Task ChangeAsync(
-        string type, string name, JsonObject change, Repetition repetition, Reach reach, CancellationToken cancellation)
+        string type, string name, JsonObject change, Repetition ifLocal, Reach reach, CancellationToken cancellation)
     {
+        ArgumentNullException.ThrowIfNull(change);
+        var isLocal = reach == Reach.Local;
         var call = Call.Post($"{Route(type, name)}?w={Word(reach)}", change) with
         {
-            Repetition = repetition,
-            IsLocal = reach == Reach.Local,
+            // Even an add needs a key, or its late copy could undo a later remove. But a key requires a majority.
+            Repetition = isLocal ? ifLocal : Repetition.Named,
+            IsLocal = isLocal,
 
-            // A late copy of an add could undo the program's next call, a remove.
+            // A second node cannot finish an update that the first has begun.
             MayOverlap = false,
         };
         var reply = await _nodes.SendAsync(call, cancellation);
         reply.Expect();
-    }
-
-    /// <summary>A node requires a key for these operations. A local update declines it, because a key needs a majority.</summary>
-    private static Repetition RepetitionOf(JsonObject change, Reach reach)
-    {
-        ArgumentNullException.ThrowIfNull(change);
-        var act = change.FirstOrDefault(field => string.Equals(field.Key, "act", StringComparison.OrdinalIgnoreCase)).Value?.ToString();
-        var needsKey = reach != Reach.Local && act is "inc" or "dec" or "transfer" or "edit";
-        return needsKey ? Repetition.Named : Repetition.Never;
     }
 
     private static string Route(string type, string name) => $"v1/crdts/{Routes.Segment("CRDT type", type)}/{Routes.Segment("CRDT", name)}";

@@ -60,10 +60,13 @@ internal sealed record Reply
     {
         get
         {
+            if (IsForeign)
+                return Failure.UnusableAddress;
+
             if (Outcome == Outcome.Unknown)
                 return Failure.Unknown;
 
-            if (IsFromAnotherCluster || IsForeign || Silence?.InnerException is AuthenticationException)
+            if (IsFromAnotherCluster || Silence?.InnerException is AuthenticationException)
                 return Failure.UnusableAddress;
 
             return Text("retryable") is "false" ? Failure.Permanent : Failure.Transient;
@@ -83,6 +86,9 @@ internal sealed record Reply
 
     /// <summary>Whether something other than a node answered, such as a proxy that has lost its route.</summary>
     public bool IsForeign { get; private init; }
+
+    /// <summary>Whether the response names a proxy that it has passed. Nodes send neither header.</summary>
+    public bool IsRelayed => Headers.ContainsKey("Server") || Headers.ContainsKey("Via");
 
     public bool IsDone => Status is >= 200 and < 300;
 
@@ -133,7 +139,7 @@ internal sealed record Reply
     /// <summary>Creates a reply for a request that reached no node that could execute it.</summary>
     public static Reply Unsent(string reason) => Without(new HttpRequestException(HttpRequestError.ConnectionError, reason));
 
-    /// <summary>Creates a reply for a response that did not come from a node. After a rejection, the address counts as unusable.</summary>
+    /// <summary>Creates a reply for a response that did not come from a node. The address then counts as unusable.</summary>
     public static Reply Foreign(int status)
     {
         var reason = $"HTTP {status} came without the header {ClusterHeader}, so it is not from a node. Check the address and its proxy";

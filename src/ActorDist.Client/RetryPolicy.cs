@@ -23,7 +23,7 @@ internal sealed class RetryPolicy(Repetition repetition, TimeSpan patience, Rand
     /// <summary>Whether any attempt so far may have changed something.</summary>
     public bool MayBeDone { get; private set; }
 
-    public bool IsWrite => repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode);
+    public bool IsWrite => repetition != Repetition.Asks;
 
     /// <summary>Records a doubt that no failure shows, such as an earlier call with the same key that ended as unknown.</summary>
     public void AssumeMayBeDone() => MayBeDone = true;

@@ -8,7 +8,7 @@ namespace ActorDist.Lab.Tests.Clients;
 
 /// <summary>
 /// A fake node with one scripted answer per request, such as <c>503 {"outcome":"failed"}</c>. An empty answer simulates a crash before the
-/// reply. The node also dies after its last answer. A client's question for the key epoch uses up no answer.
+/// reply. The node also dies after its last answer. A client's questions for the key epoch and the members use up no answer.
 /// </summary>
 internal sealed class DyingNode : IDisposable
 {
@@ -40,7 +40,7 @@ internal sealed class DyingNode : IDisposable
             var length = await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, cancellation);
             var asked = Encoding.ASCII.GetString(request, 0, length);
             var answer = "405 ";
-            if (!asked.StartsWith("POST /alive ", StringComparison.Ordinal))
+            if (asked.Split(' ') is not [_, "/alive" or "/cluster/members", ..])
             {
                 _asked.Enqueue(asked);
                 answer = answers[next++];
@@ -51,9 +51,9 @@ internal sealed class DyingNode : IDisposable
             if (answer is not [_, _, _, ' ', ..])
                 continue;
             var body = answer[4..];
-            await caller.GetStream().WriteAsync(
-                Encoding.ASCII.GetBytes($"HTTP/1.1 {answer[..3]} Said\r\nContent-Type: application/json\r\nConnection: close\r\nContent-Length: {body.Length}\r\n\r\n{body}"),
-                cancellation);
+            var headers = $"Cluster-Id: ours\r\nContent-Type: application/json\r\nConnection: close\r\nContent-Length: {body.Length}";
+            var response = Encoding.ASCII.GetBytes($"HTTP/1.1 {answer[..3]} Said\r\n{headers}\r\n\r\n{body}");
+            await caller.GetStream().WriteAsync(response, cancellation);
         }
     }
 }

@@ -114,10 +114,10 @@ public sealed class OutcomeSpec
     [Fact]
     public async Task Every_retry_has_the_same_idempotency_key()
     {
-        using var node = new DyingNode("500 ", """409 {"error":{"type":"IdempotencyKeyInProgress"}}""", "", "202 {}", "404 ");
+        using var node = new DyingNode("500 ", """409 {"error":{"type":"IdempotencyKeyInProgress"}}""", "", "202 {}");
         using var client = new ClusterClient(new ClientOptions(node.Address));
         await client.Groups.ScaleAsync("a", "web", 1, Cancellation);
-        var keys = node.Asked.Take(4).Select(asked => asked.Split("\r\n").Single(line => line.StartsWith("Idempotency-Key", StringComparison.OrdinalIgnoreCase)));
+        var keys = node.Asked.Select(asked => asked.Split("\r\n").Single(line => line.StartsWith("Idempotency-Key", StringComparison.OrdinalIgnoreCase)));
         Assert.Single(keys.ToHashSet(StringComparer.Ordinal));
     }
 

@@ -31,7 +31,6 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     [InlineData(null)]
     public async Task The_token_does_not_go_to_an_address_that_does_not_report_the_cluster_id(string? clusterId)
     {
-        _first.ClusterId = "ours";
         _first.Members = [_first.Address, _second.Address];
         _second.ClusterId = clusterId;
         using var client = await DiscoverAsync(Short);
@@ -53,14 +52,9 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         Assert.Equal([_first.Address], nodes.InPreferredOrder);
     }
 
-    [Theory]
-    [InlineData("ours", "ours")]
-    [InlineData(null, "ours")]
-    [InlineData(null, null)]
-    public async Task Discovery_works_among_old_and_new_nodes(string? firstId, string? secondId)
+    [Fact]
+    public async Task A_write_moves_to_a_discovered_node_of_the_same_cluster()
     {
-        _first.ClusterId = firstId;
-        _second.ClusterId = secondId;
         _first.Members = [_first.Address, _second.Address];
         using var client = await DiscoverAsync(RealCluster.Deadline);
         _first.Answer = StubNode.FailAsync;
@@ -123,6 +117,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     [Fact]
     public async Task A_write_without_a_key_is_not_resent_after_the_404_of_a_proxy()
     {
+        _first.ClusterId = null;
         _first.Answer = http =>
         {
             http.Response.StatusCode = 404;
@@ -139,12 +134,12 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     [Theory]
     [InlineData(404, false)]
     [InlineData(404, true)]
+    [InlineData(200, false)]
     [InlineData(200, true)]
+    [InlineData(412, false)]
     [InlineData(412, true)]
     public async Task A_reply_without_the_cluster_id_is_not_a_result(int status, bool knowsCluster)
     {
-        _first.ClusterId = "ours";
-        _second.ClusterId = "ours";
         using var client = new ClusterClient(new ClientOptions(_first.Address, _second.Address));
         if (knowsCluster)
             await client.AskAsync("cluster/members", Cancellation);
@@ -162,6 +157,18 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
         };
 
         Assert.Equal(7, (await client.Registers.GetAsync("color", Cancellation))?.Version);
+    }
+
+    [Fact]
+    public async Task A_first_write_is_not_done_if_only_a_proxy_says_so()
+    {
+        _first.ClusterId = null;
+        using var client = new ClusterClient(new ClientOptions(_first.Address));
+
+        var failure = await Assert.ThrowsAsync<NotDoneException>(() => client.Registers.DeleteAsync("color", Cancellation));
+
+        Assert.Contains("not from a node", failure.Message, StringComparison.Ordinal);
+        Assert.Single(_first.Paths);
     }
 
     [Fact]
@@ -241,7 +248,7 @@ public sealed class ClientFailoverSpec : IAsyncLifetime
     }
 
     private static Task WriteWithoutKeyAsync(ClusterClient client, CancellationToken cancellation) =>
-        client.Objects.ChangeAsync("resettable-counter", "visits", new() { ["act"] = "reset" }, cancellation: cancellation);
+        client.Quorum.PutAsync("carts", "ada", value: default, seen: null, cancellation);
 
     private async Task WatchBrieflyAsync(int mostCalls, bool alsoReads = false)
     {

@@ -17,13 +17,12 @@ public sealed class ClusterIdentitySpec(ThreeNodes cluster) : ClusterTest(cluste
     private Uri RealNode => Cluster.Nodes[0].Spec.Http;
 
     [Theory]
-    [InlineData("another", true)]
-    [InlineData("another", false)]
-    [InlineData(null, true)]
-    public async Task A_write_does_not_move_to_another_cluster(string? clusterId, bool isBehindTunnel)
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_write_does_not_move_to_another_cluster(bool isBehindTunnel)
     {
         await using var entry = await StubNode.StartAsync();
-        entry.ClusterId = clusterId;
+        entry.ClusterId = "another";
         entry.Members = isBehindTunnel ? [RealNode] : [entry.Address, RealNode];
 
         var error = await Assert.ThrowsAsync<NotDoneException>(() => PutAfterFailureOfAsync(entry, TimeSpan.FromMilliseconds(500)));

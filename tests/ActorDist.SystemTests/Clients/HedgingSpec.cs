@@ -245,7 +245,7 @@ public sealed class HedgingSpec : IAsyncLifetime
             http.Response.StatusCode = status;
             return http.Response.WriteAsJsonAsync(new { outcome = "failed" }, http.RequestAborted);
         };
-        _first.ClusterId = "ours";
+        _second.ClusterId = null;
         using var client = new ClusterClient(Options with { Timeout = AttemptTimeout, Patience = AttemptTimeout });
         await client.AskAsync("cluster/members", Cancellation);
 
@@ -288,8 +288,6 @@ public sealed class HedgingSpec : IAsyncLifetime
     [InlineData(false)]
     public async Task A_retry_uses_no_discovered_address_that_is_silent_or_not_wanted(bool discovers)
     {
-        _first.ClusterId = "ours";
-        _second.ClusterId = "ours";
         _first.Members = [_first.Address, _second.Address];
         if (discovers)
             _second.AnswerAlive = StubNode.StaySilentAsync;

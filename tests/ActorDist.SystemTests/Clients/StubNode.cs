@@ -17,7 +17,8 @@ internal sealed class StubNode : IAsyncDisposable
 
     public Uri Address { get; private set; } = null!;
 
-    public string? ClusterId { get; set; }
+    /// <summary>Null makes the stub answer as a proxy does.</summary>
+    public string? ClusterId { get; set; } = "ours";
 
     /// <summary>The advertised addresses. The first is this node's.</summary>
     public Uri[] Members { get; set; } = [];

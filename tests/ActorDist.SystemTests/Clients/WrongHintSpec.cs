@@ -161,6 +161,11 @@ public sealed class WrongHintSpec : IAsyncLifetime
     private Task StartAsync(string name)
     {
         var server = _servers[name] = LoopbackServer.Create().Build();
+        server.Use((http, next) =>
+        {
+            http.Response.Headers["Cluster-Id"] = "ours";
+            return next(http);
+        });
         server.MapGet("/cluster/members", http =>
         {
             if (_failures.TryGetValue(name, out var status))
@@ -171,7 +176,6 @@ public sealed class WrongHintSpec : IAsyncLifetime
         server.MapGet("/v1/registers/{key}", http =>
         {
             _receivers.Enqueue(name);
-            http.Response.Headers["Cluster-Id"] = "ours";
             http.Response.StatusCode = 404;
             return Task.CompletedTask;
         });

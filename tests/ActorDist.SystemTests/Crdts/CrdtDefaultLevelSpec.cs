@@ -61,6 +61,19 @@ public sealed class CrdtDefaultLevelSpec() : ClusterTest(RealCluster.Of(3))
     }
 
     [SimulatedFact]
+    public async Task A_retry_in_pbm_shows_the_value_on_a_lagging_node_and_is_unknown_in_a_minority()
+    {
+        const string Sale = "crdt inc -k sold -t pncounter --id sale-17";
+        await SeparateN1FromN3Async();
+        Assert.Equal(await PbmAsync("n1", Sale), await PbmAsync("n3", Sale));
+
+        await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(new LinkFault.Partition(["n1", "n2"], ["n3"]), Cancellation);
+        await PbmAsync("n1", "crdt inc -k returned -t pncounter --id return-1");
+
+        Assert.Contains("| unknown |", await PbmAsync("n3", "crdt inc -k returned -t pncounter --id return-1"), StringComparison.Ordinal);
+    }
+
+    [SimulatedFact]
     public async Task In_a_minority_nothing_changes_and_the_error_offers_the_level_local()
     {
         var types = await TypesAsync();

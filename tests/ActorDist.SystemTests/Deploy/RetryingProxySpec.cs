@@ -82,6 +82,45 @@ public sealed class RetryingProxySpec() : ClusterTest(RealCluster.Of(1, Downing.
     }
 
     [Fact]
+    public async Task The_failure_of_a_resent_copy_does_not_mean_that_the_write_was_not_done()
+    {
+        using var client = new ClusterClient(Options with { Patience = TimeSpan.Zero });
+        _faults.Enqueue(LoseReplyAsync);
+        _faults.Enqueue(FailAsync);
+
+        var failure = await Assert.ThrowsAsync<NotDoneException>(() => client.Registers.PutAsync("copied", "1", Cancellation));
+
+        Assert.Equal("1", (await client.Registers.GetAsync("copied", Cancellation))?.Text);
+        Assert.True(failure.MayBeDone);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_late_copy_of_a_set_update_does_not_undo_the_next_one(bool addsFirst)
+    {
+        using var client = new ClusterClient(Options);
+        var set = $"late-{addsFirst}";
+        Func<Task<Reply>>? lateCopy = null;
+        _faults.Enqueue((http, deliver) =>
+        {
+            lateCopy = deliver;
+            http.Abort();
+            return Task.CompletedTask;
+        });
+        await UpdateAsync(adds: addsFirst);
+        await UpdateAsync(adds: !addsFirst);
+
+        await lateCopy!();
+
+        Assert.Equal(addsFirst ? [] : ["milk"], await client.Objects.ElementsAsync(set, cancellation: Cancellation));
+
+        Task UpdateAsync(bool adds) => adds
+            ? client.Objects.AddAsync(set, "milk", cancellation: Cancellation)
+            : client.Objects.RemoveAsync(set, "milk", cancellation: Cancellation);
+    }
+
+    [Fact]
     public async Task A_late_copy_of_a_rejected_deletion_leaves_a_new_group_alone()
     {
         using var client = new ClusterClient(Options);

@@ -21,6 +21,9 @@ internal static class LoopbackServer
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Logging.ClearProviders();
         builder.WebHost.UseKestrelCore().ConfigureKestrel(listen ?? (static kestrel => kestrel.Listen(Free)));
+
+        // A node sends no such header, and the client takes one as the sign of a proxy.
+        builder.WebHost.ConfigureKestrel(static kestrel => kestrel.AddServerHeader = false);
         builder.Services.AddRoutingCore();
         return builder;
     }
