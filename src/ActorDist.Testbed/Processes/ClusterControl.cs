@@ -211,7 +211,7 @@ internal sealed class ClusterControl(ClusterHome home)
         }
         catch (HttpRequestException e) when (e.StatusCode == HttpStatusCode.Unauthorized)
         {
-            throw new ClusterException($"{node.Name} requires a token. Set ACTORDIST_TOKEN to it, and repeat the command.", e);
+            throw LabCredentials.Rejection(node.Spec.Http);
         }
         catch (HttpRequestException)
         {

@@ -74,6 +74,10 @@ internal static class LabCredentials
         return client;
     }
 
+    /// <summary>The error for a node's status 401.</summary>
+    public static ClusterException Rejection(Uri node) =>
+        new($"The node at {node} requires its token. Set ACTORDIST_TOKEN to it, and repeat the command.");
+
     private static string? TokenFor(Uri node)
     {
         if (node.Scheme is "https")

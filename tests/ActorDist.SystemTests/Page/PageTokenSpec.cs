@@ -45,6 +45,8 @@ public sealed class PageTokenSpec : IAsyncDisposable
         var environment = new Dictionary<string, string?>(StringComparer.Ordinal) { ["ACTORDIST_TOKEN"] = Token };
         var up = await Script.RunAsync("scripts/cluster.sh", _home.Folder, environment, "up", "1", "--free-ports");
         Assert.True(up.ExitCode == 0, $"{up}");
+        var status = await Script.RunAsync("scripts/cluster.sh", _home.Folder, "status");
+        Assert.Contains("Set ACTORDIST_TOKEN", $"{status}", StringComparison.Ordinal);
         var dashboard = new ClusterHome(_home.Folder).Dashboard!.Http;
         using var stranger = new HttpClient { BaseAddress = dashboard };
         foreach (var route in (string[])["lab/history", "lab/servers", "cluster/overview", "v1/registers", "stage/nodes/n1/http/metrics"])
