@@ -14,7 +14,7 @@ internal sealed class BackupTransfer(PbmConnection connection, string command, s
     /// <summary>In Base64, a part must fit the node's line limit of 64 KiB.</summary>
     private const int UploadPartBytes = 32 * 1024;
 
-    private static readonly PbmFrames.Incoming Response = FrameText.Read("""{"type":"response"}"""u8);
+    private static readonly PbmFrames.Incoming Response = FrameText.Read("""{"type":"response"}""");
 
     private long _shownPercent = -1;
 

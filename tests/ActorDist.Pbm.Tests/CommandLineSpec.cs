@@ -115,7 +115,7 @@ public sealed class CommandLineSpec
 
     [Theory]
     [InlineData(new byte[] { (byte)'a', 0xe4, (byte)'b' }, "not UTF-8: it contains the byte 0xE4")]
-    [InlineData(new byte[] { (byte)'5', 0 }, "UTF-16 without a byte-order mark")]
+    [InlineData(new byte[] { 0xef, 0xbb, 0xbf, 0xe4, (byte)'b' }, "not UTF-8: it contains the byte 0xE4")]
     public void A_file_that_is_not_valid_text_is_rejected_with_a_reason(byte[] content, string reason)
     {
         using var file = new ScratchFile(content);

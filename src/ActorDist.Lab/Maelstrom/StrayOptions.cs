@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Fastenshtein;
 
 namespace ActorDist.Lab.Maelstrom;
 
@@ -18,8 +19,9 @@ internal static class StrayOptions
             from token in parsed.GetResult(arguments)?.Tokens.SkipLast(afterDashes) ?? []
             where token.Value is ['-' or '\u2013' or '\u2014', not (>= '0' and <= '9'), ..]
             let name = token.Value.Split('=')[0]
-            let nearest = parsed.CommandResult.Command.Options.Select(option => option.Name).MinBy(known => EditDistance(name, known))!
-            where EditDistance(name, nearest) <= Math.Min(MaxTypos, (name.Length - 1) / 3)
+            let nearest = parsed.CommandResult.Command.Options.Select(option => option.Name)
+                .MinBy(known => Levenshtein.Distance(name, known))!
+            where Levenshtein.Distance(name, nearest) <= Math.Min(MaxTypos, (name.Length - 1) / 3)
             select $"Unknown option '{name}'. Did you mean '{nearest}'? Put the node's own options after '--'.";
         return errors.FirstOrDefault();
     }
@@ -30,17 +32,4 @@ internal static class StrayOptions
         && parsed.GetResult(arguments)?.Tokens.Select(token => token.Value).Where(word => word.StartsWith('-')).ToArray() is [_, ..] passed
             ? $"note: passing {string.Join(' ', passed)} to the node's program"
             : null;
-
-    private static int EditDistance(string from, string to)
-    {
-        int[] row = [.. Enumerable.Range(0, to.Length + 1)];
-        foreach (var letter in from)
-        {
-            var diagonal = row[0]++;
-            for (var i = 1; i < row.Length; i++)
-                (row[i], diagonal) = (Math.Min(Math.Min(row[i], row[i - 1]) + 1, diagonal + (letter == to[i - 1] ? 0 : 1)), row[i]);
-        }
-
-        return row[^1];
-    }
 }

@@ -13,19 +13,19 @@ internal static class JsonBody
     private const int MaxDepth = 16;
     private static readonly JsonDocumentOptions Rules = new() { AllowDuplicateProperties = false, MaxDepth = MaxDepth };
 
+    static JsonBody() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+
     /// <summary>Reads the body. Returns null if it is empty or only white space.</summary>
     /// <exception cref="RefusedRequestException">The body exceeds the limit in bytes.</exception>
     /// <exception cref="JsonException">The body is not valid JSON.</exception>
     public static async ValueTask<JsonElement?> ReadAsync(HttpRequest request, int limit)
     {
-        var body = Utf8(await RequestBody.ReadAsync(request, limit, "body"), request.ContentType);
-        return body.Span.Trim(" \t\r\n"u8).IsEmpty ? null : Parse(body.Span);
+        var text = Decode(await RequestBody.ReadAsync(request, limit, "body"), request.GetTypedHeaders().ContentType);
+        return string.IsNullOrWhiteSpace(text) ? null : Parse(text);
     }
 
-    public static JsonElement Parse(ReadOnlySpan<byte> body)
+    public static JsonElement Parse(string body)
     {
-        if (!System.Text.Unicode.Utf8.IsValid(body))
-            throw new JsonException("the JSON is not valid UTF-8. Convert it, or name its charset in Content-Type.");
         try
         {
             return JsonElement.Parse(body, Rules);
@@ -42,29 +42,18 @@ internal static class JsonBody
         }
     }
 
-    private static ReadOnlyMemory<byte> Utf8(byte[] body, string? contentType) => body switch
+    private static string Decode(byte[] body, MediaTypeHeaderValue? type)
     {
-        [0xEF, 0xBB, 0xBF, ..] => body.AsMemory(3),
-        [0xFF, 0xFE, 0, 0, ..] => Converted(body.AsSpan(4), Encoding.UTF32),
-        [0xFF, 0xFE, ..] => Converted(body.AsSpan(2), Encoding.Unicode),
-        [0xFE, 0xFF, ..] => Converted(body.AsSpan(2), Encoding.BigEndianUnicode),
-        _ when contentType is "application/json" or "application/json; charset=utf-8" => body,
-        _ => MediaTypeHeaderValue.TryParse(contentType, out var type) && type.Charset.HasValue ? Converted(body, Named(type.Charset.Value)) : body,
-    };
-
-    private static Encoding Named(string charset)
-    {
-        var name = charset.Trim('"');
+        var charset = HeaderUtilities.RemoveQuotes(type?.Charset ?? default).Value ?? "utf-8";
         try
         {
-            return CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
+            var encoding = Encoding.GetEncoding(charset, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback);
+            using var reader = new StreamReader(new MemoryStream(body), encoding);
+            return reader.ReadToEnd();
         }
-        catch (ArgumentException e)
+        catch (Exception e) when (e is ArgumentException or NotSupportedException)
         {
-            throw new JsonException($"the charset '{name}' of its Content-Type is not known; send UTF-8.", e);
+            throw new JsonException($"it cannot be read as '{charset}'. Send UTF-8, or name a known charset in Content-Type.", e);
         }
     }
-
-    private static byte[] Converted(ReadOnlySpan<byte> body, Encoding encoding) =>
-        encoding.CodePage == Encoding.UTF8.CodePage ? body.ToArray() : Encoding.UTF8.GetBytes(encoding.GetString(body));
 }

@@ -63,11 +63,14 @@ internal static class RequestBody
     {
         try
         {
-            return body.Deserialize(type) ?? throw new JsonException();
+            return body.Deserialize(type) ?? throw new JsonException("It is null.");
         }
         catch (JsonException e)
         {
-            throw new JsonException(JsonMismatch.Find(body, type) ?? $"the value at {e.Path} is not valid.", e);
+            // The rest of the serializer's message is for the author of the server.
+            var cause = e.GetBaseException().Message.Split(". ")[0].TrimEnd('.');
+            var subject = e.Path is ['$', '.', .. var field] ? $"'{field}'" : "it";
+            throw new JsonException($"{subject} is not valid. {cause}.", e);
         }
     }
 

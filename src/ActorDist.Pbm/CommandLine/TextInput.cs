@@ -2,10 +2,7 @@ using System.Text;
 
 namespace ActorDist.Pbm.CommandLine;
 
-/// <summary>
-/// Reads text from a file or standard input, as UTF-8 unless a byte-order mark says otherwise. The mark is removed. Binary or malformed
-/// input is rejected, so that corrupt data is never sent.
-/// </summary>
+/// <summary>Reads text from a file or standard input, as UTF-8 unless a byte-order mark says otherwise.</summary>
 internal static class TextInput
 {
     /// <summary>The name that stands for standard input.</summary>
@@ -18,7 +15,7 @@ internal static class TextInput
         try
         {
             var stream = file is Standard ? Console.OpenStandardInput() : File.OpenRead(file);
-            return new StreamReader(stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true));
+            return new StreamReader(stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true));
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -33,7 +30,7 @@ internal static class TextInput
         using var reader = Open(file);
         try
         {
-            return Checked(reader.ReadToEnd(), file);
+            return reader.ReadToEnd();
         }
         catch (Exception unreadable) when (unreadable is IOException or DecoderFallbackException)
         {
@@ -47,17 +44,13 @@ internal static class TextInput
     {
         try
         {
-            return await reader.ReadLineAsync(cancel) is { } line ? Checked(line, file) : null;
+            return await reader.ReadLineAsync(cancel);
         }
         catch (Exception unreadable) when (unreadable is IOException or DecoderFallbackException)
         {
             throw Unreadable(file, unreadable);
         }
     }
-
-    private static string Checked(string text, string file) => text.Contains('\0', StringComparison.Ordinal)
-        ? throw new UsageException($"{Name(file)} contains zero bytes, so it is binary or UTF-16 without a byte-order mark; save it as UTF-8")
-        : text;
 
     private static UsageException Unreadable(string file, Exception why) => new(why is DecoderFallbackException { BytesUnknown: { } bytes }
         ? $"{Name(file)} is not UTF-8: it contains the byte 0x{Convert.ToHexString(bytes)}; save it as UTF-8"

@@ -3,9 +3,7 @@ using System.Text.Json;
 
 namespace ActorDist.Pbm.Protocol;
 
-/// <summary>
-/// Reads and writes frames without JsonSerializer, whose JIT compilation would take longer than a typical 100 ms run of pbm.
-/// </summary>
+/// <summary>Reads and writes frames without JsonSerializer, which would add an eighth to a run of pbm.</summary>
 internal static class FrameText
 {
     /// <summary>Serializes a frame as one line.</summary>
@@ -43,7 +41,7 @@ internal static class FrameText
 
     /// <summary>Parses one line.</summary>
     /// <exception cref="JsonException">The line is not a valid frame.</exception>
-    public static PbmFrames.Incoming Read(ReadOnlySpan<byte> line)
+    public static PbmFrames.Incoming Read(string line)
     {
         try
         {

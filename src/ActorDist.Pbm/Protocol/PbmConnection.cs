@@ -10,7 +10,6 @@ namespace ActorDist.Pbm.Protocol;
 internal sealed class PbmConnection : IAsyncDisposable
 {
     private const int MaxUnansweredPings = 2;
-    private const int MaxLineBytes = 16 * 1024 * 1024;
     private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CancelPatience = TimeSpan.FromSeconds(2);
 
@@ -199,10 +198,10 @@ internal sealed class PbmConnection : IAsyncDisposable
         Exception? end = null;
         try
         {
-            var lines = new LineBuffer(MaxLineBytes);
-            while (await lines.ReadAsync(_stream, _closing.Token) is { } line)
+            using var lines = new StreamReader(_stream, bufferSize: 16 * 1024, leaveOpen: true);
+            while (await lines.ReadLineAsync(_closing.Token) is { } line)
             {
-                var frame = FrameText.Read(line.Span);
+                var frame = FrameText.Read(line);
                 Volatile.Write(ref _unansweredPings, 0);
                 if (frame is { Type: "pong" })
                     _lastPong = frame;
@@ -212,11 +211,7 @@ internal sealed class PbmConnection : IAsyncDisposable
         }
         catch (JsonException)
         {
-            end = new CannotConnectException($"{Address} does not speak the command protocol of ActorDist");
-        }
-        catch (InvalidDataException oversized)
-        {
-            end = new CannotConnectException($"{Address}: {oversized.Message}");
+            end = new CannotConnectException($"{Address} does not speak the command protocol of ActorDist, or broke off an answer");
         }
         catch (Exception broken) when (broken is IOException or OperationCanceledException or ObjectDisposedException or ChannelClosedException)
         {

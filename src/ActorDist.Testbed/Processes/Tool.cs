@@ -1,5 +1,8 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
+using CliWrap;
+using CliWrap.Buffered;
 
 namespace ActorDist.Testbed.Processes;
 
@@ -10,13 +13,24 @@ internal static class Tool
     /// <exception cref="ClusterException">The command was not found or failed. The message includes its error output.</exception>
     public static async Task<string> RunAsync(CancellationToken cancellation, params string[] words)
     {
-        var start = new ProcessStartInfo(words[0], words[1..]) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
-        using var process = Start(start);
-        var (output, error) = (process.StandardOutput.ReadToEndAsync(cancellation), process.StandardError.ReadToEndAsync(cancellation));
-        await process.WaitForExitAsync(cancellation);
-        return process.ExitCode == 0
-            ? await output
-            : throw new ClusterException($"{string.Join(' ', words)}: {(await error).Trim()}");
+        var result = await ResultOfAsync(Cli.Wrap(words[0]).WithArguments(words[1..]), cancellation);
+        return result.IsSuccess
+            ? result.StandardOutput
+            : throw new ClusterException($"{string.Join(' ', words)}: {result.StandardError.Trim()}");
+    }
+
+    /// <summary>Runs a command to completion, whatever its exit code. Cancellation kills it and its children.</summary>
+    /// <exception cref="ClusterException">There is no such command.</exception>
+    public static async Task<BufferedCommandResult> ResultOfAsync(Command command, CancellationToken cancellation)
+    {
+        try
+        {
+            return await command.WithValidation(CommandResultValidation.None).ExecuteBufferedAsync(Encoding.UTF8, cancellation);
+        }
+        catch (Win32Exception e)
+        {
+            throw new ClusterException($"'{command.TargetFilePath}' cannot be run: {e.GetBaseException().Message}.", e);
+        }
     }
 
     /// <summary>Starts a command.</summary>

@@ -1,4 +1,3 @@
-using System.Text;
 using ActorDist.Lab.Maelstrom.Nodes;
 using ActorDist.Testbed.Processes;
 using Xunit;
@@ -9,23 +8,19 @@ namespace ActorDist.Lab.Tests.Maelstrom;
 public sealed class NodeProgramSpec
 {
     [Theory]
-    [InlineData("node.py", "#!/usr/bin/env python3\n", true, null)]
-    [InlineData("node", "\u007fELF...", true, null)]
-    [InlineData("node.py", "#!/usr/bin/env -S python3 -u\n", true, null)]
-    [InlineData("node.py", "#!/usr/bin/env python3\n", false, "chmod +x node.py")]
-    [InlineData("node.rb", "puts 1\n", true, "#!/usr/bin/env ruby")]
-    [InlineData("node.py", "#!/usr/bin/env python3\r\n", true, "sed -i 's/\\r$//' node.py")]
-    [InlineData("node.py", "\uFEFF#!/usr/bin/env python3\n", true, "byte-order mark")]
-    [InlineData("node.rb", "#!/usr/bin/env ruby\n", true, "interpreter ruby")]
-    [InlineData("node.dll", "MZ", true, "--bin dotnet -- node.dll")]
-    [InlineData("node.jar", "PK", true, "--bin java -- -jar node.jar")]
-    public void Should_name_what_is_wrong_with_a_file(string program, string start, bool isExecutable, string? complaint)
+    [InlineData("node.py", "chmod +x ")]
+    [InlineData("node.dll", "--bin dotnet -- ")]
+    [InlineData("node.jar", "--bin java -- -jar ")]
+    public void Should_name_what_is_wrong_with_a_file(string name, string remedy)
     {
-        var found = NodeProgram.Complaint(program, Encoding.UTF8.GetBytes(start), isExecutable, name => name is "python3" or "bash");
-        if (complaint is null)
-            Assert.Null(found);
-        else
-            Assert.Contains(complaint, found, StringComparison.Ordinal);
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no execute bit.");
+        using var folder = new TemporaryDirectory();
+        var program = Path.Combine(folder.Path, name);
+        File.WriteAllText(program, "");
+
+        var error = Assert.Throws<ClusterException>(() => NodeProgram.Find(program));
+
+        Assert.EndsWith(remedy + program, error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

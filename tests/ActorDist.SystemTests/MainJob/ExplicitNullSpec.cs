@@ -59,8 +59,9 @@ public sealed partial class ExplicitNullSpec(ThreeNodes cluster) : ClusterTest(c
                 {
                     tried++;
                     var reply = await SendAsync(method.ToUpperInvariant(), Route(path, field), body.ToJsonString());
-                    var expected = $"'{field.Replace(".", "[0].", StringComparison.Ordinal)}' must not be null";
-                    if (reply.Status != 400 || !$"{reply.Error}".Contains(expected, StringComparison.Ordinal))
+                    var named = $"'{field.Replace(".", "[0].", StringComparison.Ordinal)}' ";
+                    var cause = $"{reply.Error}".Split(named).ElementAtOrDefault(1)?.Split("The body must be like")[0];
+                    if (reply.Status != 400 || cause?.Contains("null", StringComparison.OrdinalIgnoreCase) != true)
                         faults.Add($"{method} {path} {body.ToJsonString()}: {reply.Status} {reply.Error}");
                 }
             }

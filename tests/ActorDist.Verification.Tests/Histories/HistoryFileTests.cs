@@ -61,7 +61,8 @@ public sealed class HistoryFileTests
     ];
 
     /// <summary>Ways to write text to a file.</summary>
-    public static TheoryData<string> Encodings => ["utf-8", "utf-8 with mark", "utf-16", "utf-16 with mark", "utf-16BE", "utf-16BE with mark", "utf-32 with mark", "gzip"];
+    public static TheoryData<string> Encodings =>
+        ["utf-8", "utf-8 with mark", "utf-16 with mark", "utf-16BE with mark", "utf-32 with mark", "gzip"];
 
     [Theory]
     [MemberData(nameof(Texts))]
@@ -100,7 +101,7 @@ public sealed class HistoryFileTests
 
     [Theory]
     [MemberData(nameof(Encodings))]
-    public void The_encoding_is_detected_with_and_without_a_byte_order_mark(string name)
+    public void A_byte_order_mark_selects_the_encoding(string name)
     {
         foreach (var text in new[] { Lines, Edn, Log })
         {
@@ -124,7 +125,7 @@ public sealed class HistoryFileTests
     [InlineData("[]", "it contains no events")]
     [InlineData("History of today\n{\"process\":0}", "it contains no events. It starts with 'History of today")]
     [InlineData("```json\n{\"process\":0}\n```", "it contains no events. It starts with '```json")]
-    [InlineData("PK\u0003\u0004", "it is a zip archive: unpack it first, with unzip")]
+    [InlineData("PK\u0003\u0004", "it contains no events. It starts with 'PK")]
     [InlineData("[{\"process\":0,\"type\":\"ok\",\"f\":\"read\"},\n\n{\"process\":0}]", "Line 3: 'type' must be a name")]
     [InlineData("[{\"process\":0,\"type\":\"ok\",\"f\":\"read\"},\n{\"process\":0", "Line 2: ")]
     [InlineData("{\"process\":0,\"process\":0,\"type\":\"ok\",\"f\":\"read\"}", "Line 1: the event has a field twice")]
@@ -132,8 +133,8 @@ public sealed class HistoryFileTests
         expected, Assert.Throws<FormatException>(() => HistoryFile.Read(Encoding.UTF8.GetBytes(text))).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void Text_in_a_legacy_encoding_is_reported_with_its_line() => Assert.StartsWith(
-        "line 5 is not valid UTF-8",
+    public void Text_in_a_legacy_encoding_is_rejected() => Assert.StartsWith(
+        "it is not UTF-8",
         Assert.Throws<FormatException>(() => HistoryFile.Read([.. Encoding.UTF8.GetBytes(Lines), .. "{\"f\":\"caf"u8, 0xE9, .. "\"}"u8])).Message,
         StringComparison.Ordinal);
 

@@ -1,7 +1,7 @@
 using System.ComponentModel;
-using System.Diagnostics;
 using System.Text.Json;
 using ActorDist.Testbed.Processes;
+using CliWrap;
 
 namespace ActorDist.Bench.Checkers.Porcupine;
 
@@ -80,39 +80,20 @@ internal sealed class PorcupineChecker : IDisposable
 
     private async Task<string> RunAsync(string command, IReadOnlyList<string> arguments, CancellationToken cancellation)
     {
-        var start = new ProcessStartInfo(command, arguments)
-        {
-            WorkingDirectory = _folder,
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         bound.CancelAfter(Patience);
-        using var process = Start(start);
         try
         {
-            var (output, error) = (process.StandardOutput.ReadToEndAsync(bound.Token), process.StandardError.ReadToEndAsync(bound.Token));
-            await process.WaitForExitAsync(bound.Token);
-            return process.ExitCode == 0 ? await output : throw new ClusterException($"{command}: {(await error).Trim()}");
+            var result = await Tool.ResultOfAsync(Cli.Wrap(command).WithArguments(arguments).WithWorkingDirectory(_folder), bound.Token);
+            return result.IsSuccess ? result.StandardOutput : throw new ClusterException($"{command}: {result.StandardError.Trim()}");
         }
-        catch (OperationCanceledException e)
+        catch (ClusterException e) when (e.InnerException is Win32Exception)
         {
-            process.Kill(entireProcessTree: true);
-            cancellation.ThrowIfCancellationRequested();
+            throw new ClusterException($"{e.Message} Name the go command with --go (Debian: golang-go).", e);
+        }
+        catch (OperationCanceledException e) when (!cancellation.IsCancellationRequested)
+        {
             throw new ClusterException($"{command} did not end within {Patience.TotalMinutes:0} minutes.", e);
-        }
-    }
-
-    private static Process Start(ProcessStartInfo start)
-    {
-        try
-        {
-            return Process.Start(start)!;
-        }
-        catch (Win32Exception e)
-        {
-            throw new ClusterException($"{start.FileName} could not be started: {e.Message}. Name the go command with --go (Debian: golang-go).", e);
         }
     }
 

@@ -24,4 +24,4 @@ internal interface INodeProcess
 /// <summary>Starts the program under test.</summary>
 /// <param name="output">Receives each line of its standard output.</param>
 /// <param name="readErrors">Reads its standard error to the end.</param>
-internal delegate INodeProcess NodeLauncher(Action<string> output, Func<LineReader, Task> readErrors);
+internal delegate INodeProcess NodeLauncher(Action<string> output, Func<TextReader, Task> readErrors);

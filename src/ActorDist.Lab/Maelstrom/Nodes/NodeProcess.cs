@@ -23,11 +23,11 @@ internal sealed class NodeProcess : INodeProcess
     private readonly Channel<Message> _input = Channel.CreateUnbounded<Message>(new UnboundedChannelOptions { SingleReader = true });
     private readonly Task _reading;
 
-    private NodeProcess(Process process, Action<string> read, Func<LineReader, Task> readErrors)
+    private NodeProcess(Process process, Action<string> read, Func<TextReader, Task> readErrors)
     {
         _process = process;
         _identity = ProcessIdentity.Of(process.Id);
-        _reading = Task.WhenAll(ReadAsync(new LineReader(process.StandardOutput), read), readErrors(new LineReader(process.StandardError)));
+        _reading = Task.WhenAll(ReadAsync(process.StandardOutput, read), readErrors(process.StandardError));
         Ended = EndAsync();
         _ = WriteAsync();
     }
@@ -40,7 +40,7 @@ internal sealed class NodeProcess : INodeProcess
     /// <param name="arguments">Its arguments.</param>
     /// <param name="read">Receives each line of its standard output.</param>
     /// <param name="readErrors">Reads its standard error to the end.</param>
-    public static NodeProcess Start(string program, IReadOnlyList<string> arguments, Action<string> read, Func<LineReader, Task> readErrors)
+    public static NodeProcess Start(string program, IReadOnlyList<string> arguments, Action<string> read, Func<TextReader, Task> readErrors)
     {
         string[] words = [.. HasGroups ? [SessionTool] : Array.Empty<string>(), program, .. arguments];
         var start = new ProcessStartInfo(words[0], words[1..])
@@ -90,9 +90,9 @@ internal sealed class NodeProcess : INodeProcess
             own.Send(signal);
     }
 
-    private static async Task ReadAsync(LineReader output, Action<string> read)
+    private static async Task ReadAsync(StreamReader output, Action<string> read)
     {
-        while (await output.ReadAsync() is { } line)
+        while (await output.ReadLineAsync() is { } line)
             read(line);
     }
 

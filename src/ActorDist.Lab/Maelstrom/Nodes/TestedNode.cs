@@ -121,10 +121,10 @@ internal sealed class TestedNode(string name, NodePlace place)
         }
     }
 
-    private async Task KeepErrorsAsync(LineReader errors)
+    private async Task KeepErrorsAsync(TextReader errors)
     {
         await using var log = new StreamWriter(Path.Combine(place.LogFolder, $"{name}.log"), append: true);
-        while (await errors.ReadAsync() is { } line)
+        while (await errors.ReadLineAsync() is { } line)
         {
             await log.WriteLineAsync(line);
             await log.FlushAsync();

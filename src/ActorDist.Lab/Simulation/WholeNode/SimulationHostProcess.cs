@@ -1,6 +1,7 @@
-using System.Diagnostics;
 using System.Text.Json;
 using ActorDist.Lab.Verdicts;
+using ActorDist.Testbed.Processes;
+using CliWrap;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 
@@ -29,11 +30,10 @@ internal static class SimulationHostProcess
     // The host's watchdog bounds this wait.
     private static async Task<string?> ErrorOfAsync(string[] arguments, CancellationToken cancellation)
     {
-        using var process = Process.Start(new ProcessStartInfo("dotnet", [Program, .. arguments]) { UseShellExecute = false, RedirectStandardError = true })!;
-        await using var kill = cancellation.Register(() => process.Kill(entireProcessTree: true));
-        var error = (await process.StandardError.ReadToEndAsync(CancellationToken.None)).Trim();
-        await process.WaitForExitAsync(CancellationToken.None);
-        cancellation.ThrowIfCancellationRequested();
-        return process.ExitCode == 0 ? null : error.Length > 0 ? error : $"The simulator exited with code {process.ExitCode}.";
+        var result = await Tool.ResultOfAsync(Cli.Wrap("dotnet").WithArguments([Program, .. arguments]), cancellation);
+        if (result.IsSuccess)
+            return null;
+
+        return result.StandardError.Trim() is { Length: > 0 } error ? error : $"The simulator exited with code {result.ExitCode}.";
     }
 }

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Cloud.OpenStack;
@@ -18,7 +17,7 @@ internal sealed class LaunchReader(ScalingGroups groups, ICloud? cloud = null) :
     {
         try
         {
-            var launch = DefinitionReader.Launch(JsonBody.Parse(Encoding.UTF8.GetBytes(json)));
+            var launch = DefinitionReader.Launch(JsonBody.Parse(json));
             return (launch, await CheckAsync(launch, key));
         }
         catch (JsonException e)

@@ -13,8 +13,6 @@ internal sealed class EventCollector(bool isCompact = false, Action<int>? progre
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
     private readonly HashSet<JsonNode> _values = new(new PlainValues());
 
-    public bool IsCompact => isCompact;
-
     public List<HistoryEvent> Events { get; } = [];
 
     public int Count => Events.Count;

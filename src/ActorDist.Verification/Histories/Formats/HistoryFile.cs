@@ -3,8 +3,8 @@ using System.Text;
 namespace ActorDist.Verification.Histories.Formats;
 
 /// <summary>
-/// Reads a history in JSON, EDN or Jepsen's log format, detected from the content. The file may be gzipped, and may be UTF-8 or UTF-16 with
-/// or without a byte-order mark.
+/// Reads a history in JSON, EDN or Jepsen's log format, detected from the content. The file may be gzipped, and is UTF-8 unless a
+/// byte-order mark says otherwise.
 /// </summary>
 public static class HistoryFile
 {
@@ -33,7 +33,8 @@ public static class HistoryFile
     private static IReadOnlyList<HistoryEvent> Read(byte[] contents, EventCollector collector)
     {
         const int BytesForDetection = 1 << 20;
-        var bytes = HistoryText.ToUtf8(HistoryText.Unpack(contents));
+        ArgumentNullException.ThrowIfNull(contents);
+        var bytes = HistoryText.ToUtf8(contents);
         var text = Encoding.UTF8.GetString(bytes.AsSpan(0, Math.Min(bytes.Count, BytesForDetection)));
         using var reader = new StreamReader(new MemoryStream(bytes.Array!, bytes.Offset, bytes.Count));
         var events = First(text, 0) switch

@@ -54,12 +54,6 @@ public static class JsonLinesHistory
                 return ReadAll(fromHere, line, events);
             try
             {
-                if (events is { IsCompact: true, Count: > 0 } && TryReadPlain(text, events.Count) is { } plain)
-                {
-                    events.Add(plain);
-                    continue;
-                }
-
                 var value = Encoding.UTF8.GetString(text).Trim().TrimEnd(',');
                 if (value.Length == 0 || value.StartsWith("//", StringComparison.Ordinal))
                     continue;
@@ -90,13 +84,6 @@ public static class JsonLinesHistory
         return line;
     }
 
-    private static HistoryEvent? TryReadPlain(ReadOnlySpan<byte> line, int position)
-    {
-        var json = new Utf8JsonReader(line, Values);
-        return line.StartsWith("{"u8) && json.Read() && PlainJsonEvent.TryRead(ref json, position) is { } plain
-            && json.BytesConsumed == line.Length ? plain : null;
-    }
-
     private static bool IsWhole(string text)
     {
         try
@@ -122,8 +109,7 @@ public static class JsonLinesHistory
                 var start = (int)json.TokenStartIndex;
                 line += bytes[counted..start].Count((byte)'\n');
                 counted = start;
-                var plain = events.IsCompact ? PlainJsonEvent.TryRead(ref json, events.Count) : null;
-                events.Add(plain ?? EventFields.Read(JsonTree.Of(JsonElement.ParseValue(ref json), isEvent: true), events.Count));
+                events.Add(EventFields.Read(JsonTree.Of(JsonElement.ParseValue(ref json), isEvent: true), events.Count));
             }
 
             return events.Events;

@@ -13,6 +13,7 @@ internal static class JsonTree
         JsonValueKind.Array => new JsonArray([.. json.EnumerateArray().Select(item => Of(item))]),
         JsonValueKind.String => JsonValue.Create(json.GetString()),
         JsonValueKind.Object => Map([.. json.EnumerateObject().Select(field => (field.Name, Of(field.Value)))], isEvent),
+        JsonValueKind.Number when json.TryGetInt64(out var integer) => JsonValue.Create(integer),
         _ => JsonValue.Create(json),
     };
 
