@@ -8,7 +8,7 @@ namespace ActorDist.Client;
 /// <summary>The connection pools of one client.</summary>
 /// <remarks>
 /// A TLS handshake costs a node as much CPU time as dozens of requests, so a burst must not start one per request. HTTP/2 shares one
-/// connection. The limits here matter if a proxy or an old node offers only HTTP/1.1. Plain connections are cheap, and have no limit.
+/// connection. The limits here matter if a proxy offers only HTTP/1.1. Plain connections are cheap, and have no limit.
 /// </remarks>
 internal sealed class Connections : IDisposable
 {

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using ActorDist.Pbm.Protocol;
 
 namespace ActorDist.Pbm;
 
@@ -7,9 +6,6 @@ namespace ActorDist.Pbm;
 internal sealed class CrdtWatchPosition(IReadOnlyList<string> words)
 {
     private const string After = "--after";
-
-    /// <summary>Stands for the row of an older node, which has no ID. The next node then still catches up with a majority.</summary>
-    private const string UnknownId = "ffffffffffffffff";
 
     private static readonly string[] TypeSwitches = ["-t", "--type"];
 
@@ -28,15 +24,15 @@ internal sealed class CrdtWatchPosition(IReadOnlyList<string> words)
         var isRepeat = _isResuming && string.Equals(value, _value, StringComparison.Ordinal);
         _type = type.GetString();
         _value = value;
-        _id = row.TryGetProperty("id", out var id) ? id.GetString() : null;
+        _id = row.GetProperty("id").GetString();
         _isResuming = false;
         return !isRepeat;
     }
 
-    /// <summary>The command that continues the watch on a node with these palettes.</summary>
-    public IReadOnlyList<string> Resume(IEnumerable<PbmFrames.Palette> palettes)
+    /// <summary>The command that continues the watch.</summary>
+    public IReadOnlyList<string> Resume()
     {
-        if (_type is null)
+        if (_type is null || _id is null)
             return words;
         _isResuming = true;
 
@@ -45,9 +41,7 @@ internal sealed class CrdtWatchPosition(IReadOnlyList<string> words)
         if (!words.Any(word => TypeSwitches.Any(name => IsSwitch(word, name))))
             resumed.AddRange(["--type", _type]);
 
-        var watch = palettes.FirstOrDefault(palette => palette.Name is "crdt")?.Find(["watch"]);
-        if (watch?.Arguments.Any(argument => argument.Switches.Contains(After, StringComparer.Ordinal)) == true)
-            resumed.AddRange([After, _id ?? UnknownId]);
+        resumed.AddRange([After, _id]);
         return resumed;
     }
 

@@ -90,7 +90,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         PbmConnection connection, Invocation line, [EnumeratorCancellation] CancellationToken cancel, Action<PbmConnection>? moved = null)
     {
         var position = new StreamPosition(line.Words);
-        for (var words = line.Words; ; words = position.Resume(connection.Palettes))
+        for (var words = line.Words; ; words = position.Resume())
         {
             connection.DetectsSilence = true;
             await using var responses = connection.RunAsync(words, cancel, line.Tables == true).GetAsyncEnumerator(cancel);

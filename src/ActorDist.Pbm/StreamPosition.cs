@@ -47,11 +47,11 @@ internal sealed class StreamPosition(IReadOnlyList<string> words)
         return true;
     }
 
-    /// <summary>The command that continues the stream on a node with these palettes.</summary>
-    public IReadOnlyList<string> Resume(IEnumerable<PbmFrames.Palette> palettes)
+    /// <summary>The command that continues the stream.</summary>
+    public IReadOnlyList<string> Resume()
     {
         if (_crdt is not null)
-            return _crdt.Resume(palettes);
+            return _crdt.Resume();
         if (words[0] is not ("register" or "recipe" or "events") || (_rows == 0 && words[0] is not "events"))
             return words;
 

@@ -1,7 +1,6 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess.Naming;
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 
@@ -13,12 +12,12 @@ internal sealed class GroupStore
     private readonly TimeProvider _time;
     private readonly NamedEffects? _effects;
 
-    public GroupStore(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects, ClusterVersion? version = null)
+    public GroupStore(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects)
     {
         (_time, _effects, Convergence) = (time, effects, convergence);
         Reads = new GroupReads(consensus);
-        var fixedNames = new FixedNames(consensus, Reads, time, () => version?.Allows(RenameMarkStateMachine.SinceClusterVersion) == true);
-        Writes = new GroupWrites(consensus, convergence, Reads, fixedNames, time, version);
+        var fixedNames = new FixedNames(consensus, Reads, time);
+        Writes = new GroupWrites(consensus, convergence, Reads, fixedNames, time);
         Creator = new GroupCreator(consensus, Reads, Writes, time);
         Webhooks = new GroupWebhooks(consensus, Reads, Writes);
         Finder = new GroupFinder(Reads, fixedNames, time);

@@ -4,7 +4,6 @@ using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Encoding;
@@ -12,8 +11,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.GroupAccess;
 
 /// <summary>Sends commands to a group's register, and wakes the group's owner afterwards.</summary>
-internal sealed class GroupWrites(
-    IConsensus consensus, IConvergence convergence, GroupReads reads, FixedNames names, TimeProvider time, ClusterVersion? version)
+internal sealed class GroupWrites(IConsensus consensus, IConvergence convergence, GroupReads reads, FixedNames names, TimeProvider time)
 {
     private readonly ConcurrentDictionary<(string Scope, string Key), byte> _deciding = new();
 
@@ -64,8 +62,8 @@ internal sealed class GroupWrites(
         if (command is GroupCommand.Configure { Configuration.Name: var name } && await names.PrepareAsync(group, name) is { } error)
             return new GroupAnswer(group, OutcomeKind.Failed, null, error);
 
-        // The command carries the decision, because the state machine must give the same result on every node.
-        if (command is GroupCommand.Configure configure && version?.Allows(NodeDescription.WireOfAddedFields) == true)
+        // A node of 0.1.1652 may send the command without this field, and every node must then give the same result.
+        if (command is GroupCommand.Configure configure)
             command = configure with { Added = configure.Added.With(AddedField.KeepsFormerName) };
         var outcome = (await consensus.ExecuteAsync(
             new RegisterKey(ScalingGroupStateMachine.KindName, group), GroupCommandEncoding.Encode(command), options)).Outcome;

@@ -33,7 +33,7 @@ public abstract record GroupCommand(CommandStamp Stamp)
         internal AddedFields Added { get; init; }
     }
 
-    /// <summary>Sets the desired size to the running servers, and widens the limits to include it. Older nodes reject it.</summary>
+    /// <summary>Sets the desired size to the running servers, and widens the limits to include it.</summary>
     internal sealed record Adopt(CommandStamp Stamp, int Servers) : GroupCommand(Stamp);
 
     /// <summary>Replaces the launch configuration. Existing servers are not affected.</summary>
@@ -65,7 +65,7 @@ public abstract record GroupCommand(CommandStamp Stamp)
     /// <param name="Change">The number of servers to add, or to remove if negative. Must not be 0.</param>
     public sealed record Scale(CommandStamp Stamp, int Change) : GroupCommand(Stamp)
     {
-        /// <summary>If set, a group with another name answers <see cref="GroupOutcome.NoSuchGroup"/>. Older nodes reject the field.</summary>
+        /// <summary>If set, a group with another name answers <see cref="GroupOutcome.NoSuchGroup"/>.</summary>
         internal string? ExpectedName { get; init; }
     }
 
@@ -86,7 +86,7 @@ public abstract record GroupCommand(CommandStamp Stamp)
     public sealed record FireSchedule(CommandStamp Stamp, Guid PolicyId, long Version, long OccurrenceMs) : GroupCommand(Stamp)
     {
         /// <summary>
-        /// If set, the runs up to <see cref="OccurrenceMs"/> are skipped, and this note goes into the history. Older nodes reject that.
+        /// If set, the runs up to <see cref="OccurrenceMs"/> are skipped, and this note goes into the history.
         /// </summary>
         internal string? SkipNote { get; init; }
 

@@ -64,8 +64,6 @@ public sealed record GroupState(GroupConfiguration Configuration, ReadOnlyMemory
 
     internal AddedFields Added { get; init; }
 
-    internal bool HasAddedFields => Added != default;
-
     /// <summary>Builds the initial state from a create command.</summary>
     public static GroupState Of(GroupCommand.Create create) => new(create.Configuration, create.Launch, create.Secret)
     {

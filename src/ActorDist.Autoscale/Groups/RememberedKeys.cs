@@ -14,8 +14,8 @@ public sealed class RememberedKeys
     private const long LongestMs = 48 * 3600 * 1000;
 
     /// <summary>
-    /// The ledger is appended to a sentinel record that never expires and matches no request. Older nodes ignore a record's trailing bytes
-    /// but preserve them, so the ledger survives a rollback.
+    /// The ledger is appended to a sentinel record that never expires and matches no request. It takes all of that
+    /// record's trailing bytes.
     /// </summary>
     private static readonly byte[] LedgerPrefix = Encode(new RememberedKey(Guid.AllBitsSet, 0, Guid.Empty, long.MaxValue, default, 0));
 

@@ -2,7 +2,7 @@ namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
 /// A range of scheduled runs that were skipped as too late. If the clock was ahead and is corrected, they can still fire. Ranges are stored
-/// in the group's <see cref="RememberedKeys"/>, which older nodes preserve.
+/// in the group's <see cref="RememberedKeys"/>.
 /// </summary>
 /// <param name="AfterMs">The exclusive start.</param>
 /// <param name="UntilMs">The inclusive end.</param>

@@ -59,8 +59,7 @@ internal static class RequestServices
     {
         var consensus = node.Get<IConsensus>();
         var time = node.Get<TimeProvider>();
-        var groups = new GroupStore(
-            consensus, node.Get<IConvergence>(), time, node.Get<NamedEffects>(), ClusterVersion.Get(node.Get<ActorSystem>()));
+        var groups = new GroupStore(consensus, node.Get<IConvergence>(), time, node.Get<NamedEffects>());
         return new ScalingGroups(groups, new RequestIdGuard(groups, consensus, time, SubmitAsync).CheckAsync);
 
         // The shard region starts later, so its client is resolved on use.

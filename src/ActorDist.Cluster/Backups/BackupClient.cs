@@ -28,21 +28,15 @@ internal sealed class BackupClient(
         // Catch up first: keyed CRDT writes block during the snapshot's own catch-up, and this keeps that one short.
         await stores.CatchUpAsync(cancellation);
         await using var file = new BackupWriter(to, engine.Cluster!, time.GetUtcNow(), stores.Objects?.Missing ?? [], progress);
-        var (others, footer) = (new StoreSnapshot(stores, cancellation), new Schema.Footer());
+        var others = new StoreSnapshot(stores, cancellation);
+        var footer = new Schema.Footer { Snapshot = true };
         var isWatched = await keyedWrites.RunAsync(others, async () =>
         {
-            footer.Snapshot = await snapshots.TryReadAsync(file.Add, others.OnRegistersCut, cancellation);
-            if (!footer.Snapshot)
-            {
-                others.OnRegistersCut();
-                await foreach (var entry in stores.Registers.ReadAsync(cancellation))
-                    file.Add(entry);
-            }
-
+            await snapshots.ReadAsync(file.Add, others.OnRegistersCut, cancellation);
             await others.ReadAsync(file.Add);
         });
         footer.Missing.Add(others.Missing);
-        footer.ResendSafe = isWatched && footer.Snapshot;
+        footer.ResendSafe = isWatched;
         (footer.Ended, footer.Floor) = (time.GetUtcNow().ToUnixTimeMilliseconds(), await floor.ReadAsync());
         footer.KeyHorizon = await stores.Registers.ReadKeyHorizonAsync();
         return file.End(footer);

@@ -72,7 +72,6 @@ public static class BackupHosting
             time)
         {
             Previews = provider.GetServices<IRestorePreview>(),
-            Checks = provider.GetServices<IRestoreCheck>(),
             Ungated = ungated,
         };
         var objects = provider.GetService<QuorumActors>() is null ? null : ActivatorUtilities.CreateInstance<ObjectPart>(

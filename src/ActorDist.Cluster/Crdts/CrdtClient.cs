@@ -34,7 +34,6 @@ internal sealed class CrdtClient(
     private readonly OperationCatchUp _catchUp = new(system, settings);
     private readonly PreviousNode _previous = new(system, settings);
     private readonly PeerNames _peerNames = new(system, settings);
-    private readonly ClusterVersion _version = ClusterVersion.Get(system);
 
     Akka.Cluster.UniqueAddress? ICrdts.Node => _cluster.SelfUniqueAddress;
 
@@ -156,11 +155,7 @@ internal sealed class CrdtClient(
         if (name.Type is not ReplicatedDataType type)
             return await OperationCrdts.ChangeAsync(name, change, level, cancellation);
 
-        var context = new ChangeContext(_cluster.SelfUniqueAddress, Now, _cluster.Find, settings.MaxState)
-        {
-            SendsCounterDeltas = _version.Allows(NodeDescription.WireOfAddedFields),
-            MayFreezeText = _version.Allows(NodeDescription.WireOfTextOverlays),
-        };
+        var context = new ChangeContext(_cluster.SelfUniqueAddress, Now, _cluster.Find, settings.MaxState);
         return await (type.Name is CounterRights.TypeName ? rights.SpendAsync(type, name.Name, ChangeOnceAsync, cancellation) : ChangeOnceAsync());
 
         Task<CrdtOutcome> ChangeOnceAsync() =>

@@ -119,8 +119,8 @@ internal static class ClusterChecks
 
     private static HealthFinding Versions(IReadOnlyList<ExaminedNode> nodes)
     {
-        var versions = nodes.Where(node => node.Answers)
-            .GroupBy(node => node.Report?.Version ?? "an older version, which cannot be checked,", StringComparer.Ordinal)
+        var versions = nodes.Where(node => node.Report is not null)
+            .GroupBy(node => node.Report!.Version, StringComparer.Ordinal)
             .Select(group => $"{group.Key} on {string.Join(", ", group.Select(node => node.Name))}").ToList();
         return versions.Count > 1
             ? new("versions", Warning, $"Versions are mixed: {string.Join("; ", versions)}.", "Finish the rolling upgrade.")

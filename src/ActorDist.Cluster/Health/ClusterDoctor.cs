@@ -117,16 +117,6 @@ internal sealed class ClusterDoctor(
 
     private async Task<ExaminedNode> ExamineAsync(NodeDescription node)
     {
-        // First check with Identify that the node has a health reporter. An older node has none, and could not decode the request.
-        var identity = await _survey.AskAsync<ActorIdentity>(node, new Identify(node.Name), AnswerTimeout);
-        if (identity?.Subject is null)
-        {
-            // Akka also answers "no such actor" on behalf of a dead node, so only a real reply shows that the node runs.
-            var answers = identity is not null && await new NodeSurvey(system, ReplicaReporter.Name)
-                .AskAsync<ReplicaProtocol.Report>(node, ReplicaProtocol.AskReport.Instance, AnswerTimeout) is not null;
-            return new ExaminedNode(node.Name, ReplicaNodes.IdOf(node), answers, Report: null);
-        }
-
         var sentAt = clock.GetUtcNow().ToUnixTimeMilliseconds();
         var report = await _survey.AskAsync<HealthReporter.Report>(node, HealthReporter.Ask.Instance, AnswerTimeout);
         return new ExaminedNode(node.Name, ReplicaNodes.IdOf(node), Answers: report is not null, report)

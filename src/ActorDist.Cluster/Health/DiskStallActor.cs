@@ -34,7 +34,6 @@ internal sealed class DiskStallActor : ReceiveActor, IWithTimers
         _nodes = nodes;
         _rule = new DiskStallRule(options.Self);
         Receive<Tick>(_ => OnTick());
-        Receive<ActorIdentity>(identity => identity.Subject?.Tell(new Probe((long)identity.MessageId)));
         Receive<Probe>(OnProbe);
         Receive<Synced>(synced => _rule.PeerSynced(synced.Disk, synced.SentAt));
     }
@@ -71,12 +70,11 @@ internal sealed class DiskStallActor : ReceiveActor, IWithTimers
             WriteTest(onSynced: null);
     }
 
-    /// <summary>An older release has no such actor and could not decode a probe, so each probe begins with Identify.</summary>
     private void ProbePeers(long now)
     {
         var peers = _nodes.Nodes.Select(node => Address.Parse(node.Address)).Where(peer => !peer.Equals(_cluster.SelfAddress));
         foreach (var peer in peers)
-            Context.ActorSelection(new RootActorPath(peer) / "user" / Name).Tell(new Identify(now));
+            Context.ActorSelection(new RootActorPath(peer) / "user" / Name).Tell(new Probe(now));
     }
 
     /// <summary>An idle disk may be hung too, so only a new write is proof.</summary>

@@ -2,7 +2,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Health;
 
-/// <summary>A member as the doctor found it. A node that answers without a report runs a version that has no checks.</summary>
+/// <summary>A member as the doctor found it. A summary may count it as answering before its report has arrived.</summary>
 internal sealed record ExaminedNode(string Name, ReplicaId Disk, bool Answers, HealthReporter.Report? Report)
 {
     /// <summary>Bounds on how far its clock is ahead of the doctor's, in milliseconds. Network delay only widens them.</summary>

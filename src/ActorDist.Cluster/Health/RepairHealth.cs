@@ -48,7 +48,7 @@ internal sealed class RepairHealth : IDisposable
                 Name,
                 HealthStatus.Warning,
                 $"The registers cannot be compared with {Names(unproven[false])}.",
-                "Both nodes must have finished starting, reach each other, and be newer than 0.1.868.");
+                "Both nodes must have finished starting, and reach each other.");
         }
     }
 

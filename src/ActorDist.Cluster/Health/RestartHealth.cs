@@ -67,12 +67,6 @@ internal sealed class RestartHealth(
         }
     }
 
-    /// <summary>An older release has no reporter and could not decode the question, so Identify comes first.</summary>
-    private async Task<ReplicaCondition?> AskAsync(NodeDescription node)
-    {
-        var identity = await _survey.AskAsync<ActorIdentity>(node, new Identify(node.Name));
-        if (identity?.Subject is null)
-            return null;
-        return await _survey.AskAsync<ReplicaCondition>(node, ConditionReporter.Ask.Instance);
-    }
+    private Task<ReplicaCondition?> AskAsync(NodeDescription node) =>
+        _survey.AskAsync<ReplicaCondition>(node, ConditionReporter.Ask.Instance);
 }

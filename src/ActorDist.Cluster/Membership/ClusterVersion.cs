@@ -12,10 +12,13 @@ internal sealed class ClusterVersion(ActorSystem system) : IExtension
     /// <summary>The version of this release.</summary>
     public const int Newest = SyncedSequenceFile.NewestClusterVersion;
 
+    /// <summary>The version of the last release. Its formats need no gate, and a node with an earlier one is refused.</summary>
+    public const int Oldest = SyncedSequenceFile.OldestClusterVersion;
+
     private volatile NodeStorage? _storage;
 
-    /// <summary>It stays 0 in an embedded cluster, which has no operator to finalize it.</summary>
-    public int Current => _storage?.ClusterVersion ?? 0;
+    /// <summary>It stays <see cref="Oldest"/> in an embedded cluster, which has no operator to finalize it.</summary>
+    public int Current => _storage?.ClusterVersion ?? Oldest;
 
     public static ClusterVersion Get(ActorSystem system) => system.WithExtension<ClusterVersion, Provider>();
 
@@ -46,8 +49,7 @@ internal sealed class ClusterVersion(ActorSystem system) : IExtension
     /// <summary>Durably raises the version, and tells the other members. Returns whether it was raised.</summary>
     public bool Raise(int version)
     {
-        var isSupported = version >= NodeDescription.WireOfAddedFields && version <= Newest;
-        if (!isSupported || Allows(version))
+        if (version > Newest || Allows(version))
             return false;
         if (_storage?.RaiseClusterVersion(version) != true)
             return false;

@@ -18,8 +18,6 @@ internal sealed class Contacts
             return "their disks do not belong to the same cluster";
         if (string.Equals(self.DiskId, peer.DiskId, StringComparison.Ordinal))
             return "they run on copies of one disk";
-        if (Math.Min(self.OldestWire, peer.OldestWire) < NodeDescription.WireOfGreetings)
-            return "the upgrade is not finalized on both";
         return self.Refusal(peer) ?? SharedSettingsCheck.Differences(self.SharedSettings, peer).FirstOrDefault();
     }
 

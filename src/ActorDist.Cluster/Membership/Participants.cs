@@ -11,7 +11,7 @@ internal static class Participants
     /// <summary>Whether participants are selected by role. If this node lacks the role, it treats every member as a participant.</summary>
     public static bool SelectsByRole(this Akka.Cluster.Cluster cluster) => cluster.SelfRoles.Contains(Role);
 
-    /// <summary>Earlier releases have no role. They count once they have introduced themselves to the directory.</summary>
+    /// <summary>A member whose role was overwritten counts once it has introduced itself to the directory.</summary>
     public static bool IsParticipant(this Akka.Cluster.Cluster cluster, Member member, NodeDirectory directory) =>
         !cluster.SelectsByRole() || member.HasRole(Role)
         || directory.Nodes.Any(node => string.Equals(node.Address, member.Address.ToString(), StringComparison.Ordinal));

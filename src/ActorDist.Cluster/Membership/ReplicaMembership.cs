@@ -7,9 +7,6 @@ namespace ActorDist.Cluster.Membership;
 /// <summary>Provides the current <see cref="ReplicaQuorum"/>. It is an extension because Akka creates the downing provider.</summary>
 internal sealed class ReplicaMembership(ActorSystem system) : IExtension
 {
-    /// <summary>From this <see cref="NodeDescription.NewestWire"/> on, a node counts replicas in its downing decisions.</summary>
-    private const int WireOfReplicaDowning = NodeDescription.WireOfGroupNames;
-
     private readonly bool _hasDefaultStrategy = HasDefaultStrategy(system);
     private volatile Source? _source;
     private volatile Snapshot? _last;
@@ -43,17 +40,17 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
     /// <inheritdoc cref="NodeDescription.ClusterId"/>
     public string ClusterId => _source?.ClusterId?.Invoke() ?? "";
 
+    /// <summary>Whether downing decisions count the <see cref="Outsiders"/>. All members must agree on this.</summary>
+    public bool CountsOutsiders => _source?.CountsOutsiders == true;
+
     /// <summary>Whether <see cref="PartitionResolver"/> decides, which requires the default provider and strategy.</summary>
     public bool ResolvesPartitions => _hasDefaultStrategy && Akka.Cluster.Cluster.Get(system).DowningProvider is MonotonicDowningProvider;
 
-    /// <summary>Null if an older member or another resolver counts members. With two rules, both sides could continue or stop.</summary>
+    /// <summary>Null if another resolver counts members. With two rules, both sides could continue or stop.</summary>
     public ReplicaQuorum? ForDowning
     {
         get
         {
-            if (!AllSpeak(WireOfReplicaDowning))
-                return null;
-
             var hasNoOtherResolver = ResolvesPartitions || Akka.Cluster.Cluster.Get(system).DowningProvider is NoDowning;
             return hasNoOtherResolver ? Current : null;
         }
@@ -72,9 +69,6 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
     };
 
     public static ReplicaMembership Get(ActorSystem system) => system.WithExtension<ReplicaMembership, Provider>();
-
-    /// <inheritdoc cref="NodeDirectory.AllSpeak"/>
-    public bool AllSpeak(int wire) => _source?.Directory.AllSpeak(wire) == true;
 
     /// <summary>The contacts that vote as replicas, although they are not members of this node's Akka cluster.</summary>
     public List<(ReplicaId Disk, Greeting Greeting)> Outsiders()
@@ -103,7 +97,8 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
         Func<Configuration> Replicas,
         NodeDirectory Directory,
         Func<IEnumerable<NodeDescription>, Dictionary<ReplicaId, NodeDescription>> ByDisk,
-        Func<string?>? ClusterId = null);
+        Func<string?>? ClusterId = null,
+        bool CountsOutsiders = false);
 
     private sealed record Snapshot((object Members, Configuration Replicas, long Version) Inputs, ReplicaQuorum Quorum);
 

@@ -48,7 +48,7 @@ internal sealed class SeenPartition(List<Member> members, List<NodeDescription> 
             IsLeaving: member.Status is MemberStatus.Leaving, IsIntroduced: quorum?.KnowsDiskOf(member) is true));
         var view = new PartitionView(described, quorum?.Replicas ?? Configuration.None, reports);
         var seen = new SeenPartition(members, [], self, view);
-        return ClusterVersion.Get(cluster.System).Allows(NodeDescription.WireOfGreetings) ? seen.With(replicas.Outsiders()) : seen;
+        return replicas.CountsOutsiders ? seen.With(replicas.Outsiders()) : seen;
     }
 
     /// <inheritdoc cref="PartitionView.ForEarlyStop"/>

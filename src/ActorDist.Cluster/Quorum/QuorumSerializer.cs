@@ -91,14 +91,15 @@ public sealed class QuorumSerializer : ProtobufSerializer
 
     private static Schema.ListObjects Encode(ListObjects list)
     {
-        var schema = new Schema.ListObjects { After = list.After, AcceptsLarge = list.AcceptsLarge, Only = list.Only };
+        // 0.1.1652 reads AcceptsLarge.
+        var schema = new Schema.ListObjects { After = list.After, AcceptsLarge = true, Only = list.Only };
         if (list.HintFor is { } target)
             (schema.High, schema.Low) = (target.High, target.Low);
         return schema;
     }
 
     private static ListObjects Decode(Schema.ListObjects schema) =>
-        new(schema.HasHigh ? new ReplicaId(schema.High, schema.Low) : null, schema.After, schema.AcceptsLarge, schema.Only);
+        new(schema.HasHigh ? new ReplicaId(schema.High, schema.Low) : null, schema.After, schema.Only);
 
     private static Schema.Objects Encode(Objects objects) => new()
     {

@@ -207,8 +207,8 @@ internal sealed class RecipeClient(
     }
 
     /// <summary>
-    /// Detects a take recorded by the first release, and keeps its old step keys. With different keys, a retry would take a second item.
-    /// That release stored no fingerprints, so only its records match both the old and the new fingerprint.
+    /// Detects a take in old data, and keeps its plain step keys. With different keys, a retry would take a second item.
+    /// Such a record has no fingerprint, so it alone matches the fingerprints of both forms.
     /// </summary>
     private async Task<RecipeResult> WithOriginalStepKeysAsync(RegisterKey queue, RecipeCommand take, string key, RecipeResult first)
     {
@@ -221,7 +221,7 @@ internal sealed class RecipeClient(
 
     /// <summary>
     /// The request bytes that a retry must match. They omit the session, which changes after a crash. Negative tokens become 0, because
-    /// earlier releases stored withdrawals without a token.
+    /// old records have withdrawals without a token.
     /// </summary>
     private static byte[] RequestOf(RecipeCommand command) => (command with { Session = "", Token = Math.Max(command.Token, 0) }).Encode();
 

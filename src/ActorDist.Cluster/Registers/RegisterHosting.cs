@@ -149,7 +149,8 @@ public static class RegisterHosting
             var priority = services.GetService<WritePriority>()!;
             priority.DeliverTo(system.ActorOf(ClaimKeeper.Props(priority, directory), ClaimKeeper.Name));
             ReplicaMembership.Get(system).Follow(new ReplicaMembership.Source(
-                () => engine.Replica?.Configuration ?? Configuration.None, directory, ReplicaNodes.ByDisk, () => engine.Cluster));
+                () => engine.Replica?.Configuration ?? Configuration.None, directory, ReplicaNodes.ByDisk, () => engine.Cluster,
+                CountsOutsiders: options.Settings.GreetsPeers));
             engine.SlowNodes = SlowNodes.Get(system);
             engine.Start();
             system.ActorOf(LatencyActor.Props(options.Self, SyncTime), LatencyActor.Name);
@@ -167,7 +168,8 @@ public static class RegisterHosting
                     engine, directory, services.GetService<PeersFile>()!, new PlainMembers(disk.Directory.Path),
                     options.Node, seeds, options.OnFatal)),
                 RejoiningActor.Name);
-            system.ActorOf(GreetingActor.Props(engine, directory, services.GetService<PeersFile>()!), GreetingActor.Name);
+            if (options.Settings.GreetsPeers)
+                system.ActorOf(GreetingActor.Props(engine, directory, services.GetService<PeersFile>()!), GreetingActor.Name);
             if (options.Settings.CollectAfter > TimeSpan.Zero)
             {
                 var collector = TombstoneCollector.Props(engine, store, directory, options, receipts, idempotency.Acknowledged, EndAsync);
@@ -185,7 +187,7 @@ public static class RegisterHosting
         var (engine, passenger) = (services.GetRequiredService<ReplicaEngine>(), services.GetService<ISharedStreamReceiver>());
         var (system, directory) = (services.GetRequiredService<ActorSystem>(), services.GetRequiredService<NodeDirectory>());
         var flows = services.GetService<NodeFaults>() is { } faults ? new StreamFlows(faults, directory) : null;
-        return new StreamListeners(options.Settings.StreamEndPoint, options.Settings.TlsStreamEndPoint, options.Self, system, directory, Take);
+        return new StreamListeners(options.Settings.StreamEndPoint, options.Settings.TlsStreamEndPoint, options.Self, system, Take);
 
         void Take(IReadOnlyList<ReadOnlyMemory<byte>> arrived)
         {

@@ -25,6 +25,12 @@ public sealed record RegisterSettings(
     TimeSpan CollectAfter,
     IPEndPoint? StreamEndPoint = null)
 {
+    /// <summary>
+    /// Whether a restarted replica greets its peers, to vote and to count in their downing decisions before it has joined. It is off in an
+    /// embedded cluster. Members that differ in this would down each other by different rules.
+    /// </summary>
+    internal bool GreetsPeers { get; init; }
+
     /// <summary>Whether to start even if peers report that this disk has lost writes (<c>actordist.storage.accept-loss</c>).</summary>
     public bool AcceptLoss { get; init; }
 

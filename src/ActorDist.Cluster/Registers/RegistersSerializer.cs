@@ -67,7 +67,6 @@ public sealed class RegistersSerializer : ProtobufSerializer
         Bind("dc", Schema.Compare.Parser, ReturnWire.Encode, ReturnWire.Decode);
         Bind("dr", Schema.Compared.Parser, ReturnWire.Encode, ReturnWire.Decode);
         Bind("ws", Schema.Subscribe.Parser, WatchWire.Encode, WatchWire.Decode);
-        Bind("wn", Schema.Changed.Parser, WatchWire.Encode, WatchWire.Decode);
         Bind(
             "cl", Schema.Claim.Parser, (Claim m) => new Schema.Claim { Id = m.Id, Keys = { m.Keys.Select(key => key.Text) } },
             m => new Claim(m.Id, [.. m.Keys.Select(key => new RegisterKey(key))]));

@@ -78,7 +78,7 @@ public sealed class DurableDataStore : UntypedActor
         }
     }
 
-    /// <summary>Compacts deltas into full states. Older releases cannot read deltas, and the next start is faster without them.</summary>
+    /// <summary>Compacts deltas into full states, because the next start is faster without them.</summary>
     protected override void PostStop()
     {
         _retry?.Cancel();

@@ -33,10 +33,10 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         _db = db;
         _mark = mark;
         Journal.Replay(path, remains, db, logged, mark.Sequence, name => _families.GetOrAdd(name, Family));
-        mark.SetJournaled(options.Journal);
+        mark.RaiseVersion(SyncedSequenceFile.OldestClusterVersion);
         mark.Raise(db.Sequence);
         _committer = new GroupCommitter(path, options.CommitQueueSize, group => WriteSynced(group.SelectMany(pending => pending.Batch.Writes)), onFatal);
-        _journal = new Journal(path, db, options.Journal, fault => _committer.Fail(fault));
+        _journal = new Journal(path, db, fault => _committer.Fail(fault));
         _reclaimer = new SpaceReclaimer(db, _journal, _room, options, fault => _committer.Fail(fault));
         _reclaimer.Start(() => _families.Values);
     }
@@ -139,8 +139,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         _committer.Dispose();
         try
         {
-            if (_journal.Close())
-                _mark.SetJournaled(false);
+            _journal.Close();
         }
         finally
         {
@@ -154,7 +153,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     {
         try
         {
-            _mark.SetVersion((uint)version);
+            _mark.RaiseVersion(version);
             return true;
         }
         catch (IOException fault)
@@ -163,6 +162,9 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
             return false;
         }
     }
+
+    /// <inheritdoc cref="Journal.MoveToDatabase"/>
+    internal void SettleJournal() => _journal.MoveToDatabase();
 
     /// <summary>Fails every later read and write, as a disk error does.</summary>
     internal void Disable(Exception cause) => _committer.Fail(cause);

@@ -41,12 +41,6 @@ public sealed record NodeStorageOptions
     /// </summary>
     public bool AcceptLoss { get; init; }
 
-    /// <summary>
-    /// Whether small commits use the node's own journal, which is cheaper than RocksDB's log. A release without the journal can then open
-    /// the storage only after a clean shutdown. Default true.
-    /// </summary>
-    public bool Journal { get; init; } = true;
-
     /// <summary>The shortest pause between two searches for deleted data.</summary>
     internal TimeSpan ReclaimInterval { get; init; } = TimeSpan.FromSeconds(30);
 
@@ -64,7 +58,6 @@ public sealed record NodeStorageOptions
             VerifyChecksumsLimit = Size("verify-checksums-limit", defaults.VerifyChecksumsLimit),
             KeepFree = section.HasPath("keep-free") ? NotNegative("keep-free", section.Size("keep-free", Section)) : defaults.KeepFree,
             AcceptLoss = section.HasPath("accept-loss") && section.Switch("accept-loss", Section),
-            Journal = !section.HasPath("journal") || section.Switch("journal", Section),
         };
 
         long Size(string name, long byDefault) => Positive(name, section.HasPath(name) ? section.Size(name, Section) : byDefault);

@@ -9,19 +9,18 @@ namespace ActorDist.Cluster.Storage;
 /// loss.
 /// </summary>
 /// <remarks>
-/// The format is little-endian: a magic number, the version, the sequence number and a checksum. The version is 2 while a journal may hold
-/// writes, so that a release without journal support refuses to start. Once an upgrade is finalized, it is the cluster version, so
-/// that every older release refuses.
+/// The format is little-endian: a magic number, the version, the sequence number and a checksum. The version is the cluster version, so
+/// that a release with older formats refuses to start. Versions 1, 2 and 8 to 10 have the same layout, and are raised on opening.
 /// </remarks>
 internal sealed class SyncedSequenceFile : IDisposable
 {
     /// <summary>The newest cluster version whose data this release reads.</summary>
     public const int NewestClusterVersion = 11;
 
-    private const uint FirstClusterVersion = 8;
+    /// <summary>The cluster version that every opened directory has at least. It is that of 0.1.1652.</summary>
+    public const int OldestClusterVersion = 11;
+
     private const uint Magic = 0x4B4D5341;
-    private const uint Plain = 1;
-    private const uint Journaled = 2;
     private const int Size = 20;
 
     private readonly Lock _gate = new();
@@ -30,11 +29,15 @@ internal sealed class SyncedSequenceFile : IDisposable
     private ulong _sequence;
     private volatile uint _version;
 
-    private SyncedSequenceFile(string path, SafeFileHandle file, (ulong Sequence, uint Version) stored) =>
-        (_path, _file, _sequence, _version) = (path, file, stored.Sequence, Math.Max(stored.Version, Journaled));
+    private SyncedSequenceFile(string path, SafeFileHandle file, (ulong Sequence, uint Version) stored)
+    {
+        _path = path;
+        _file = file;
+        _sequence = stored.Sequence;
+        _version = Math.Max(stored.Version, OldestClusterVersion);
+    }
 
-    /// <summary>The cluster version, or 0 if none was finalized.</summary>
-    public int ClusterVersion => _version >= FirstClusterVersion ? (int)_version : 0;
+    public int ClusterVersion => (int)_version;
 
     /// <summary>The sequence number of the last durable write.</summary>
     public ulong Sequence => Volatile.Read(ref _sequence);
@@ -75,15 +78,12 @@ internal sealed class SyncedSequenceFile : IDisposable
             Write(sequence);
     }
 
-    /// <summary>Durably records whether journal files may exist.</summary>
-    public void SetJournaled(bool isJournaled) => SetVersion(isJournaled ? Journaled : Plain);
-
-    /// <summary>Durably sets the version. A cluster version is never lowered.</summary>
-    public void SetVersion(uint version)
+    /// <summary>Durably raises the cluster version. It is never lowered.</summary>
+    public void RaiseVersion(int version)
     {
         lock (_gate)
         {
-            _version = Math.Max(version, (uint)ClusterVersion);
+            _version = Math.Max((uint)version, _version);
             Write(_sequence);
             DurableFile.Sync(_file, _path);
         }
@@ -103,7 +103,7 @@ internal sealed class SyncedSequenceFile : IDisposable
         }
 
         var version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[4..]);
-        return version is Plain or Journaled or (>= FirstClusterVersion and <= NewestClusterVersion)
+        return version is 1 or 2 or (>= 8 and <= NewestClusterVersion)
             ? (BinaryPrimitives.ReadUInt64LittleEndian(bytes[8..]), version)
             : throw new DataDirectoryException(DiskAdvice.UnknownVersion(path, version, NewestClusterVersion));
     }

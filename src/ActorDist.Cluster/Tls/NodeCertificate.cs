@@ -44,9 +44,6 @@ public sealed class NodeCertificate
 
     private State Current => _fixed ?? _state!.Value;
 
-    /// <summary>Wraps a certificate that is already loaded, with its private key. It is never renewed.</summary>
-    public static NodeCertificate Of(X509Certificate2 certificate) => new(WithoutAuthority(certificate, chain: null));
-
     /// <summary>Reads the files.</summary>
     /// <exception cref="ConfigurationException">They cannot be used; the message says why in one sentence.</exception>
     public static NodeCertificate Open(CertificateFiles files, TimeProvider time)

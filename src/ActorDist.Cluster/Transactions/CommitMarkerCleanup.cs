@@ -54,8 +54,6 @@ internal sealed class CommitMarkerCleanup(ConsensusClient registers, NodeDirecto
     /// <summary>Takes the markers to remove with this node's next vote on the register.</summary>
     public IReadOnlyList<OpId> TakeAt(string key)
     {
-        if (!directory.AllSpeak(NodeDescription.WireOfGroupCommit))
-            return [];
         lock (_lock)
             return _markers.Remove(key, out var markers) ? markers : [];
     }

@@ -1,5 +1,4 @@
 using System.Collections.ObjectModel;
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
@@ -17,8 +16,7 @@ internal sealed class GroupCommit(
     TransactionVotes votes,
     StripedKeyLocks keyLocks,
     IdempotencyStore idempotency,
-    AcknowledgedPuts acknowledged,
-    NodeDirectory directory)
+    AcknowledgedPuts acknowledged)
 {
     private const int MaxGroupSize = PlannedRecord.MaxPerWrite;
     private readonly Lock _lock = new();
@@ -32,8 +30,7 @@ internal sealed class GroupCommit(
         && request is { Name: null } or { Memo: null }
         && !request.Isolation.SeesPlans()
         && keys.Written.Count == keys.All.Count
-        && keys.All.Any(IsShared)
-        && directory.AllSpeak(NodeDescription.WireOfGroupCommit);
+        && keys.All.Any(IsShared);
 
     /// <summary>Executes a transaction with others on the same registers. Returns null, with no effect, if it must run alone.</summary>
     public async Task<TransactionAnswer?> ExecuteAsync(GroupMember member, TransactionKeys keys, Contender contender)
@@ -107,7 +104,7 @@ internal sealed class GroupCommit(
     /// </summary>
     private async Task<IReadOnlyList<TransactionAnswer?>?> AttemptWithoutReadingAsync(Group group, LocalLocks localLocks)
     {
-        if (group.Keyed.Any() || localLocks.IsContended || !directory.AllSpeak(NodeDescription.WireOfFirstVotes))
+        if (group.Keyed.Any() || localLocks.IsContended)
             return null;
         if (await reads.LocalStatesAsync(group.Shared) is not { } known)
             return null;

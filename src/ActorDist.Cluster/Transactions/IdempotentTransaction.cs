@@ -62,10 +62,7 @@ internal sealed class IdempotentTransaction(TransactionRequest request, string n
         return answer with { Outcome = GeneratedKey.OutcomeWithoutLookup(name), Error = IdempotencyStore.NotLookedUp(answer.Error) };
     }
 
-    /// <summary>
-    /// The fingerprint stored with a rejection. An older node would replay the rejection as a success, but a different fingerprint makes it
-    /// reject the retry instead.
-    /// </summary>
+    /// <summary>A rejection is stored with the lowest bit of its fingerprint flipped, unless its key is short-lived.</summary>
     private static ulong FingerprintOfRejection(ulong fingerprint) =>
         KeyedRequest.EpochOf(fingerprint) is null ? fingerprint ^ 1 : fingerprint;
 

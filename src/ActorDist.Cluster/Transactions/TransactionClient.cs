@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.Idempotency;
@@ -23,7 +22,6 @@ internal sealed class TransactionClient(
     StripedKeyLocks keyLocks,
     WritePriority priority,
     IdempotencyStore idempotency,
-    NodeDirectory directory,
     RegisterSettings settings) : ITransactions
 {
     /// <summary>The reply if every attempt until the deadline lost a conflict.</summary>
@@ -92,9 +90,6 @@ internal sealed class TransactionClient(
 
     private async Task<TransactionAnswer> PutAcknowledgedAsync(TransactionRequest request, TransactionKeys keys)
     {
-        if (!idempotency.Acknowledged.AreEnabled)
-            return TransactionAnswer.Failed(AcknowledgedKeys.NotEnabled);
-
         using var contender = new Contender(priority, keys.All, settings.OperationTimeout);
         if (!request.IsRetry)
             await priority.GiveAsync(keys.All);
@@ -104,10 +99,6 @@ internal sealed class TransactionClient(
 
     private async Task<TransactionAnswer> CoordinateAsync(TransactionRequest request, TransactionKeys keys, IdempotentTransaction? keyed)
     {
-        // An older node could not decode a register that has locks.
-        if (directory.Nodes.FirstOrDefault(node => node.RegisterFormat < RegisterState.NewestFormat) is { } old)
-            return TransactionAnswer.Failed($"{old.Name} runs a version without transactions; upgrade it first. Nothing was done");
-
         // New writers wait for operations that keep losing conflicts, which would otherwise starve.
         using var contender = new Contender(priority, keys.All, settings.OperationTimeout);
         if (keys.MayWrite && !request.IsRetry)

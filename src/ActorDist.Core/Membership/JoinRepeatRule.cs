@@ -34,7 +34,7 @@ internal sealed class JoinRepeatRule
     public bool TryNoteRepeat(MemberKey member) => _repeatedTo.Add(member);
 
     /// <summary>Whether an overdue node may repeat its join to a process that has just sent it a report.</summary>
-    /// <param name="sender">That process. Its UID is 0 if it runs an older release.</param>
+    /// <param name="sender">That process.</param>
     /// <param name="members">The members in this node's gossip.</param>
     public static bool MayRepeatTo(MemberKey sender, IEnumerable<KnownMember> members)
     {

@@ -16,7 +16,7 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
     private const byte Mark = 0xFF;
 
     /// <summary>
-    /// A sentinel in the list of spent IDs that encodes <see cref="Stamp.WasAbsent"/>. Older nodes ignore it. It cannot collide with a real
+    /// A sentinel in the list of spent IDs that encodes <see cref="Stamp.WasAbsent"/>. It cannot collide with a real
     /// ID, because real session numbers are odd.
     /// </summary>
     private static readonly OpId AbsentMark = new(ulong.MaxValue - 1, 1);

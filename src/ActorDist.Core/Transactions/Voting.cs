@@ -59,8 +59,7 @@ internal static class Voting
         if (conflicts || register.Version < stamp.Version)
             return new StepResult(new Vote(VoteKind.Busy, locks.Writer ?? locks.Readers.FirstOrDefault()), locks);
 
-        // Count readers toward MaxOpen. Each one that commits becomes an open transaction, and older nodes cannot decode more than that
-        // many.
+        // Count readers toward MaxOpen. Each one that commits becomes an open transaction.
         if (locks.Open.Count + locks.Readers.Count >= RegisterLocks.MaxOpen || !locks.HasRoomFor(wanted))
             return new StepResult(new Vote(VoteKind.Busy, locks.Open.Concat(locks.Readers).First()), locks);
 

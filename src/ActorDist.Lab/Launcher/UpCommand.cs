@@ -151,7 +151,7 @@ internal sealed class UpCommand
         {
             Console.WriteLine($"  load balancer  {real.Balancer}  for up to {real.Limit} real servers");
 
-            // The simulated servers of an older release's traffic would otherwise become processes, and use up that limit.
+            // The simulated servers of earlier traffic would otherwise become processes, and use up that limit.
             await new TrafficTenant(() => home.Nodes[0].Client).DeleteGroupsAsync(cancellation);
         }
 

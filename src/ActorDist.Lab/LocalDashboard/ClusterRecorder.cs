@@ -208,10 +208,6 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         var route = $"cluster/local-events?kinds={RequestLog.EventKinds},{FaultCommands.EventKind}&after={known.Last}";
         var at = new Uri(node.Spec.Http, route);
         var reply = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
-
-        // A node of an older release has no such route.
-        if (reply.Status == 404)
-            return;
         var (last, events) = reply.Read<LocalEvents>(at);
         _positions[process] = new EventPosition(last, events is [var any, ..] ? any.Process! : known.Process);
         foreach (var line in events)

@@ -9,7 +9,7 @@ namespace ActorDist.Lab.Nemeses;
 /// <param name="Draw">Creates a random instance for real processes. Null if only the simulator supports the fault.</param>
 internal sealed record Nemesis(string Name, string Does, Away Away, Func<IReadOnlyList<string>, Random, Fault>? Draw = null)
 {
-    /// <summary>Another released name.</summary>
+    /// <summary>Another name, which the docs and saved plans use.</summary>
     public string? Alias { get; init; }
 
     /// <summary>The links that it cuts, given the chosen nodes and the others. Both back ends use it.</summary>

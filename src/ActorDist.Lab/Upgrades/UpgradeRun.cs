@@ -103,9 +103,7 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
     {
         var doctor = new Uri(home.Nodes[0].Spec.Http, "v1/doctor");
         var reply = await NodeHttp.SendAsync(HttpMethod.Get, doctor, body: null, ClusterControl.StartTimeout, cancellation);
-
-        // A version without a doctor has no finalization either.
-        return reply.Demand(doctor, 404, 503).Status != 404 && !reply.BodyText.Contains("not finalized", StringComparison.Ordinal);
+        return !reply.Demand(doctor, 503).BodyText.Contains("not finalized", StringComparison.Ordinal);
     }
 
     private async Task ReplaceProgramAsync(string name, string program, CancellationToken cancellation)

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Builder;
 
 namespace ActorDist.Lab.Web;
 
-/// <summary>Forbids caches to store an answer that has no <c>Cache-Control</c> header, including one from an older node.</summary>
+/// <summary>Forbids caches to store an answer that has no <c>Cache-Control</c> header.</summary>
 internal static class CacheDefault
 {
     /// <summary>The header is set last, because the proxy would append a node's value to an existing one.</summary>

@@ -26,7 +26,7 @@ internal static class CommandFrames
     /// <summary>A line from the client; which fields count depends on <paramref name="Type"/>.</summary>
     public sealed record ClientFrame(string? Type, int? Protocol, string? Token, long? Id, IReadOnlyList<string>? Words)
     {
-        /// <summary>Asks for tables and names instead of rows. Older nodes ignore it.</summary>
+        /// <summary>Asks for tables and names instead of rows.</summary>
         public bool? Terminal { get; init; }
 
         /// <summary>A generated idempotency key, for a command with a <see cref="ArgumentFrame.Generated"/> argument.</summary>
@@ -40,7 +40,7 @@ internal static class CommandFrames
 
         public string? Msg { get; init; }
 
-        /// <summary>The end of <see cref="Msg"/>, if it belongs on standard error. It is in both, so that an older client still shows it.</summary>
+        /// <summary>The end of <see cref="Msg"/>, if it belongs on standard error.</summary>
         public string? Note { get; init; }
 
         /// <summary>True if the client must not align <see cref="Msg"/>.</summary>

@@ -22,6 +22,9 @@ public sealed class KnownSettings
         "akka.cluster.role", "actordist.quorum.buckets", "akka.remote.adapters", "akka.coordinated-shutdown.phases", "akka.cluster.distributed-data.durable",
     ];
 
+    /// <summary>Settings that a node's file may still have. They have no effect.</summary>
+    private static readonly string[] Retired = ["actordist.storage.journal"];
+
     private readonly Config _known;
 
     /// <summary>Collects the known settings from actordist.conf and Akka's reference files.</summary>
@@ -44,7 +47,7 @@ public sealed class KnownSettings
     /// <exception cref="SettingException">A setting is invalid.</exception>
     public void Check(Config layer, string source)
     {
-        foreach (var (path, value) in Leaves(layer))
+        foreach (var (path, value) in Leaves(layer).Where(leaf => !Retired.Contains(leaf.Path, StringComparer.Ordinal)))
         {
             if (_known.HasPath(path))
             {

@@ -17,7 +17,7 @@ internal sealed class NodePorts(NodeSettings settings)
     {
         get
         {
-            yield return ("--port", settings.Remote);
+            yield return ("--port", settings.Peers.Listen);
             if (settings.Config.Switch("actordist.takeover.evidence"))
                 yield return OnPeerAddress(HelloSetting);
             if (settings.Config.GetString("actordist.registers.channel") is not "akka")
@@ -82,5 +82,5 @@ internal sealed class NodePorts(NodeSettings settings)
     };
 
     private (string, IPEndPoint) OnPeerAddress(string setting) =>
-        (setting, new IPEndPoint(settings.Remote.Address, NodeSettings.Port(settings.Config, setting, least: 0)));
+        (setting, new IPEndPoint(settings.Peers.Listen.Address, NodeSettings.Port(settings.Config, setting, least: 0)));
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Hocon;
@@ -15,10 +14,6 @@ namespace ActorDist.Node.Configuration;
 /// <summary>The validated settings of the node process.</summary>
 public sealed partial record NodeSettings
 {
-    // These overrides are applied only when Peers is read, because an object initializer may set them before Config.
-    private readonly IPEndPoint? _remote;
-    private readonly IReadOnlyList<string>? _seeds;
-
     /// <summary>The full configuration, from which components read their own sections.</summary>
     public required Config Config { get; init; }
 
@@ -28,26 +23,11 @@ public sealed partial record NodeSettings
     /// <summary>The data directory.</summary>
     public required string Data { get; init; }
 
-    /// <summary>How this node and its peers reach each other. If not set, it is read from <see cref="Config"/>.</summary>
-    public PeerSettings Peers
-    {
-        get
-        {
-            var peers = field ?? PeerSettings.From(Config, []);
-            peers = _remote is null ? peers : peers with { Listen = _remote };
-            return _seeds is null ? peers : peers.WithSeeds(_seeds);
-        }
-        init => (field, _remote, _seeds) = (value, null, null);
-    }
+    /// <summary>How this node and its peers reach each other.</summary>
+    public required PeerSettings Peers { get; init; }
 
     /// <summary>The wall clock, which can be skewed for experiments.</summary>
     public NodeClock Clock { get; init; } = new();
-
-    /// <summary>The endpoint for peer connections.</summary>
-    public IPEndPoint Remote { get => Peers.Listen; init => _remote = value; }
-
-    /// <summary>The seed nodes as host:port. Defaults to this node.</summary>
-    public IReadOnlyList<string> Seeds { get => [.. Peers.Seeds.Select(seed => $"{seed.Host}:{seed.Port}")]; init => _seeds = value; }
 
     /// <summary>Where HTTP listens.</summary>
     public required IPEndPoint Http { get; init; }
@@ -63,13 +43,6 @@ public sealed partial record NodeSettings
 
     /// <summary>The HTTPS certificate, reloaded when its files change. Null without TLS.</summary>
     public NodeCertificate? HttpTls { get; init; }
-
-    /// <summary>The current HTTPS certificate, or null.</summary>
-    public X509Certificate2? HttpCertificate
-    {
-        get => HttpTls?.Certificate;
-        init => HttpTls = value is null ? null : NodeCertificate.Of(value);
-    }
 
     /// <summary>The token required for HTTP requests, or empty.</summary>
     public required string HttpToken { get; init; }
@@ -135,7 +108,8 @@ public sealed partial record NodeSettings
 
     /// <summary>Requires loopback listeners in the stage profile, because any client can then inject faults.</summary>
     private static NodeSettings OnStage(NodeSettings settings) =>
-        settings.Stage.Enabled && Array.Find([settings.Remote, settings.Http, settings.Pbm.EndPoint], door => !IPAddress.IsLoopback(door.Address)) is { } open
+        settings.Stage.Enabled
+        && Array.Find([settings.Peers.Listen, settings.Http, settings.Pbm.EndPoint], door => !IPAddress.IsLoopback(door.Address)) is { } open
             ? throw new SettingException(
                 $"The stage profile lets any client inject faults, so listeners must be on loopback; {open} is not. Use another profile.")
             : settings;

@@ -76,7 +76,7 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
         HostAddress.Parse(door) is { IsWildcard: true } wildcard ? $"{Self.Host}:{wildcard.Port}" : door;
 
     /// <summary>
-    /// Returns the endpoint to advertise, as an IP address if possible, because older nodes do not resolve names for crash probes.
+    /// Returns the endpoint to advertise, as an IP address if possible, so that a crash probe needs no name lookup.
     /// </summary>
     public string Reachable(IPEndPoint door)
     {
@@ -94,10 +94,6 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
             return reachable;
         }
     }
-
-    /// <summary>The same settings with other seeds, each as host:port.</summary>
-    internal PeerSettings WithSeeds(IReadOnlyList<string> seeds) =>
-        this with { Seeds = [.. seeds.Select(seed => Seed(nameof(Seeds), seed, Self.Protocol)).DefaultIfEmpty(Self)] };
 
     private static HostAddress Host(Config config, string setting)
     {

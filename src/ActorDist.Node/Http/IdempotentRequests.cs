@@ -81,7 +81,7 @@ internal static class IdempotentRequests
             return;
         }
 
-        // Claim the key under both the raw and the canonical path if they differ, because older versions scope it by the raw path.
+        // Claim the key under both the raw and the canonical path if they differ, because old records have only the raw one.
         string[] scopes = [$"{http.Request.Path}", CanonicalRequest.PathOf(http.Request, endpoint)];
         List<EffectClaim> claims = [];
         foreach (var scope in scopes.Distinct(StringComparer.Ordinal))

@@ -38,8 +38,7 @@ internal static class KeyHeaders
         if (keys.Epoch is { } epoch)
             headers["Idempotency-Epoch"] = epoch.ToString(CultureInfo.InvariantCulture);
 
-        if (keys.Acknowledged.AreEnabled)
-            headers["Idempotency-Clock"] = keys.Acknowledged.Clock.ToString(CultureInfo.InvariantCulture);
+        headers["Idempotency-Clock"] = keys.Acknowledged.Clock.ToString(CultureInfo.InvariantCulture);
 
         return Task.CompletedTask;
     }

@@ -54,7 +54,7 @@ internal sealed class NodeCheck(NodeSettings settings)
 
     private async Task<Finding> AddressAsync(CancellationToken cancellation)
     {
-        var (host, listen) = (settings.Peers.Self.Host!, settings.Remote.Address);
+        var (host, listen) = (settings.Peers.Self.Host!, settings.Peers.Listen.Address);
         var addresses = (await HostAddress.ParseHost(host)!.ResolveAsync(cancellation)).Select(each => each.Address).ToList();
         if (addresses.Count == 0)
             return Finding.Doubt("address", $"{host} does not resolve on this machine. It must resolve on the other nodes");

@@ -143,7 +143,7 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
 
     private void WriteRows(TextWriter target, string text, bool isFormatted = false)
     {
-        text = TerminalText.EscapeRows(text); // an older node may not escape its output
+        text = TerminalText.EscapeRows(text); // a host may not escape its output
         if (node is null)
         {
             target.WriteLine(Aligns && !isFormatted ? Columns.Align(text) : text);

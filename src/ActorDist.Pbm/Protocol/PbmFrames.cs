@@ -17,7 +17,7 @@ internal static class PbmFrames
 
         public IReadOnlyList<string>? Words { get; init; }
 
-        /// <summary>Asks for tables and names. An older node ignores it and sends rows.</summary>
+        /// <summary>Asks for tables and names.</summary>
         public bool Terminal { get; init; }
 
         /// <summary>The generated idempotency key of a run.</summary>
@@ -41,7 +41,7 @@ internal static class PbmFrames
         string? Message,
         bool? Fatal)
     {
-        /// <summary>The node's cluster ID. Older nodes and the dashboard package send none.</summary>
+        /// <summary>The node's cluster ID. The dashboard package sends none.</summary>
         public string? Cluster { get; init; }
 
         /// <summary>The failure category (absent, refused or unknown), or null if the node did not send one.</summary>

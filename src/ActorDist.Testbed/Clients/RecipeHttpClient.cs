@@ -14,7 +14,7 @@ internal sealed class RecipeHttpClient(Uri node, TimeSpan? patience = null, Sing
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(100);
 
-    /// <summary>False for a node that may be an older version. See <see cref="NodeHttp.NoKey"/>.</summary>
+    /// <summary>False for a node that may run 0.1.1652. See <see cref="NodeHttp.NoKey"/>.</summary>
     public bool DeclinesKeys { get; init; } = true;
 
     /// <summary>Opens a session.</summary>

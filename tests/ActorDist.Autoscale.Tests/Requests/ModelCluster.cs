@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Tenants;
@@ -21,6 +22,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
     public static readonly RegisterSettings Settings = new(1, TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(0.1), 1, 1, 1, TimeSpan.Zero);
     private static readonly StateMachineSet Machines = new(
         new ScalingGroupStateMachine(), new TenantStateMachine(), new EffectStateMachine(), new RequestTargetStateMachine(),
+        new RenameMarkStateMachine(),
         new ReceiptStateMachine(), new ReceiptLedgerStateMachine());
 
     private readonly PriorityQueue<Action, (long Time, long Order)> _events = new();

@@ -16,10 +16,8 @@ public sealed class NameSearchSpec
 {
     private const int Groups = 40;
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_name_search_finds_renamed_groups_and_reads_few_groups_if_renames_are_tracked(bool marksRenames)
+    [Fact]
+    public async Task A_name_search_finds_renamed_groups_and_reads_few_groups()
     {
         await using var nodes = await RegisterNodes.StartAsync(
             1,
@@ -29,27 +27,27 @@ public sealed class NameSearchSpec
             new ScalingGroupStateMachine(),
             new RenameMarkStateMachine());
         var counted = new CountedConsensus(nodes["n1"].Consensus);
-        var (names, _) = Client(counted, marksRenames);
-        var (otherNames, otherWrites) = Client(nodes["n1"].Consensus, marksRenames);
+        var (names, _) = Client(counted);
+        var (otherNames, otherWrites) = Client(nodes["n1"].Consensus);
         var created = await Task.WhenAll(Enumerable.Range(0, Groups).Select(number => otherNames.FindOrCreateAsync($"app-{number}")));
         await names.FindOrCreateAsync("first search");
 
         var before = counted.Commands;
         await names.FindOrCreateAsync("second search");
-        Assert.Equal(marksRenames, counted.Commands - before < 10);
+        Assert.InRange(counted.Commands - before, 1, 9);
 
         var renamed = new GroupConfiguration("shop", 0, 0, 10, DeletionOrder.OldestFirst, []);
         await otherWrites.DecideAsync(created[0].Group, key: null, stamp => new GroupCommand.Configure(stamp, renamed));
         Assert.Equal(created[0].Group, (await names.FindOrCreateAsync("shop")).Group);
     }
 
-    private static (GroupNames Names, GroupWrites Writes) Client(IConsensus consensus, bool marksRenames)
+    private static (GroupNames Names, GroupWrites Writes) Client(IConsensus consensus)
     {
         var time = TimeProvider.System;
         var reads = new GroupReads(consensus);
-        var fixedNames = new FixedNames(consensus, reads, time, () => marksRenames);
+        var fixedNames = new FixedNames(consensus, reads, time);
         var convergence = new ConvergenceClient(ActorRefs.Nobody, new(), time);
-        var writes = new GroupWrites(consensus, convergence, reads, fixedNames, time, version: null);
+        var writes = new GroupWrites(consensus, convergence, reads, fixedNames, time);
         return (new GroupNames(new GroupFinder(reads, fixedNames, time), new GroupCreator(consensus, reads, writes, time), time), writes);
     }
 

@@ -15,32 +15,6 @@ public sealed class RegisterPartSpec
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task An_idempotency_key_that_leaves_its_register_during_the_backup_is_still_backed_up()
-    {
-        await using var lost = await RegisterNodes.StartAsync(1, Cancellation);
-        var registers = lost["n1"].Registers;
-
-        // More than are read at once, so that the last register is read later than the first.
-        await Task.WhenAll(Enumerable.Range(0, 100).Select(i => registers.PutAsync($"a{i}", "a"u8.ToArray())));
-        await registers.IncrementAsync("sold", idempotencyKey: "order-1");
-        List<ActorDist.Cluster.Backups.Schema.Entry> backup = [];
-        await foreach (var entry in PartOf(lost["n1"]).ReadAsync(Cancellation))
-        {
-            backup.Add(entry);
-            if (entry.Register.Key is not "register/a0")
-                continue;
-            for (var other = 0; other < 300; other++)
-                await registers.IncrementAsync("sold", idempotencyKey: $"{other}");
-        }
-
-        await using var found = await RegisterNodes.StartAsync(1, Cancellation);
-        await Task.WhenAll(backup.Select(entry => PartOf(found["n1"]).RestoreAsync(entry, Plan, Cancellation)));
-        var again = await found["n1"].Registers.IncrementAsync("sold", idempotencyKey: "order-1");
-        Assert.Equal((OutcomeKind.Done, 1), (again.Outcome, again.Number));
-        Assert.Equal("301"u8.ToArray(), (await found["n1"].Registers.GetAsync("sold")).Value.ToArray());
-    }
-
     [Theory]
     [InlineData(0, 30)]
     [InlineData(30, 0)]
@@ -52,7 +26,7 @@ public sealed class RegisterPartSpec
         await PassAsync(found["n1"], foundPeriods);
         await lost["n1"].Part<NamedEffects>().ClaimAsync("shop", "order-1", request: default);
 
-        await foreach (var entry in PartOf(lost["n1"]).ReadAsync(Cancellation))
+        foreach (var entry in await SnapshotSpec.EntriesAsync(lost["n1"]))
             await PartOf(found["n1"]).RestoreAsync(entry, Plan, Cancellation);
 
         var book = found["n1"].Part<IdempotencyStore>();

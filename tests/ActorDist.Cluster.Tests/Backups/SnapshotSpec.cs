@@ -1,4 +1,5 @@
 using System.Text;
+using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Snapshots;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Replication;
@@ -101,26 +102,35 @@ public sealed class SnapshotSpec
     }
 
     [Fact]
-    public async Task Replicas_without_snapshots_are_detected()
+    public async Task A_snapshot_fails_if_no_majority_takes_part()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, Cancellation);
         await (await ActorOf(nodes["n1"]).ResolveOne(Timeout, Cancellation)).GracefulStop(Timeout);
 
-        Assert.False(await SnapshotsOf(nodes["n1"]).TryReadAsync(entry => Assert.Fail($"{entry}"), Cancellation));
+        var error = await Assert.ThrowsAsync<BackupException>(() => EntriesAsync(nodes["n1"]));
+
+        Assert.Contains("n1: no answer", error.Message, StringComparison.Ordinal);
     }
 
     /// <summary>The values in a snapshot, by key.</summary>
     internal static async Task<Dictionary<string, string>> TakeAsync(RegisterNode node)
     {
         var values = new Dictionary<string, string>(StringComparer.Ordinal);
-        Assert.True(await SnapshotsOf(node).TryReadAsync(
-            entry =>
-            {
-                if (RegisterState.Decode(entry.Register.State.Memory) is { Exists: true } state)
-                    values.Add(entry.Register.Key, Encoding.UTF8.GetString(state.Content.Span));
-            },
-            Cancellation));
+        foreach (var entry in await EntriesAsync(node))
+        {
+            if (RegisterState.Decode(entry.Register.State.Memory) is { Exists: true } state)
+                values.Add(entry.Register.Key, Encoding.UTF8.GetString(state.Content.Span));
+        }
+
         return values;
+    }
+
+    /// <summary>The registers of a snapshot, as a backup stores them.</summary>
+    internal static async Task<List<ActorDist.Cluster.Backups.Schema.Entry>> EntriesAsync(RegisterNode node)
+    {
+        List<ActorDist.Cluster.Backups.Schema.Entry> entries = [];
+        await SnapshotsOf(node).ReadAsync(entries.Add, onCut: null, Cancellation);
+        return entries;
     }
 
     private static RegisterSnapshots SnapshotsOf(RegisterNode node) =>

@@ -103,10 +103,7 @@ public sealed class CrdtModelTests
 
     private static IReplicatedData Apply(ReplicatedDataType type, IReplicatedData state, CrdtChange change, int node, long time)
     {
-        var context = new ChangeContext(Nodes[node], () => new HybridTimestamp(time, 0), _ => Nodes[(node + 1) % 3], int.MaxValue)
-        {
-            SendsCounterDeltas = true,
-        };
+        var context = new ChangeContext(Nodes[node], () => new HybridTimestamp(time, 0), _ => Nodes[(node + 1) % 3], int.MaxValue);
         var update = new Update(new ReplicatorKey(type.KeyOf("x", 0)), WriteLocal.Instance, data => type.Change(data, change, context));
         return ((Update)CorrectingMailbox.Correct(update)).Modify(state);
     }

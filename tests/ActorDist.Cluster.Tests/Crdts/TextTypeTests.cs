@@ -14,7 +14,7 @@ public sealed class TextTypeTests
 {
     private static readonly TextType Type = new();
     private static readonly UniqueAddress Self = new(Address.Parse("akka.tcp://crdts@127.0.0.1:1"), -7);
-    private static readonly ChangeContext Here = new(Self, () => default, _ => null, 1024) { MayFreezeText = true };
+    private static readonly ChangeContext Here = new(Self, () => default, _ => null, 1024);
     private static readonly ChangeContext Restarted = Here with { Node = new UniqueAddress(Self.Address, 8) };
 
     [Fact]
@@ -34,38 +34,38 @@ public sealed class TextTypeTests
         Assert.InRange(text.State.Known.ToDocument(default).Operations, 0, 300_000);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void AFullText_AcceptsSmallDeletions(bool isFinalized)
+    [Fact]
+    public void AFullText_AcceptsSmallDeletions()
     {
         var text = Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, "abcde");
-        var full = Here with { MaxBytes = text.EncodedLength, MayFreezeText = isFinalized };
+        var full = Here with { MaxBytes = text.EncodedLength };
 
         Assert.Equal("ace", Edit(Edit(text, full, 1, 1, ""), full, 2, 1, "").State.Value);
         Assert.Equal(CrdtRefusal.TooLarge, Assert.Throws<CrdtRefusedException>(() => Edit(text, full, 1, 0, "x")).Reason);
     }
 
     [Fact]
-    public void A_text_filled_by_its_history_accepts_edits_again_after_the_upgrade_is_finalized()
+    public void A_stored_text_that_its_history_has_filled_accepts_edits_again()
     {
-        var (text, random) = (Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, new string('.', 30)), new Random(1));
-        Assert.Throws<CrdtRefusedException>(() => Replace(Here with { MayFreezeText = false }, 2000));
-        Replace(Here, 100);
-        Assert.InRange(text.EncodedLength, Here.MaxBytes, Here.MaxBytes * 3 / 2);
-
-        void Replace(ChangeContext context, int times)
+        var random = new Random(1);
+        var text = Edit(Replicated<ReplicatedText>.Empty, Here, 0, 0, new string('.', 30));
+        while (text.EncodedLength < Here.MaxBytes)
         {
-            for (var i = 0; i < times; i++)
-                text = Edit(text, context, random.Next(26), 5, "words");
+            var unfrozen = text.State.Merge(text.State.Edit(NodeOrigin.Of(Self), random.Next(26), 5, "words"));
+            text = new Replicated<ReplicatedText>(unfrozen, [], CrdtEncoding.Encode(unfrozen).Length);
         }
+
+        for (var i = 0; i < 100; i++)
+            text = Edit(text, Here, random.Next(26), 5, "words");
+
+        Assert.InRange(text.EncodedLength, Here.MaxBytes, Here.MaxBytes * 3 / 2);
     }
 
     [Fact]
-    public void An_editor_beyond_the_limit_is_told_to_finalize_the_upgrade()
+    public void A_stored_text_with_many_editors_accepts_another()
     {
         var all = new TextDocument(default);
-        for (var editor = (uint)TextType.MaxEditors; editor > 0; editor--)
+        for (var editor = (uint)TextDocument.MaxOrigins * 3 / 4; editor > 0; editor--)
         {
             var own = new TextDocument(IdOf(editor).Origin);
             own.Insert(0, "x");
@@ -73,21 +73,7 @@ public sealed class TextTypeTests
         }
 
         var text = new Replicated<ReplicatedText>(ReplicatedText.Delta(all.Encode()), [], encodedLength: 0);
-        var before = Here with { MaxBytes = 128 * 1024, MayFreezeText = false };
-        var refused = Assert.Throws<CrdtRefusedException>(() => Edit(text, before, 0, 0, "y", IdOf(0)));
-        Assert.Contains("finalize-upgrade", refused.Message, StringComparison.Ordinal);
-        Assert.Equal('y', Edit(text, before with { MayFreezeText = true }, 0, 0, "y", IdOf(0)).State.Value[0]);
-    }
-
-    [Fact]
-    public void BeforeTheUpgradeIsFinalized_ATextKeepsTheReleasedFormat()
-    {
-        var here = Here with { MayFreezeText = false };
-        var text = Edit(Edit(Replicated<ReplicatedText>.Empty, here, 0, 0, new string('x', 150_000), IdOf(1)), here, 1, 149_999, "");
-
-        var released = new CrdtReader(text.Encoded.AsSpan(2));
-        Assert.Equal("x", ReplicatedText.Read(ref released).Value);
-        released.End("text");
+        Assert.Equal('y', Edit(text, Here with { MaxBytes = 128 * 1024 }, 0, 0, "y", IdOf(0)).State.Value[0]);
     }
 
     [Fact]

@@ -66,10 +66,10 @@ public sealed class HealthChecksTests
     }
 
     [Fact]
-    public void A_replica_is_unavailable_with_a_full_or_new_disk_but_available_with_an_older_version()
+    public void A_replica_is_unavailable_with_a_full_or_new_disk_but_available_with_another_version()
     {
         var nodes = Up(5);
-        nodes[0] = nodes[0] with { Report = null };
+        nodes[0] = nodes[0] with { Report = new("0", 0, 0, []) };
         nodes[1] = nodes[1] with { Report = new("1", 0, 0, [new(NodeChecks.Disk, Critical, "Full.", "Free it.")]) };
         nodes[2] = nodes[2] with { Disk = ReplicaId.From(99) };
         Assert.Equal(0, Find("registers", nodes).Tolerates);

@@ -52,7 +52,7 @@ public sealed class MixedClusterSpec
     }
 
     [Fact]
-    public async Task A_new_member_adopts_the_registers_of_an_older_member_that_lacks_the_role()
+    public async Task A_new_member_adopts_the_registers_of_a_member_whose_role_was_overwritten()
     {
         await using var applications = new Applications();
         Assert.Equal(1, await IncrementAsync(await applications.StartAsync(0, replicas: 1, "akka.cluster.roles = [web]")));

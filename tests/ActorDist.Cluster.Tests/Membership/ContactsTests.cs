@@ -11,7 +11,7 @@ public sealed class ContactsTests
     private readonly Contacts _contacts = new();
 
     [Fact]
-    public void A_finalized_node_of_the_same_cluster_is_accepted() => Assert.Null(Contacts.Refusal(Own, Peer));
+    public void A_node_of_the_same_cluster_is_accepted() => Assert.Null(Contacts.Refusal(Own, Peer));
 
     [Theory]
     [InlineData("shop", "staging")]
@@ -22,10 +22,6 @@ public sealed class ContactsTests
 
     [Fact]
     public void A_peer_with_our_own_disk_id_is_refused() => AssertRefused("copies of one disk", Own, Peer with { DiskId = Own.DiskId });
-
-    [Fact]
-    public void A_node_that_may_still_be_rolled_back_is_refused() =>
-        AssertRefused("not finalized", Own, Peer with { OldestWire = NodeDescription.WireOfGreetings - 1 });
 
     [Fact]
     public void An_incompatible_version_is_refused() =>

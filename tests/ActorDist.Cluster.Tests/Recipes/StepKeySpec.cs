@@ -1,11 +1,9 @@
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
-using Akka.Actor;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Recipes;
@@ -43,26 +41,22 @@ public sealed class StepKeySpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_wait_keeps_its_step_keys_across_an_upgrade_and_a_rollback()
+    public async Task A_wait_keeps_the_form_of_step_keys_that_it_was_stored_with()
     {
-        await TakeAsOlderNodeAsync("old");
+        await TakeWithPlainKeyAsync("served");
+        await TakeWithPlainKeyAsync("interrupted");
         await Recipes.ExecuteAsync("queue", "jobs", Take, "new");
-        await SpeakAsync(NodeDescription.WireOfFirstVotes);
-        await Recipes.ExecuteAsync("queue", "jobs", Take, "mixed");
         await FillAsync();
-        await TakeAsOlderNodeAsync("old#1");
-        Assert.Equal((2, 3), (await TakeAsync("mixed"), await TakeAsync("new")));
-        Assert.Equal(OutcomeKind.Done, (await TakeAsOlderNodeAsync("mixed")).Kind);
-        Assert.Equal(2, RecipeReply.Decode((await TakeAsOlderNodeAsync("mixed#1")).Reply).Data.Span[0]);
-        Assert.Equal(NameVerdict.Reused, (await TakeAsOlderNodeAsync("new")).Name);
+        await TakeWithPlainKeyAsync("served#1");
 
-        await SpeakAsync(int.MaxValue);
-
-        Assert.Equal((1, 2, 3), (await TakeAsync("old"), await TakeAsync("mixed"), await TakeAsync("new")));
+        for (var retry = 0; retry < 2; retry++)
+            Assert.Equal((1, 2, 3), (await TakeAsync("served"), await TakeAsync("interrupted"), await TakeAsync("new")));
+        Assert.Equal(2, RecipeReply.Decode((await TakeWithPlainKeyAsync("interrupted#1")).Reply).Data.Span[0]);
+        Assert.Equal(NameVerdict.Reused, (await TakeWithPlainKeyAsync("new")).Name);
     }
 
     [Fact]
-    public async Task A_wait_of_the_first_release_is_replayed()
+    public async Task A_wait_that_was_stored_without_a_fingerprint_is_replayed()
     {
         await TakeWithoutFingerprintAsync("served");
         await TakeWithoutFingerprintAsync("interrupted");
@@ -81,13 +75,6 @@ public sealed class StepKeySpec : IAsyncLifetime
         Assert.Equal(OutcomeKind.Done, answer.Outcome.Kind);
     }
 
-    private Task SpeakAsync(int wire)
-    {
-        var directory = _nodes["n1"].Part<NodeDirectory>();
-        NodeDirectory.Announce(_nodes["n1"].Part<ActorSystem>(), directory.Nodes.Single() with { NewestWire = wire });
-        return Eventually.HoldsAsync(() => directory.Nodes.Single().NewestWire == wire);
-    }
-
     private async Task FillAsync()
     {
         for (byte item = 1; item <= 8; item++)
@@ -97,7 +84,7 @@ public sealed class StepKeySpec : IAsyncLifetime
     private async Task<int> TakeAsync(string key) =>
         Assert.Single((await Recipes.ExecuteAsync("queue", "jobs", Take, key, Eventually.Patience, Cancel)).Reply.Data.ToArray());
 
-    private async Task<Outcome> TakeAsOlderNodeAsync(string key) =>
+    private async Task<Outcome> TakeWithPlainKeyAsync(string key) =>
         (await _nodes["n1"].Consensus.ExecuteAsync(new RegisterKey("queue/jobs"), Take.Encode(), new OperationOptions(IdempotencyKey: key)))
         .Outcome;
 }

@@ -6,6 +6,7 @@ using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Transactions;
+using ActorDist.Cluster.Tests.Backups;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
@@ -141,22 +142,18 @@ public sealed class AcknowledgedKeySpec
 
     [Theory]
     [MemberData(nameof(InTransaction))]
-    public async Task The_keys_and_their_backups_are_accepted_only_after_finalization(bool inTransaction)
+    public async Task A_restored_register_keeps_the_records_of_its_keys(bool inTransaction)
     {
         await using var lost = await StartAsync(1);
         var acknowledged = Key(lost["n1"], client: 1);
         await WriteAsync(lost["n1"], acknowledged, inTransaction);
         var open = Key(lost["n1"], client: 1);
         await WriteAsync(lost["n1"], open, inTransaction);
-        var backup = await PartOf(lost["n1"]).ReadAsync(Cancel).FirstAsync(entry => entry.Register.Key is "register/a", Cancel);
+        var backup = (await SnapshotSpec.EntriesAsync(lost["n1"])).Single(entry => entry.Register.Key is "register/a");
         var plan = new RestorePlan(BackupOrigin.OtherCluster, default, new());
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
         var node = nodes["n1"];
 
-        Assert.Equal(OutcomeKind.Failed, (await WriteAsync(node, acknowledged, inTransaction)).Outcome);
-        await Assert.ThrowsAsync<BackupException>(() => PartOf(node).ConflictAsync(backup, plan, Cancel));
-
-        node.FinalizeUpgrade();
         await PartOf(node).RestoreAsync(backup, plan, Cancel);
         Assert.Equal(OutcomeKind.Unknown, (await WriteAsync(node, acknowledged, inTransaction)).Outcome);
         Assert.Equal((OutcomeKind.Done, 2), await WriteAsync(node, open, inTransaction));
@@ -359,17 +356,12 @@ public sealed class AcknowledgedKeySpec
 
     private static async Task<RegisterState> StateAsync(RegisterNode node)
     {
-        var entry = await PartOf(node).ReadAsync(Cancel).FirstAsync(entry => entry.Register.Key is "register/a", Cancel);
+        var entry = (await SnapshotSpec.EntriesAsync(node)).Single(entry => entry.Register.Key is "register/a");
         return RegisterState.Decode(entry.Register.State.Memory);
     }
 
-    private static async Task<RegisterNodes> StartAsync(int count, RegisterSettings? settings = null)
-    {
-        var nodes = await RegisterNodes.StartAsync(count, Cancel, settings);
-        foreach (var node in nodes.Running)
-            node.FinalizeUpgrade();
-        return nodes;
-    }
+    private static Task<RegisterNodes> StartAsync(int count, RegisterSettings? settings = null) =>
+        RegisterNodes.StartAsync(count, Cancel, settings);
 
     /// <summary>The node forgets its clients' reports and its key clock, like a replica that never saw them.</summary>
     private static async Task<RegisterNode> RestartAsync(RegisterNodes nodes)
@@ -389,7 +381,6 @@ public sealed class AcknowledgedKeySpec
         await nodes.StopAsync("n1");
         var node = await nodes.StartAsync("n1", Cancel);
         await Eventually.HoldsAsync(() => node.Replicas.View.WaitingFor is null);
-        node.FinalizeUpgrade();
         return node;
     }
 

@@ -139,14 +139,6 @@ internal sealed class RegisterNode : IAsyncDisposable
     /// <summary>Aborts the actor system, as a crash would. The node does not leave, and stays an unreachable member.</summary>
     public void Crash() => ((ExtendedActorSystem)System).Abort();
 
-    /// <summary>Allows the newest stored formats on this node.</summary>
-    public void FinalizeUpgrade()
-    {
-        var version = ClusterVersion.Get(System);
-        version.StoreIn(_storage);
-        version.Raise(ClusterVersion.Newest);
-    }
-
     public async ValueTask DisposeAsync()
     {
         await _host.StopAsync();

@@ -51,26 +51,22 @@ public sealed class RegisterWatchSpec
     {
         await using var nodes = await RegisterNodes.StartAsync(2, Cancel);
         RegisterKey[] keys = [.. Enumerable.Range(0, 10_000).Select(number => new RegisterKey($"register/{number}"))];
-        var keepers = nodes.Running.Select(node => node.Part<ActorSystem>().ActorSelection($"/user/{WatchKeeper.Name}")).ToList();
-        keepers.ForEach(keeper => keeper.Tell(new WatchProtocol.Subscribe(keys), ActorRefs.NoSender));
+        foreach (var node in nodes.Running)
+        {
+            var keeper = node.Part<ActorSystem>().ActorSelection($"/user/{WatchKeeper.Name}");
+            keeper.Tell(new WatchProtocol.Subscribe(keys, new ReplicaId(0, 1)));
+            keeper.Tell(new WatchProtocol.Subscribe([Key, keys[0]], new ReplicaId(0, 2)));
+            await keeper.ResolveOne(Patience, Cancel);
 
-        var told = Task.WhenAny(keepers.Select(keeper => keeper.Ask<WatchProtocol.Changed>(new WatchProtocol.Subscribe([Key, keys[0]]), Patience, Cancel)));
-        await Eventually.HoldsAsync(async () => (await nodes["n1"].Registers.IncrementAsync("0")).IsOk && told.IsCompleted);
-        Assert.Equal(keys[0], (await await told).Key);
+            List<string> sent = [];
+            foreach (var key in (RegisterKey[])[Key, keys[0]])
+                node.Part<ChosenFeed>().Publish(key, RegisterState.Absent(0), (_, changed) => sent.Add(changed.Key));
+            Assert.Equal([keys[0].Text, keys[0].Text], sent);
+        }
 
         var polled = Task.WhenAll(nodes.Running.Select(node => NextAsync(node, 0, _ => true)));
         await nodes["n1"].Registers.IncrementAsync("hits");
         Assert.All(await polled, state => Assert.Equal(1, state?.Version));
-    }
-
-    [Fact]
-    public async Task An_older_node_that_subscribes_without_a_replica_id_is_notified_by_an_actor_message()
-    {
-        await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
-        var told = nodes["n1"].Part<ActorSystem>().ActorSelection($"/user/{WatchKeeper.Name}").Ask<WatchProtocol.Changed>(
-            WatchWire.Decode(WatchWire.Encode(new WatchProtocol.Subscribe([Key]))), Patience, Cancel);
-        await Eventually.HoldsAsync(async () => (await nodes["n1"].Registers.IncrementAsync("hits")).IsOk && told.IsCompleted, "it is told");
-        Assert.Equal(Key, (await told).Key);
     }
 
     private static Task<Snapshot?> NextAsync(RegisterNode node, long after, Func<Snapshot, bool> matters) =>

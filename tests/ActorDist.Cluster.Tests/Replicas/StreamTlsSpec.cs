@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Security;
 using System.Security.Authentication;
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Schema;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Replicas.Streams;
@@ -87,18 +86,14 @@ public sealed class StreamTlsSpec : IDisposable
     }
 
     [Fact]
-    public async Task The_plain_loopback_port_rejects_clients_if_no_member_needs_it()
+    public void A_node_with_TLS_opens_no_plain_port()
     {
         using var system = ActorSystem.Create("streams", BootstrapSetup.Create().WithConfig("akka.loglevel = OFF").And(Setup(_cluster.Issue("n1"))));
         var loopback = new IPEndPoint(IPAddress.Loopback, 0);
-        using var listeners = new StreamListeners(loopback, loopback, Server, system, new NodeDirectory(), Receive);
-        var tcp = await StreamSockets.ConnectAsync(listeners.Plain!.EndPoint, _timeout.Token);
-        using var writer = new FrameWriter(tcp);
+        using var listeners = new StreamListeners(loopback, loopback, Server, system, Receive);
 
-        writer.Send(new Frame { Epoch = 1 });
-
-        await AssertClosedAsync(tcp);
-        Assert.Empty(_received);
+        Assert.NotNull(listeners.Tls);
+        Assert.Null(listeners.Plain);
     }
 
     [Fact]

@@ -95,7 +95,7 @@ public sealed class DurableDeltasSpec : TestKit
     }
 
     [Fact]
-    public async Task A_stopping_store_writes_the_full_state_so_that_older_versions_can_read_it()
+    public async Task A_stopping_store_writes_the_full_state()
     {
         var store = Store();
         await KeepAsync(store, Large);

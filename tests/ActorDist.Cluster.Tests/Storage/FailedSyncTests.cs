@@ -40,7 +40,7 @@ public sealed class FailedSyncTests : IDisposable
     {
         using var mark = SyncedSequenceFile.Open(Unsyncable("storage.synced"));
 
-        Assert.Throws<IOException>(() => mark.SetJournaled(isJournaled: true));
+        Assert.Throws<IOException>(() => mark.RaiseVersion(SyncedSequenceFile.NewestClusterVersion));
     }
 
     [Fact]

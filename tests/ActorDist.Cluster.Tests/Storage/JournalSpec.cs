@@ -21,14 +21,14 @@ public sealed class JournalSpec : IDisposable
 
     [Theory]
     [FullTier]
-    [InlineData(1, true)]
-    [InlineData(2, true)]
-    [InlineData(3, false)]
-    public void The_storage_matches_a_dictionary_while_open_and_after_a_crash(int seed, bool hasJournal)
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void The_storage_matches_a_dictionary_while_open_and_after_a_crash(int seed)
     {
         var random = new Random(seed);
         var models = Families.ToDictionary(name => name, _ => new SortedDictionary<string, string>(StringComparer.Ordinal), StringComparer.Ordinal);
-        using var storage = Open(Path, new NodeStorageOptions { Journal = hasJournal });
+        using var storage = Open(Path);
         for (var step = 1; step <= 900; step++)
         {
             var (batch, before) = (new StorageBatch(), storage.Synced);
@@ -136,7 +136,7 @@ public sealed class JournalSpec : IDisposable
     }
 
     [Fact]
-    public void Older_versions_are_locked_out_only_until_a_clean_close_which_keeps_the_sequence_number()
+    public void A_clean_close_deletes_the_journal_and_keeps_the_sequence_number()
     {
         ulong synced;
         using (var storage = Open(Path))
@@ -145,22 +145,34 @@ public sealed class JournalSpec : IDisposable
             for (var i = 1; i <= 50; i++)
                 storage.Commit(new StorageBatch().Put(family, Bytes("hot"), Bytes($"{i}")));
             synced = storage.Synced;
-            CrashImage.Take(Path, _directory["crashed"]);
         }
 
-        Assert.Equal((2, 1), (VersionOfMark(_directory["crashed"]), VersionOfMark(Path)));
         Assert.Empty(Directory.GetFiles(Path, "*.journal"));
         Assert.Equal(synced, RocksDbDatabase.LastSequence(Path, RocksDbSettings.From(new NodeStorageOptions())));
-
-        using var without = Open(_directory["crashed"], new NodeStorageOptions { Journal = false });
-        Assert.Equal("50", without.OpenColumnFamily("one").GetText("hot"));
-        without.Commit(new StorageBatch().Put(without.OpenColumnFamily("one"), Bytes("hot"), Bytes("51")));
-        CrashImage.Take(_directory["crashed"], _directory["again"]);
-        Assert.Equal(1, VersionOfMark(_directory["again"]));
-        Assert.Empty(Directory.GetFiles(_directory["again"], "*.journal"));
     }
 
-    private static int VersionOfMark(string storage) => BinaryPrimitives.ReadInt32LittleEndian(File.ReadAllBytes(storage + ".synced").AsSpan(4));
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(8)]
+    [InlineData(9)]
+    [InlineData(10)]
+    public void Opening_a_storage_raises_its_version_to_11_and_keeps_its_data(byte version)
+    {
+        using (var storage = Open(Path))
+            storage.Commit(new StorageBatch().Put(storage.OpenColumnFamily("one"), Bytes("town"), Bytes("Bonn")));
+
+        var mark = File.ReadAllBytes(Path + ".synced");
+        mark[4] = version;
+        BinaryPrimitives.WriteUInt32LittleEndian(mark.AsSpan(16), Crc32C.Of(mark.AsSpan(0, 16)));
+        File.WriteAllBytes(Path + ".synced", mark);
+
+        using var opened = Open(Path);
+        CrashImage.Take(Path, _directory["crashed"]);
+
+        Assert.Equal(11, File.ReadAllBytes(_directory["crashed"] + ".synced")[4]);
+        Assert.Equal("Bonn", opened.OpenColumnFamily("one").GetText("town"));
+    }
 
     /// <summary>Adds a random write: usually a put or a deletion, and rarely one that bypasses the journal.</summary>
     private static void Change(Random random, StorageBatch batch, IColumnFamily family, SortedDictionary<string, string> model)

@@ -13,7 +13,6 @@ public sealed class NodeStorageOptionsSpec
             block-cache-size = 16 MiB
             commit-queue-size = 4 MiB
             max-open-files = 100
-            journal = off
             """));
 
         var expected = new NodeStorageOptions
@@ -21,7 +20,6 @@ public sealed class NodeStorageOptionsSpec
             BlockCacheSize = 16 * 1024 * 1024,
             CommitQueueSize = 4 * 1024 * 1024,
             MaxOpenFiles = 100,
-            Journal = false,
         };
         Assert.Equal(expected, options);
         Assert.Equal(new NodeStorageOptions(), NodeStorageOptions.FromConfig(Config.Empty));

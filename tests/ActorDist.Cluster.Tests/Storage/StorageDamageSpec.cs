@@ -221,13 +221,16 @@ public sealed class StorageDamageSpec : IDisposable
     private async Task Fill(int records, int from = 0)
     {
         var random = new Random(records);
-        using var storage = Open(Path, new NodeStorageOptions { Journal = false });
+        using var storage = Open(Path);
         var family = storage.OpenColumnFamily("ddata");
         foreach (var key in ExpectedKeys(records).Skip(from))
         {
             var value = new byte[ValueSize];
             random.NextBytes(value);
             await storage.CommitAsync(new StorageBatch().Put(family, Bytes(key), value));
+
+            // Each commit becomes one record of RocksDB's log.
+            storage.SettleJournal();
         }
     }
 

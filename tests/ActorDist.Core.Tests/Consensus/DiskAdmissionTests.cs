@@ -12,6 +12,7 @@ public sealed class DiskAdmissionTests
 {
     private static readonly Configuration Three = Configuration.Stable(1, Enumerable.Range(1, 3).Select(Member));
     private static readonly Disk NewDisk = new(new DiskHistory(0, []), Incarnation: 0, Writes: []);
+    private static readonly DiskReport UnadmittedPeer = new(NewDisk.History, 0, WasAdmitted: false, IsOldCopy: false);
 
     private readonly DiskEvidence _witness = new();
     private ulong _lastId;
@@ -51,11 +52,11 @@ public sealed class DiskAdmissionTests
     }
 
     [Fact]
-    public void A_run_of_an_older_release_is_checked_by_its_write_position()
+    public void A_run_that_the_history_does_not_record_is_checked_by_its_write_position()
     {
         var snapshot = Start(NewDisk);
         var original = Write(snapshot);
-        _witness.Replace(Id(1), original.Report.Mark);
+        _witness.Add(new KnownMark(Id(1), Generation: 0, original.Report.Mark));
         var unrecorded = NewDisk.History with { CompleteFrom = 2 };
 
         Assert.False(Ask(Start(original with { History = unrecorded }), _witness).IsRefused);
@@ -72,7 +73,7 @@ public sealed class DiskAdmissionTests
         var admission = Ask(copy, peer.Evidence);
         Assert.True(admission.TryAdmit(Three, now: 0));
 
-        admission.Hear(Member(2), report: null, _witness.Marks, copy.Synced);
+        admission.Hear(Member(2), UnadmittedPeer, _witness.Marks, copy.Synced);
         peer.Hear(Member(1), admission.Report(copy.Synced), admission.Marks, synced: 0);
 
         Assert.EndsWith("according to n2", admission.Lacks, StringComparison.Ordinal);
@@ -158,7 +159,7 @@ public sealed class DiskAdmissionTests
     private static DiskAdmission Ask(Disk disk, DiskEvidence witness, int node = 1)
     {
         var admission = new DiskAdmission(Id(node), disk.History, new DiskEvidence(), acceptsLoss: false);
-        admission.Hear(Member(2), report: null, witness.Marks, disk.Synced);
+        admission.Hear(Member(2), UnadmittedPeer, witness.Marks, disk.Synced);
         admission.Confirm(Member(2));
         return admission;
     }

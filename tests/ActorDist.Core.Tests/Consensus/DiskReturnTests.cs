@@ -27,24 +27,6 @@ public sealed class DiskReturnTests
     }
 
     [Fact]
-    public void The_latest_position_of_each_disk_is_kept_up_to_a_capacity()
-    {
-        var memory = new DiskMemory();
-        memory.Hear(Id(1), Known);
-        memory.Recall(Id(1), Known with { Synced = 499 });
-        Assert.Equal(Known, memory.Find(Id(1)));
-        memory.Recall(Id(1), Known with { Synced = 501 });
-        Assert.Equal(501UL, memory.Find(Id(1))!.Value.Synced);
-
-        // A voting node's own report replaces the known mark, even if it is lower after an accepted loss.
-        memory.Hear(Id(1), new DiskMark(3, 30, 100));
-        Assert.Equal(100UL, memory.Find(Id(1))!.Value.Synced);
-        for (var disk = 2; disk <= DiskMemory.Capacity + 1; disk++)
-            memory.Hear(Id(disk), Known);
-        Assert.Equal((DiskMemory.Capacity, null), (memory.Disks.Count, memory.Find(Id(1))));
-    }
-
-    [Fact]
     public void A_replica_votes_once_a_majority_has_confirmed_its_disk()
     {
         var five = Configuration.Stable(1, Enumerable.Range(1, 5).Select(Member));

@@ -40,7 +40,7 @@ public sealed class GrantTicketTests
     }
 
     [Fact]
-    public void A_claim_that_an_older_node_applied_succeeds() => Assert.Equal(
+    public void A_claim_with_a_plain_stored_reply_succeeds() => Assert.Equal(
         RecipeStatus.Ok, GrantTicket.Resolve(Acquire with { Token = GrantTicket.None }, new RecipeReply(RecipeStatus.AlreadyHeld)).Status);
 
     [Fact]

@@ -15,8 +15,8 @@ public sealed class NodeSettingsTests
     [Fact]
     public void A_node_without_seeds_is_its_own_seed()
     {
-        Assert.Equal(["127.0.0.1:4053"], Read(Valid).Seeds);
-        Assert.Equal(["127.0.0.1:4054"], Read(Valid with { Seeds = ["127.0.0.1:4054"] }).Seeds);
+        Assert.Equal(["127.0.0.1:4053"], Read(Valid).SeedHosts());
+        Assert.Equal(["127.0.0.1:4054"], Read(Valid with { Seeds = ["127.0.0.1:4054"] }).SeedHosts());
     }
 
     [Theory]
@@ -84,7 +84,7 @@ public sealed class NodeSettingsTests
             Overrides = [.. elsewhere, $"actordist.http.certificate=\"{certificate}\"", $"actordist.http.certificate-key=\"{key}\""],
         });
         Assert.Equal(IPAddress.Any, settings.Http.Address);
-        Assert.True(settings.HttpCertificate!.HasPrivateKey);
+        Assert.True(settings.HttpTls!.Certificate.HasPrivateKey);
         Assert.Contains(
             "PEM",
             Assert.Throws<SettingException>(() => Read(Valid with { Overrides = [$"actordist.http.certificate=\"{key}\""] })).Message,
@@ -113,7 +113,7 @@ public sealed class NodeSettingsTests
         var (certificate, key) = PemFiles.Write();
         string[] tls = [$"actordist.tls.certificate=\"{certificate}\"", $"actordist.tls.certificate-key=\"{key}\""];
         var settings = Read(Valid with { Host = "Node1.Example", Bind = "0.0.0.0", Overrides = tls, Seeds = ["node1.example:4053", "node2.example:4053"] });
-        Assert.Equal(new IPEndPoint(IPAddress.Any, 4053), settings.Remote);
+        Assert.Equal(new IPEndPoint(IPAddress.Any, 4053), settings.Peers.Listen);
         Assert.Equal("akka.ssl.tcp://actordist@node1.example:4053", settings.Peers.Self.ToString());
         Assert.True(settings.Peers.IsFirstSeed);
         Assert.Equal("akka.ssl.tcp://actordist@node2.example:4053", settings.Peers.Seeds[1].ToString());
@@ -157,8 +157,8 @@ public sealed class NodeSettingsTests
     [InlineData("[::1]:4054", "[::1]:4054")]
     public void A_seed_is_accepted_in_its_common_spellings(string seed, string known)
     {
-        Assert.Equal([known], Read(Valid with { Seeds = [seed] }).Seeds);
-        Assert.Equal([known], Read(Valid with { Overrides = [$"akka.cluster.seed-nodes=[\"{seed}\"]"] }).Seeds);
+        Assert.Equal([known], Read(Valid with { Seeds = [seed] }).SeedHosts());
+        Assert.Equal([known], Read(Valid with { Overrides = [$"akka.cluster.seed-nodes=[\"{seed}\"]"] }).SeedHosts());
     }
 
     [Theory]

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Tenants;
@@ -17,6 +18,7 @@ public sealed class InMemoryGroups : IConsensus, IConvergence
     private readonly StateMachineSet _machines = new(
     [
         new ScalingGroupStateMachine(),
+        new RenameMarkStateMachine(),
         new TenantStateMachine(),
         new WebhookStateMachine(),
         new EffectStateMachine(),

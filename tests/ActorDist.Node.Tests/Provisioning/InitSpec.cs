@@ -22,7 +22,7 @@ public sealed class InitSpec : IDisposable
         Assert.Contains("scp -r", output, StringComparison.Ordinal);
         var settings = Read("n2");
         Assert.Equal("akka.ssl.tcp://actordist@10.77.0.2:4053", settings.Peers.Self.ToString());
-        Assert.Equal(["node1.example:4053", "10.77.0.2:4053", "node3.example:4053"], settings.Seeds);
+        Assert.Equal(["node1.example:4053", "10.77.0.2:4053", "node3.example:4053"], settings.SeedHosts());
         Assert.Equal(Path.Combine(_folder, "n2", "data"), settings.Data);
         Assert.True(Read("n1").Peers.IsFirstSeed);
         Assert.True(Read("n3").HttpTokens.Accept((await System.IO.File.ReadAllTextAsync(File("n1", "tokens"), Cancel)).Trim()));
@@ -37,7 +37,7 @@ public sealed class InitSpec : IDisposable
         Assert.Equal(0, (await RunAsync("init", "--folder", _folder, "--node", "n4=node4.example")).Code);
         Assert.Equal("debug", Read("n1").Config.GetString("actordist.log.level"));
         Assert.Equal(certificate, await System.IO.File.ReadAllTextAsync(File("n1", "node.pem"), Cancel));
-        Assert.Equal((3, "node1.example:4053"), (Read("n4").Config.GetInt("actordist.node.replicas"), Read("n4").Seeds[0]));
+        Assert.Equal((3, "node1.example:4053"), (Read("n4").Config.GetInt("actordist.node.replicas"), Read("n4").SeedHosts()[0]));
 
         Assert.Equal(0, (await RunAsync("init", "--folder", _folder, "--renew")).Code);
         Assert.NotEqual(certificate, await System.IO.File.ReadAllTextAsync(File("n1", "node.pem"), Cancel), StringComparer.Ordinal);
@@ -68,12 +68,12 @@ public sealed class InitSpec : IDisposable
         await InitAsync("--node", "node5.example");
 
         string[] seeds = ["node3.example:4053", "node1.example:4053", "node4.example:4053"];
-        Assert.All(["n1", "n3", "n4", "n5"], node => Assert.Equal(seeds, Read(node).Seeds));
+        Assert.All(["n1", "n3", "n4", "n5"], node => Assert.Equal(seeds, Read(node).SeedHosts()));
         Assert.DoesNotContain("n2", await System.IO.File.ReadAllTextAsync(File("n3", "bootstrap-permit"), Cancel),
             StringComparison.Ordinal);
         installed += await System.IO.File.ReadAllTextAsync(File("", "seeds.conf"), Cancel);
         await System.IO.File.WriteAllTextAsync(File("n3", "node.conf"), installed, Cancel);
-        Assert.Equal(seeds, Read("n3").Seeds);
+        Assert.Equal(seeds, Read("n3").SeedHosts());
         Assert.Equal(2, (await RunAsync("init", "--folder", _folder, "--retire", "n2")).Code);
     }
 
@@ -129,7 +129,7 @@ public sealed class InitSpec : IDisposable
     public async Task Should_refuse_to_issue_without_the_original_ca(bool isReplaced, string action)
     {
         await InitAsync("--node", "n1=127.0.0.1");
-        var before = Read("n1").HttpCertificate!.Thumbprint;
+        var before = Read("n1").HttpTls!.Certificate.Thumbprint;
         Directory.Delete(File("authority", ""), recursive: true);
         if (isReplaced)
         {
@@ -140,7 +140,7 @@ public sealed class InitSpec : IDisposable
         var (code, _, error) = await RunAsync("init", "--folder", _folder, action);
         Assert.Equal(2, code);
         Assert.Contains("Restore", error, StringComparison.Ordinal);
-        Assert.Equal((before, isReplaced), (Read("n1").HttpCertificate!.Thumbprint, Directory.Exists(File("authority", ""))));
+        Assert.Equal((before, isReplaced), (Read("n1").HttpTls!.Certificate.Thumbprint, Directory.Exists(File("authority", ""))));
     }
 
     [Theory]
@@ -170,9 +170,9 @@ public sealed class InitSpec : IDisposable
     {
         await InitAsync("--node", "n1=127.0.0.1", "--san", "actordist-http");
         await InitAsync("--node", "n2=127.0.0.2");
-        Assert.True(Read("n2").HttpCertificate!.MatchesHostname("actordist-http"));
+        Assert.True(Read("n2").HttpTls!.Certificate.MatchesHostname("actordist-http"));
         await InitAsync("--renew");
-        Assert.True(Read("n1").HttpCertificate!.MatchesHostname("actordist-http"));
+        Assert.True(Read("n1").HttpTls!.Certificate.MatchesHostname("actordist-http"));
     }
 
     [Theory]
@@ -182,7 +182,7 @@ public sealed class InitSpec : IDisposable
     {
         await InitAsync(options.Split(' '));
         var node = Read("n1");
-        Assert.All([node.Remote, node.Http, node.Pbm.EndPoint], listener => Assert.Equal(IPAddress.IPv6Any, listener.Address));
+        Assert.All([node.Peers.Listen, node.Http, node.Pbm.EndPoint], listener => Assert.Equal(IPAddress.IPv6Any, listener.Address));
     }
 
     private async Task InitAsync(params string[] options)

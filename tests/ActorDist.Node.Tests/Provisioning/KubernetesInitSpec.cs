@@ -23,9 +23,9 @@ public sealed class KubernetesInitSpec : IDisposable
             "actordist-http.shop.svc", "actordist-http.shop.svc.cluster.local", "scaling.example",
         ];
         await InitAsync("--kubernetes", "shop", "--san", "scaling.example");
-        var first = Pod().HttpCertificate!;
+        var first = Pod().HttpTls!.Certificate;
         await InitAsync("--renew");
-        var renewed = Pod().HttpCertificate!;
+        var renewed = Pod().HttpTls!.Certificate;
 
         Assert.NotEqual(first.Thumbprint, renewed.Thumbprint, StringComparer.Ordinal);
         Assert.All(names, name => Assert.True(first.MatchesHostname(name) && renewed.MatchesHostname(name), name));
@@ -54,9 +54,9 @@ public sealed class KubernetesInitSpec : IDisposable
         var pod = Pod();
         var old = Read(new NodeOptions { Config = _folder["actordist-0/node.conf"] });
 
-        Assert.Null(PeerCertificates.Refusal(old.Peers.Tls!.Certificate.Authority, pod.HttpCertificate, sent: null));
+        Assert.Null(PeerCertificates.Refusal(old.Peers.Tls!.Certificate.Authority, pod.HttpTls!.Certificate, sent: null));
         Assert.Equal((old.HttpTokens.Own, "debug"), (pod.HttpTokens.Own, pod.Config.GetString("actordist.log.level")));
-        Assert.True(pod.HttpCertificate!.MatchesHostname("actordist-0.actordist"));
+        Assert.True(pod.HttpTls!.Certificate.MatchesHostname("actordist-0.actordist"));
         Assert.Equal(_folder["pods.secret"], Path.GetDirectoryName(pod.Config.GetString("actordist.node.bootstrap-permit")));
         Assert.False(File.Exists(_folder["pods.secret/bootstrap-permit"]));
     }

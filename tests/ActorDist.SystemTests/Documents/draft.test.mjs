@@ -60,7 +60,7 @@ class Node {
 
   edit(edit) {
     const [author, first] = edit.id?.split(':') ?? [];
-    // Every third incarnation acts as before a finalized upgrade. A node asks its peers before it refuses an earlier incarnation's ID.
+    // Every third incarnation acts as an unfinalized 0.1.1652. A node asks its peers before it refuses an earlier incarnation's ID.
     const isForeign = edit.insert && !author.startsWith(`${this.#epoch}.`);
     const refusal = isForeign && this.#epoch % 3 === 0 ? 409 : edit.insert && this.#fullAt === this.#revision && 413;
     if (refusal && isForeign && this.#all.some(each => each.inserted === 'peer')) this.gossip();

@@ -11,7 +11,7 @@ public sealed class ApiServerSpec : KubernetesTest
     public async Task Pods_discover_each_other_by_the_api_and_neither_an_eviction_nor_an_update_takes_the_majority()
     {
         var api = await StartKubernetesAsync();
-        await AcceptsMigrationAsync();
+        await AcceptsUpgradeAsync();
         await UseDiscoveryByApiAsync();
         await FollowAsync("Install");
         await FollowAsync("Install", block: 1);
@@ -55,7 +55,7 @@ public sealed class ApiServerSpec : KubernetesTest
     }
 
     /// <summary>Some fields of a StatefulSet cannot change. No pod runs in this namespace.</summary>
-    private Task<string> AcceptsMigrationAsync() => ShellAsync($"""
+    private Task<string> AcceptsUpgradeAsync() => ShellAsync($"""
         kubectl create namespace released
         kubectl apply -n released -f '{ReleasedManifest}'
         kubectl apply -n released -f deploy/kubernetes/actordist.yaml

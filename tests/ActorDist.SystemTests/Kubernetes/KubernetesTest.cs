@@ -1,4 +1,5 @@
 using ActorDist.Testbed.Processes;
+using ActorDist.Testing.Release;
 using Xunit;
 
 namespace ActorDist.SystemTests.Kubernetes;
@@ -8,9 +9,6 @@ public abstract class KubernetesTest : IAsyncLifetime
 {
     public const string Page = "docs/operate/kubernetes.md";
 
-    /// <summary>The last release whose manifest had a secret for each pod.</summary>
-    protected const string Release = "86934b94";
-
     /// <summary>The limit for any one step. Five nodes can take long to start on a busy machine.</summary>
     internal static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
 
@@ -19,7 +17,7 @@ public abstract class KubernetesTest : IAsyncLifetime
     protected static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     protected static string ReleasedManifest { get; } =
-        Path.Combine(Script.Root, $"tests/ActorDist.SystemTests/Kubernetes/released-by-{Release}.yaml");
+        Path.Combine(Script.Root, $"tests/ActorDist.SystemTests/Kubernetes/released-by-{LastRelease.Commit}.yaml");
 
     protected string Home { get; } = Directory.CreateTempSubdirectory("actordist-kubernetes-").FullName;
 
@@ -124,14 +122,12 @@ public abstract class KubernetesTest : IAsyncLifetime
 
     protected Task WaitAsync(Func<bool> condition, string what) => Eventually.HoldsAsync(condition, () => $"{what}\n{Kubelet}", Patience);
 
-    private protected static bool HasLogged(Pod pod, string text) => CountLogged(pod, text) > 0;
+    private protected static bool HasLogged(Pod pod, string text) =>
+        pod.Container.LogTail(100_000).Any(line => line.Contains(text, StringComparison.Ordinal));
 
-    private protected static int CountLogged(Pod pod, string text) =>
-        pod.Container.LogTail(100_000).Count(line => line.Contains(text, StringComparison.Ordinal));
-
-    private protected ServiceTraffic StartTraffic(string folder = "actordist-cluster")
+    private protected ServiceTraffic StartTraffic()
     {
-        var authority = Path.Combine(Home, folder, "authority");
+        var authority = Path.Combine(Home, "actordist-cluster/authority");
         var token = File.ReadLines(Path.Combine(authority, "tokens")).First();
         return Own(new ServiceTraffic(Kubelet, Network.CreateClient(Path.Combine(authority, "authority.pem")), token));
     }

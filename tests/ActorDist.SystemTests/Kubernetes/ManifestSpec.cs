@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using ActorDist.SystemTests.Machines;
+using ActorDist.Testing.Release;
 using Xunit;
 
 namespace ActorDist.SystemTests.Kubernetes;
@@ -36,38 +37,22 @@ public sealed class ManifestSpec : KubernetesTest
     }
 
     [Fact]
-    public async Task A_cluster_of_the_released_manifest_migrates_and_keeps_its_rotated_token()
+    public async Task A_cluster_of_the_last_release_takes_the_new_manifest_and_image()
     {
         Kubelet.Executable = await BuildReleaseAsync();
-        var header = File.ReadLines(ReleasedManifest)
-            .Where(line => line.StartsWith("#   ", StringComparison.Ordinal))
-            .Select(line => line[1..]);
-        await ShellAsync(string.Join('\n', header.TakeWhile(line => !line.Contains("kubectl", StringComparison.Ordinal))));
-        foreach (var name in (string[])["actordist-0", "actordist-1", "actordist-2"])
-        {
-            CreateSecret(name, $"cluster/{name}");
-            await File.WriteAllTextAsync(Path.Combine(Kubelet.Volume(name), "tokens"), "rotated-in-the-secrets\n", Cancel);
-        }
-
+        await ShellAsync("actordist init --kubernetes default");
+        CreateSecret("actordist", "actordist-cluster/pods.secret");
         await Set.ApplyAsync(ReleasedManifest);
         await AllReadyAsync();
-        var traffic = StartTraffic("cluster");
-        var retired = traffic.Token;
-        traffic.Token = "rotated-in-the-secrets";
+        var traffic = StartTraffic();
         await traffic.ProgressAsync();
 
-        await UpgradeImageAsync();
-        await FollowAsync("Migrate from one secret per pod");
+        Kubelet.Executable = Machine.Executable;
+        await KubectlAsync("kubectl apply -f deploy/kubernetes/actordist.yaml");
 
         await NamesResolveEverywhereAsync(traffic);
-        await RejectsAsync(traffic, retired);
         await DoctorSaysAsync("actordist-0", "3 of 3 replicas are available");
-
-        // The old names still resolve. A node that went on dialling them would do so within 15 s, and break its connections.
         await traffic.ProgressAsync();
-        var misaddressed = Kubelet.Pods.Sum(pod => CountLogged(pod, "non-local recipient"));
-        await traffic.ProgressAsync(rounds: 75);
-        Assert.Equal(misaddressed, Kubelet.Pods.Sum(pod => CountLogged(pod, "non-local recipient")));
         await traffic.VerifyAsync();
     }
 
@@ -77,9 +62,6 @@ public sealed class ManifestSpec : KubernetesTest
         {
             case ["create", "secret", "generic", var name, "--from-file", var folder, ..]:
                 CreateSecret(name, folder);
-                break;
-            case ["get", "secret", var name, "-o", "jsonpath", "'{.data.tokens}'", "|", "base64", "-d", var redirection]:
-                await ShellAsync($"cat '{Kubelet.Volume(name)}/tokens' {redirection}");
                 break;
             case ["apply", "-f", var manifest]:
                 await Set.ApplyAsync(Path.Combine(Home, manifest));
@@ -107,25 +89,10 @@ public sealed class ManifestSpec : KubernetesTest
 
     private async Task<string> BuildReleaseAsync()
     {
-        Assert.SkipUnless(Path.Exists(Path.Combine(Script.Root, ".git")), "Building an older version requires a git clone.");
-        var isShallow = File.Exists(Path.Combine(Script.Root, ".git/shallow"));
-        Assert.SkipWhen(isShallow, "A shallow clone lacks the release. Run: git fetch --unshallow");
-        using var script = Script.Start("scripts/build-version.sh", Home, Release);
+        using var script = Script.Start("scripts/build-version.sh", Home, LastRelease.ToUpgradeFrom());
         var result = await script.EndAsync(TimeSpan.FromMinutes(15));
         Assert.True(result.ExitCode == 0, result.ToString());
         return result.LastLine;
-    }
-
-    /// <summary>The released manifest replaces a pod only when it is deleted.</summary>
-    private async Task UpgradeImageAsync()
-    {
-        Kubelet.Executable = Machine.Executable;
-        foreach (var old in Kubelet.Pods.Reverse())
-        {
-            Assert.False((await old.GetAsync("/caught-up")).Passes, $"{old.Name} does not run the release, which lacks this route.");
-            var pod = await Set.ReplaceAsync(old);
-            await Eventually.HoldsAsync(async () => pod.IsReady && (await pod.GetAsync("/caught-up")).Passes, pod.ToString, Patience);
-        }
     }
 
     /// <summary>No budget applies to a deletion, so the hooks alone must make the pods take turns.</summary>

@@ -172,15 +172,4 @@ public sealed class SimulatedClusterSpec : ClusterSimulationTest
         Assert.Equal(2, result.ExitCode);
         Assert.Contains(error, result.Error, StringComparison.Ordinal);
     }
-
-    [Fact]
-    public async Task A_setting_that_disables_a_fault_of_the_plan_is_rejected()
-    {
-        var plan = await SaveAsync(Blackout with { Faults = [new("torn-log", At: 1, For: 1, ["n1"])] });
-
-        var result = await Script.RunAsync("scripts/lab.sh", Folder.Path, "simulate", "cluster", "--plan", plan, "--set", ClusterPlan.NoJournal);
-
-        Assert.Equal(2, result.ExitCode);
-        Assert.Contains($"would have no effect with {ClusterPlan.NoJournal}", result.Error, StringComparison.Ordinal);
-    }
 }

@@ -47,18 +47,13 @@ public sealed class ReplicaStreamsSpec : MachinesTest
         await ReplicatesAsync(connected: 1, fallbacks: 0);
     }
 
-    /// <summary>The peer has streams turned off. If ACTORDIST_OLD_NODE names the executable of a release without TLS streams, it runs that.</summary>
     [Fact]
     public async Task Should_use_remoting_with_a_peer_that_has_no_streams()
     {
-        var old = Environment.GetEnvironmentVariable("ACTORDIST_OLD_NODE");
-        await DoAsync(MachineNetwork.Desk, [$"'{old ?? Machine.Executable}' {Init}"]);
+        await DoAsync(MachineNetwork.Desk, [$"'{Machine.Executable}' {Init}"]);
         var machines = Prepare("n1", "n2");
         machines[0].Start(NoDowning);
-        if (old is not null)
-            new OldNode(machines[1]).Start(old, Network);
-        else
-            machines[1].Start([.. NoDowning, "--set", "actordist.registers.channel=akka"]);
+        machines[1].Start([.. NoDowning, "--set", "actordist.registers.channel=akka"]);
 
         await ReadyAsync(machines);
         await ReplicatesAsync(connected: 0, fallbacks: 0);
@@ -92,12 +87,5 @@ public sealed class ReplicaStreamsSpec : MachinesTest
             await CurlAsync("n1", route, "--max-time", "30", "-X", "PUT", "-d", key);
             Assert.Equal(key, await CurlAsync("n1", route, "--max-time", "30"));
         }
-    }
-
-    /// <summary>Shares the machine's pid file, so the fixture stops it.</summary>
-    private sealed class OldNode(Machine machine) : OwnedProcess(Path.GetDirectoryName(machine.Settings)!, machine.Name)
-    {
-        public void Start(string executable, MachineNetwork network) =>
-            Launch(executable, ["--config", machine.Settings, "--profile", "lab", .. NoDowning], [], network.On(Name));
     }
 }

@@ -62,12 +62,8 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         if (reported.Outcome is not RecordOutcome.Done)
             return reported;
 
-        // Older nodes accept only the exact version, so that is tried first.
-        var victims = new GroupCommand.RecordVictims(Stamp(), command.Epoch, command.Version, command.Victims);
-        var recorded = await ExecuteAsync(group, victims);
-        if (recorded.Outcome is RecordOutcome.Failed)
-            recorded = await ExecuteAsync(group, victims with { DirtyVersion = GroupCommand.RecordVictims.AnyVersion });
-        return await ThenReadAsync(group, recorded);
+        var victims = new GroupCommand.RecordVictims(Stamp(), command.Epoch, GroupCommand.RecordVictims.AnyVersion, command.Victims);
+        return await ThenReadAsync(group, await ExecuteAsync(group, victims));
     }
 
     /// <inheritdoc/>

@@ -30,16 +30,12 @@ internal static class ScheduleRunner
         for (Occurrence? last = null; reply is { Outcome: RecordOutcome.Done, Goal: { } goal } && !cancellation.IsCancellationRequested;)
         {
             if (ScheduleClock.Due(goal.Schedules, nowMs, windowMs) is not [var due, ..])
-                return goal.Schedules.Any(schedule => schedule.StartsAhead(nowMs)) ? null : [.. goal.Schedules.Select(MoveOn)];
+                return goal.Schedules.Any(schedule => schedule.StartsAhead(nowMs)) ? null : goal.Schedules;
             if (due == last)
                 break;
             reply = await parts.Records.FireAsync(group, last = due);
         }
 
         return null;
-
-        // An older node cannot record a skip in the register. The skip has been logged, so advance the schedule locally.
-        GroupSchedule MoveOn(GroupSchedule schedule) =>
-            schedule.SkippedUntilMs is null ? schedule with { AfterMs = Math.Max(schedule.AfterMs, nowMs - windowMs) } : schedule;
     }
 }

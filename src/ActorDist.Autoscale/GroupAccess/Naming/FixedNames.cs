@@ -9,15 +9,14 @@ namespace ActorDist.Autoscale.GroupAccess.Naming;
 /// Remembers the names of groups that were never renamed, so that a search need not read those groups again. A rename first marks its
 /// group for good. A name without a mark is therefore current, even if the renaming node crashes or its command arrives late.
 /// </summary>
-/// <remarks><c>marksRenames</c> says whether the cluster version makes every node mark its renames.</remarks>
-internal sealed class FixedNames(IConsensus consensus, GroupReads reads, TimeProvider time, Func<bool> marksRenames)
+internal sealed class FixedNames(IConsensus consensus, GroupReads reads, TimeProvider time)
 {
     private const int MaxNames = 200_000;
 
     /// <summary>Up to this many groups are read in one round trip, so listing the marks first would save nothing.</summary>
     private const int FewGroups = 32;
 
-    /// <summary>Nodes adopt a cluster version by gossip. Names from this period are read once more, in case one adopted it late.</summary>
+    /// <summary>A node of 0.1.1652 marks renames only once gossip has finalized it. Names from this period are read once more.</summary>
     private static readonly TimeSpan AdoptionTime = TimeSpan.FromMinutes(5);
 
     private readonly ConcurrentDictionary<string, (string Name, bool IsProvisional)> _names = new(StringComparer.Ordinal);
@@ -28,9 +27,8 @@ internal sealed class FixedNames(IConsensus consensus, GroupReads reads, TimePro
     /// <summary>Reads a group from a quorum, and remembers its name.</summary>
     public async Task<GroupState?> ReadAsync(string group)
     {
-        var mayRemember = marksRenames();
         var state = await reads.ReadAsync(group);
-        if (!mayRemember || state is null || state.Status is GroupStatus.Deleting || state.HasFormerNames())
+        if (state is null || state.Status is GroupStatus.Deleting || state.HasFormerNames())
         {
             _names.TryRemove(group, out _);
             return state;
@@ -67,9 +65,6 @@ internal sealed class FixedNames(IConsensus consensus, GroupReads reads, TimePro
     /// <summary>Call before a command that sets a group's name. Returns why the command must not be sent, or null.</summary>
     public async Task<string?> PrepareAsync(string group, string name)
     {
-        if (!marksRenames())
-            return null;
-
         try
         {
             // If another rename overtakes this read, that one marks the group.

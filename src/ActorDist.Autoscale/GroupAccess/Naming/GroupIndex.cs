@@ -14,7 +14,7 @@ internal sealed class GroupIndex(GroupReads reads, FixedNames fixedNames, TimePr
     private const int ReadsAtOnce = 32;
 
     /// <summary>
-    /// A periodic rebuild catches renames that did not raise the version, because the renaming node crashed or ran an older release.
+    /// A periodic rebuild catches renames that did not raise the version, because the renaming node crashed.
     /// </summary>
     private static readonly TimeSpan RebuildAfter = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan CheckAfter = TimeSpan.FromSeconds(1);

@@ -7,8 +7,6 @@ internal sealed class RenameMarkStateMachine : IStateMachine
 {
     public const string KindName = "autoscale-renamed";
 
-    public const int SinceClusterVersion = 10;
-
     private const byte Format = 1;
 
     /// <summary>The command, and also the register's content.</summary>

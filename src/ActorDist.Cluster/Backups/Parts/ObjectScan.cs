@@ -106,7 +106,7 @@ internal sealed class ObjectScan(NodeSurvey survey, ReplicaEngine registers, Rea
     private async Task<Objects?> ReadPageAsync(Source source)
     {
         var objects = await survey.AskAsync<Objects>(
-            source.Node, new ListObjects(source.HintFor, source.After, AcceptsLarge: true, only), PageTimeout);
+            source.Node, new ListObjects(source.HintFor, source.After, only), PageTimeout);
         if (objects?.Large is not { } large)
             return objects;
         var encoded = new byte[large.Length];

@@ -33,8 +33,6 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     /// <summary>Describe the effects of restored registers for a dry run.</summary>
     public IEnumerable<IRestorePreview> Previews { get; init; } = [];
 
-    public IEnumerable<IRestoreCheck> Checks { get; init; } = [];
-
     /// <summary>A client that works while the node awaits a restore.</summary>
     public IConsensus? Ungated { get; init; }
 
@@ -43,19 +41,6 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         IsOwnToCluster(key.Kind) || state is { Version: 0, Operations.IsEmpty: true }
             ? null
             : new() { Register = new Schema.Register { Key = key.Text, State = UnsafeByteOperations.UnsafeWrap(state.Encode()) } };
-
-    /// <summary>Reads key by key, which is not a snapshot. Used during a rolling upgrade, until a majority can take snapshots.</summary>
-    public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
-    {
-        // Read receipts last. A register drops an idempotency key only after its receipt is written, so the backup finds it in one of the
-        // two.
-        var kinds = options.Machines.Kinds.OrderBy(kind => kind is ReceiptStateMachine.KindName).ThenBy(kind => kind, StringComparer.Ordinal);
-        await foreach (var keys in KeysAsync(kinds, cancellation))
-        {
-            foreach (var entry in keys.Zip(await Task.WhenAll(keys.Select(ReadSettledAsync)), EntryOf).OfType<Schema.Entry>())
-                yield return entry;
-        }
-    }
 
     /// <inheritdoc/>
     public bool Has(Schema.Entry entry) => entry.Register is not null;
@@ -74,10 +59,6 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     public async Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
     {
         var (key, state) = Decode(entry);
-        if (state.Calls is not null)
-            RequireAcknowledgedKeys(key);
-        foreach (var check in Checks.Where(_ => state.Exists))
-            check.Check(key, state.Content);
         return IsOwnToCluster(key.Kind) ? Conflict.None : RegisterConflicts.Of(MachineOf(key), state, await ReadSettledAsync(key), plan.Options);
     }
 
@@ -124,15 +105,13 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     }
 
     /// <summary>Call it after the registers are saved, so that it covers every tombstone that the backup lacks.</summary>
-    public async Task<long> ReadKeyHorizonAsync() =>
-        book.Acknowledged.AreEnabled ? KeyHorizonStateMachine.HorizonIn(await _states.ReadAsync(KeyHorizonStateMachine.Key)) : 0;
+    public async Task<long> ReadKeyHorizonAsync() => KeyHorizonStateMachine.HorizonIn(await _states.ReadAsync(KeyHorizonStateMachine.Key));
 
     /// <summary>Keeps a late write from recreating a register that the lost cluster had deleted and collected.</summary>
     public async Task RaiseKeyHorizonAsync(long horizon)
     {
         if (horizon == 0)
             return;
-        RequireAcknowledgedKeys(KeyHorizonStateMachine.Key);
         var raised = await (Ungated ?? consensus).ExecuteAsync(KeyHorizonStateMachine.Key, KeyHorizonStateMachine.Raise(horizon), default);
         if (raised.Outcome.Kind != OutcomeKind.Done)
             throw new BackupException($"Nothing was restored: {raised.Outcome.Reason}. Try again when a majority of the replicas answers.");
@@ -199,14 +178,6 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     private static (RegisterKey Key, RegisterState State) Decode(Schema.Entry entry) => RegisterKey.TryParse(entry.Register.Key, out var key, out var error)
         ? (key, RegisterState.Decode(entry.Register.State.Memory))
         : throw new FormatException(error);
-
-    private void RequireAcknowledgedKeys(RegisterKey key)
-    {
-        if (book.Acknowledged.AreEnabled)
-            return;
-        throw new BackupException(
-            $"Nothing was restored: {key} has a format that older versions cannot read. Run 'cluster finalize-upgrade' first.");
-    }
 
     private IStateMachine MachineOf(RegisterKey key) =>
         options.Machines.TryGet(key.Kind, out var machine) ? machine : throw new FormatException($"registers of kind '{key.Kind}' are not known to this version");

@@ -4,7 +4,6 @@ using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Membership;
 using ActorDist.Core.Crdts.Counters;
-using ActorDist.Core.Crdts.Text;
 using Akka.Actor;
 using Akka.DistributedData;
 using Google.Protobuf;
@@ -60,15 +59,7 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
     public bool Has(Schema.Entry entry) => entry.Replicated is not null;
 
     /// <inheritdoc/>
-    public void Check(Schema.Entry entry)
-    {
-        if (Decode(entry.Replicated) is Replicated<ReplicatedText> { State.IsFrozen: true }
-            && !ClusterVersion.Get(system).Allows(NodeDescription.WireOfTextOverlays))
-        {
-            throw new BackupException($"Nothing was restored: {entry.Replicated.Key} has a format that older versions cannot read. "
-                + "Run 'cluster finalize-upgrade' first.");
-        }
-    }
+    public void Check(Schema.Entry entry) => Decode(entry.Replicated);
 
     /// <inheritdoc/>
     public async Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)

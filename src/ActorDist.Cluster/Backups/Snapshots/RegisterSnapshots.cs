@@ -25,23 +25,17 @@ internal sealed class RegisterSnapshots(ActorSystem system, ReplicaEngine engine
 
     private readonly NodeSurvey _survey = new(system, SnapshotActor.Name);
 
-    /// <summary>Passes every register of a snapshot to <paramref name="write"/>.</summary>
-    /// <returns>False, with nothing written, if a majority requires replicas whose version cannot take snapshots.</returns>
+    /// <summary>Calls <paramref name="onCut"/> once the snapshot's instant has passed, and then writes every register.</summary>
     /// <exception cref="BackupException">No majority took part to the end.</exception>
-    public Task<bool> TryReadAsync(Action<Schema.Entry> write, CancellationToken cancellation) => TryReadAsync(write, onCut: null, cancellation);
-
-    /// <summary>Also calls <paramref name="onCut"/> as soon as the snapshot's instant has passed.</summary>
-    public async Task<bool> TryReadAsync(Action<Schema.Entry> write, Action? onCut, CancellationToken cancellation)
+    public async Task ReadAsync(Action<Schema.Entry> write, Action? onCut, CancellationToken cancellation)
     {
         for (var attempt = 1; ; attempt++)
         {
             var replicas = engine.Replica!.Configuration;
             var found = await Task.WhenAll(ReplicaNodes.ByDisk(directory.Nodes).Where(node => replicas.IndexOf(node.Key) >= 0)
                 .Select(async node => (Node: node.Value, Identity: await _survey.AskAsync<ActorIdentity>(node.Value, new Identify(0)))));
-            var capable = found.Where(one => one.Identity?.Subject is not null).ToList();
-            var nodes = capable.ConvertAll(one => one.Node);
-            if (!IsMajority(replicas, nodes) && IsMajority(replicas, found.Where(one => one.Identity is not null).Select(one => one.Node)))
-                return false;
+            var answering = found.Where(one => one.Identity?.Subject is not null).ToList();
+            var nodes = answering.ConvertAll(one => one.Node);
 
             var id = Guid.NewGuid().ToString("N");
             List<string> errors = [.. replicas.Members.Select(member => member.Name)
@@ -52,12 +46,12 @@ internal sealed class RegisterSnapshots(ActorSystem system, ReplicaEngine engine
                 {
                     onCut?.Invoke();
                     await SnapshotMerge.RunAsync([.. cut.Select(node => PagesOf(node, id))], write, cancellation);
-                    return true;
+                    return;
                 }
             }
             finally
             {
-                foreach (var (_, identity) in capable)
+                foreach (var (_, identity) in answering)
                     identity!.Subject.Tell(new SnapshotRequest { Id = id, Step = Step.Close }, ActorRefs.NoSender);
             }
 

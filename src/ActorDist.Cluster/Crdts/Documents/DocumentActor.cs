@@ -196,8 +196,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
 
     private void Update(Waiting write)
     {
-        var context = _context with { MayFreezeText = ClusterVersion.Get(Context.System).Allows(NodeDescription.WireOfTextOverlays) };
-        var update = new DocumentUpdate(_type, write.Edit, _document.State, context);
+        var update = new DocumentUpdate(_type, write.Edit, _document.State, _context);
         _underWay = new UnderWay(write, update);
         _replicator.Tell(new Update(_key, WriteLocal.Instance, Modify, request: update));
         Timers.StartSingleTimer(nameof(Signal.TimeOut), Signal.TimeOut, Patience);

@@ -61,7 +61,7 @@ internal sealed class ForwardedRequests : ReceiveActor
         {
             var shown = await _local.ShowAsync(name, CancellationToken.None);
             var reply = Reply.Of([shown.Value.DeepClone(), shown.Raw]);
-            reply.Body.Delivered = OperationCodec.Encode(shown.Delivered!.Value);
+            reply.Body.Delivered = OperationCodec.Encode(shown.Delivered);
             return reply;
         }
 

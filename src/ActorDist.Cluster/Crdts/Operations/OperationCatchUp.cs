@@ -79,8 +79,7 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
         var start = Stopwatch.GetTimestamp();
         while (true)
         {
-            var isStillBehind = shown.Delivered is { } delivered && !delivered.Descends(required);
-            if (!isStillBehind || Stopwatch.GetElapsedTime(start) >= timeout)
+            if (shown.Delivered.Descends(required) || Stopwatch.GetElapsedTime(start) >= timeout)
                 return shown;
             await Task.Delay(PollInterval, cancellation);
             shown = await ShowOrEmptyAsync(name, source, cancellation);
@@ -88,15 +87,8 @@ internal sealed class OperationCatchUp(ActorSystem system, CrdtSettings settings
     }
 
     /// <summary>Says why a state may lack some of the required operations. Returns null if it has them all.</summary>
-    public static string? WhyBehind(CrdtName name, Shown shown, VectorClock required) => shown.Delivered switch
-    {
-        _ when required.Count == 0 => null,
-        null => TooOld(name),
-        { } delivered when delivered.Descends(required) => null,
-        _ => $"the latest operations of {name} did not reach this node in time",
-    };
-
-    public static string TooOld(CrdtName name) => $"a replica of an older version cannot say which operations of {name} it has";
+    public static string? WhyBehind(CrdtName name, Shown shown, VectorClock required) =>
+        shown.Delivered.Descends(required) ? null : $"the latest operations of {name} did not reach this node in time";
 
     private static async Task<Shown> ShowOrEmptyAsync(CrdtName name, IOperationCrdts source, CancellationToken cancellation)
     {

@@ -25,10 +25,9 @@ internal sealed class OperationForwarder(ActorSystem system, CrdtSettings settin
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
     private readonly ReplicaMembership _replicas = ReplicaMembership.Get(system);
 
-    /// <summary>Whether this node is outside the replica set, and all members accept forwarded requests.</summary>
+    /// <summary>Whether this node is outside the replica set.</summary>
     public bool IsNeeded => _replicas.Current is { Replicas.Epoch: > 0 } replicas
-        && replicas.Members.Any() && !replicas.Members.Contains(_cluster.SelfUniqueAddress)
-        && _replicas.AllSpeak(NodeDescription.WireOfAddedFields);
+        && replicas.Members.Any() && !replicas.Members.Contains(_cluster.SelfUniqueAddress);
 
     /// <summary>The CRDTs with a name, or all if it is empty. Returns null if no replica answers within a second.</summary>
     public async Task<CrdtName[]?> ListAsync(string name, CancellationToken cancellation) =>
@@ -49,7 +48,7 @@ internal sealed class OperationForwarder(ActorSystem system, CrdtSettings settin
     {
         var reply = await SendAsync(Kind.Show, name, CrdtLevel.Local, change: null, cancellation);
         var shown = reply.ToJson();
-        return new Shown(shown[0]!.DeepClone(), shown[1]!.DeepClone().AsObject(), reply.Delivered) { Replica = reply.Replica };
+        return new Shown(shown[0]!.DeepClone(), shown[1]!.DeepClone().AsObject(), reply.Delivered!.Value) { Replica = reply.Replica };
     }
 
     /// <summary>Polls, so that a watch survives the loss of its replica and leaves nothing behind there.</summary>
@@ -76,7 +75,7 @@ internal sealed class OperationForwarder(ActorSystem system, CrdtSettings settin
     {
         if (last is null || last.Replica == shown.Replica)
             return null;
-        return last.Delivered is { } seen ? OperationCatchUp.WhyBehind(name, shown, seen) : OperationCatchUp.TooOld(name);
+        return OperationCatchUp.WhyBehind(name, shown, last.Delivered);
     }
 
     /// <summary>

@@ -15,7 +15,7 @@ internal sealed record OperationFrame(ReplicaId From, ImmutableArray<OperationFr
     public ulong Lamport { get; init; }
 
     /// <summary>
-    /// Creates an empty frame, which requests the clocks of objects that may be out of date on the sender. Older versions ignore it.
+    /// Creates an empty frame, which requests the clocks of objects that may be out of date on the sender.
     /// </summary>
     public static OperationFrame Question(ReplicaId from) => new(from, []);
 

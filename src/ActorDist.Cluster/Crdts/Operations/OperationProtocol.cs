@@ -23,8 +23,8 @@ internal static class OperationProtocol
     /// <summary>Reads a CRDT. The reply is <see cref="Shown"/>.</summary>
     internal sealed record Show(CrdtName Name) : INoSerializationVerificationNeeded;
 
-    /// <summary>A CRDT's value and internal state. An older replica does not say which operations it has delivered.</summary>
-    internal sealed record Shown(JsonNode Value, JsonObject Raw, VectorClock? Delivered) : INoSerializationVerificationNeeded
+    /// <summary>A CRDT's value and internal state, and the operations that they include.</summary>
+    internal sealed record Shown(JsonNode Value, JsonObject Raw, VectorClock Delivered) : INoSerializationVerificationNeeded
     {
         /// <summary>The node that has this state, or null for this node.</summary>
         public Address? Replica { get; init; }

@@ -65,19 +65,8 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
                 ReplicatorWire.Replace(envelope, CorrectedState.Wrap(envelope.Data));
         }
 
-        return message is DeltaPropagation deltas ? Decline(deltas) : message;
+        return message;
     }
-
-    /// <summary>
-    /// Forces a full-state transfer instead of the Akka deltas that nodes of 0.1.868 and earlier send. It fakes a gap in the sequence
-    /// numbers, which makes the replicator reject the delta.
-    /// </summary>
-    private static DeltaPropagation Decline(DeltaPropagation message) => new(
-        message.FromNode,
-        message.ShouldReply,
-        message.Deltas.SetItems(message.Deltas
-            .Where(entry => entry.Value.RequiresCausalDeliveryOfDeltas && AkkaTypeOf(entry.Key) is not null)
-            .Select(entry => KeyValuePair.Create(entry.Key, new Delta(entry.Value.DataEnvelope, long.MaxValue, long.MaxValue)))));
 
     private static ReplicatedDataType? AkkaTypeOf(string key) =>
         CrdtName.OfKey(key)?.Type is ReplicatedDataType { Family: CrdtFamily.Akka } type ? type : null;

@@ -212,10 +212,10 @@ internal static class OwnTypes
         "map",
         "nested sets, registers, flags, counters and maps; concurrent updates survive the removal of a field",
         ["inc", "dec", "add", "remove", "set", "enable", "disable"],
-        (state, origin, change, on) => change.Act switch
+        (state, origin, change, _) => change.Act switch
         {
-            "inc" => Count(state, origin, change.Signed, change.Names, on),
-            "dec" => Count(state, origin, change.Negated(), change.Names, on),
+            "inc" => state.Increment(origin, change.Signed, change.Names),
+            "dec" => state.Increment(origin, change.Negated(), change.Names),
             "add" => state.Add(origin, Element(change), change.Names),
             "set" => state.Set(origin, change.Need(change.Value, "value"), change.Names),
             "enable" => state.Enable(origin, change.Names),
@@ -241,12 +241,6 @@ internal static class OwnTypes
         };
         return delta?.Merge(state);
     }
-
-    /// <summary>
-    /// Increments a counter in the map. Older nodes lack <see cref="ResetRemoveMap.MergeTotals"/>, so they need the whole state.
-    /// </summary>
-    private static ResetRemoveMap Count(ResetRemoveMap state, Origin origin, long by, string[] path, ChangeContext on) =>
-        on.SendsCounterDeltas ? state.Increment(origin, by, path) : state.Merge(state.Increment(origin, by, path));
 
     /// <summary>The type rejects only a name that this origin has used. A resend through another node would add a second vertex.</summary>
     private static AddOnlyDag? AddVertex(AddOnlyDag dag, Origin origin, CrdtChange change)

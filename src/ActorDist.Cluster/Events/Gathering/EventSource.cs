@@ -25,7 +25,7 @@ public sealed class EventSource : ReceiveActor
         Receive<LongPoll>(Answer);
     }
 
-    /// <summary>Asks only for the Lamport time. Nodes of 0.1.868 and earlier also send their oldest events.</summary>
+    /// <summary>Asks only for the Lamport time.</summary>
     internal static EventProtocol.Pull ClockOnly { get; } = new(Incarnation: -1, After: 0);
 
     /// <summary>The actor's props.</summary>

@@ -61,7 +61,7 @@ internal sealed class ClusterTrace(ActorSystem system, TraceRecorder recorder) :
 
     private IEnumerable<string> GapsIn(Dictionary<string, TraceStep[]> steps) =>
     [
-        .. _peers.Except(_recording).Select(peer => $"No record from {NodeDirectory.NameOf(peer)}: it is unreachable, busy or an older version."),
+        .. _peers.Except(_recording).Select(peer => $"No record from {NodeDirectory.NameOf(peer)}: it is unreachable or busy."),
         .. recorder.Replicas().Except(_names.Values, StringComparer.Ordinal)
             .Select(name => $"No record from {name}: it is a replica, but no longer a member of the cluster."),
         .. steps.Where(lane => lane.Value.Length >= TraceRecorder.MaxSteps)

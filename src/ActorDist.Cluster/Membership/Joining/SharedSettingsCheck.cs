@@ -22,7 +22,7 @@ internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
         var cluster = Akka.Cluster.Cluster.Get(Context.System);
         Receive<Check>(_ =>
         {
-            // Find the oldest member that reports its settings, which older releases do not. If it has not announced itself yet, check
+            // Find the oldest member that reports its settings, which embedded nodes do not. If it has not announced itself yet, check
             // again later.
             var oldest = cluster.State.Members.Where(member => member.Status is MemberStatus.Up && cluster.IsParticipant(member, directory))
                 .Order(Member.AgeOrdering).Select(member => member.Address.ToString())

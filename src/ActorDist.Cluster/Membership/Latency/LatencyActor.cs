@@ -34,7 +34,6 @@ internal sealed class LatencyActor : ReceiveActor, IWithTimers
         _syncTime = syncTime;
         _rule = new SlowReplicaRule(self);
         Receive<Tick>(_ => OnTick());
-        Receive<ActorIdentity>(OnIdentity);
         Receive<Ping>(OnPing);
         Receive<Pong>(OnPong);
     }
@@ -80,23 +79,10 @@ internal sealed class LatencyActor : ReceiveActor, IWithTimers
             _peers[member.UniqueAddress] = new Peer(member.Address, quorum.LikelyDiskOf(member));
     }
 
-    /// <summary>An older release has no such actor and could not decode a ping, so the first question is Identify.</summary>
     private void Ask(Peer peer)
     {
         peer.AskedAt = Now;
-        if (peer.Actor is null)
-            Context.ActorSelection(new RootActorPath(peer.Address) / "user" / Name).Tell(new Identify(Name));
-        else
-            peer.Actor.Tell(new Ping(peer.AskedAt.Value, _hasOperations));
-    }
-
-    private void OnIdentity(ActorIdentity identity)
-    {
-        if (identity.Subject is not { } actor || PeerOf(actor) is not { } peer)
-            return;
-
-        peer.Actor = actor;
-        Ask(peer);
+        Context.ActorSelection(new RootActorPath(peer.Address) / "user" / Name).Tell(new Ping(peer.AskedAt.Value, _hasOperations));
     }
 
     private void OnPing(Ping ping)
@@ -157,9 +143,7 @@ internal sealed class LatencyActor : ReceiveActor, IWithTimers
 
         public ReplicaId Disk => disk;
 
-        public IActorRef? Actor { get; set; }
-
-        /// <summary>When the unanswered question was sent, or null.</summary>
+        /// <summary>When the unanswered ping was sent, or null.</summary>
         public long? AskedAt { get; set; }
     }
 }

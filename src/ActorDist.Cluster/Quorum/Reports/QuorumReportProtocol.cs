@@ -41,9 +41,8 @@ internal static class QuorumReportProtocol
     /// <summary>Requests a page of stored objects. The reply is <see cref="Objects"/>.</summary>
     /// <param name="HintFor">Lists the hints for this replica, or the node's own objects if null.</param>
     /// <param name="After">The key to continue after. Empty for the first page.</param>
-    /// <param name="AcceptsLarge">False from older nodes, which would ignore <see cref="Objects.Large"/>.</param>
-    /// <param name="Only">If not empty, lists only this key. Older nodes ignore it.</param>
-    public sealed record ListObjects(ReplicaId? HintFor, string After, bool AcceptsLarge, string Only = "") : IQuorumMessage;
+    /// <param name="Only">If not empty, lists only this key.</param>
+    public sealed record ListObjects(ReplicaId? HintFor, string After, string Only = "") : IQuorumMessage;
 
     /// <summary>Answer to <see cref="ListObjects"/>: some objects in the order of their keys.</summary>
     /// <param name="Page">The objects.</param>

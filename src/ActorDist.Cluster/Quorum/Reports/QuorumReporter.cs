@@ -89,7 +89,7 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
         return new Objects([.. page.Select(pair => new QuorumProtocol.KeyedObject(pair.Key, pair.Value.Object))], isLast, targets, Large: null);
     }
 
-    private void OnList(ListObjects list) => _ = ListAsync(list).PipeTo(list.AcceptsLarge ? Self : Sender, Sender);
+    private void OnList(ListObjects list) => _ = ListAsync(list).PipeTo(Self, Sender);
 
     private Objects SetLargeAside(Objects objects)
     {

@@ -123,7 +123,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
     }
 
     /// <summary>
-    /// Whether a member may run ActorDist. One without the role may be a replica of an earlier release, so it counts until it confirms that
+    /// Whether a member may run ActorDist. An application can overwrite the role, so a member without it counts until it confirms that
     /// it lacks this actor.
     /// </summary>
     private bool MayParticipate(Akka.Cluster.Member member)
@@ -139,8 +139,8 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
 
     private async Task DoAsync(FoundingStep step)
     {
-        // A new cluster has no earlier version to roll back to.
-        if (step.Announce && _directory.AllSpeak(ClusterVersion.Newest))
+        // A new cluster has nothing to roll back to.
+        if (step.Announce && _directory.Nodes.All(node => node.NewestWire >= ClusterVersion.Newest))
             ClusterVersion.Get(Context.System).Raise(ClusterVersion.Newest);
         try
         {

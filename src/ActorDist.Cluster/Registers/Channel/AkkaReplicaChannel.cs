@@ -19,7 +19,6 @@ internal sealed class AkkaReplicaChannel(ActorSystem system, NodeDirectory direc
         if (!_peers.TryGet(to, out var peer))
             return;
 
-        // Earlier releases cannot reassemble pieces, so split a frame only if it exceeds the message limit.
         if (frame.CalculateSize() <= _limit)
         {
             peer.Tell(new ReplicaFrame(frame), ActorRefs.NoSender);

@@ -1,23 +1,13 @@
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Acknowledgements;
-using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>The node's side of acknowledged keys. See docs/internals/acknowledged-keys.md.</summary>
-internal sealed class AcknowledgedKeys(ConsensusClient registers, EngineOptions options, ActorSystem system)
+internal sealed class AcknowledgedKeys(ConsensusClient registers, EngineOptions options)
 {
-    /// <summary>Treating such a key as a short-lived one would hide its archived record from the nodes that do not.</summary>
-    public const string NotEnabled = "acknowledged idempotency keys require a finalized upgrade, so this attempt did nothing. "
-        + "Use them only while responses have the header Idempotency-Clock";
-
     private static readonly byte[] GetHorizon = KeyHorizonStateMachine.Get();
-
-    private readonly ClusterVersion _version = ClusterVersion.Get(system);
-
-    public bool AreEnabled => _version.Allows(NodeDescription.WireOfAcknowledgedKeys);
 
     /// <inheritdoc cref="KnownClients.Now"/>
     public long Clock => options.Clients.Now;

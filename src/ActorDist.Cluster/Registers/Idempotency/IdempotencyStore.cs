@@ -1,4 +1,3 @@
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
@@ -8,8 +7,7 @@ using ActorDist.Core.StateMachines.Receipts;
 namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>Reads and writes idempotency records, and decides for every kind of keyed request whether a new key is admitted.</summary>
-internal sealed class IdempotencyStore(
-    ConsensusClient registers, RegisterSettings settings, NodeDirectory directory, AcknowledgedKeys acknowledged)
+internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettings settings, AcknowledgedKeys acknowledged)
 {
     public AcknowledgedKeys Acknowledged => acknowledged;
 
@@ -20,11 +18,8 @@ internal sealed class IdempotencyStore(
     public LedgerClient ShortLivedKeys { get; } =
         new(registers, new RegisterKey(ReceiptLedgerStateMachine.KindName, "short-lived"), settings.Idempotency.Epoch);
 
-    /// <summary>The epoch for new short-lived keys. Null if it is not known, or if a node would not understand such keys.</summary>
-    public long? Epoch => directory.AllSpeak(NodeDescription.WireOfShortLivedKeys) ? ShortLivedKeys.RecentPeriod : null;
-
-    /// <summary>Whether every node understands reserved step keys.</summary>
-    public bool AllKnowStepKeys => directory.AllSpeak(NodeDescription.WireOfStepKeys);
+    /// <summary>The epoch for new short-lived keys, or null if it is not known.</summary>
+    public long? Epoch => ShortLivedKeys.RecentPeriod;
 
     /// <summary>The error for an attempt that could not find out whether its key was used before.</summary>
     public static string NotLookedUp(string? reason) =>

@@ -59,20 +59,19 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
         };
     }
 
-    /// <summary>The prefix of a request's step keys on older nodes.</summary>
+    /// <summary>The prefix of plain step keys, which generated keys and old records have.</summary>
     internal static string OldStepKeyPrefix(string name) => $"{name}#";
 
     /// <summary>
-    /// Runs the first step of a keyed request, and finds out which form of step keys the request uses. Older nodes give request K the step
-    /// keys K#1, K#2 and K#out, which can collide with user keys. Newer nodes use reserved keys. A retry must keep the original form, so
-    /// the two forms have different fingerprints. That also makes an older node reject a retry of the newer form instead of repeating its
-    /// steps.
+    /// Runs the first step of a keyed request, and finds out which form of step keys the request uses. A generated key K has the step
+    /// keys K#1, K#2 and K#out. Any other key has reserved ones, because those could collide with user keys. Old records have the plain
+    /// form for every key, and a retry must keep its form, so the two forms have different fingerprints.
     /// </summary>
     private async Task<ConsensusAnswer> ExecuteFirstStepAsync(
         RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
     {
         // Generated keys are reserved already.
-        var prefersReserved = book.AllKnowStepKeys && !GeneratedKey.Is(name);
+        var prefersReserved = !GeneratedKey.Is(name);
         var answer = await TryAsync(prefersReserved);
         return answer.Outcome.Name == NameVerdict.Reused ? await TryAsync(!prefersReserved) : answer;
 
@@ -86,9 +85,6 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
     private async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
     {
         var attempt = book.Acknowledged.AttemptOf(name);
-        if (attempt is not null && !book.Acknowledged.AreEnabled)
-            return new ConsensusAnswer(Outcome.Failed(AcknowledgedKeys.NotEnabled), Age: null, LastQuorumContact: null);
-
         var fingerprint = GeneratedKey.Fingerprint(name, (options.Request ?? body).Span);
         var named = new IdempotentOperation(Identity(key.Text, name), fingerprint, Releases: null) { Attempt = attempt };
         var (began, pause, isInDoubt) = (Stopwatch.GetTimestamp(), ShortestPause, false);

@@ -19,7 +19,7 @@ public sealed class NamedEffects
     private const byte Begun = 0;
     private const byte Ended = 1;
 
-    /// <summary>Followed by the reason. Older nodes take it for <see cref="Begun"/>, so they do not run the request either.</summary>
+    /// <summary>Followed by the reason. 0.1.1652 takes it for <see cref="Begun"/>, so it does not run the request either.</summary>
     private const byte Rejected = 2;
 
     /// <summary>A character takes up to three bytes.</summary>
@@ -44,7 +44,7 @@ public sealed class NamedEffects
     /// <summary>Claims an idempotency key for a request that has several equivalent encodings.</summary>
     /// <param name="scope">The key's namespace, such as the object being changed.</param>
     /// <param name="name">The idempotency key.</param>
-    /// <param name="request">The request as sent. Older nodes and records compare this.</param>
+    /// <param name="request">The request as sent. Old records match only this.</param>
     /// <param name="canonical">The request in canonical form.</param>
     /// <exception cref="FormatException">The key is empty or too long.</exception>
     public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request, ReadOnlyMemory<byte> canonical) =>

@@ -86,12 +86,12 @@ internal sealed class GreetingActor : ReceiveActor, IWithTimers
             Greet(self, Address.Parse(peer.Address), isAnswer: true);
     }
 
-    /// <summary>Null until the node's listeners are bound, and its disk belongs to a cluster in which all nodes know greetings.</summary>
+    /// <summary>Null until the node's listeners are bound, and its disk belongs to a cluster.</summary>
     private NodeDescription? OwnDescription()
     {
         var self = _directory.At(_cluster.SelfAddress);
         var isInCluster = _engine.Replica?.Configuration.Epoch > 0 && self is { ClusterId.Length: > 0 };
-        return isInCluster && self?.OldestWire >= NodeDescription.WireOfGreetings ? self : null;
+        return isInCluster ? self : null;
     }
 
     /// <summary>The contacts name the members that joined while this node was away.</summary>

@@ -327,7 +327,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     }
 
     /// <summary>
-    /// Falls back to Akka's seed joining for reachable peers that do not answer this protocol, such as older releases. Akka would keep
+    /// Falls back to Akka's seed joining for reachable peers that do not answer this protocol. Akka would keep
     /// retrying an unreachable peer, and bypass the <see cref="JoinGate"/> when that link heals.
     /// </summary>
     private void AskAsBefore(long now)

@@ -12,7 +12,7 @@ internal static class RejoiningProtocol
         /// <summary>The members that a node must reach before it joins through the sender. See <see cref="JoinGate"/>.</summary>
         public IReadOnlyList<Address> MustReach { get; init; } = [];
 
-        /// <summary>The UID of the sender's actor system. An older release sends 0.</summary>
+        /// <summary>The UID of the sender's actor system.</summary>
         public long Uid { get; init; }
     }
 }

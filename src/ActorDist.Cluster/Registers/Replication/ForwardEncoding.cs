@@ -45,7 +45,7 @@ internal static class ForwardEncoding
             Settled = forward.Settled,
             IsRetry = isKeyed,
 
-            // Older senders omit MinVersion. The default of 0 is correct, because their hedged attempt may have run at any version.
+            // A transaction step has no MinVersion, which reads as 0.
             MinVersion = isKeyed && !forward.HasReleases ? null : forward.MinVersion,
             Releases = forward.HasReleases ? forward.Releases : null,
             Attempt = forward.Attempt is null ? null : Decode(forward.Attempt),

@@ -105,12 +105,6 @@ internal sealed class OperationTracker(
             return;
         }
 
-        if (forward is { HasReleases: true, HasMinVersion: false })
-        {
-            Answer(tag, Failed("the sender runs an older version and must propose this operation itself"));
-            return;
-        }
-
         var command = ForwardEncoding.CommandOf(forward);
         options.Clients.AdvanceClockTo(forward.KeyClock);
         if (command.Attempt is { } attempt)

@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Registers.RollbackCheck;
 /// <summary>The <c>disks</c> file in the data directory, with the write positions that the other disks have announced.</summary>
 /// <remarks>
 /// A mark's line has a disk's ID, incarnation, random start ID and synced position. A <c>generation</c> line may precede a disk's marks,
-/// and a <c>forked</c> line may follow. Older releases skip those two, and take the highest mark of each disk.
+/// and a <c>forked</c> line may follow.
 /// </remarks>
 internal sealed class DiskEvidenceFile(string directory)
 {

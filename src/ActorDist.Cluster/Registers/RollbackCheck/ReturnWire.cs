@@ -9,28 +9,27 @@ namespace ActorDist.Cluster.Registers.RollbackCheck;
 /// <summary>Converts the messages of <see cref="ReturnProtocol"/> to and from Protobuf.</summary>
 internal static class ReturnWire
 {
-    public static Schema.DiskMark Encode(Told told) => EncodeMark(new KnownMark(told.Disk, told.Generation ?? 0, told.Mark));
+    public static Schema.DiskMark Encode(Told told) => EncodeMark(new KnownMark(told.Disk, told.Generation, told.Mark));
 
     public static Told Decode(Schema.DiskMark told)
     {
         var known = DecodeMark(told);
-        return new Told(known.Disk, known.Mark, told.HasGeneration ? told.Generation : null);
+        return new Told(known.Disk, known.Mark, known.Generation);
     }
 
     public static Schema.Compare Encode(Compare compare) => new()
     {
         Disk = ReplicaWire.Encode(compare.From.Id),
         Name = compare.From.Name,
-        Incarnation = compare.Mark.Incarnation,
-        Start = compare.Mark.Start,
-        Synced = compare.Mark.Synced,
+        Incarnation = compare.Report.Mark.Incarnation,
+        Start = compare.Report.Mark.Start,
+        Synced = compare.Report.Mark.Synced,
         Report = EncodeReport(compare.Report),
         Others = { compare.Marks.Select(EncodeMark) },
     };
 
     public static Compare Decode(Schema.Compare compare) => new(
         new Member(ReplicaWire.Decode(compare.Disk), compare.Name),
-        new DiskMark(compare.Incarnation, compare.Start, compare.Synced),
         DecodeReport(compare.Report),
         [.. compare.Others.Select(DecodeMark)]);
 
@@ -43,8 +42,6 @@ internal static class ReturnWire
             Report = EncodeReport(compared.Report),
             Others = { compared.Marks.Select(EncodeMark) },
         };
-        if (compared.Lacks is { } lacks)
-            encoded.Lacks = lacks;
         if (compared.OtherProcess is { } address)
             encoded.OtherProcess = address;
         return encoded;
@@ -54,7 +51,6 @@ internal static class ReturnWire
         new Member(ReplicaWire.Decode(compared.Disk), compared.Name),
         DecodeReport(compared.Report),
         [.. compared.Others.Select(DecodeMark)],
-        compared.HasLacks ? compared.Lacks : null,
         compared.HasOtherProcess ? compared.OtherProcess : null);
 
     private static Schema.DiskMark EncodeMark(KnownMark known) => new()
@@ -69,7 +65,7 @@ internal static class ReturnWire
     private static KnownMark DecodeMark(Schema.DiskMark mark) =>
         new(ReplicaWire.Decode(mark.Disk), mark.Generation, new DiskMark(mark.Incarnation, mark.Start, mark.Synced));
 
-    private static Schema.DiskReport? EncodeReport(DiskReport? report) => report is null ? null : new()
+    private static Schema.DiskReport EncodeReport(DiskReport report) => new()
     {
         History = DiskHistoryStore.Encode(report.History),
         Synced = report.Synced,
@@ -77,6 +73,6 @@ internal static class ReturnWire
         IsOldCopy = report.IsOldCopy,
     };
 
-    private static DiskReport? DecodeReport(Schema.DiskReport? report) =>
-        report is null ? null : new(DiskHistoryStore.Decode(report.History), report.Synced, report.WasAdmitted, report.IsOldCopy);
+    private static DiskReport DecodeReport(Schema.DiskReport report) =>
+        new(DiskHistoryStore.Decode(report.History), report.Synced, report.WasAdmitted, report.IsOldCopy);
 }

@@ -71,7 +71,7 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
         }
         else
         {
-            AskForConfirmations();
+            SendToAll(Comparison());
         }
 
         if (++_ticks % TicksPerRound != 0)
@@ -79,15 +79,6 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
         _saver.SaveIfIdle();
         _guard.PublishForks(replicas, _log);
         Gossip(replicas);
-    }
-
-    private void AskForConfirmations()
-    {
-        SendToAll(Comparison());
-
-        // The first release does not support this check, so count its nodes as confirming during a rolling upgrade.
-        foreach (var node in _nodes.Nodes.Where(node => node.RegisterFormat == 0))
-            _admission.Confirm(new Member(ReplicaNodes.IdOf(node), node.Name));
     }
 
     /// <summary>A peer that was down or cut off may be the only one that knows of an old copy.</summary>
@@ -129,13 +120,7 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
 
     private void OnTold(Told told)
     {
-        if (told.Generation is not { } generation)
-        {
-            _admission.Evidence.Replace(told.Disk, told.Mark);
-            return;
-        }
-
-        _admission.Evidence.Add(new KnownMark(told.Disk, generation, told.Mark));
+        _admission.Evidence.Add(new KnownMark(told.Disk, told.Generation, told.Mark));
         var knowsMore = _admission.Evidence.MarksOf(told.Disk).Any(mark => mark != told.Mark);
         if (knowsMore)
             Sender.Tell(Comparison());
@@ -147,10 +132,9 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
         StopIfRefused();
 
         var disk = compare.From.Id;
-        var lacks = _admission.Evidence.MarksOf(disk).Select(compare.Mark.Lacks).FirstOrDefault(reason => reason is not null);
         var otherProcess = ConnectedPeers().FirstOrDefault(
             peer => ReplicaNodes.IdOf(peer) == disk && !Address.Parse(peer.Address).Equals(Sender.Path.Address));
-        Sender.Tell(new Compared(_guard.Self, Report, MarksInUse(disk), lacks, otherProcess?.Address));
+        Sender.Tell(new Compared(_guard.Self, Report, MarksInUse(disk), otherProcess?.Address));
     }
 
     private void OnCompared(Compared compared)
@@ -181,11 +165,7 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
             SendToAll(Comparison());
     }
 
-    private Compare Comparison()
-    {
-        var report = Report;
-        return new Compare(_guard.Self, report.Mark, report, MarksInUse(_guard.Self.Id));
-    }
+    private Compare Comparison() => new(_guard.Self, Report, MarksInUse(_guard.Self.Id));
 
     /// <summary>The marks of one disk, of the replicas and of the running nodes. Replaced disks are not passed on.</summary>
     private List<KnownMark> MarksInUse(ReplicaId disk)
@@ -195,11 +175,11 @@ internal sealed class RollbackCheckActor : ReceiveActor, IWithTimers
         return [.. _admission.Marks.Where(known => inUse.Contains(known.Disk))];
     }
 
-    /// <summary>The other processes that support this check and answer now. Two of them may have the same disk.</summary>
+    /// <summary>The other processes that answer now. Two of them may have the same disk.</summary>
     private IEnumerable<NodeDescription> ConnectedPeers() =>
         from node in _nodes.Nodes
         let address = Address.Parse(node.Address)
-        where node.RegisterFormat > 0 && !address.Equals(_cluster.SelfAddress)
+        where !address.Equals(_cluster.SelfAddress)
         where _reachable.IsReachable(address) || _nodes.Contacts.Any(contact => contact.Node.Uid == node.Uid)
         select node;
 

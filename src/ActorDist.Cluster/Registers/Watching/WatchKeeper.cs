@@ -40,7 +40,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
     private static readonly TimeSpan ReadInterval = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<RegisterKey, Watched> _watched = [];
-    private readonly Dictionary<RegisterKey, Dictionary<IActorRef, (long Until, ReplicaId? Replica)>> _subscribed = [];
+    private readonly Dictionary<RegisterKey, Dictionary<ReplicaId, long>> _subscribed = [];
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ReplicaId _self;
     private readonly ChosenFeed _feed;
@@ -122,15 +122,6 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
             watched.HeardAt = Environment.TickCount64;
             watched.Waits.RemoveAll(wait => TryEnd(wait, changed.State));
         }
-
-        // Do not relay a remote notification. Its sender has already notified all subscribers.
-        if (Sender.Path.Address.HasGlobalScope || !_subscribed.TryGetValue(changed.Key, out var subscribers))
-            return;
-        foreach (var (subscriber, (_, replica)) in subscribers)
-        {
-            if (replica is null)
-                subscriber.Tell(changed);
-        }
     }
 
     private void Subscribed(Subscribe subscribe)
@@ -145,7 +136,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
                 _subscribed.Add(key, subscribers = []);
             }
 
-            subscribers[Sender] = (until, subscribe.Replica);
+            subscribers[subscribe.Replica] = until;
             UpdateFeed(key);
         }
     }
@@ -166,7 +157,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
             Tell(keys);
         foreach (var (key, subscribers) in _subscribed.ToArray())
         {
-            foreach (var (subscriber, (until, _)) in subscribers.ToArray())
+            foreach (var (subscriber, until) in subscribers.ToArray())
             {
                 if (until < now)
                     subscribers.Remove(subscriber);
@@ -196,7 +187,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
     private void UpdateFeed(RegisterKey key)
     {
         if (_subscribed.TryGetValue(key, out var subscribers))
-            _feed.Watch(key, [.. subscribers.Values.Select(subscriber => subscriber.Replica).OfType<ReplicaId>()]);
+            _feed.Watch(key, [.. subscribers.Keys]);
         else if (_watched.ContainsKey(key))
             _feed.Watch(key, []);
         else

@@ -10,11 +10,11 @@ internal static class WatchWire
     public static Schema.Subscribe Encode(WatchProtocol.Subscribe subscribe) => new()
     {
         Keys = { subscribe.Keys.Select(key => key.Text) },
-        Replica = subscribe.Replica is { } replica ? ReplicaWire.Encode(replica) : null,
+        Replica = ReplicaWire.Encode(subscribe.Replica),
     };
 
     public static WatchProtocol.Subscribe Decode(Schema.Subscribe schema) =>
-        new([.. schema.Keys.Select(key => new RegisterKey(key))], schema.Replica is null ? null : ReplicaWire.Decode(schema.Replica));
+        new([.. schema.Keys.Select(key => new RegisterKey(key))], ReplicaWire.Decode(schema.Replica));
 
     public static Schema.Changed Encode(WatchProtocol.Changed changed) => new()
     {

@@ -30,7 +30,6 @@ internal sealed class Journal
     private readonly ConcurrentQueue<IEnumerable<StorageWrite>> _waiting = new();
     private readonly string _directory;
     private readonly RocksDbDatabase _db;
-    private readonly bool _isOn;
     private readonly Action<Exception> _onFailure;
     private readonly JournalFile[] _files;
     private readonly Segment[] _segments = [new(), new()];
@@ -43,11 +42,12 @@ internal sealed class Journal
     /// <summary>Creates an empty journal.</summary>
     /// <param name="directory">The storage directory, which must not contain journal files.</param>
     /// <param name="db">The database, which must have no other writer.</param>
-    /// <param name="isOn">If false, every commit goes straight to the database.</param>
     /// <param name="onFailure">Called if settling fails, in the background or on close.</param>
-    public Journal(string directory, RocksDbDatabase db, bool isOn, Action<Exception> onFailure)
+    public Journal(string directory, RocksDbDatabase db, Action<Exception> onFailure)
     {
-        (_directory, _db, _isOn, _onFailure) = (directory, db, isOn, onFailure);
+        _directory = directory;
+        _db = db;
+        _onFailure = onFailure;
         _files = [.. Paths(directory).Select(path => new JournalFile(path))];
         _sequence = db.Sequence;
     }
@@ -66,7 +66,7 @@ internal sealed class Journal
     public static void Replay(
         string directory, RecoveredJournal remains, RocksDbDatabase db, ulong logged, ulong synced, Func<string, IColumnFamily> familyOf)
     {
-        // Advance the database to the logged sequence number. It can be behind because older releases logged deletions of empty ranges,
+        // Advance the database to the logged sequence number. It can be behind because an old log may hold deletions of empty ranges,
         // which RocksDB's recovery does not count. The padding goes to the "default" family, which no store uses.
         if (logged > db.Sequence)
             WriteUpTo(db, [new StorageWrite(familyOf("default"), "sequence-padding"u8.ToArray(), Value: null)], logged);
@@ -177,8 +177,7 @@ internal sealed class Journal
     }
 
     /// <summary>Settles all writes and deletes the files. If the disk fails, they stay for recovery. Later commits are rejected.</summary>
-    /// <returns>Whether the files are gone.</returns>
-    public bool Close()
+    public void Close()
     {
         lock (_commitGate)
         {
@@ -188,17 +187,15 @@ internal sealed class Journal
             foreach (var file in _files)
                 file.Dispose();
             if (!isWell)
-                return false;
+                return;
             try
             {
                 SettleAll();
                 Delete(_directory);
-                return true;
             }
             catch (Exception fault) when (fault is RocksDbException or IOException or UnauthorizedAccessException)
             {
                 _onFailure(fault);
-                return false;
             }
         }
     }
@@ -219,7 +216,7 @@ internal sealed class Journal
     private void Write(List<StorageWrite> writes)
     {
         var size = JournalFormat.RecordHead + writes.Sum(write => (long)JournalFormat.SizeOf(write));
-        if (!_isOn || size > LargestRecord || writes.Exists(write => write.End is not null))
+        if (size > LargestRecord || writes.Exists(write => write.End is not null))
         {
             SettleAll();
             _db.WriteSynced(writes);

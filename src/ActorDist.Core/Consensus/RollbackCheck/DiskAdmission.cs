@@ -44,24 +44,18 @@ internal sealed class DiskAdmission(ReplicaId self, DiskHistory history, DiskEvi
 
     /// <summary>Takes in what a peer knows.</summary>
     /// <param name="peer">The peer's disk and name.</param>
-    /// <param name="report">The peer's report of its own disk. Null from an older release.</param>
+    /// <param name="report">The peer's report of its own disk.</param>
     /// <param name="marks">The peer's evidence.</param>
     /// <param name="synced">This disk's position, read after the message arrived.</param>
-    public void Hear(Member peer, DiskReport? report, IEnumerable<KnownMark> marks, ulong synced)
+    public void Hear(Member peer, DiskReport report, IEnumerable<KnownMark> marks, ulong synced)
     {
         foreach (var known in marks)
         {
-            // An older release keeps repeating its own mark from before an accepted loss.
-            if (report is null && known.Disk == peer.Id)
-                continue;
             if (known.Disk == self)
                 Check(known, peer.Name, synced);
             else
                 evidence.Add(known);
         }
-
-        if (report is null)
-            return;
 
         // If two processes have both been admitted with this disk, each must have the other's writes.
         if (peer.Id != self)
@@ -77,12 +71,12 @@ internal sealed class DiskAdmission(ReplicaId self, DiskHistory history, DiskEvi
     public void SuspectOtherProcess(long now) => _waitUntil = now + OtherProcessLifetime;
 
     /// <summary>Another process with this disk has answered. If neither votes yet, their random start IDs decide which one stays.</summary>
-    public void MeetOtherProcess(string address, DiskReport? other, long now)
+    public void MeetOtherProcess(string address, DiskReport other, long now)
     {
         SuspectOtherProcess(now);
-        if (other is { IsOldCopy: true } || WasAdmitted)
+        if (other.IsOldCopy || WasAdmitted)
             return;
-        if (other is null || other.WasAdmitted || other.Mark.Start < history.Current.Start)
+        if (other.WasAdmitted || other.Mark.Start < history.Current.Start)
             YieldsTo = address;
     }
 

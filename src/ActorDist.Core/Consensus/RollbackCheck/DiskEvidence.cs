@@ -51,13 +51,6 @@ internal sealed class DiskEvidence
             NoteFork(disk);
     }
 
-    /// <summary>Records the mark of a release that sends no history. It could never prove that it has the earlier marks.</summary>
-    public void Replace(ReplicaId disk, DiskMark mark)
-    {
-        _disks.Remove(disk);
-        Add(new KnownMark(disk, Generation: 0, mark));
-    }
-
     /// <summary>Notes that a disk's marks contradict each other. A copy that was refused before it voted has left no second mark.</summary>
     public void NoteFork(ReplicaId disk)
     {

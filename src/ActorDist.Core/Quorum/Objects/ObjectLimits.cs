@@ -8,8 +8,7 @@ namespace ActorDist.Core.Quorum.Objects;
 internal static class ObjectLimits
 {
     /// <summary>
-    /// The limit on an object's clock entries. Older releases cannot read a clock past the encoding's limit, so this leaves a margin
-    /// for merging concurrent writes.
+    /// The limit on an object's clock entries. It leaves a margin below the encoding's limit, for merging concurrent writes.
     /// </summary>
     private const int MaxClockEntries = VectorClockEncoding.MaxEntries * 3 / 4;
 

@@ -3,9 +3,9 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Granting;
 
 /// <summary>
-/// The stored form of a contender. Released nodes reject additional fields, so <see cref="Contender.Ticket"/> is stored where they ignore
-/// it. A waiter stores it in its unused token field. A holder stores the ticket's age as four octal digits: the numbers of padding bytes
-/// in four LEB128 integers. A released node that rewrites the state drops the padding, which leaves the grant unclaimed.
+/// The stored form of a contender. <see cref="Contender.Ticket"/> has no field of its own.
+/// A waiter stores it in its unused token field. A holder stores the ticket's age as four octal digits: the numbers of padding bytes
+/// in four LEB128 integers. Without padding, the grant is unclaimed.
 /// </summary>
 internal static class ContenderEncoding
 {

@@ -23,7 +23,7 @@ public static class GrantTicket
     public static long Present(long ticket) => Math.Min(-ticket, None);
 
     /// <summary>
-    /// Normalizes a reply for the caller. An older node answers a claim with a plain <c>AlreadyHeld</c>, which counts as success.
+    /// Normalizes a reply for the caller. An old record may answer a claim with a plain <c>AlreadyHeld</c>, which counts as success.
     /// </summary>
     public static RecipeReply Resolve(RecipeCommand command, RecipeReply reply) => reply.Status == RecipeStatus.AlreadyHeld
         ? reply with { Status = IsClaim(command) && reply.Data.IsEmpty ? RecipeStatus.Ok : reply.Status, Data = default }

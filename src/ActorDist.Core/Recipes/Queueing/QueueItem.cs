@@ -18,7 +18,7 @@ public sealed record QueueItem(
 
     /// <summary>
     /// Whether it was delivered from a queue that had no space for the session and token. <see cref="Token"/> then holds a one-byte hash
-    /// of the session, and the real token is the queue's version. Older nodes read it as a waiting item.
+    /// of the session, and the real token is the queue's version.
     /// </summary>
     public bool HasCompactLease => Session.Length == 0 && Token != 0;
 

@@ -74,7 +74,7 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
     }
 
     /// <summary>
-    /// Whether the queue has no leases and no space for even one. Earlier releases reserved no space, so they can leave it in that state.
+    /// Whether the queue has no leases and no space for even one. Only old data has such a queue.
     /// </summary>
     private static bool IsOverfull(QueueState state) => state.ItemList.TrueForAll(item => item.Session.Length == 0)
         && state.ItemList.Sum(item => item.Data.Length + MaxItemOverhead) + DeliveryBytes > RegisterState.MaxContentBytes

@@ -9,10 +9,7 @@ namespace ActorDist.Core.Recipes.Sessions;
 /// <param name="Keys">The recipes that it must be evicted from when it ends.</param>
 public sealed record Session(long Number, string Owner, int Lease, long Renewed, bool HasEnded, IReadOnlyList<string> Keys)
 {
-    /// <summary>
-    /// Marks <see cref="Keys"/> as incomplete. No state machine serves its kind, so a node of an earlier release fails to evict it
-    /// and keeps the session until a newer node finishes the work.
-    /// </summary>
+    /// <summary>An entry that marks <see cref="Keys"/> as incomplete. It is no real key, because no state machine has its kind.</summary>
     internal const string Unlisted = "any/*";
 
     /// <summary>Whether the session used more recipes than <see cref="Keys"/> lists. Its end then requires a scan for the others.</summary>

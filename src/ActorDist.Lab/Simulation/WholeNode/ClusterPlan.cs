@@ -25,8 +25,6 @@ internal sealed record ClusterPlan(
     IReadOnlyList<ScheduledFault> Faults,
     string? Mutant = null)
 {
-    public const string NoJournal = "actordist.storage.journal=off";
-
     /// <summary>Leaves the repair of quorum objects to hints and reads.</summary>
     public const string NoAntiEntropy = "actordist.quorum.exchange-every=24h";
 

@@ -186,7 +186,6 @@ internal sealed class PlanGenerator(int seed)
             OneIn(6) ? "demo" : "production",
             [
                 .. Variations.Where(_ => OneIn(3)),
-                .. OneIn(12) ? (string[])[ClusterPlan.NoJournal] : [],
                 .. Costs.Select(choice => OneIn(24) ? choice.Costly : choice.Usual),
                 $"actordist.requests.single-record={Any("on", "off")}",
             ],

@@ -24,11 +24,6 @@ internal sealed record ScheduledFault(string Kind, double At, double For, IReadO
 
     internal bool IsByOperator => Nemesis.LosesDisk || Nemesis.Name is "cancel-change" or "backup" or "restore";
 
-    /// <summary>
-    /// Whether the fault requires the storage journal. Without it only RocksDB syncs, and the simulator cannot interrupt native code.
-    /// </summary>
-    internal bool NeedsJournal => Nemesis.Name is "slow-disk" or "torn-log" or "damaged-log" || Aim == CrashAim.Sync;
-
     public override string ToString() => $"at {At:0.0##} s for {For:0.0##} s: {Label}";
 
     /// <summary>Why it is invalid or would have no effect in a plan, or null.</summary>
@@ -51,7 +46,6 @@ internal sealed record ScheduledFault(string Kind, double At, double For, IReadO
             _ when nemesis.AffectsNoLink(Nodes, others) => "would have no effect, because it affects no link in this cluster",
             "grow" when spares < Nodes.Count => "would have no effect on a replica. Set 'spares' and name one of the last nodes",
             not "grow" when IsByOperator && spares > 0 => "requires replicas, but names a spare",
-            _ when NeedsJournal && plan.Settings.Contains(ClusterPlan.NoJournal, StringComparer.Ordinal) => $"would have no effect with {ClusterPlan.NoJournal}",
             _ when Aim is not null && !IsCrash => "is not a crash, so it cannot have an 'aim'",
             _ => null,
         };

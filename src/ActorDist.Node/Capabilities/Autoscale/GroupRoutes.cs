@@ -3,7 +3,6 @@ using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
-using ActorDist.Cluster.Membership;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Bodies;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
@@ -47,8 +46,7 @@ internal static class GroupRoutes
         routes.Map("POST", Scale, RepeatRule.NeedsKey, async (http, groups) =>
         {
             var change = DefinitionReader.Scale(await DefinitionReader.BodyAsync(http.Request));
-            var checksName = http.RequestServices.GetService<NodeDirectory>()?.AllSpeak(NodeDescription.WireOfGroupNames) == true;
-            var name = checksName ? (string?)http.Items[ServedRoutes.GroupName] : null;
+            var name = (string?)http.Items[ServedRoutes.GroupName];
             await DecideAsync(http, groups, stamp => new GroupCommand.Scale(stamp, change) { ExpectedName = name });
             await OtterAnswer.WriteAsync(http, StatusCodes.Status202Accepted, new JsonObject());
         });
@@ -104,8 +102,8 @@ internal static class GroupRoutes
         await CheckLaunchAsync(http, launch);
         var answer = await groups.CreateAsync(Tenant(http), RegisterHeaders.IdempotencyKey(http.Request), configuration, launch, policies);
 
-        // A retry must get the original response, so rebuild the group's initial state. Groups created by older versions have no
-        // idempotency record, so return their current state.
+        // A retry must get the original response, so rebuild the group's initial state. A group in old data may have no
+        // idempotency record, so return its current state.
         var group = answer.Reply?.Outcome == GroupOutcome.GroupExists
             ? await groups.ReadAsync(answer.Group) ?? throw OtterRefusalException.NoSuchGroup()
             : GroupState.Of(new GroupCommand.Create(CommandStamp.Of(0, Decided(http, answer).RequestId), default, configuration, launch, policies));

@@ -15,7 +15,7 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
     /// <summary>The <c>HttpContext.Items</c> key for the group name that the path had before it was resolved to an ID.</summary>
     public const string GroupName = "groupName";
 
-    /// <summary>The released name, which log filters may select.</summary>
+    /// <summary>The category that log filters select.</summary>
     private const string LogCategory = "ActorDist.Node.Http.Autoscale.ServedRoutes";
 
     public IEndpointConventionBuilder Map(string method, string path, Func<HttpContext, ScalingGroups, Task> serve) => routes.MapMethods(

@@ -17,7 +17,6 @@ internal sealed class BackupCapability : Capability
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>
         services.AddBackups().AddSingleton(new BackupFolder(node.Directory.Path)).AddSingleton<BackupJobs>()
             .AddSingleton<IRestorePreview, GroupRestorePreview>()
-            .AddSingleton<IRestoreCheck, GroupFormatCheck>()
             .AddSingleton<CloudComparison>()
             .AddSingleton<IRestoredGroups, GroupAdoption>()
             .AddSingleton(new RecordKind(EffectStateMachine.KindName, ScalingGroupStateMachine.KindName))

@@ -16,7 +16,7 @@ namespace ActorDist.Node.Capabilities.Registers;
 /// <summary>Adds the consensus registers, which run the state machines of all capabilities.</summary>
 internal sealed class RegisterCapability(Config config) : Capability
 {
-    private readonly RegisterSettings _settings = RegisterSettings.From(config);
+    private readonly RegisterSettings _settings = RegisterSettings.From(config) with { GreetsPeers = true };
 
     /// <inheritdoc/>
     public override IEnumerable<IStateMachine> StateMachines => [new RegisterStateMachine()];

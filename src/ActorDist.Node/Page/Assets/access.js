@@ -13,7 +13,7 @@ find('#token-form').onsubmit = event => {
   find('#access').removeAttribute('open');
 };
 
-/** Reads carry the token only after a node has demanded it, because older nodes reject the header on cross-origin reads. */
+/** Reads carry the token only after a node has demanded it, because 0.1.1652 rejects the header on cross-origin reads. */
 export let readsNeedToken = false;
 
 const token = () => sessionStorage.getItem(storageKey) ?? '';

@@ -70,7 +70,6 @@ function open() {
   let visible = draft;
   let isListening = false;
   let isDeleted = false;
-  let isNodeOlder = false;
   let present = [];
   let toldCursor = -1;
 
@@ -84,10 +83,7 @@ function open() {
   connection.start();
 
   function take(message, isElsewhere) {
-    // After a rollback, the node sends no IDs. The draft waits, because it could not tell which of its edits that node has.
-    if (message.revision && !isElsewhere) isNodeOlder = !message.ids;
     isListening = !isElsewhere;
-    if (message.revision && !message.ids) return show();
     const next = !isElsewhere ? draft : message.text === undefined ? visible : draft.fork();
     let changes;
     if (message.present) present = message.present;
@@ -112,7 +108,7 @@ function open() {
     send();
   }
 
-  function isEditable() { return draft.revision !== '' && !isDeleted && !isNodeOlder && visible === draft; }
+  function isEditable() { return draft.revision !== '' && !isDeleted && visible === draft; }
 
   function isConnected() { return isEditable() && isListening; }
 
@@ -124,7 +120,6 @@ function open() {
 
   function saveState() {
     if (isDeleted) return ['failed', 'Not saved.'];
-    if (isNodeOlder) return ['failed', 'The node was rolled back. Copy any unsaved text and reload the page.'];
     if (!visible.revision) return ['opening', 'Opening …'];
     if (draft.isSaved && majority.hasAll) return ['kept', 'Saved.'];
     if (!isConnected()) return ['unsent', 'Not saved yet. Keep this page open until its node answers again.'];

@@ -79,15 +79,13 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     }
 
     [Fact]
-    public async Task An_insertion_with_an_id_applies_once_on_any_node_even_before_the_upgrade_is_finalized()
+    public async Task An_insertion_with_an_id_applies_once_on_any_node()
     {
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");
         using var bob = await OpenAsync("n2", name, "bob");
         await ada.TextBecomesAsync("");
         await bob.TextBecomesAsync("");
-        var unknown = await Assert.ThrowsAsync<CrdtRefusedException>(() => bob.InsertAsync(ada.FirstId, "x"));
-        Assert.Equal(CrdtRefusal.Conflict, unknown.Reason);
 
         foreach (var sender in (OpenDocument[])[ada, bob, ada])
             Assert.Equal(DocumentOutcomeKind.Accepted, (await sender.InsertAsync(ada.FirstId, "x")).Kind);

@@ -38,7 +38,7 @@ public sealed class DocumentUpdateSpec
     public void An_edit_is_stale_if_a_delayed_delta_has_changed_the_text()
     {
         var freezing = new CrdtChange("edit") { Insert = "<", WasTooLarge = true };
-        var late = ((Replicated<ReplicatedText>)new TextType().Change(Text, freezing, Context with { MayFreezeText = true })).State;
+        var late = ((Replicated<ReplicatedText>)new TextType().Change(Text, freezing, Context)).State;
         var seen = Text.State.Merge(Text.State.Merge(late).Edit(NodeOrigin.Of(Self), 3, 0, ">"));
         Assert.Throws<DocumentUpdate.StaleTextException>(() => Update(seen).Apply(new Replicated<ReplicatedText>(seen.Merge(late), [])));
     }

@@ -5,7 +5,6 @@ using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
-using Schema = ActorDist.Cluster.Registers.Schema;
 
 namespace ActorDist.Cluster.Tests.Registers.Replication;
 
@@ -68,30 +67,6 @@ public sealed class LateForwardTests
         DeleteAndCollect(Key);
         _cluster.DeliverHeld();
         Assert.False(_cluster.Read(Key).Exists);
-    }
-
-    [Fact]
-    public async Task ALateForwardOfThePreviousRelease_IsNotAppliedAgain()
-    {
-        await HedgeAsync(RegisterCommand.Increment(1000));
-        _cluster.Held[0] = WithReleasedFieldsOnly(_cluster.Held[0]);
-        _cluster.Held[0].Budget = 5000;
-        Increment(Key, Overflow);
-        _cluster.DeliverHeld();
-        Assert.Equal($"{1000 + Overflow}", Value);
-    }
-
-    [Fact]
-    public async Task AProposerOfThePreviousRelease_LeavesTheOperationToItsSender()
-    {
-        _cluster.HoldsForwards = true;
-        var operation = _cluster.Start(Key, RegisterCommand.Increment(1));
-        _cluster.RunFor(2);
-        _cluster.Held[0] = WithReleasedFieldsOnly(_cluster.Held[0]);
-        _cluster.DeliverHeld();
-        Assert.Equal(OutcomeKind.Done, (await _cluster.FinishAsync(operation)).Kind);
-        Assert.Equal((false, "1"), (operation.IsHedged, Value));
-        Assert.NotEqual(0, _cluster.PreparesByOrigin);
     }
 
     [Theory]
@@ -190,17 +165,6 @@ public sealed class LateForwardTests
 
         Assert.True(done > 3000, $"only {done} appends were done");
     }
-
-    private static Schema.Forward WithReleasedFieldsOnly(Schema.Forward forward) => new()
-    {
-        Number = forward.Number,
-        Key = forward.Key,
-        Session = forward.Session,
-        Sequence = forward.Sequence,
-        Settled = forward.Settled,
-        Body = forward.Body,
-        Budget = forward.Budget,
-    };
 
     /// <summary>Has the sender complete an operation by itself while the forwarded copy is held back.</summary>
     private async Task HedgeAsync(byte[] body, IdempotentOperation? named = null)

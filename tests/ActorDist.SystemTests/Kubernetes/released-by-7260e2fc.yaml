@@ -1,10 +1,7 @@
-# Three nodes with a disk each. They find each other through the headless service. To use the Kubernetes API instead, see
-# discovery-by-api.yaml. Replace "default" below with your namespace.
+# Three nodes with a disk each. docs/operate/kubernetes.md explains how to install, scale and upgrade them. In the namespace "default":
 #
-#   actordist init --folder cluster --data /var/lib/actordist \
-#     --san actordist-http --san actordist-http.default.svc --san actordist-http.default.svc.cluster.local \
-#     --node actordist-0=actordist-0.actordist --node actordist-1=actordist-1.actordist --node actordist-2=actordist-2.actordist
-#   for i in 0 1 2; do kubectl create secret generic actordist-$i --from-file=cluster/actordist-$i; done
+#   actordist init --kubernetes default
+#   kubectl create secret generic actordist --from-file=actordist-cluster/pods.secret
 #   kubectl apply -f actordist.yaml
 apiVersion: v1
 kind: Service
@@ -20,6 +17,8 @@ spec:
     - {name: remoting, port: 4053}
     - {name: hello, port: 4054}
     - {name: streams, port: 4055}
+    # For Prometheus, which must scrape every pod.
+    - {name: https, port: 8081}
 ---
 apiVersion: v1
 kind: Service
@@ -38,7 +37,7 @@ kind: PodDisruptionBudget
 metadata:
   name: actordist
 spec:
-  # A majority has to stay.
+  # Three or more replicas survive the loss of one pod. A higher number is unsafe, because some pods may not be replicas.
   maxUnavailable: 1
   selector:
     matchLabels: {app: actordist}
@@ -49,18 +48,19 @@ metadata:
   name: actordist
 spec:
   serviceName: actordist
+  # Applying this file undoes `kubectl scale`, so keep this number current.
   replicas: 3
-  # The cluster bootstraps only when all pods run.
+  # A pod is ready only together with a majority, so pods cannot start one after another.
   podManagementPolicy: Parallel
-  # A rolling update would restart the next pod as soon as this one is ready, before it has caught up. See docs/production.md.
-  updateStrategy: {type: OnDelete}
+  updateStrategy: {type: RollingUpdate}
   selector:
     matchLabels: {app: actordist}
   template:
     metadata:
       labels: {app: actordist}
     spec:
-      terminationGracePeriodSeconds: 45
+      # The time for the preStop hook below. A node that may stop does so within 45 s.
+      terminationGracePeriodSeconds: 3600
       securityContext:
         runAsNonRoot: true
         runAsUser: 1654
@@ -79,7 +79,19 @@ spec:
           # Load the image from deploy/Dockerfile into the cluster, or replace this with its name in your registry.
           image: actordist:local
           imagePullPolicy: IfNotPresent
-          command: ["sh", "-c", "exec actordist --config /etc/actordist/$HOSTNAME/node.conf --discovery dns:actordist"]
+          # To use the Kubernetes API instead of DNS, see discovery-by-api.yaml.
+          command: ["actordist", "--discovery", "dns:actordist"]
+          env:
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - {name: ACTORDIST_CONFIG, value: /etc/actordist/node.conf}
+            - {name: ACTORDIST__ACTORDIST__NODE__NAME, value: $(POD_NAME)}
+            - {name: ACTORDIST__AKKA__REMOTE__DOT_NETTY__TCP__PUBLIC_HOSTNAME, value: $(POD_NAME).actordist.$(POD_NAMESPACE).svc}
+            # For `kubectl exec POD -- pbm`. Do not set ACTORDIST_TOKEN: the node would accept that token until it restarts.
+            - {name: ACTORDIST_TOKEN_FILE, value: /etc/actordist/tokens}
+            - {name: ACTORDIST_AUTHORITY, value: /etc/actordist/authority.pem}
           ports:
             - {name: remoting, containerPort: 4053}
             - {name: hello, containerPort: 4054}
@@ -90,14 +102,23 @@ spec:
           startupProbe:
             httpGet: {path: /alive, port: https, scheme: HTTPS}
             periodSeconds: 2
+            timeoutSeconds: 3
             failureThreshold: 60
+            terminationGracePeriodSeconds: 45
           livenessProbe:
             httpGet: {path: /alive, port: https, scheme: HTTPS}
             periodSeconds: 10
+            timeoutSeconds: 5
+            terminationGracePeriodSeconds: 45
+          # The disruption budget and the rolling update count ready pods. /ready would also pass on an empty disk and during repair.
           readinessProbe:
-            httpGet: {path: /ready, port: https, scheme: HTTPS}
+            httpGet: {path: /caught-up, port: https, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 3
+          # A rolling update deletes its first pod even if another one is down. That pod keeps voting until the majority is safe.
+          lifecycle:
+            preStop:
+              httpGet: {path: "/may-stop?wait=true", port: https, scheme: HTTPS}
           resources:
             requests: {cpu: 250m, memory: 512Mi}
             limits: {memory: 1Gi}
@@ -106,16 +127,10 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/actordist}
-            - {name: settings-0, mountPath: /etc/actordist/actordist-0, readOnly: true}
-            - {name: settings-1, mountPath: /etc/actordist/actordist-1, readOnly: true}
-            - {name: settings-2, mountPath: /etc/actordist/actordist-2, readOnly: true}
+            - {name: settings, mountPath: /etc/actordist, readOnly: true}
       volumes:
-        - name: settings-0
-          secret: {secretName: actordist-0}
-        - name: settings-1
-          secret: {secretName: actordist-1}
-        - name: settings-2
-          secret: {secretName: actordist-2}
+        - name: settings
+          secret: {secretName: actordist}
   volumeClaimTemplates:
     - metadata:
         name: data
