@@ -51,7 +51,7 @@ internal static class LockEncoding
         var writer = reader.Byte("writer") == 0 ? null : Read(ref reader, source);
         var readers = ReadSome(ref reader, source, "readers", RegisterLocks.MaxReaders);
 
-        // Accept more than MaxOpen, because old data may have readers that were admitted without counting the open transactions that they become.
+        // Accept more than MaxOpen, because old data may have more readers than that limit allows for.
         var open = ReadSome(ref reader, source, "open transactions", RegisterLocks.MaxOpen + RegisterLocks.MaxReaders);
         return new RegisterLocks(fence, writer, readers, open);
     }

@@ -107,12 +107,15 @@ public sealed partial record NodeSettings
     public void CheckPorts() => new NodePorts(this).Check(running: null);
 
     /// <summary>Requires loopback listeners in the stage profile, because any client can then inject faults.</summary>
-    private static NodeSettings OnStage(NodeSettings settings) =>
-        settings.Stage.Enabled
-        && Array.Find([settings.Peers.Listen, settings.Http, settings.Pbm.EndPoint], door => !IPAddress.IsLoopback(door.Address)) is { } open
-            ? throw new SettingException(
-                $"The stage profile lets any client inject faults, so listeners must be on loopback; {open} is not. Use another profile.")
-            : settings;
+    private static NodeSettings OnStage(NodeSettings settings)
+    {
+        IPEndPoint[] listeners = [settings.Peers.Listen, settings.Http, settings.Pbm.EndPoint];
+        if (!settings.Stage.Enabled || Array.Find(listeners, listener => !IPAddress.IsLoopback(listener.Address)) is not { } open)
+            return settings;
+
+        throw new SettingException(
+            $"The stage profile lets any client inject faults, so listeners must be on loopback; {open} is not. Use another profile.");
+    }
 
     private static IPEndPoint HttpEndPoint(Config config, string portSetting)
     {

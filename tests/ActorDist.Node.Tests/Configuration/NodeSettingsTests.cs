@@ -184,6 +184,10 @@ public sealed class NodeSettingsTests
 
     private static string Refusal(NodeOptions options) => Assert.Throws<SettingException>(() => Read(options)).Message;
 
+    [Fact]
+    public void A_node_still_accepts_the_retired_journal_setting() =>
+        Assert.Equal(Valid.Name, Read(Valid with { Overrides = ["actordist.storage.journal=off"] }).Name);
+
     private static NodeSettings Read(NodeOptions options) => NodeSettings.From(
         HoconLayers.Load(Path.Combine(AppContext.BaseDirectory, "hocon"), options, new Hashtable()), options.Seeds);
 }
