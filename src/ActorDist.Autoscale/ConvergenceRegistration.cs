@@ -5,6 +5,7 @@ using ActorDist.Autoscale.Monitoring;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Sharding;
 using Akka.Cluster.Sharding;
 using Akka.Hosting;
@@ -38,11 +39,16 @@ public static class ConvergenceRegistration
 
         if (cloud.OpenStack is not null)
         {
-            services.AddSingleton<ICloud, OpenStackCloud>();
+            services.AddSingleton<ICloud>(provider =>
+                new OpenStackCloud(cloud, provider.GetRequiredService<CloudTraffic>(), provider.GetRequiredService<TimeProvider>())
+                {
+                    ClusterId = ClusterIdOf(provider),
+                });
         }
         else
         {
-            services.AddSingleton<HttpCloud>();
+            services.AddSingleton(provider =>
+                new HttpCloud(cloud, provider.GetRequiredService<CloudTraffic>()) { ClusterId = ClusterIdOf(provider) });
             services.AddSingleton<ICloud>(provider => provider.GetRequiredService<HttpCloud>());
         }
 
@@ -87,4 +93,6 @@ public static class ConvergenceRegistration
                 system.ActorOf(ReconciliationWalk.Props(parts, region), "heal-walk");
             });
     }
+
+    private static Func<string?> ClusterIdOf(IServiceProvider provider) => () => provider.GetRequiredService<ReplicaEngine>().Cluster;
 }

@@ -153,7 +153,7 @@ internal sealed class SimulatedNode
         Machine.Start(async () =>
         {
             await ForcedRecovery.RunAsync(
-                _options with { Data = DataFolder }, Path.Combine(Machine.Disk.Root, Recovered), holdsGroups: true, Console.Out, CancellationToken.None);
+                _options with { Data = DataFolder }, Path.Combine(Machine.Disk.Root, Recovered), Console.Out, CancellationToken.None);
             _data = Recovered;
         });
         return await MachineFaults.UntilAsync(() => !Machine.IsRunning) && _data is Recovered;

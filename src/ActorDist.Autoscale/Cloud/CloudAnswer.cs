@@ -20,6 +20,9 @@ public readonly record struct CloudAnswer(CloudOutcome Outcome, string Error = "
     /// <summary>The ID of the created server, if the cloud returned one. The group records it before any listing shows it.</summary>
     public string? ServerId { get; init; }
 
+    /// <summary>For a stale call, the other cluster that owns the group, if that is the reason.</summary>
+    internal string? OtherOwner { get; init; }
+
     /// <summary>Ignores <see cref="ServerId"/>, so that a successful creation equals <see cref="Done"/>.</summary>
     public bool Equals(CloudAnswer other) => Outcome == other.Outcome && IsSpent == other.IsSpent && RetryAfter == other.RetryAfter
         && string.Equals(Error, other.Error, StringComparison.Ordinal);
@@ -38,6 +41,12 @@ public sealed record CloudListing(IReadOnlyList<CloudServer> Servers, string? Er
     /// clock may differ from the cloud's.
     /// </summary>
     public long? AtMs { get; init; }
+
+    /// <summary>The other cluster that owns the group's servers, or null.</summary>
+    internal string? OtherOwner { get; init; }
+
+    /// <summary>Whether the servers are this cluster's, but <see cref="ICloud.MarkAsync"/> has yet to record that in the cloud.</summary>
+    internal bool NeedsMarks { get; init; }
 
     /// <summary>The retry delay that the cloud requested, if any.</summary>
     public TimeSpan? RetryAfter { get; init; }

@@ -11,6 +11,9 @@ public sealed record CloudServer(string Id, ServerStatus Status, string Token, l
     /// <summary>The group that the server is tagged with, as <c>TENANT/ID</c>.</summary>
     internal string Group { get; init; } = "";
 
+    /// <summary>The cluster that owns the server, or null if none has marked it.</summary>
+    internal OwnerMark? Owner { get; init; }
+
     /// <summary>The server's display name.</summary>
     internal string Name { get; init; } = "";
 

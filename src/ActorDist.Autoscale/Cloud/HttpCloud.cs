@@ -12,6 +12,7 @@ namespace ActorDist.Autoscale.Cloud;
 public sealed class HttpCloud : ICloud, IDisposable
 {
     private const string Draining = "DRAINING";
+    private const string ClusterHeader = "Cluster-Id";
     private const int DefaultPort = 80;
     private const int Page = 1000;
     private const int MostPages = 8;
@@ -46,13 +47,17 @@ public sealed class HttpCloud : ICloud, IDisposable
 
     private sealed record ServerBody(
         string Id, string Group, string Name, string Status, string Token, DateTimeOffset Created, string Label,
-        IReadOnlyList<NodeBody>? Nodes, JsonElement Fault, string? DefaultBalancer);
+        IReadOnlyList<NodeBody>? Nodes, JsonElement Fault, string? DefaultBalancer, string? OwnerCluster, string? FirstCluster);
 
-    private sealed record ListBody(IReadOnlyList<ServerBody> Servers, string? Next);
+    /// <summary>The owner is empty if the group has none yet, and absent if the provider does not track owners.</summary>
+    private sealed record ListBody(IReadOnlyList<ServerBody> Servers, string? Next, string? OwnerCluster);
 
     private sealed record ErrorBody(ErrorDetail? Error);
 
-    private sealed record ErrorDetail(string Type, string Message);
+    private sealed record ErrorDetail(string Type, string Message, string? OwnerCluster);
+
+    /// <summary>Returns the ID of this node's cluster, or null before it has joined one.</summary>
+    internal Func<string?> ClusterId { get; init; } = () => null;
 
     /// <inheritdoc/>
     public Task<CloudAnswer> FenceAsync(string group, long epoch, CancellationToken cancellation) =>
@@ -100,6 +105,23 @@ public sealed class HttpCloud : ICloud, IDisposable
         cancellation);
 
     /// <inheritdoc/>
+    Task<CloudAnswer> ICloud.MarkAsync(string group, long epoch, CancellationToken cancellation) => FenceAsync(group, epoch, cancellation);
+
+    /// <inheritdoc/>
+    async Task<CloudAnswer> ICloud.TakeOverAsync(string group, long epoch, CancellationToken cancellation)
+    {
+        var listing = await ListAsync(group, cancellation);
+        if (listing.Error is { } error)
+            return new CloudAnswer(CloudOutcome.Busy, error);
+
+        // The group is this cluster's already, or the provider tracks no owners and has no such route.
+        if (listing is { OtherOwner: null, NeedsMarks: false })
+            return CloudAnswer.Done;
+        return await CallAsync(
+            () => new HttpRequestMessage(HttpMethod.Put, "v1/owner") { Content = JsonContent.Create(new { group, epoch }) }, cancellation);
+    }
+
+    /// <inheritdoc/>
     public Task<CloudListing> ListAsync(string group, CancellationToken cancellation) =>
         ListAsync(
             $"v1/servers?limit={Page}&group={Uri.EscapeDataString(group)}", $"group {group}", MostPages, isOptional: false, cancellation);
@@ -136,7 +158,7 @@ public sealed class HttpCloud : ICloud, IDisposable
                 marker = body.Next;
                 if (marker is null)
                 {
-                    return new CloudListing(servers) { AtMs = reply.Headers.Date?.ToUnixTimeMilliseconds() };
+                    return WithOwner(new CloudListing(servers) { AtMs = reply.Headers.Date?.ToUnixTimeMilliseconds() }, body.OwnerCluster);
                 }
             }
 
@@ -167,6 +189,7 @@ public sealed class HttpCloud : ICloud, IDisposable
         return new CloudServer(body.Id, ServerStatuses.Parse(body.Status), body.Token, body.Created.ToUnixTimeMilliseconds(), label.LaunchVersion)
         {
             Group = body.Group,
+            Owner = body.OwnerCluster is { Length: > 0 } owner ? new OwnerMark(owner, body.FirstCluster ?? owner) : null,
             Name = body.Name,
             Fault = FaultOf(body.Fault),
             Balancing = BalancingOf(label, body.DefaultBalancer),
@@ -195,17 +218,30 @@ public sealed class HttpCloud : ICloud, IDisposable
         return new LoadBalancing([new LoadBalancer(defaultBalancer, DefaultPort)], LoadBalancing.MinDrainingSeconds);
     }
 
-    private static async Task<string> ErrorOfAsync(HttpResponseMessage reply, CancellationToken cancellation)
+    private static async Task<string> ErrorOfAsync(HttpResponseMessage reply, CancellationToken cancellation) =>
+        Describe(reply, await DetailOfAsync(reply, cancellation));
+
+    private static string Describe(HttpResponseMessage reply, ErrorDetail? error) =>
+        error is null ? $"HTTP {(int)reply.StatusCode}" : $"{error.Type}: {error.Message}";
+
+    /// <summary>Returns null if the body is not an error of the protocol, such as a proxy's page.</summary>
+    private static async Task<ErrorDetail?> DetailOfAsync(HttpResponseMessage reply, CancellationToken cancellation)
     {
         try
         {
-            var error = (await reply.Content.ReadFromJsonAsync<ErrorBody>(Format, cancellation))?.Error;
-            return error is null ? $"HTTP {(int)reply.StatusCode}" : $"{error.Type}: {error.Message}";
+            return (await reply.Content.ReadFromJsonAsync<ErrorBody>(Format, cancellation))?.Error;
         }
         catch (Exception e) when (e is JsonException or NotSupportedException)
         {
-            return $"HTTP {(int)reply.StatusCode}";
+            return null;
         }
+    }
+
+    private CloudListing WithOwner(CloudListing listing, string? owner)
+    {
+        if (owner is null || ClusterId() is not { } cluster || string.Equals(owner, cluster, StringComparison.Ordinal))
+            return listing;
+        return owner.Length == 0 ? listing with { NeedsMarks = true } : listing with { OtherOwner = owner };
     }
 
     private async Task<CloudListing> FindOneAsync(string group, string id, CancellationToken cancellation)
@@ -243,6 +279,8 @@ public sealed class HttpCloud : ICloud, IDisposable
         {
             using var bound = CloudErrors.Bound(_timeout, cancellation);
             using var message = request();
+            if (ClusterId() is { } cluster)
+                message.Headers.Add(ClusterHeader, cluster);
             using var reply = await _http.SendAsync(message, bound.Token);
             if (reply.IsSuccessStatusCode)
             {
@@ -258,7 +296,8 @@ public sealed class HttpCloud : ICloud, IDisposable
                 };
             }
 
-            var error = await ErrorOfAsync(reply, bound.Token);
+            var detail = await DetailOfAsync(reply, bound.Token);
+            var error = Describe(reply, detail);
             return new CloudAnswer(
                 reply.StatusCode switch
                 {
@@ -272,6 +311,7 @@ public sealed class HttpCloud : ICloud, IDisposable
                 error)
             {
                 RetryAfter = RetryAfter.Of(reply),
+                OtherOwner = detail?.OwnerCluster,
             };
         }
         catch (Exception e) when (CloudErrors.Is(e, cancellation))

@@ -33,6 +33,12 @@ public interface ICloud
     internal Task<CloudAnswer> AdoptAsync(string group, long epoch, string server, CancellationToken cancellation) =>
         Task.FromResult(new CloudAnswer(CloudOutcome.Refused, $"{GetType().Name} cannot move a server to another group."));
 
+    /// <summary>Records this cluster as the owner of the group's servers, unless another cluster owns them.</summary>
+    internal Task<CloudAnswer> MarkAsync(string group, long epoch, CancellationToken cancellation) => Task.FromResult(CloudAnswer.Done);
+
+    /// <summary>Makes this cluster the owner of the group's servers, even if another cluster owns them. Safe to repeat.</summary>
+    internal Task<CloudAnswer> TakeOverAsync(string group, long epoch, CancellationToken cancellation) => Task.FromResult(CloudAnswer.Done);
+
     /// <summary>Creates a server. Repeating a client token does not create another.</summary>
     Task<CloudAnswer> CreateAsync(string group, long epoch, ServerOrder order, CancellationToken cancellation);
 

@@ -24,13 +24,18 @@ internal static class ServerInventory
             : server);
 
         // Overlapping pages can repeat a server, which would then look like a surplus.
-        return listing with { Servers = [.. listing.Servers.UnionBy(unlisted, server => server.Id, StringComparer.Ordinal)] };
+        return listing with
+        {
+            Servers = [.. listing.Servers.UnionBy(unlisted, server => server.Id, StringComparer.Ordinal)],
+            OtherOwner = listing.OtherOwner ?? found.OtherOwner,
+        };
     }
 
     /// <summary>Looks servers up a few at a time, and stops at the first error.</summary>
     public static async Task<CloudListing> FindEachAsync(IReadOnlyList<string> servers, Func<string, Task<CloudListing>> find)
     {
         var found = new List<CloudServer>();
+        string? otherOwner = null;
         foreach (var batch in servers.Chunk(LookupsAtOnce))
         {
             foreach (var answer in await Task.WhenAll(batch.Select(find)))
@@ -38,10 +43,11 @@ internal static class ServerInventory
                 if (answer.Error is not null)
                     return answer;
                 found.AddRange(answer.Servers);
+                otherOwner ??= answer.OtherOwner;
             }
         }
 
-        return new CloudListing(found);
+        return new CloudListing(found) { OtherOwner = otherOwner };
     }
 
     /// <summary>A failed HTTP lookup. Throttling concerns the whole cloud. Any other status concerns only this server.</summary>

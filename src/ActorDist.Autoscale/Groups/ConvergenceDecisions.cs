@@ -74,13 +74,13 @@ internal static class ConvergenceDecisions
 
     /// <summary>
     /// Checks that the selected servers exist and are unprotected, and that the desired number would remain. Servers that have failed or
-    /// are already being removed do not count, and can always be selected.
+    /// are already being removed do not count.
     /// </summary>
     private static bool MayGo(GroupState group, HashSet<string> chosen)
     {
         var left = group.Servers.Items.Count(server => Counts(server) && !chosen.Contains(server.Id));
         var counted = group.Servers.Items.Count(server => Counts(server) && chosen.Contains(server.Id));
-        return chosen.All(id => group.Servers.Find(id) is { } server && (!server.IsProtected || group.Status == GroupStatus.Deleting || !Counts(server)))
+        return chosen.All(id => group.Servers.Find(id) is { } server && (!server.IsProtected || group.Status == GroupStatus.Deleting))
             && (counted == 0 || left >= group.Desired);
     }
 

@@ -33,7 +33,7 @@ public enum GroupOutcome : byte
     /// <summary>The group is paused.</summary>
     Paused,
 
-    /// <summary>The group has servers or a desired size above 0.</summary>
+    /// <summary>Only a forced deletion may do this: the group has servers or a desired size above 0, or the server is protected.</summary>
     NotEmpty,
 
     /// <summary>Removing the server would take the group below its minimum.</summary>

@@ -31,7 +31,7 @@ internal static class GroupSize
     public static string ShortfallNote(int running, int desired) => $"only {running} of {desired} servers run";
 
     /// <summary>Names the protected servers that keep a group from becoming empty. Null if there are none.</summary>
-    public static string? ProtectionNote(GroupState group) => Protected(group) switch
+    public static string? ProtectionNote(GroupState group) => group.Servers.Items.Count(server => server.IsProtected) switch
     {
         0 => null,
         1 => "1 server is protected from scale-in",
@@ -45,7 +45,7 @@ internal static class GroupSize
         return !group.IsDirty && active < group.Desired ? ShortfallNote(active, group.Desired) : null;
     }
 
-    /// <summary>A forced deletion ignores protection, and a failed server is deleted despite it.</summary>
+    /// <summary>A forced deletion ignores protection, and a failed server does not count toward the size.</summary>
     private static int Protected(GroupState group) => group.Status == GroupStatus.Deleting
         ? 0
         : group.Servers.Items.Count(server => server.IsProtected && ConvergenceDecisions.Counts(server));

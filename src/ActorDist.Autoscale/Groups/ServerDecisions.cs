@@ -10,6 +10,8 @@ internal static class ServerDecisions
     {
         if (group.Servers.Find(remove.ServerId) is not { Doom: ServerDoom.None } server)
             return GroupDecision.Refused(GroupOutcome.NoSuchServer, group);
+        if (remove.Purge && server.IsProtected)
+            return GroupDecision.Refused(GroupOutcome.NotEmpty, group);
         if (!remove.Replace && group.Desired - 1 < group.Configuration.MinEntities)
             return GroupDecision.Refused(GroupOutcome.BelowMin, group);
         var doomed = server with { Doom = remove.Purge ? ServerDoom.Delete : ServerDoom.Disown };

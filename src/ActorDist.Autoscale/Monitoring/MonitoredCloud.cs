@@ -14,6 +14,10 @@ internal sealed class MonitoredCloud(ICloud cloud, CloudCalls calls) : ICloud
     public Task<CloudListing> FindAsync(string group, IReadOnlyList<string> servers, CancellationToken cancellation) =>
         RecordAsync("find", cloud.FindAsync(group, servers, cancellation));
 
+    /// <summary>Not recorded, because a locked server that cannot be marked does not keep its group from scaling.</summary>
+    Task<CloudAnswer> ICloud.MarkAsync(string group, long epoch, CancellationToken cancellation) =>
+        cloud.MarkAsync(group, epoch, cancellation);
+
     public Task<CloudAnswer> CreateAsync(string group, long epoch, ServerOrder order, CancellationToken cancellation) =>
         RecordAsync("create", cloud.CreateAsync(group, epoch, order, cancellation));
 

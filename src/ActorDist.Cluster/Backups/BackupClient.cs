@@ -18,8 +18,6 @@ internal sealed class BackupClient(
     TimeProvider time)
     : IBackups
 {
-    private const int MostNamed = 3;
-
     /// <inheritdoc/>
     public async Task<BackupReport> SaveAsync(Stream to, IProgress<BackupProgress>? progress, CancellationToken cancellation)
     {
@@ -62,45 +60,20 @@ internal sealed class BackupClient(
     {
         RequireReady();
         await using var copy = from.CanSeek ? null : await BackupFile.CopyAsync(from, cancellation);
-        var report = await new Restorer(engine, clients, stores, floor, notes, time)
+        return await new Restorer(engine, clients, stores, floor, notes, groups, time)
             .RunAsync(copy ?? from, options, progress, cancellation);
-
-        // Compare now, because a client's next request would make a matching group differ.
-        return groups is not null && !report.HoldsGroups && !options.DryRun && await notes.HasAsync(notes.HoldsDifferingGroups)
-            ? report with { HoldsGroups = await groups.ReleaseMatchingAsync(cancellation) }
-            : report;
     }
 
     /// <inheritdoc/>
     public Task FinishRestoreAsync(bool force, CancellationToken cancellation) =>
-        force ? ReleaseAsync(cancellation) : FinishRestoreAsync(adopts: false, report: null, cancellation);
+        FinishRestoreAsync(force ? FinishMode.Force : FinishMode.Match, report: null, cancellation);
 
-    /// <summary>Reports each difference from the cloud. Ends the hold if there is none, or after adopting the servers that run.</summary>
-    public async Task FinishRestoreAsync(bool adopts, Action<CloudDifference>? report, CancellationToken cancellation)
+    /// <summary>Takes the servers of the held groups over. The hold ends last, so an interrupted call can be repeated.</summary>
+    public async Task FinishRestoreAsync(FinishMode mode, Action<CloudDifference>? report, CancellationToken cancellation)
     {
         RequireRestored();
-        var isHeld = await notes.HasAsync(notes.HoldsAllGroups) || await notes.HasAsync(notes.HoldsDifferingGroups);
-        if (isHeld && groups is not null && await groups.CompareAsync(cancellation) is [_, ..] differences)
-        {
-            foreach (var difference in differences)
-                report?.Invoke(difference);
-            if (!adopts)
-            {
-                throw new BackupException(
-                    $"The groups stay on hold, because the cloud differs: {string.Join("; ", differences.Take(MostNamed))}"
-                    + $"{(differences.Count > MostNamed ? $"; and {differences.Count - MostNamed} more" : "")}. Resend any missing "
-                    + "requests. Then add --adopt to keep the servers that run, or --force to let the groups create and delete servers.");
-            }
-
-            await groups.AdoptAsync(differences, cancellation);
-        }
-
-        await ReleaseAsync(cancellation);
-    }
-
-    private async Task ReleaseAsync(CancellationToken cancellation)
-    {
-        RequireRestored();
+        if (groups is not null)
+            await groups.TakeOverAsync(mode, report, cancellation);
         await Task.WhenAll(notes.RemoveAsync(notes.HoldsAllGroups), notes.RemoveAsync(notes.HoldsDifferingGroups)).WaitAsync(cancellation);
     }
 

@@ -10,6 +10,9 @@ internal sealed record CloudDifference(string Group, string Name, int? Desired, 
     /// <summary>For orphans, the group that was created again under their name and can adopt them.</summary>
     public string? Successor { get; init; }
 
+    /// <summary>For orphans, whether they carry no cluster ID. They could then belong to an unrelated cluster.</summary>
+    public bool IsUnmarked { get; init; }
+
     public string Kind => Desired is null ? "orphaned" : Servers.Count > Desired ? "surplus" : "missing";
 
     public override string ToString() => Desired is null

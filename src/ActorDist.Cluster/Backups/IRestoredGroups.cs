@@ -1,17 +1,16 @@
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Compares the scaling groups of a restored cluster with the cloud, which has outlived the lost cluster.</summary>
+/// <summary>The scaling groups that change no server until the operator finishes a restore.</summary>
 internal interface IRestoredGroups
 {
-    /// <summary>Releases the groups that need no decision by the operator. Returns whether any others remain.</summary>
+    /// <summary>Whether a key of a backup is a scaling group.</summary>
+    bool IsGroup(string key);
+
+    /// <summary>Whether any group is on hold, or cannot be read.</summary>
     /// <exception cref="BackupException">No majority answers.</exception>
-    Task<bool> ReleaseMatchingAsync(CancellationToken cancellation);
+    Task<bool> AnyHeldAsync(CancellationToken cancellation);
 
-    /// <summary>Lists the held groups that would create or delete servers, and the servers that belong to no group.</summary>
-    /// <exception cref="BackupException">No majority answers, or the cloud does not.</exception>
-    Task<IReadOnlyList<CloudDifference>> CompareAsync(CancellationToken cancellation);
-
-    /// <summary>Makes the groups require the servers that run. If it fails, compare again and repeat it.</summary>
-    /// <inheritdoc cref="CompareAsync"/>
-    Task AdoptAsync(IReadOnlyList<CloudDifference> differences, CancellationToken cancellation);
+    /// <summary>Reports each difference from the cloud, and makes this cluster the owner of the held groups. Safe to repeat.</summary>
+    /// <exception cref="BackupException">The cloud differs or does not answer, or no majority answers.</exception>
+    Task TakeOverAsync(FinishMode mode, Action<CloudDifference>? report, CancellationToken cancellation);
 }

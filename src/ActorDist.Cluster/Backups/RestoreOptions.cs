@@ -22,9 +22,6 @@ public sealed record RestoreOptions
     /// <summary>Reports the changes without making them.</summary>
     public bool DryRun { get; init; }
 
-    /// <summary>Holds all scaling groups, as a cluster with await-restore does.</summary>
-    internal bool HoldsGroups { get; init; }
-
     internal bool IsSelective => Keys.Count + Prefixes.Count > 0;
 
     /// <summary>Whether each key is read before it is written, so that the changes can be listed.</summary>

@@ -6,7 +6,13 @@ namespace ActorDist.Cluster.Backups;
 
 /// <summary>The steps of a restore: verify the file, check for conflicts, fence the lost cluster, write the data, then write the records.</summary>
 internal sealed class Restorer(
-    ReplicaEngine engine, ConsensusClient clients, BackupStores stores, VersionFloor floor, RestoreNotes notes, TimeProvider time)
+    ReplicaEngine engine,
+    ConsensusClient clients,
+    BackupStores stores,
+    VersionFloor floor,
+    RestoreNotes notes,
+    IRestoredGroups? groups,
+    TimeProvider time)
 {
     /// <summary>Restores from a seekable stream, which is read several times.</summary>
     public async Task<RestoreReport> RunAsync(Stream from, RestoreOptions options, IProgress<BackupProgress>? progress, CancellationToken cancellation)
@@ -40,7 +46,8 @@ internal sealed class Restorer(
             await floor.RaiseAsync(version, cancellation);
             if (!options.IsSelective)
                 await BeginAsync(backup, latest, version, cancellation);
-            await notes.AddAsync(options.HoldsGroups || clients.AwaitsRestore ? notes.HoldsAllGroups : notes.HoldsDifferingGroups);
+            if (!options.IsSelective || await Entries(areRecords: false).AnyAsync(IsSelectedGroup, cancellation))
+                await notes.AddAsync(notes.HoldsAllGroups);
         }
 
         // Records come last, so that an interrupted restore leaves none without its effect.
@@ -64,10 +71,12 @@ internal sealed class Restorer(
         {
             Changes = batch.Changes,
             Unlisted = batch.Unlisted,
-            HoldsGroups = await notes.HasAsync(notes.HoldsAllGroups),
+            HoldsGroups = await HoldsGroupsAsync(plan, cancellation),
         };
 
         bool IsSelected(Schema.Entry entry) => options.Selects(BackupFile.KeyOf(entry));
+
+        bool IsSelectedGroup(Schema.Entry entry) => IsSelected(entry) && groups?.IsGroup(BackupFile.KeyOf(entry)) is true;
 
         IAsyncEnumerable<Schema.Entry> Entries(bool areRecords)
         {
@@ -88,6 +97,9 @@ internal sealed class Restorer(
             await batch.FlushAsync();
         }
     }
+
+    private async Task<bool> HoldsGroupsAsync(RestorePlan plan, CancellationToken cancellation) =>
+        await notes.HasAsync(notes.HoldsAllGroups) && (plan.IsAwaited || (groups is not null && await groups.AnyHeldAsync(cancellation)));
 
     /// <summary>
     /// Records the start of the restore and fences the lost cluster. Afterwards, every fencing token that a renewable session holds is

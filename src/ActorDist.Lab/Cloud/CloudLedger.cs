@@ -12,7 +12,8 @@ namespace ActorDist.Lab.Cloud;
 internal sealed partial class CloudLedger(CloudOptions options, TimeProvider time) : IDisposable
 {
     private const string Columns =
-        "number, grp, name, token, label, epoch, created, ready, outcome, deleted, launch <> '{}', " + WantsProcess;
+        "number, grp, name, token, label, epoch, created, ready, outcome, deleted, launch <> '{}', " + WantsProcess
+        + ", (SELECT cluster FROM owners WHERE owners.grp = servers.grp), (SELECT origin FROM owners WHERE owners.grp = servers.grp)";
 
     private const string Living = "deleted IS NULL AND disowned IS NULL";
 
@@ -42,9 +43,7 @@ internal sealed partial class CloudLedger(CloudOptions options, TimeProvider tim
 
         if (epoch > fence)
         {
-            Statement("INSERT INTO fences (grp, epoch) VALUES ($a, $b) ON CONFLICT (grp) DO UPDATE SET epoch = $b", group, epoch)
-                .ExecuteNonQuery();
-            Record(Now(), "fenced", "", group, "", epoch, "");
+            SetFence(group, epoch, "");
         }
 
         return null;
@@ -211,7 +210,7 @@ internal sealed partial class CloudLedger(CloudOptions options, TimeProvider tim
         }
 
         servers = servers.ConvertAll(server => nodes.Contains(server.Id) ? server with { Nodes = [.. nodes[server.Id]] } : server);
-        return new ServerPage(servers, next);
+        return new ServerPage(servers, next) { OwnerCluster = OwnerOf(group) };
     }
 
     /// <summary>Reads the log of applied and rejected calls, oldest first.</summary>
@@ -273,6 +272,13 @@ internal sealed partial class CloudLedger(CloudOptions options, TimeProvider tim
 
     private long Now() => time.GetUtcNow().ToUnixTimeMilliseconds();
 
+    private void SetFence(string group, long epoch, string detail)
+    {
+        Statement("INSERT INTO fences (grp, epoch) VALUES ($a, $b) ON CONFLICT (grp) DO UPDATE SET epoch = $b", group, epoch)
+            .ExecuteNonQuery();
+        Record(Now(), "fenced", "", group, "", epoch, detail);
+    }
+
     private string Insert(NewServer order)
     {
         var now = Now();
@@ -325,7 +331,11 @@ internal sealed partial class CloudLedger(CloudOptions options, TimeProvider tim
                 Token: TokenOf(reader.GetString(3)),
                 Epoch: reader.GetInt64(5),
                 Created: Time(reader.GetInt64(6)),
-                Label: reader.GetString(4));
+                Label: reader.GetString(4))
+            {
+                OwnerCluster = reader.IsDBNull(12) ? null : reader.GetString(12),
+                FirstCluster = reader.IsDBNull(13) ? null : reader.GetString(13),
+            };
             var fleet = reader.GetBoolean(11) ? Fleet : null;
             servers.Add(fleet?.Describe(server, hasLaunchConfiguration: reader.GetBoolean(10)) ?? server);
         }
@@ -350,4 +360,8 @@ internal sealed partial class CloudLedger(CloudOptions options, TimeProvider tim
 internal sealed record NewServer(string Group, string Name, string Token, long Epoch, string Label, string Launch);
 
 /// <summary>A page of a listing. <c>Next</c> is the marker of the next page, or null on the last.</summary>
-internal sealed record ServerPage(IReadOnlyList<CloudServer> Servers, string? Next);
+internal sealed record ServerPage(IReadOnlyList<CloudServer> Servers, string? Next)
+{
+    /// <summary>The cluster that owns the listed group, or empty if none does.</summary>
+    public string OwnerCluster { get; init; } = "";
+}

@@ -9,6 +9,8 @@ namespace ActorDist.Lab.Cloud;
 /// <summary>The cloud's HTTP routes. Invalid requests get 400 and change nothing.</summary>
 internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, FaultEffects effects, TimeProvider time)
 {
+    private const string ClusterHeader = "Cluster-Id";
+
     private sealed record FenceBody(string Group, long Epoch);
 
     private sealed record StatusBody(string Status);
@@ -38,6 +40,7 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, Fault
         app.MapDelete("/v1/load-balancers/{balancer}/nodes/{id}", context =>
             FencedAsync(context, "detach", (ledger, group, epoch, _) => ledger.RemoveNode(group, Id(context), epoch, Balancer(context))));
         app.MapPut("/v1/fence", FenceAsync);
+        app.MapPut("/v1/owner", TakeOverAsync);
         app.MapGet("/v1/ledger", ReadAsync);
         app.MapGet("/v1/totals", context => ExecuteAsync(context, ledger => ledger.Totals(Volatile.Read(ref _calls))));
         app.MapGet("/v1/operator/servers", context => ExecuteAsync(context, ledger => ledger.Inventory(marker: "", CloudLimits.Page)));
@@ -75,6 +78,15 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, Fault
         if (await BodyAsync<FenceBody>(context) is { } body && await InOrderAsync(context, Text("group", body.Group) ?? Epoch(body.Epoch)))
         {
             await DoAsync(context, "fence", body.Group, (ledger, _) => ledger.Fence(body.Group, body.Epoch));
+        }
+    }
+
+    private async Task TakeOverAsync(HttpContext context)
+    {
+        if (await BodyAsync<FenceBody>(context) is { } body
+            && await InOrderAsync(context, Text("group", body.Group) ?? Epoch(body.Epoch) ?? Text(ClusterHeader, Cluster(context))))
+        {
+            await ExecuteAsync(context, ledger => ledger.TakeOver(Cluster(context), body.Group, body.Epoch));
         }
     }
 
@@ -198,7 +210,11 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, Fault
             return;
         }
 
-        var reply = await writer.ExecuteAsync(ledger => work(ledger, trouble));
+        // Nodes of older versions name no cluster, and share a cluster with newer ones during an upgrade.
+        var cluster = Cluster(context);
+        var reply = await writer.ExecuteAsync(ledger => operation is "list" || cluster.Length == 0
+            ? work(ledger, trouble)
+            : ledger.ChangeAs(cluster, operation, group, () => work(ledger, trouble)));
         if (trouble.LostReply)
         {
             context.Abort();
@@ -257,6 +273,8 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, Fault
     }
 
     private static string Id(HttpContext context) => (string)context.Request.RouteValues["id"]!;
+
+    private static string Cluster(HttpContext context) => context.Request.Headers[ClusterHeader].ToString();
 
     private static string Balancer(HttpContext context) => (string)context.Request.RouteValues["balancer"]!;
 

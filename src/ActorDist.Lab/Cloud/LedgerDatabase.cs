@@ -20,6 +20,7 @@ internal sealed class LedgerDatabase : IDisposable
             changed INTEGER NOT NULL, connections INTEGER NOT NULL, PRIMARY KEY (balancer, server));
         CREATE INDEX IF NOT EXISTS server_nodes ON nodes (number) WHERE number > 0;
         CREATE TABLE IF NOT EXISTS fences (grp TEXT PRIMARY KEY, epoch INTEGER NOT NULL);
+        CREATE TABLE IF NOT EXISTS owners (grp TEXT PRIMARY KEY, cluster TEXT NOT NULL, origin TEXT NOT NULL);
         CREATE TABLE IF NOT EXISTS ledger (
             seq INTEGER PRIMARY KEY AUTOINCREMENT, at INTEGER NOT NULL, action TEXT NOT NULL, server TEXT NOT NULL, grp TEXT NOT NULL,
             token TEXT NOT NULL, epoch INTEGER NOT NULL, detail TEXT NOT NULL);

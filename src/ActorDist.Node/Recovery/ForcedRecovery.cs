@@ -19,8 +19,7 @@ internal static class ForcedRecovery
 
     /// <summary>Creates the data directory <paramref name="to"/>, which appears only when it is complete.</summary>
     /// <exception cref="BackupException">The old directory cannot be read, or its data cannot be restored.</exception>
-    public static async Task<BackupReport> RunAsync(
-        NodeOptions options, string to, bool holdsGroups, TextWriter progress, CancellationToken cancellation)
+    public static async Task<BackupReport> RunAsync(NodeOptions options, string to, TextWriter progress, CancellationToken cancellation)
     {
         if (string.IsNullOrWhiteSpace(to) || Path.Exists(to))
             throw new SettingException($"--to must name a directory that does not exist yet; got '{to}'.");
@@ -38,7 +37,7 @@ internal static class ForcedRecovery
             var backup = await new BackupFolder(work).WriteAsync(
                 file, stream => OfflineBackup.SaveAsync(source, stream, progress: null, cancellation));
             await progress.WriteLineAsync($"Writing {backup.Registers + backup.Objects + backup.Replicated} entries to {to}");
-            await RestoreAsync(Isolated(options, data), file, new RestoreOptions { HoldsGroups = holdsGroups }, cancellation);
+            await RestoreAsync(Isolated(options, data), file, cancellation);
             DataDirectory.Move(data, to);
             return backup;
         }
@@ -49,7 +48,7 @@ internal static class ForcedRecovery
         }
     }
 
-    private static async Task RestoreAsync(NodeOptions options, string file, RestoreOptions restore, CancellationToken cancellation)
+    private static async Task RestoreAsync(NodeOptions options, string file, CancellationToken cancellation)
     {
         var starting = new TaskCompletionSource<IServiceProvider>(TaskCreationOptions.RunContinuationsAsynchronously);
         var node = NodeProcess.RunAsync(
@@ -64,7 +63,7 @@ internal static class ForcedRecovery
         {
             await WaitUntilReadyAsync(services, stopping);
             await BackupFolder.ReadAsync(
-                file, from => services.GetRequiredService<IBackups>().RestoreAsync(from, restore, progress: null, stopping));
+                file, from => services.GetRequiredService<IBackups>().RestoreAsync(from, progress: null, stopping));
         }
         catch (OperationCanceledException e)
         {

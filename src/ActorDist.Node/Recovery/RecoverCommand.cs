@@ -23,7 +23,7 @@ internal static class RecoverCommand
     private static readonly Option<bool> Json = new("--json") { Description = "Print the result as JSON." };
     private static readonly Option<bool> HoldGroups = new("--hold-groups")
     {
-        Description = "Change no cloud server until 'pbm backup finish'. By default, only groups that differ from the cloud wait.",
+        Description = "Has no effect: scaling groups always wait for 'pbm backup finish'.",
     };
 
     /// <summary>The command takes a node's options, because the data can only be loaded with that node's settings.</summary>
@@ -64,7 +64,7 @@ internal static class RecoverCommand
         try
         {
             var data = parsed.GetRequiredValue(To);
-            var recovered = await ForcedRecovery.RunAsync(options, data, parsed.GetValue(HoldGroups), error, cancellation);
+            var recovered = await ForcedRecovery.RunAsync(options, data, error, cancellation);
             await output.WriteLineAsync(parsed.GetValue(Json)
                 ? JsonSerializer.Serialize(new { outcome = "recovered", data, recovered }, JsonSerializerOptions.Web)
                 : $"""

@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Cloud;
 
@@ -17,16 +18,21 @@ internal sealed class RestoredGroupsCheck(SimulatedNode node, CloudClient cloud,
     {
         if ((await ChangesAsync()).FirstOrDefault() is { } early)
             return $"{early.Group} {early.Action} the server {early.Server} before 'backup finish'";
+        var known = before.Select(entry => entry.Group).ToHashSet(StringComparer.Ordinal);
+        if ((await EntriesAsync()).FirstOrDefault(entry => known.Contains(entry.Group) && IsNewEpoch(entry)) is { } fence)
+            return $"{fence.Group} was fenced before 'backup finish', which would stop a cluster that still runs";
 
         // Not every request is resent, so groups may differ from the cloud in either direction.
         var steady = await SteadyGroupsAsync();
         var held = await Task.WhenAll((await ListAsync()).Select(async group => (Group: group, State: await ReadAsync(group))));
         await node.CallAsync(async (IBackups backups) =>
         {
-            await ((BackupClient)backups).FinishRestoreAsync(adopts: true, report: null, CancellationToken.None);
+            await ((BackupClient)backups).FinishRestoreAsync(FinishMode.Adopt, report: null, CancellationToken.None);
             return true;
         });
-        var problem = await held.FirstViolationAsync(each => CompareAsync(each.Group, each.State)) ?? await checkWorkloads();
+        var problem = await held.FirstViolationAsync(each => CompareAsync(each.Group, each.State))
+            ?? await held.FirstViolationAsync(each => CheckOwnerAsync(each.Group))
+            ?? await checkWorkloads();
         if (problem is not null)
             return problem;
 
@@ -75,9 +81,24 @@ internal sealed class RestoredGroupsCheck(SimulatedNode node, CloudClient cloud,
 
     private async Task<int> CountAsync(string group) => (await cloud.ServersAsync(group, CancellationToken.None)).Count;
 
+    private async Task<string?> CheckOwnerAsync(string group)
+    {
+        var cluster = await node.CallAsync((ReplicaEngine engine) => Task.FromResult(engine.Cluster));
+        var servers = await cloud.ServersAsync(group, CancellationToken.None);
+        return servers.FirstOrDefault(server => !string.Equals(server.OwnerCluster, cluster, StringComparison.Ordinal)) is { } foreign
+            ? $"the server {foreign.Id} of {group} still belongs to cluster {foreign.OwnerCluster} after 'backup finish'"
+            : null;
+    }
+
+    /// <summary>A delayed fence of the lost cluster may still arrive, but only a restore makes the epoch jump.</summary>
+    private bool IsNewEpoch(LedgerEntry entry) => entry.Action is "fenced"
+        && entry.Epoch > before.Where(old => string.Equals(old.Group, entry.Group, StringComparison.Ordinal)).Max(old => old.Epoch) + 1000;
+
+    private async Task<IEnumerable<LedgerEntry>> EntriesAsync() =>
+        (await cloud.LedgerAsync(group: null, CancellationToken.None)).Skip(before.Count);
+
     private async Task<IEnumerable<LedgerEntry>> ChangesAsync() =>
-        (await cloud.LedgerAsync(group: null, CancellationToken.None)).Skip(before.Count)
-            .Where(entry => entry.Action is "created" or "deleted");
+        (await EntriesAsync()).Where(entry => entry.Action is "created" or "deleted");
 
     private Task<GroupState?> ReadAsync(string group) => node.CallAsync((ScalingGroups groups) => groups.ReadAsync(group));
 

@@ -20,7 +20,7 @@ internal sealed class CloudClient(Uri address)
 
     private sealed record LedgerBody(IReadOnlyList<LedgerEntry> Entries, long? Next);
 
-    private sealed record ListBody(IReadOnlyList<CloudServer> Servers, string? Next);
+    private sealed record ListBody(IReadOnlyList<CloudServer> Servers, string? Next, string? OwnerCluster = null);
 
     private sealed record NodesBody(IReadOnlyList<CloudNode> Nodes);
 

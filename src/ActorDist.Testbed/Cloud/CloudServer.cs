@@ -17,6 +17,14 @@ internal sealed record CloudServer(
     /// <summary>Its nodes at load balancers.</summary>
     public IReadOnlyList<CloudNode> Nodes { get; init; } = [];
 
+    /// <summary>The cluster that owns its group, if one has named itself.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? OwnerCluster { get; init; }
+
+    /// <summary>The first cluster that owned its group.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? FirstCluster { get; init; }
+
     /// <summary>Why a real server has failed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Fault { get; init; }

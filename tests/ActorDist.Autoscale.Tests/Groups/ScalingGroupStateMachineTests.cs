@@ -301,7 +301,7 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
-    public void A_protected_server_is_marked_for_deletion_only_if_it_is_broken()
+    public void A_protected_server_can_be_disowned_but_not_marked_for_deletion()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(), new Adjustment.Exact(2), new Adjustment.Exact(1));
         register.Execute(0);
@@ -312,7 +312,11 @@ public sealed class ScalingGroupStateMachineTests
         register.Execute(1);
         Assert.Equal(GroupOutcome.Superseded, register.RecordVictims(1, "s1").Outcome);
         register.Report(2, phase: ServerPhase.Failed);
-        Assert.Equal(GroupOutcome.Done, register.RecordVictims(1, "s1").Outcome);
+        Assert.Equal(GroupOutcome.Superseded, register.RecordVictims(1, "s1").Outcome);
+        Assert.Equal(GroupOutcome.NotEmpty, Remove(purge: true));
+        Assert.Equal(GroupOutcome.Done, Remove(purge: false));
+
+        GroupOutcome Remove(bool purge) => register.Do(stamp => new GroupCommand.RemoveServer(stamp, "s1", Replace: true, purge)).Outcome;
     }
 
     [Fact]

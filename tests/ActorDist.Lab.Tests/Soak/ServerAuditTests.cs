@@ -25,6 +25,18 @@ public sealed class ServerAuditTests
     }
 
     [Fact]
+    public void A_request_deletes_a_server_only_if_it_is_not_protected()
+    {
+        var protect = At(5.5, new Protect("old", IsProtected: true));
+        var removal = new Remove("old", Replace: false, Purge: true);
+
+        Assert.Equal("", Broken([Leaves(Old), Young], At(7, removal)));
+        Assert.Equal("protection", Broken([Leaves(Old), Young], protect, At(7, removal)));
+        Assert.Equal("", Broken([Old, Leaves(Young)], protect, At(7, removal, Decisions.Protected)));
+        Assert.Equal("protection", Broken([Leaves(Old), Young], At(7, removal, Decisions.Protected)));
+    }
+
+    [Fact]
     public void Serving_capacity_must_not_dip() => Assert.Equal("capacity", Broken([Leaves(Old), Leaves(Young), Third]));
 
     [Fact]

@@ -59,13 +59,14 @@ public sealed class RestoreFinishSpec : RestoreTest
     }
 
     [SimulatedFact]
-    public async Task A_group_that_matched_after_a_plain_restore_scales_even_after_a_restart()
+    public async Task A_group_scales_after_a_finished_restore_even_after_a_restart()
     {
         await using var host = await StartAsync();
         await ScaleAsync("web", 2);
         await ChangesAsync();
         await BackupAsync("create", "all");
         await RestoreAsync();
+        await PbmAsync("backup", "finish");
         await Cluster.Nodes[0].KillAsync(Cancellation);
         await _cloud.DeleteByOperatorAsync("srv-000001", Cancellation);
         await Cluster.ResetAsync(Cancellation);

@@ -193,8 +193,8 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
             Assert.Equal(wanted, await ServersAsync());
         }
 
-        if (settings.Length > 0)
-            await PbmAsync("backup", "finish");
+        Assert.True(await IsHoldReportedAsync());
+        await PbmAsync("backup", "finish");
         await Eventually.HoldsAsync(() => Groups().IsConvergedAsync(group, Cancellation));
         Assert.Equal(wanted, await ServersAsync());
         Assert.False(await IsHoldReportedAsync());

@@ -61,7 +61,7 @@ public sealed class RestoredGroupSpec : IAsyncLifetime
         var result = await Script.RunAsync(
             Machine.Executable,
             _lost.Home.Folder,
-            ["recover", "--name", "n1", "--data", node.DataFolder, "--to", recovered, "--force-new-cluster", "--hold-groups"]);
+            ["recover", "--name", "n1", "--data", node.DataFolder, "--to", recovered, "--force-new-cluster"]);
         Assert.True(result.ExitCode == 0, $"{result}");
         await _lost.JoinAsync("n1", Cancellation);
         await GrowAsync(groups, group, "second", servers: 4);

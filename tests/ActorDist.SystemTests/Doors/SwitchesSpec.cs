@@ -23,8 +23,8 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         "replicas remove --force", "cluster down --force",
         // These need a backup that differs from the cluster. RestoreRunbookSpec checks the effect of each.
         "backup restore --key", "backup restore --prefix", "backup restore --overwrite", "backup restore --dry-run",
-        // These need a restored cluster. RestoreFinishSpec checks their effect.
-        "backup finish --force", "backup finish --adopt",
+        // These need a restored cluster. RestoreFinishSpec and ClusterOwnershipSpec check their effect.
+        "backup finish --force", "backup finish --adopt", "backup finish --adopt-unmarked",
         // pbm sets these for each part of a file. BackupTransferSpec checks their effect.
         "backup download --offset", "backup upload --size", "backup upload --data",
         // This matters only on a node that is behind. CrdtResumeSpec checks the catching up.

@@ -13,6 +13,9 @@ namespace ActorDist.Autoscale.Cloud.OpenStack;
 /// </remarks>
 public sealed class OpenStackCloud : ICloud, IDisposable
 {
+    private const string NothingToMark =
+        "Nova cannot mark any of its servers in their current status. Wait until one is ACTIVE, or delete them in Nova.";
+
     /// <summary>
     /// The minimum wait before resending an unanswered create call. Nova may keep working on it after the client times out.
     /// </summary>
@@ -23,6 +26,9 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     private readonly UnconfirmedCreations _doubtful;
     private readonly TimeSpan _timeout;
     private readonly ConcurrentDictionary<string, long> _fences = new(StringComparer.Ordinal);
+
+    /// <summary>The mark for each group's new servers, from its latest listing.</summary>
+    private readonly ConcurrentDictionary<string, OwnerMark> _marks = new(StringComparer.Ordinal);
 
     /// <summary>Creates a client. <see cref="CloudSettings.OpenStack"/> must be set.</summary>
     public OpenStackCloud(CloudSettings cloud, CloudTraffic traffic, TimeProvider time)
@@ -38,6 +44,9 @@ public sealed class OpenStackCloud : ICloud, IDisposable
 
     internal NovaLaunchCheck Launches { get; }
 
+    /// <summary>Returns the ID of this node's cluster, or null before it has joined one.</summary>
+    internal Func<string?> ClusterId { get; init; } = () => null;
+
     /// <inheritdoc/>
     public void Dispose() => _compute.Dispose();
 
@@ -49,19 +58,32 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     }
 
     /// <inheritdoc/>
-    public Task<CloudListing> ListAsync(string group, CancellationToken cancellation) => _list.ReadAsync(group, cancellation);
+    public async Task<CloudListing> ListAsync(string group, CancellationToken cancellation)
+    {
+        var listing = await _list.ReadAsync(group, cancellation);
+        if (listing.Error is not null || ClusterId() is not { } cluster)
+            return listing;
+        var ownership = new GroupOwnership(listing.Servers, cluster);
+        if (ownership.OtherOwner is { } other)
+            return listing with { OtherOwner = other };
+        _marks[group] = ownership.Mark;
+        return listing with { NeedsMarks = ownership.Markable.Count > 0 };
+    }
+
+    /// <inheritdoc/>
+    Task<CloudAnswer> ICloud.MarkAsync(string group, long epoch, CancellationToken cancellation) =>
+        MarkAsync(group, epoch, takesOver: false, cancellation);
+
+    /// <inheritdoc/>
+    Task<CloudAnswer> ICloud.TakeOverAsync(string group, long epoch, CancellationToken cancellation) =>
+        MarkAsync(group, epoch, takesOver: true, cancellation);
 
     /// <inheritdoc/>
     Task<CloudListing> ICloud.ListAllAsync(CancellationToken cancellation) => _list.ReadAllAsync(cancellation);
 
     /// <inheritdoc/>
-    Task<CloudAnswer> ICloud.AdoptAsync(string group, long epoch, string server, CancellationToken cancellation) => CallAsync(
-        group,
-        epoch,
-        HttpMethod.Put,
-        $"servers/{Uri.EscapeDataString(server)}/metadata/{ServerMetadata.GroupKey}",
-        new JsonObject { ["meta"] = new JsonObject { [ServerMetadata.GroupKey] = group } },
-        cancellation);
+    Task<CloudAnswer> ICloud.AdoptAsync(string group, long epoch, string server, CancellationToken cancellation) =>
+        PutMetadataAsync(group, epoch, server, ServerMetadata.GroupKey, group, cancellation);
 
     /// <inheritdoc/>
     public Task<CloudListing> FindAsync(string group, IReadOnlyList<string> servers, CancellationToken cancellation) =>
@@ -80,7 +102,8 @@ public sealed class OpenStackCloud : ICloud, IDisposable
                 : new CloudAnswer(CloudOutcome.Busy, $"The creation of {order.Name} was not answered, and may be under way.") { RetryAfter = left };
         }
 
-        if (ServerMetadata.Request(group, order) is not { } request)
+        var mark = _marks.GetValueOrDefault(group) ?? OwnerMark.Parse(ClusterId());
+        if (ServerMetadata.Request(group, order, mark) is not { } request)
             return new CloudAnswer(CloudOutcome.Refused, NovaLaunchCheck.NoServer);
         var answer = await CallAsync(group, epoch, HttpMethod.Post, "servers", request, cancellation);
         if (answer.Outcome is CloudOutcome.Unknown)
@@ -124,6 +147,54 @@ public sealed class OpenStackCloud : ICloud, IDisposable
 
     private bool IsOver(string group, long epoch) => _fences.AddOrUpdate(group, epoch, (_, fence) => Math.Max(fence, epoch)) != epoch;
 
+    /// <summary>The other cluster that has moved a server into a group of its own, or null.</summary>
+    private string? AdopterOf(JsonObject server)
+    {
+        if (ServerMetadata.GroupOf(server) is null || ServerMetadata.OwnerOf(server) is not { } owner || ClusterId() is not { } cluster)
+            return null;
+        return owner.IsOf(cluster) ? null : owner.Cluster;
+    }
+
+    /// <summary>A takeover succeeds with the first mark. Convergence later marks the servers that Nova refuses now.</summary>
+    private async Task<CloudAnswer> MarkAsync(string group, long epoch, bool takesOver, CancellationToken cancellation)
+    {
+        if (ClusterId() is not { } cluster)
+            return new CloudAnswer(CloudOutcome.Busy, "This node has not joined a cluster yet.");
+        _list.Invalidate(group);
+        var listing = await _list.ReadAsync(group, cancellation);
+        if (listing.Error is { } error)
+            return new CloudAnswer(CloudOutcome.Busy, error) { RetryAfter = listing.RetryAfter };
+        var ownership = new GroupOwnership(listing.Servers, cluster);
+        if (ownership.OtherOwner is not null && !takesOver)
+            return CloudAnswer.Done;
+
+        var isOwned = ownership.OtherOwner is null;
+        CloudAnswer? failure = null;
+        foreach (var server in ownership.Markable)
+        {
+            var answer = await PutMetadataAsync(group, epoch, server.Id, ServerMetadata.ClusterKey, $"{ownership.Mark}", cancellation);
+            if (answer.Outcome is CloudOutcome.Done)
+                isOwned = true;
+            else
+                failure = answer;
+            if (answer.Outcome is CloudOutcome.Unknown || answer.RetryAfter is not null)
+                break;
+        }
+
+        if (!isOwned)
+            return failure ?? new CloudAnswer(CloudOutcome.Busy, NothingToMark);
+        return takesOver ? CloudAnswer.Done : failure ?? CloudAnswer.Done;
+    }
+
+    private Task<CloudAnswer> PutMetadataAsync(
+        string group, long epoch, string server, string key, string value, CancellationToken cancellation) => CallAsync(
+        group,
+        epoch,
+        HttpMethod.Put,
+        $"servers/{Uri.EscapeDataString(server)}/metadata/{key}",
+        new JsonObject { ["meta"] = new JsonObject { [key] = value } },
+        cancellation);
+
     private async Task<CloudListing> FindOneAsync(string group, string id, CancellationToken cancellation)
     {
         try
@@ -135,9 +206,13 @@ public sealed class OpenStackCloud : ICloud, IDisposable
             if (!reply.IsSuccessStatusCode)
                 return ServerInventory.Failed(id, reply, await OpenStackError.OfAsync(reply, bound.Token));
             var body = await reply.Content.ReadFromJsonAsync<JsonObject>(bound.Token);
-            return body?["server"] is not JsonObject server ? ServerInventory.Unknown(id, "Nova's reply has no server.")
-                : ServerMetadata.IsOutOfReach(server) ? ServerInventory.Unknown(id, "its Nova cell is down.")
-                : new CloudListing(ServerMetadata.HasLeft(server, group) ? [] : [ServerMetadata.Read(server)]);
+            if (body?["server"] is not JsonObject server)
+                return ServerInventory.Unknown(id, "Nova's reply has no server.");
+            if (ServerMetadata.IsOutOfReach(server))
+                return ServerInventory.Unknown(id, "its Nova cell is down.");
+            if (ServerMetadata.HasLeft(server, group))
+                return new CloudListing([]) { OtherOwner = AdopterOf(server) };
+            return new CloudListing([ServerMetadata.Read(server)]);
         }
         catch (Exception e) when (CloudErrors.Is(e, cancellation))
         {

@@ -10,6 +10,9 @@ internal static class ServerMetadata
     /// <summary>The metadata key that holds the server's group.</summary>
     public const string GroupKey = "actordist:group";
 
+    /// <summary>The metadata key that holds the server's <see cref="OwnerMark"/>.</summary>
+    public const string ClusterKey = "actordist:cluster";
+
     private const string TokenKey = "actordist:token";
     private const string LabelKey = "actordist:label";
 
@@ -17,7 +20,7 @@ internal static class ServerMetadata
     private static readonly string[] Several = ["min_count", "max_count", "return_reservation_id"];
 
     /// <summary>Builds the body of a create request. Returns null if the launch configuration has no <c>args.server</c>.</summary>
-    public static JsonObject? Request(string group, ServerOrder order)
+    public static JsonObject? Request(string group, ServerOrder order, OwnerMark? owner)
     {
         if (JsonNode.Parse(order.Launch)?["args"]?["server"]?.DeepClone() is not JsonObject server)
             return null;
@@ -30,11 +33,15 @@ internal static class ServerMetadata
         metadata[GroupKey] = group;
         metadata[TokenKey] = order.Token;
         metadata[LabelKey] = new ServerLabel(order.LaunchVersion, order.Balancing).ToString();
+        if (owner is not null)
+            metadata[ClusterKey] = owner.ToString();
         return new JsonObject { ["server"] = server };
     }
 
     /// <summary>The group in a server's metadata, or null. A member that has lost its metadata can be recognized only by its ID.</summary>
     public static string? GroupOf(JsonObject server) => (string?)server["metadata"]?[GroupKey];
+
+    public static OwnerMark? OwnerOf(JsonObject server) => OwnerMark.Parse((string?)server["metadata"]?[ClusterKey]);
 
     /// <summary>
     /// Whether a recorded server has left its group. Disowning removes only the group key. If the token is missing too, the metadata was
@@ -58,6 +65,7 @@ internal static class ServerMetadata
             label.LaunchVersion)
         {
             Group = GroupOf(server) ?? "",
+            Owner = OwnerOf(server),
             Name = (string?)server["name"] ?? "",
             Balancing = label.Balancing,
             Fault = (string?)server["fault"]?["message"] ?? "",

@@ -100,6 +100,14 @@ public sealed class Converger(ConvergerLimits limits)
         }
 
         _goal = reply.Goal!;
+        if (_goal.IsHeld)
+        {
+            // The cloud is fenced when the hold ends. A fence now would stop the cluster that the group was restored from.
+            _isInDoubt = true;
+            Phase = ConvergerPhase.Idle;
+            return Nothing;
+        }
+
         return Phase switch
         {
             ConvergerPhase.Claiming => OnClaimed(reply.Epoch),
@@ -122,6 +130,9 @@ public sealed class Converger(ConvergerLimits limits)
             case CloudOutcome.Done:
                 _isInDoubt = false;
                 return Look();
+            case CloudOutcome.Stale when answer.OtherOwner is { } cluster:
+                _servers = KnownServers();
+                return YieldTo(cluster);
             case CloudOutcome.Stale:
                 return Stop("the cloud has seen a newer epoch");
             default:
@@ -149,7 +160,7 @@ public sealed class Converger(ConvergerLimits limits)
         _servers = listing.Servers;
         _nowMs = listing.AtMs ?? nowMs;
         _localMs = nowMs;
-        return Carry(wereVictimsRecorded: false);
+        return listing.OtherOwner is { } cluster ? YieldTo(cluster) : Carry(wereVictimsRecorded: false);
     }
 
     /// <summary>Handles the result of a step.</summary>
@@ -336,13 +347,25 @@ public sealed class Converger(ConvergerLimits limits)
         return _isWoken ? BeginRound() : Nothing;
     }
 
-    private IReadOnlyList<ConvergerOutput> Settle(IReadOnlyList<string> errors, bool isConverged, TimeSpan? pause)
+    /// <summary>Reports that another cluster owns the servers. A group that is being deleted ends without them.</summary>
+    private IReadOnlyList<ConvergerOutput> YieldTo(string cluster)
+    {
+        if (_goal!.IsDeleting)
+        {
+            _servers = [];
+            return Settle([], isConverged: true, TimeSpan.Zero);
+        }
+
+        return Settle([ServerErrors.OfOtherOwner(cluster)], isConverged: false, limits.LastRetry, isLost: true);
+    }
+
+    private IReadOnlyList<ConvergerOutput> Settle(IReadOnlyList<string> errors, bool isConverged, TimeSpan? pause, bool isLost = false)
     {
         _settlesConverged = isConverged;
         _pause = pause;
         _report.Note(_servers, errors);
         Phase = ConvergerPhase.Settling;
-        return [new ConvergerOutput.Settle(Epoch, _goal!.Version, _servers, errors, isConverged)];
+        return [new ConvergerOutput.Settle(Epoch, _goal!.Version, _servers, errors, isConverged) { IsLost = isLost }];
     }
 
     private IReadOnlyList<ConvergerOutput> Fail(string error)

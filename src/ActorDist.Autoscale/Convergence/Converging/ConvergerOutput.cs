@@ -44,7 +44,11 @@ public abstract record ConvergerOutput
     /// <param name="Errors">The errors that prevent convergence.</param>
     /// <param name="IsConverged">Whether the group has reached its desired state.</param>
     public sealed record Settle(
-        long Epoch, long Version, IReadOnlyList<CloudServer> Servers, IReadOnlyList<string> Errors, bool IsConverged) : ConvergerOutput;
+        long Epoch, long Version, IReadOnlyList<CloudServer> Servers, IReadOnlyList<string> Errors, bool IsConverged) : ConvergerOutput
+    {
+        /// <summary>Whether another cluster owns the group's servers.</summary>
+        internal bool IsLost { get; init; }
+    }
 
     /// <summary>Sends the owner's epoch to the cloud. Pass the result to <see cref="Converger.OnFenced"/>.</summary>
     public sealed record Fence(long Epoch) : ConvergerOutput;

@@ -5,6 +5,11 @@ namespace ActorDist.Autoscale.Convergence.Converging;
 /// <summary>The errors that a group reports about single servers.</summary>
 internal static class ServerErrors
 {
+    /// <summary>Describes servers that belong to another cluster. The text fits into one stored error.</summary>
+    public static string OfOtherOwner(string cluster) =>
+        $"Stopped, because cluster {cluster} owns the servers. If it has replaced this cluster, shut this one down. "
+        + "To take the servers back, stop that cluster and run 'backup finish' here.";
+
     /// <summary>Describes the servers that are still listed after this many deletions.</summary>
     public static IEnumerable<string> OfUndeletable(IEnumerable<string> ids, int deletions) =>
         ids.Select(id => $"Server {id} is still listed after {deletions} acknowledged deletions. Check it in the cloud.");

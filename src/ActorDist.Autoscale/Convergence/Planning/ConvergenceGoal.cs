@@ -38,7 +38,7 @@ public sealed record ConvergenceGoal(int Desired, long Version, bool IsDirty)
     /// <summary>The servers to remove from the group without deleting them.</summary>
     public ImmutableHashSet<string> Disowned { get; init; } = [];
 
-    /// <summary>Servers that scale-in never chooses.</summary>
+    /// <summary>Servers that only a forced deletion of the group deletes.</summary>
     public ImmutableHashSet<string> Protected { get; init; } = [];
 
     /// <summary>The schedules of the group's policies.</summary>
@@ -48,4 +48,7 @@ public sealed record ConvergenceGoal(int Desired, long Version, bool IsDirty)
     internal IReadOnlyList<CloudServer> Servers { get; init; } = [];
 
     internal bool HasErrors { get; init; }
+
+    /// <summary>Whether the group is paused because it may be another cluster's. Not even a fence may then reach the cloud.</summary>
+    internal bool IsHeld { get; init; }
 }

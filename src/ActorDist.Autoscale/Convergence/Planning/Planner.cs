@@ -43,7 +43,7 @@ public static class Planner
         var unseen = gap.Created.Count + unreachable.Count(id => !goal.Victims.Contains(id) && !goal.Disowned.Contains(id));
         var missing = Math.Max(0, goal.Desired - staying.Count - unseen);
         var existing = unseen + servers.Count(server => !server.IsUnreachable && !gap.Stuck.Contains(server.Id) &&
-            ServerDestinies.Of(server.Status) is not (ServerDestiny.Ignore or ServerDestiny.Gone) && !gap.Lingering.Contains(server.Id));
+            ServerDestinies.Of(server, goal) is not (ServerDestiny.Ignore or ServerDestiny.Gone) && !gap.Lingering.Contains(server.Id));
         var creates = Math.Max(0, Math.Min(missing, goal.Desired - existing + sorted.Draining));
         var steps = leaving.Where(IsDue).Take(limits.MaxDeletes)
             .Concat(attaches.Where(IsDue).Take(limits.MaxDeletes))
@@ -97,6 +97,11 @@ public static class Planner
             else if (destiny is ServerDestiny.WaitWithTimeout && nowMs - server.CreatedMs >= limits.BuildTimeout.TotalMilliseconds)
             {
                 leaving.AddRange(Goes(server, $"it was not built within {limits.BuildTimeout.TotalSeconds:0.###} s"));
+            }
+            else if (server.Status is ServerStatus.Error)
+            {
+                // It is protected, so it only leaves its load balancers.
+                leaving.AddRange(Detaches(server));
             }
             else if (destiny is not ServerDestiny.Ignore)
             {

@@ -39,9 +39,15 @@ public static class ServerDestinies
     internal static bool IsInService(CloudServer server) =>
         server.Status is ServerStatus.Active or ServerStatus.VerifyResize && !server.Unserved.Any();
 
-    /// <summary>A protected server that an operator has stopped is kept, because deleting it would destroy its disk.</summary>
-    internal static ServerDestiny Of(CloudServer server, ConvergenceGoal goal) =>
-        server.Status is ServerStatus.Shutoff && goal.Protected.Contains(server.Id) ? ServerDestiny.Avoid : Of(server.Status);
+    /// <summary>A protected server is never deleted. A stopped one keeps its place, and a failed one gets a replacement.</summary>
+    internal static ServerDestiny Of(CloudServer server, ConvergenceGoal goal) => server.Status switch
+    {
+        _ when !goal.Protected.Contains(server.Id) => Of(server.Status),
+        ServerStatus.Shutoff => ServerDestiny.Avoid,
+        ServerStatus.Error when !goal.IsDeleting => ServerDestiny.Ignore,
+        ServerStatus.Build => ServerDestiny.Wait,
+        _ => Of(server.Status),
+    };
 
     /// <summary>Returns how the planner treats a server in this status.</summary>
     public static ServerDestiny Of(ServerStatus status) => status switch

@@ -14,6 +14,9 @@ namespace ActorDist.Autoscale.Convergence.Running;
 /// </summary>
 public sealed class ConvergerActor : UntypedActor, IWithTimers
 {
+    /// <summary>The pause between attempts to mark servers. A locked one refuses every attempt.</summary>
+    private static readonly TimeSpan MarkInterval = TimeSpan.FromMinutes(10);
+
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly CancellationTokenSource _stopped = new();
     private readonly ConvergenceParts _parts;
@@ -24,6 +27,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     private IReadOnlyList<GroupSchedule> _recordedSchedules = [];
     private IReadOnlyList<GroupSchedule> _schedules = [];
     private IReadOnlyList<string> _loggedErrors = [];
+    private long? _markedAt;
     private bool _isFiring;
     private bool _isDrained;
 
@@ -68,7 +72,12 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
                 Do(_converger.OnFenced(fenced.Answer));
                 break;
             case CloudListing listing:
+                MarkIfNeeded(listing);
                 Do(_converger.OnGathered(listing, NowMs));
+                break;
+            case Marked marked:
+                if (marked.Answer.Outcome is not CloudOutcome.Done)
+                    _log.Warning("Group {Group}: cannot mark a server with the cluster ID: {Error}", _group, marked.Answer.Error);
                 break;
             case Stepped stepped:
                 Log(stepped);
@@ -161,6 +170,17 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
         _ => throw new NotSupportedException($"no step {execute.Step.GetType().Name}"),
     };
 
+    /// <summary>Marks the servers of older versions, and those that a takeover had to skip. The round does not wait for it.</summary>
+    private void MarkIfNeeded(CloudListing listing)
+    {
+        var isDue = _markedAt is not { } at || _parts.Time.GetElapsedTime(at) >= MarkInterval;
+        if (listing is not { NeedsMarks: true, OtherOwner: null } || !isDue)
+            return;
+        _markedAt = _parts.Time.GetTimestamp();
+        _ = _parts.Cloud.MarkAsync(_group, _converger.Epoch, _stopped.Token)
+            .PipeTo(Self, Self, answer => new Marked(answer), e => new Marked(Unknown(e)));
+    }
+
     private void Record(Task<RecordReply> command) =>
         _ = command.PipeTo(Self, Self, failure: e => new RecordReply(RecordOutcome.Unknown, Error: e.Message));
 
@@ -247,6 +267,8 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     private static CloudAnswer Unknown(Exception e) => new(CloudOutcome.Unknown, e.Message);
 
     private sealed record Fenced(CloudAnswer Answer) : INoSerializationVerificationNeeded;
+
+    private sealed record Marked(CloudAnswer Answer) : INoSerializationVerificationNeeded;
 
     private sealed record Stepped(PlanStep Step, CloudAnswer Answer) : INoSerializationVerificationNeeded;
 

@@ -76,7 +76,8 @@ internal sealed class ReconciliationWalk : ReceiveActor, IWithTimers
             using var bound = CloudErrors.Bound(_parts.Settings.HealInterval, CancellationToken.None);
             var listing = await _parts.Cloud.ListAsync(group, bound.Token);
             var nowMs = listing.AtMs ?? _parts.Time.GetUtcNow().ToUnixTimeMilliseconds();
-            return listing.Error is null
+            return listing is { Error: null, OtherOwner: null }
+                && !(listing.NeedsMarks && listing.Servers.Count > 0)
                 && Phases(goal.Servers).ToHashSet().SetEquals(Phases(listing.Servers))
                 && Planner.Plan(goal, listing.Servers, FrozenSet<string>.Empty, nowMs, _parts.Settings.Converger.Plan).IsConverged;
         }

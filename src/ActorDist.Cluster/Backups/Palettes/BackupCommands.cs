@@ -7,6 +7,9 @@ namespace ActorDist.Cluster.Backups.Palettes;
 /// <summary>Handles the commands of <see cref="BackupPalette"/>.</summary>
 internal sealed class BackupCommands : CommandHandlerActor
 {
+    private const string OnHold =
+        " | scaling groups are on hold: unless this is a drill, resend the later requests, then run 'backup finish'";
+
     public BackupCommands(IBackups backups, BackupFolder folder)
         : base(BackupPalette.Definition)
     {
@@ -20,7 +23,8 @@ internal sealed class BackupCommands : CommandHandlerActor
             var path = folder.PathOf(arguments.Required("file"));
             return Checked(path, await BackupFolder.ReadAsync(path, file => backups.CheckAsync(file, progress, cancellation)));
         }));
-        Process("finish", (_, arguments) => Finish(backups, arguments.Has("adopt"), arguments.Has("force")));
+        Process("finish", (_, arguments) =>
+            Finish(backups, ModeOf(arguments.Has("adopt"), arguments.Has("adopt-unmarked"), arguments.Has("force"))));
         var transfer = Context.ActorOf(BackupTransferActor.Props(folder));
         Process("download", command => transfer.Forward(command));
         Process("upload", command => transfer.Forward(command));
@@ -60,17 +64,34 @@ internal sealed class BackupCommands : CommandHandlerActor
     }
 
     private static CommandResponse Differs(CloudDifference difference) => new(
-        $"{difference.Kind} | {difference}" + (difference.Desired is not null ? "" : $" | {string.Join(' ', difference.Servers)} | "
-            + (difference.Successor is { } group ? $"--adopt moves them to {group}"
-                : "no single new group has their name, so they are left running")),
+        $"{difference.Kind} | {difference}"
+            + (difference.Desired is null ? $" | {string.Join(' ', difference.Servers)} | {FateOf(difference)}" : ""),
         final: false,
         data: difference);
+
+    private static string FateOf(CloudDifference orphans) => orphans switch
+    {
+        { Successor: null } => "no single new group has their name, so they are left running",
+        { IsUnmarked: true } => $"they carry no cluster ID, so only --adopt-unmarked moves them to {orphans.Successor}",
+        _ => $"--adopt moves them to {orphans.Successor}",
+    };
+
+    private static FinishMode ModeOf(bool adopts, bool adoptsUnmarked, bool force)
+    {
+        if (force && (adopts || adoptsUnmarked))
+            throw new CommandRefusedException("Pass either --adopt, which keeps the servers, or --force, which keeps the desired sizes.");
+        if (force)
+            return FinishMode.Force;
+        if (adoptsUnmarked)
+            return FinishMode.AdoptUnmarked;
+        return adopts ? FinishMode.Adopt : FinishMode.Match;
+    }
 
     private static CommandResponse Restored(string outcome, string path, RestoreReport report) => new(
         $"{outcome} | {path} | {Holds(report.Backup)} | {Number(report.Restored)} as in the backup, {Number(report.Kept)} kept as they are"
             + (report.Unlisted == 0 ? "" : $" | {Number(report.Unlisted)} more keys differ; list them with --dry-run --prefix")
             + Warnings(report.Backup)
-            + (report.HoldsGroups ? " | scaling groups are on hold: resend the later requests, then run 'backup finish'" : ""),
+            + (report.HoldsGroups ? OnHold : ""),
         data: new { Outcome = outcome, File = path, report.Restored, report.Kept, report.Backup, report.Unlisted, report.HoldsGroups });
 
     private static CommandResponse Row(string outcome, string path, BackupReport backup) => new(
@@ -102,16 +123,14 @@ internal sealed class BackupCommands : CommandHandlerActor
 
     private static string Moment(DateTimeOffset moment) => moment.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
-    private void Finish(IBackups backups, bool adopts, bool force)
+    private void Finish(IBackups backups, FinishMode mode)
     {
-        if (adopts && force)
-            throw new CommandRefusedException("Pass either --adopt, which keeps the servers, or --force, which keeps the desired sizes.");
         var client = Sender;
         Run(async (_, cancellation) =>
         {
-            await (backups is BackupClient own && !force
-                ? own.FinishRestoreAsync(adopts, difference => client.Tell(Differs(difference), ActorRefs.NoSender), cancellation)
-                : backups.FinishRestoreAsync(force, cancellation));
+            await (backups is BackupClient own
+                ? own.FinishRestoreAsync(mode, difference => client.Tell(Differs(difference), ActorRefs.NoSender), cancellation)
+                : backups.FinishRestoreAsync(mode is FinishMode.Force, cancellation));
             return new CommandResponse("finished | scaling groups create and delete servers again", data: new { Outcome = "finished" });
         });
     }

@@ -26,9 +26,11 @@ public sealed class BackupPalette(IBackups backups, BackupFolder folder) : Comma
                 .WithDescription("lists the keys and cloud servers that would change, and changes nothing"))
             .IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("finish")
-            .WithDescription("compares restored scaling groups with the cloud, and ends their hold if they match; resend requests first")
+            .WithDescription("takes the restored groups' servers over from the backup's cluster if the sizes match; resend requests first")
             .WithArgument(adopt => adopt.WithName("adopt").WithSwitch("--adopt").IsFlag()
                 .WithDescription("keeps the servers that run: adjusts sizes and limits, and moves orphans to the new group of their name"))
+            .WithArgument(unmarked => unmarked.WithName("adopt-unmarked").WithSwitch("--adopt-unmarked").IsFlag()
+                .WithDescription("like --adopt, and also moves orphans without a cluster ID; check first that no other cluster uses them"))
             .WithArgument(force => force.WithName("force").WithSwitch("--force").IsFlag()
                 .WithDescription("skips the comparison: groups create and delete servers to reach their sizes, and orphans keep running"))
             .Build(),

@@ -17,11 +17,14 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     /// <summary>While set, no restored scaling group may change its servers.</summary>
     public OpId HoldsAllGroups => Named("holds all groups");
 
-    /// <summary>While set, a restored scaling group must wait until it matches the cloud.</summary>
+    /// <summary>Set by older versions. While set, a restored scaling group without <see cref="Matched"/> may change no server.</summary>
     public OpId HoldsDifferingGroups => Named("holds grown groups");
 
-    /// <summary>Set once a restored group has matched the cloud. Later differences are ordinary scaling.</summary>
+    /// <summary>Set by older versions once a restored group had matched the cloud, which ended its hold.</summary>
     public OpId Matched(string group) => Named($"matched {group}");
+
+    /// <summary>Set once another cluster was found to own a group's servers. It stays even if that cluster deletes them all.</summary>
+    public OpId Lost(string group) => Named($"lost {group}");
 
     /// <summary>Holds the start time of the given cluster's latest backup for which a full restore has begun.</summary>
     public OpId Latest(string cluster) => Named($"latest from {cluster}");
@@ -38,6 +41,10 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     /// <summary>Whether the note is set.</summary>
     /// <exception cref="BackupException">No majority answers.</exception>
     public async Task<bool> HasAsync(OpId note) => await ReadAsync(note) is not null;
+
+    /// <summary>Whether another cluster's backup was restored, and the operator has not finished that restore.</summary>
+    /// <exception cref="BackupException">No majority answers.</exception>
+    public async Task<bool> AwaitsFinishAsync() => await HasAsync(HoldsAllGroups) || await HasAsync(HoldsDifferingGroups);
 
     /// <summary>Returns the note's number, or null if there is no such note.</summary>
     public async Task<long?> ReadAsync(OpId note) =>

@@ -14,5 +14,6 @@ internal enum Decisions
     NoPolicy = 32,
     NoServer = 64,
     BelowMin = 128,
-    Any = Executed | Paused | Cooling | NoGroup | NoPolicy | NoServer | BelowMin,
+    Protected = 256,
+    Any = Executed | Paused | Cooling | NoGroup | NoPolicy | NoServer | BelowMin | Protected,
 }

@@ -28,10 +28,11 @@ internal sealed class GroupModel(double clocksAgreeUntil, Func<double, double> d
         Configure settings => Done(group with { Settings = settings, Size = Math.Clamp(group.Size, settings.Min, settings.Max) }),
         Pause pause => Done(group with { IsPaused = pause.IsPaused }),
         Launch launch => Done(group with { Port = launch.Port }),
-        // Only the cloud's ledger shows whether a server was leaving, so ServerAudit checks those rejections.
-        Protect or Remove { Replace: true } => [(Decisions.Done | Decisions.NoServer, group)],
-        Remove when group.Size == group.Settings.Min => [(Decisions.BelowMin | Decisions.NoServer, group)],
-        Remove => [(Decisions.Done, group with { Size = group.Size - 1 }), (Decisions.NoServer, group)],
+        // Only the cloud's ledger shows whether a server was leaving. ServerAudit checks those rejections, and the protections.
+        Protect => [(Decisions.Done | Decisions.NoServer, group)],
+        Remove { Replace: true } remove => [(Decisions.Done | Rejections(remove), group)],
+        Remove remove when group.Size == group.Settings.Min => [(Decisions.BelowMin | Rejections(remove), group)],
+        Remove remove => [(Decisions.Done, group with { Size = group.Size - 1 }), (Rejections(remove), group)],
         SavePolicy { IsNew: true } save => Save(group, new ModelPolicy(save.Policy, save.Rule, Due: null), now),
         SavePolicy save when group.Policy(save.Policy) is { } policy => Save(group, policy with { Rule = save.Rule }, now),
         DeletePolicy delete when group.Policy(delete.Policy) is { } policy => Done(group with { Policies = group.Policies.Remove(policy) }),
@@ -52,6 +53,8 @@ internal sealed class GroupModel(double clocksAgreeUntil, Func<double, double> d
         select result.Group.Scaled?.To < @group.Scaled?.To
             ? result.Group with { Scaled = (Math.Max(due, @group.Scaled!.Value.From), @group.Scaled.Value.To) }
             : result.Group;
+
+    private static Decisions Rejections(Remove remove) => remove.Purge ? Decisions.NoServer | Decisions.Protected : Decisions.NoServer;
 
     private static (Decisions, ModelGroup)[] Done(ModelGroup group) => [(Decisions.Done, group)];
 

@@ -85,6 +85,7 @@ internal sealed class SentOperation(string id, GroupOperation operation, double 
             (403, "CannotExecutePolicyError") => Decisions.NoChange | Decisions.Cooling,
             (403, "GroupPausedError") => Decisions.Paused,
             (403, "CannotDeleteServerBelowMinError") => Decisions.BelowMin,
+            (403, "ServerProtectedError") => Decisions.Protected,
             (404, "NoSuchScalingGroupError") => Decisions.NoGroup,
             (404, "NoSuchPolicyError") => Decisions.NoPolicy,
             (404, "ServerNotFoundError") => Decisions.NoServer,

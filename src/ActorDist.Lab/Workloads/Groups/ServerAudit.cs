@@ -39,6 +39,7 @@ internal sealed class ServerAudit(IReadOnlyList<GroupCall> calls, CloudFacts clo
                 _servers.Any(server => server.Is(id) && server.MayServe(each.Call.Call, each.Call.End)),
                 $"the group reports {id} as active, but it does not serve")),
             .. _servers.Where(server => double.IsFinite(server.Attached) && double.IsFinite(server.Left)).SelectMany(Departure),
+            .. calls.SelectMany(Purge),
             .. converged.SelectMany(each => Converged(each.Operation, each.Call)),
             .. reads.Prepend(creation).Zip(reads)
                 .SelectMany(each => Period(each.First, each.Second, sizes(each.First.Call, each.Second.End))),
@@ -48,6 +49,16 @@ internal sealed class ServerAudit(IReadOnlyList<GroupCall> calls, CloudFacts clo
     /// <summary>Whether the history allows a server's protection to have this value at a time.</summary>
     public bool AllowsProtection(string id, bool isProtected, double at) =>
         _servers.Any(server => server.Is(id) && Protections(server, at, at).Contains(isProtected));
+
+    /// <summary>A request to delete a server is rejected if, and only if, the server is protected.</summary>
+    private IEnumerable<Comparison> Purge(GroupCall call)
+    {
+        if (call is not { Operation: Remove { Purge: true } remove, Answer: Decisions.Done or Decisions.Protected })
+            yield break;
+        var isRejected = call.Answer is Decisions.Protected;
+        var isRight = _servers.Any(server => server.Is(remove.Server) && Protections(server, call.Call, call.End).Contains(isRejected));
+        yield return new("protection", call.End, isRight, $"the protection of {remove.Server} contradicts '{call.Answer}' for {call}");
+    }
 
     private IEnumerable<Comparison> Departure(ServerLife server)
     {

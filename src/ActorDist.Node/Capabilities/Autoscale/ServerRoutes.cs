@@ -33,17 +33,32 @@ internal static class ServerRoutes
                 ["server"] = DefinitionJson.Server(
                     (await ReadAsync(http, groups)).Servers.Find(ServerId(http)) ?? throw OtterRefusalException.Of(GroupOutcome.NoSuchServer)),
             }));
-        routes.Map("DELETE", Server, RepeatRule.Harmless, async (http, groups) =>
-        {
-            var (replace, purge) = (Flag(http, "replace", otherwise: true), Flag(http, "purge", otherwise: true));
-            await DecideAsync(http, groups, stamp => new GroupCommand.RemoveServer(stamp, ServerId(http), replace, purge));
-            await OtterAnswer.WriteAsync(http, StatusCodes.Status202Accepted, new JsonObject());
-        });
+        routes.Map("DELETE", Server, RepeatRule.Harmless, RemoveAsync);
         routes.Map("PUT", Server + "/protection", RepeatRule.Harmless, (http, groups) => ProtectAsync(http, groups, isProtected: true));
         routes.Map("DELETE", Server + "/protection", RepeatRule.Harmless, (http, groups) => ProtectAsync(http, groups, isProtected: false));
     }
 
     private static string ServerId(HttpContext http) => (string)http.Request.RouteValues["serverId"]!;
+
+    private static async Task RemoveAsync(HttpContext http, ScalingGroups groups)
+    {
+        var replace = Flag(http, "replace", otherwise: true);
+        var purge = Flag(http, "purge", otherwise: true);
+        try
+        {
+            await DecideAsync(http, groups, stamp => new GroupCommand.RemoveServer(stamp, ServerId(http), replace, purge));
+        }
+        catch (OtterRefusalException e) when (e.Type is "GroupNotEmptyError")
+        {
+            // Both rejections share one outcome, because older nodes cannot read a stored reply with a new one.
+            throw new OtterRefusalException(
+                StatusCodes.Status403Forbidden,
+                "ServerProtectedError",
+                $"Server {ServerId(http)} is protected. Remove its protection first, or add ?purge=false to leave it running.");
+        }
+
+        await OtterAnswer.WriteAsync(http, StatusCodes.Status202Accepted, new JsonObject());
+    }
 
     private static async Task ProtectAsync(HttpContext http, ScalingGroups groups, bool isProtected)
     {

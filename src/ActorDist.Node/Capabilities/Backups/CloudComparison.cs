@@ -5,13 +5,16 @@ using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
+using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Replication;
 using Akka.Event;
 
 namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>Compares groups with the cloud. If either does not answer, every method throws a <see cref="BackupException"/>.</summary>
-internal sealed partial class CloudComparison(IConsensus consensus, ConvergenceSettings settings, TimeProvider time, ICloud? cloud = null)
+internal sealed partial class CloudComparison(
+    IConsensus consensus, RestoreNotes notes, ReplicaEngine engine, ConvergenceSettings settings, TimeProvider time, ICloud? cloud = null)
 {
     private readonly GroupReads _reads = new(consensus);
 
@@ -39,29 +42,51 @@ internal sealed partial class CloudComparison(IConsensus consensus, ConvergenceS
             throw new BackupException($"The due schedule runs of {group} could not be fired. Try again.");
         var goal = RegisterGroupRecords.GoalOf(state);
         var servers = Existing(await ServerInventory.ReadAsync(cloud, group, goal.Servers, cancellation))
-            .Where(server => server.IsUnreachable || ServerDestinies.Of(server.Status) is not ServerDestiny.Ignore)
+            .Where(server => server.IsUnreachable || ServerDestinies.Of(server, goal) is not ServerDestiny.Ignore)
             .Select(server => server.Id).Except(goal.Victims.Union(goal.Disowned), StringComparer.Ordinal).ToList();
         return servers.Count == Math.Max(goal.Desired, servers.Count(goal.Protected.Contains))
             ? null
             : new CloudDifference(group, state.Configuration.Name, goal.Desired, servers);
     }
 
-    /// <summary>The servers whose group this cluster does not have, by group.</summary>
+    /// <summary>The servers whose group this cluster does not have, by group. Those of unrelated clusters are left out.</summary>
     public async Task<List<CloudDifference>> OrphansAsync(CancellationToken cancellation)
     {
         if (cloud is null)
             return [];
-        var servers = Existing(await cloud.ListAllAsync(cancellation));
+        var groups = Existing(await cloud.ListAllAsync(cancellation)).GroupBy(server => server.Group, StringComparer.Ordinal)
+            .ExceptBy(await GroupsAsync(), group => group.Key, StringComparer.Ordinal).ToList();
+        var unrelated = await UnrelatedAsync(OwnersOf(groups.SelectMany(group => group)));
         return
         [
-            .. servers.GroupBy(server => server.Group, StringComparer.Ordinal)
-                .ExceptBy(await GroupsAsync(), group => group.Key, StringComparer.Ordinal)
-                .Select(group => new CloudDifference(
-                    group.Key,
-                    TokenSuffix().Replace(group.MaxBy(server => server.CreatedMs)!.Name, ""),
-                    Desired: null,
-                    [.. group.Select(server => server.Id)])),
+            .. groups.Where(group => !unrelated.Overlaps(OwnersOf(group))).Select(group => new CloudDifference(
+                group.Key,
+                TokenSuffix().Replace(group.MaxBy(server => server.CreatedMs)!.Name, ""),
+                Desired: null,
+                [.. group.Select(server => server.Id)])
+            {
+                IsUnmarked = !OwnersOf(group).Any(),
+            }),
         ];
+    }
+
+    private static IEnumerable<OwnerMark> OwnersOf(IEnumerable<CloudServer> servers) =>
+        servers.Select(server => server.Owner).OfType<OwnerMark>().Distinct();
+
+    /// <summary>
+    /// Selects the marks that name neither this cluster nor one whose whole backup was restored here. The first owner counts too, because
+    /// an earlier restore or recovery of the same cluster may have taken its groups.
+    /// </summary>
+    private async Task<HashSet<OwnerMark>> UnrelatedAsync(IEnumerable<OwnerMark> marks)
+    {
+        HashSet<OwnerMark> unrelated = [];
+        foreach (var mark in marks.Where(mark => !mark.IsOf(engine.Cluster)))
+        {
+            if (!await notes.HasAsync(notes.Latest(mark.Cluster)) && !await notes.HasAsync(notes.Latest(mark.First)))
+                unrelated.Add(mark);
+        }
+
+        return unrelated;
     }
 
     private static IEnumerable<CloudServer> Existing(CloudListing listing) => listing.Error is { } error

@@ -3,52 +3,82 @@ using ActorDist.Autoscale.Convergence.Converging;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
+using ActorDist.Cluster.Backups.Parts;
 
 namespace ActorDist.Node.Capabilities.Backups;
 
-/// <summary>The work of <c>backup finish</c>: finds where held groups differ from the cloud, and adopts the servers that run.</summary>
-internal sealed class GroupAdoption(RestoredGroups holds, CloudComparison comparison, ScalingGroups groups, ICloud? cloud = null)
+/// <summary>The work of <c>backup finish</c>: compares the held groups with the cloud, and takes their servers over.</summary>
+internal sealed class GroupAdoption(
+    RestoredGroups holds, RestoreNotes notes, CloudComparison comparison, ScalingGroups groups, ICloud? cloud = null)
     : IRestoredGroups
 {
     private const int AtOnce = 16;
+    private const int MostNamed = 3;
 
-    public async Task<bool> ReleaseMatchingAsync(CancellationToken cancellation) =>
-        (await ReadAllAsync(cancellation)).Exists(each => each.IsHeld || each.Reply.Error.Length > 0);
+    public bool IsGroup(string key) => key.StartsWith($"{ScalingGroupStateMachine.KindName}/", StringComparison.Ordinal);
 
-    public async Task<IReadOnlyList<CloudDifference>> CompareAsync(CancellationToken cancellation)
+    public async Task<bool> AnyHeldAsync(CancellationToken cancellation)
+    {
+        holds.ForgetReleases();
+        return (await ReadAllAsync(cancellation)).Exists(each => each.Reply is { Goal.IsHeld: true } or { Error.Length: > 0 });
+    }
+
+    public async Task TakeOverAsync(FinishMode mode, Action<CloudDifference>? report, CancellationToken cancellation)
     {
         var all = await ReadAllAsync(cancellation);
-        if (all.Find(each => each.Reply.Outcome is RecordOutcome.Failed or RecordOutcome.Unknown) is (var unread, { } failed, _))
-            throw new BackupException($"{unread} cannot be compared with the cloud: {failed.Error}");
-        var held = all.FindAll(each => each.IsHeld);
+        if (all.Find(each => each.Reply.Outcome is RecordOutcome.Failed or RecordOutcome.Unknown) is (var unread, { } failed))
+            throw Unfinished($"{unread} cannot be read: {failed.Error}");
+        var held = all.FindAll(each => each.Reply.Goal is { IsHeld: true });
+        if (mode is FinishMode.Match && await CompareAsync(held, report, cancellation) is [_, ..] differences)
+            throw Differing(differences);
+        foreach (var some in held.Chunk(AtOnce))
+            await Task.WhenAll(some.Select(each => OwnAsync(each.Group, Math.Max(1, each.Reply.Epoch), cancellation)));
+
+        // Count the servers only now, when the former owner can no longer change them.
+        if (mode is FinishMode.Adopt or FinishMode.AdoptUnmarked)
+            await AdoptAsync(await CompareAsync(held, report, cancellation), mode is FinishMode.AdoptUnmarked, cancellation);
+        foreach (var some in held.Where(each => each.Reply.Goal!.HasErrors).Chunk(AtOnce))
+            await Task.WhenAll(some.Select(each => notes.RemoveAsync(notes.Lost(each.Group)))).WaitAsync(cancellation);
+    }
+
+    private async Task<List<CloudDifference>> CompareAsync(
+        List<(string Group, RecordReply Reply)> held, Action<CloudDifference>? report, CancellationToken cancellation)
+    {
         List<CloudDifference> differences = [];
         foreach (var some in held.Chunk(AtOnce))
             differences.AddRange((await Task.WhenAll(some.Select(each => comparison.CompareAsync(each.Group, cancellation))))
                 .OfType<CloudDifference>());
-        var orphans = await comparison.OrphansAsync(cancellation);
-        var recreated = held.FindAll(each => each.Reply is { Epoch: < RestoredGroups.FirstRestoredEpoch, Goal.IsDeleting: false });
-        return [.. differences, .. orphans.Select(orphan => orphan with { Successor = SuccessorOf(orphan) })];
+        var orphans = await notes.AwaitsFinishAsync() ? await comparison.OrphansAsync(cancellation) : [];
+        var recreated = held.FindAll(each =>
+            each.Reply is { Epoch: < RestoredGroups.FirstRestoredEpoch, Goal: { IsDeleting: false, Servers.Count: 0 } });
+        differences.AddRange(orphans.Select(orphan => orphan with { Successor = SuccessorOf(orphan) }));
+        differences.ForEach(difference => report?.Invoke(difference));
+        return differences;
 
         // Names need not be unique. A guess could put servers under another group's policies.
         string? SuccessorOf(CloudDifference orphan) => orphans.Count(other => IsNamesake(orphan, other.Group, other.Name)) == 1
             && recreated.FindAll(each => IsNamesake(orphan, each.Group, each.Reply.Goal!.ServerName)) is [var only] ? only.Group : null;
     }
 
-    public async Task AdoptAsync(IReadOnlyList<CloudDifference> differences, CancellationToken cancellation)
+    private async Task AdoptAsync(List<CloudDifference> differences, bool movesUnmarked, CancellationToken cancellation)
     {
         var sizes = differences.Where(each => each.Desired is not null)
             .ToDictionary(each => each.Group, each => each.Servers.Count, StringComparer.Ordinal);
-        var moves = differences.Where(each => each.Successor is not null).Select(each => (Group: each.Successor!, each.Servers)).ToList();
-        foreach (var (group, servers) in moves)
-            sizes[group] = servers.Count + (sizes.TryGetValue(group, out var own) ? own : (await StateAsync(group)).Desired);
+        var moves = differences.FindAll(each => each.Successor is not null && (movesUnmarked || !each.IsUnmarked));
+        foreach (var orphans in moves)
+        {
+            var group = orphans.Successor!;
+            sizes[group] = orphans.Servers.Count + (sizes.TryGetValue(group, out var own) ? own : (await StateAsync(group)).Desired);
+        }
 
         // Set the sizes first, because the hold of a new group ends when the last orphan has moved.
         foreach (var some in sizes.Chunk(AtOnce))
             await Task.WhenAll(some.Select(each => ResizeAsync(each.Key, each.Value))).WaitAsync(cancellation);
-        foreach (var (group, servers) in moves)
+        foreach (var orphans in moves)
         {
-            foreach (var server in servers)
-                await MoveAsync(group, server, cancellation);
+            await OwnAsync(orphans.Group, RestoredGroups.FirstRestoredEpoch, cancellation);
+            foreach (var server in orphans.Servers)
+                await MoveAsync(orphans.Successor!, server, cancellation);
         }
     }
 
@@ -56,18 +86,25 @@ internal sealed class GroupAdoption(RestoredGroups holds, CloudComparison compar
         CloudComparison.HaveSameTenant(orphan.Group, group) && string.Equals(orphan.Name, name, StringComparison.Ordinal);
 
     private static BackupException Unfinished(string problem) =>
-        new($"The groups stay on hold. {problem.TrimEnd('.')}. Run 'backup finish --adopt' again.");
+        new($"The groups stay on hold. {problem.TrimEnd('.')}. Repeat the command.");
 
-    private async Task<List<(string Group, RecordReply Reply, bool IsHeld)>> ReadAllAsync(CancellationToken cancellation)
+    private static BackupException Differing(List<CloudDifference> differences) => new(
+        $"The groups stay on hold, because the cloud differs: {string.Join("; ", differences.Take(MostNamed))}"
+        + $"{(differences.Count > MostNamed ? $"; and {differences.Count - MostNamed} more" : "")}. Resend any missing "
+        + "requests. Then add --adopt to keep the servers that run, or --force to let the groups create and delete servers.");
+
+    private async Task<List<(string Group, RecordReply Reply)>> ReadAllAsync(CancellationToken cancellation)
     {
-        List<(string, RecordReply, bool)> all = [];
+        List<(string, RecordReply)> all = [];
         foreach (var some in (await comparison.GroupsAsync()).Chunk(AtOnce))
-        {
-            var replies = await Task.WhenAll(some.Select(holds.ReadAsync)).WaitAsync(cancellation);
-            all.AddRange(some.Zip(replies, (group, reply) => (group, reply, reply.Goal is not null && holds.WasHeld(group))));
-        }
-
+            all.AddRange(some.Zip(await Task.WhenAll(some.Select(holds.ReadAsync)).WaitAsync(cancellation)));
         return all;
+    }
+
+    private async Task OwnAsync(string group, long epoch, CancellationToken cancellation)
+    {
+        if (cloud is not null && await cloud.TakeOverAsync(group, epoch, cancellation) is { Outcome: not CloudOutcome.Done } answer)
+            throw Unfinished($"The takeover of {group} was not confirmed: {answer.Error}");
     }
 
     private async Task<GroupState> StateAsync(string group) =>

@@ -9,8 +9,8 @@ using ActorDist.Cluster.Health;
 namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>
-/// Shows restored scaling groups to their owners as paused until <c>backup finish</c>, because their desired size is outdated until the
-/// clients have resent their requests. A real pause would reject those requests.
+/// Shows scaling groups to their owners as paused until <c>backup finish</c>, if they were restored or another cluster has taken their
+/// servers. A real pause would reject the requests that clients resend after a restore.
 /// </summary>
 internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, CloudComparison cloud) : IGroupRecords
 {
@@ -22,10 +22,17 @@ internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, 
 
     private const int MostNamed = 5;
 
+    /// <summary>The groups on hold. The value is true if the reason is a restore into this cluster.</summary>
     private readonly ConcurrentDictionary<string, bool> _held = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, bool> _released = new(StringComparer.Ordinal);
 
-    public Task<RecordReply> ClaimAsync(string group) => WithHoldAsync(group, records.ClaimAsync);
+    public async Task<RecordReply> ClaimAsync(string group)
+    {
+        // Every sweep wakes a dirty group on hold, and a claim is a write.
+        if (_held.ContainsKey(group) && await ReadAsync(group) is { Goal.IsHeld: true } held)
+            return held;
+        return await WithHoldAsync(group, records.ClaimAsync);
+    }
 
     public Task<RecordReply> ReadAsync(string group) => WithHoldAsync(group, records.ReadAsync);
 
@@ -33,7 +40,20 @@ internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, 
 
     public Task<RecordReply> RecordVictimsAsync(string group, ConvergerOutput.RecordVictims command) => records.RecordVictimsAsync(group, command);
 
-    public Task<RecordReply> SettleAsync(string group, ConvergerOutput.Settle command) => records.SettleAsync(group, command);
+    public async Task<RecordReply> SettleAsync(string group, ConvergerOutput.Settle command)
+    {
+        try
+        {
+            if (command.IsLost)
+                await notes.AddAsync(notes.Lost(group));
+        }
+        catch (BackupException e)
+        {
+            return new RecordReply(RecordOutcome.Failed, Error: e.Message);
+        }
+
+        return await records.SettleAsync(group, command);
+    }
 
     public Task<RecordReply> FireAsync(string group, Occurrence occurrence) => records.FireAsync(group, occurrence);
 
@@ -43,37 +63,40 @@ internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, 
 
     public Task<IReadOnlyList<string>> ListAsync(string after, int limit) => records.ListAsync(after, limit);
 
-    /// <summary>Names some groups that are still on hold, for the doctor.</summary>
+    /// <summary>Names some restored groups that are still on hold, for the doctor. A lost group reports its own error.</summary>
     public async Task<IReadOnlyList<HealthFinding>> FindingsAsync()
     {
-        var some = _held.Keys.Order(StringComparer.Ordinal).Take(MostNamed).ToList();
+        var some = _held.Where(each => each.Value).Select(each => each.Key).Order(StringComparer.Ordinal).Take(MostNamed).ToList();
         await Task.WhenAll(some.Select(ReadAsync));
         return some.FindAll(_held.ContainsKey) is [_, ..] held
             ? [new HealthFinding(
                 "restore",
                 HealthStatus.Warning,
                 $"Restored scaling groups are on hold and change no servers, including {string.Join(", ", held)}.",
-                "Resend the requests made since the backup, then run 'backup finish' to compare the groups with the cloud.")]
+                "If the backup's cluster is lost, resend the later requests and run 'backup finish'. In a drill, leave them on hold.")]
             : [];
     }
 
-    /// <summary>Whether the group was on hold when this node last read it.</summary>
-    public bool WasHeld(string group) => _held.ContainsKey(group);
+    /// <summary>Makes the next reads check the hold again, because a new restore has begun one.</summary>
+    public void ForgetReleases() => _released.Clear();
 
     private async Task<RecordReply> WithHoldAsync(string group, Func<string, Task<RecordReply>> readAsync)
     {
         var wasReleased = _released.ContainsKey(group);
         var reply = await readAsync(group);
         var isRestored = reply.Epoch >= FirstRestoredEpoch;
+        var isNew = reply is { Goal.Servers.Count: 0, RegisterVersion: >= FirstRestoredVersion };
+        var mayAwaitFinish = isRestored ? !wasReleased : isNew;
+        var mayBeLost = reply.Goal is { HasErrors: true, IsDeleting: false };
         try
         {
-            if (reply.Goal is { } goal
-                && (isRestored ? !wasReleased : goal.Servers.Count == 0 && reply.RegisterVersion >= FirstRestoredVersion))
+            if (reply.Goal is { } goal && (mayAwaitFinish || mayBeLost))
             {
-                if (await (isRestored ? IsRestoredGroupHeldAsync(group) : IsNewGroupHeldAsync(group)))
+                var awaitsFinish = mayAwaitFinish && await (isRestored ? IsRestoredGroupHeldAsync(group) : IsNewGroupHeldAsync(group));
+                if (awaitsFinish || (mayBeLost && await notes.HasAsync(notes.Lost(group))))
                 {
-                    _held[group] = true;
-                    return reply with { Goal = goal with { IsPaused = true } };
+                    _held[group] = awaitsFinish;
+                    return reply with { Goal = goal with { IsPaused = true, IsHeld = true } };
                 }
 
                 // Read the group again, because resent requests or an adoption may have changed it before its hold ended.
@@ -95,18 +118,12 @@ internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, 
         if (await notes.HasAsync(notes.HoldsAllGroups))
             return true;
         if (cloud.HasCloud && await notes.HasAsync(notes.HoldsDifferingGroups) && !await notes.HasAsync(notes.Matched(group)))
-        {
-            if (await cloud.CompareAsync(group, CancellationToken.None) is not null)
-                return true;
-            await notes.AddAsync(notes.Matched(group));
-        }
-
+            return true;
         _released[group] = true;
         return false;
     }
 
     /// <summary>A resent request creates its group again with a new ID, while the original's servers still run as orphans.</summary>
-    private async Task<bool> IsNewGroupHeldAsync(string group) =>
-        (await notes.HasAsync(notes.HoldsAllGroups) || await notes.HasAsync(notes.HoldsDifferingGroups))
+    private async Task<bool> IsNewGroupHeldAsync(string group) => await notes.AwaitsFinishAsync()
         && (await cloud.OrphansAsync(CancellationToken.None)).Exists(orphan => CloudComparison.HaveSameTenant(orphan.Group, group));
 }

@@ -255,8 +255,8 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
                     ("GET", []) => (200, new JsonObject { ["server"] = View(server) }),
                     _ when DownCell.Contains(server) => (500, Fault("computeFault", 500, "Unexpected API Error.")),
                     _ when server["locked"] is not null => (409, Fault("conflictingRequest", 409, $"Instance {id} is locked")),
-                    ("DELETE", ["metadata", _]) when (string?)server["status"] is not ("ACTIVE" or "PAUSED" or "SUSPENDED" or "SHUTOFF") =>
-                        (409, Fault("conflictingRequest", 409, $"Cannot 'delete metadata' instance {id} in {server["status"]}")),
+                    (_, ["metadata", _]) when (string?)server["status"] is not ("ACTIVE" or "PAUSED" or "SUSPENDED" or "SHUTOFF") =>
+                        (409, Fault("conflictingRequest", 409, $"Cannot change the metadata of instance {id} in {server["status"]}")),
                     ("DELETE", []) => Delete(server),
                     ("DELETE", ["metadata", var key]) => (((JsonObject)server["metadata"]!).Remove(key) ? 204 : 404, null),
                     ("PUT", ["metadata", var key]) when body?["meta"]?[key] is { } value =>

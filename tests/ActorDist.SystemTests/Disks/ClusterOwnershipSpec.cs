@@ -1,0 +1,163 @@
+using System.Net.Http.Json;
+using System.Text.RegularExpressions;
+using ActorDist.Lab.Cloud;
+using ActorDist.SystemTests.Doors;
+using ActorDist.Testbed.Cloud;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Disks;
+
+/// <summary>Several clusters run at once on one cloud. Its ledger shows which servers changed.</summary>
+[FullTier]
+public sealed class ClusterOwnershipSpec : IAsyncDisposable
+{
+    private const string Stopped = "owns the servers";
+
+    private readonly TemporaryDirectory _files = new();
+    private readonly List<RealCluster> _clusters = [];
+    private CloudSpec _spec = null!;
+    private CloudClient _cloud = null!;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private string Backup => _files["monday.backup"];
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var cluster in _clusters)
+            await cluster.DisposeAsync();
+        _files.Dispose();
+    }
+
+    [SimulatedFact]
+    public async Task The_guides_drill_changes_nothing_and_only_finish_moves_the_servers()
+    {
+        await using var host = await StartCloudAsync();
+        var live = await StartClusterAsync();
+        await ScaleAsync(live, "web", 4);
+        await SettleAsync();
+        await PbmAsync(live, $"backup create -f {Backup}");
+        var ledger = await _cloud.LedgerAsync(group: null, Cancellation);
+        var owner = await OwnerAsync();
+
+        var copy = await StartClusterAsync();
+        await RunDrillAsync(copy);
+        await ScaleAsync(copy, "web", -1);
+        await SettleAsync();
+        Assert.Equal(ledger, await _cloud.LedgerAsync(group: null, Cancellation));
+        await ScaleAsync(live, "web", 3);
+        Assert.Equal((7, 0), await SettleAsync());
+        Assert.Contains("(failed)", await PbmAsync(copy, "backup finish"), StringComparison.Ordinal);
+        Assert.Equal(owner, await OwnerAsync());
+
+        Assert.Contains("finished", await PbmAsync(copy, "backup finish --adopt"), StringComparison.Ordinal);
+        Assert.NotEqual(owner, await OwnerAsync(), StringComparer.Ordinal);
+        await SettleAsync();
+        Assert.Contains(Stopped, await PbmAsync(live, "cluster doctor"), StringComparison.Ordinal);
+        Assert.Contains(Stopped, await PbmAsync(live, "autoscale state -g web"), StringComparison.Ordinal);
+        await ScaleAsync(live, "web", -5);
+        await ScaleAsync(copy, "web", 1);
+        Assert.Equal((8, 0), await SettleAsync());
+
+        // The first cluster takes the servers back, and the copy then deletes its group without them.
+        Assert.Contains("finished", await PbmAsync(live, "backup finish --force"), StringComparison.Ordinal);
+        await PbmAsync(copy, "autoscale delete -g web --force");
+        Assert.Equal((8, 6), await SettleAsync());
+        Assert.Equal(owner, await OwnerAsync());
+        Assert.DoesNotContain(Stopped, await PbmAsync(live, "cluster doctor"), StringComparison.Ordinal);
+        Assert.DoesNotContain("web", await PbmAsync(copy, "autoscale groups"), StringComparison.Ordinal);
+    }
+
+    [SimulatedFact]
+    public Task Adoption_leaves_the_servers_of_other_clusters_alone() => AdoptsAsync("--adopt", adopted: 0);
+
+    [SimulatedFact]
+    public Task Servers_without_a_cluster_ID_are_adopted_only_on_request() => AdoptsAsync("--adopt-unmarked", adopted: 1);
+
+    /// <summary>An unrelated cluster runs "web", and one of an older version runs "api". The restored cluster creates both names.</summary>
+    private async Task AdoptsAsync(string flag, int adopted)
+    {
+        await using var host = await StartCloudAsync();
+        var lost = await StartClusterAsync();
+        await PbmAsync(lost, $"backup create -f {Backup}");
+        await lost.Nodes[0].KillAsync(Cancellation);
+        await ScaleAsync(await StartClusterAsync(), "web", 4);
+        using var http = new HttpClient { BaseAddress = _spec.Http, Timeout = RealCluster.Deadline };
+        var order = new { group = $"default/{Guid.NewGuid()}", name = "api-1-1-0", token = "1-1-0", epoch = 1, label = "1", launch = "{}" };
+        using (var reply = await http.PostAsJsonAsync("v1/servers", order, Cancellation))
+            reply.EnsureSuccessStatusCode();
+        await SettleAsync();
+
+        var restored = await StartClusterAsync();
+        await PbmAsync(restored, $"backup restore -f {Backup}");
+        await ScaleAsync(restored, "web", 1);
+        await ScaleAsync(restored, "api", 1);
+        var listed = await PbmAsync(restored, $"backup finish {flag}");
+
+        Assert.Matches(@"orphaned \| 'api' .* only --adopt-unmarked moves them", listed);
+        Assert.DoesNotContain("orphaned | 'web'", listed, StringComparison.Ordinal);
+        await SettleAsync();
+        var ledger = await _cloud.LedgerAsync(group: null, Cancellation);
+        Assert.Equal(adopted, ledger.Count(entry => entry.Action is "adopted"));
+        Assert.Equal(0, ledger.Count(entry => entry.Action is "deleted"));
+        Assert.Equal(4 + 1, ledger.Count(entry => entry.Action is "created"));
+    }
+
+    private async Task RunDrillAsync(RealCluster copy)
+    {
+        var guide = await File.ReadAllTextAsync(Path.Combine(Script.Root, "docs/operate/back-up-and-restore.md"), Cancellation);
+        var commands = Regex.Matches(guide, @"(?m)(?<=^pbm drill\.example ).+$", RegexOptions.None, TimeSpan.FromMinutes(1));
+        var output = "";
+        foreach (var command in commands.Select(match => match.Value))
+            output += await PbmAsync(copy, command.Replace("FILE", Backup, StringComparison.Ordinal));
+        Assert.Matches("(?s)good.*restored.*on hold.*web", output);
+        Assert.DoesNotContain("(failed)", output, StringComparison.Ordinal);
+    }
+
+    private static async Task<string> PbmAsync(RealCluster cluster, string command)
+    {
+        using var pbm = await PbmSocket.ConnectAsync(cluster.Nodes[0].Spec.PbmPort, Cancellation);
+        return (await pbm.RunAsync(command.Split(' '), isStreaming: false, Cancellation)).Text;
+    }
+
+    private static async Task ScaleAsync(RealCluster cluster, string group, int change)
+    {
+        using var http = new KeyedDoor(cluster.Nodes);
+        var answer = await http.SendAsync("PUT", $"v1/requests/{group}{change}", $$"""{"groupId":"{{group}}","change":{{change}}}""");
+        Assert.True(answer.Status < 300, $"{answer}");
+    }
+
+    private Task<CloudHost> StartCloudAsync()
+    {
+        _spec = CloudSpec.Of(freePort: true, "50ms");
+        _cloud = new CloudClient(_spec.Http);
+        var options = new CloudOptions(_spec.Port, _files["cloud.db"], TimeSpan.FromMilliseconds(50), CloudOptions.UsualQuota);
+        return CloudHost.StartAsync(options, TimeProvider.System, Cancellation);
+    }
+
+    private async Task<RealCluster> StartClusterAsync()
+    {
+        var cluster = new RealCluster(RealCluster.Of(
+            1, Downing.OnCrash, $"actordist.autoscale.cloud.url=\"{_spec.Http}\"", "actordist.autoscale.convergence.heal-interval=1s"));
+        _clusters.Add(cluster);
+        await cluster.ResetAsync(Cancellation);
+        return cluster;
+    }
+
+    private async Task<string> OwnerAsync()
+    {
+        var servers = await _cloud.AllServersAsync(Cancellation);
+        var owner = Assert.Single(servers.Select(server => server.OwnerCluster).Distinct(StringComparer.Ordinal));
+        Assert.NotNull(owner);
+        return owner;
+    }
+
+    /// <summary>Counts the cloud's changes after 15 virtual seconds, which are enough to converge.</summary>
+    private async Task<(int Created, int Deleted)> SettleAsync()
+    {
+        await Task.Delay(TimeSpan.FromSeconds(15), Cancellation);
+        var ledger = await _cloud.LedgerAsync(group: null, Cancellation);
+        return (ledger.Count(entry => entry.Action is "created"), ledger.Count(entry => entry.Action is "deleted"));
+    }
+}
