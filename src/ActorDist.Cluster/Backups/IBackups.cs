@@ -23,7 +23,7 @@ public interface IBackups
     Task<RestoreReport> RestoreAsync(Stream from, RestoreOptions options, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
         throw new NotSupportedException($"{GetType().Name} does not support restore options.");
 
-    /// <summary>Takes the restored groups' servers over from the backup's cluster. Call it after the clients have resent their requests.</summary>
+    /// <summary>Takes the restored groups' servers over from the backup's cluster. Let the clients resend their requests first.</summary>
     /// <param name="force">Finishes even if the groups differ from the cloud.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="BackupException">The cluster still awaits its restore, the cloud differs, or no majority answers.</exception>

@@ -4,6 +4,7 @@ using ActorDist.Lab.Cloud;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
+using Microsoft.Data.Sqlite;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
@@ -16,7 +17,7 @@ public sealed class ClusterOwnershipSpec : IAsyncDisposable
 
     private readonly TemporaryDirectory _files = new();
     private readonly List<RealCluster> _clusters = [];
-    private CloudSpec _spec = null!;
+    private readonly CloudSpec _spec = CloudSpec.Of(freePort: true, "50ms");
     private CloudClient _cloud = null!;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -66,7 +67,80 @@ public sealed class ClusterOwnershipSpec : IAsyncDisposable
         Assert.Equal((8, 6), await SettleAsync());
         Assert.Equal(owner, await OwnerAsync());
         Assert.DoesNotContain(Stopped, await PbmAsync(live, "cluster doctor"), StringComparison.Ordinal);
-        Assert.DoesNotContain("web", await PbmAsync(copy, "autoscale groups"), StringComparison.Ordinal);
+        Assert.Equal("no groups", await PbmAsync(copy, "autoscale groups --long"));
+    }
+
+    [SimulatedFact]
+    public async Task Unmarked_servers_stay_their_clusters_and_a_restored_copy_does_not_mark_them()
+    {
+        var live = await StartClusterAsync();
+        string owner;
+        await using (await StartCloudAsync())
+        {
+            await ScaleAsync(live, "web", 2);
+            await SettleAsync();
+            owner = await OwnerAsync();
+            await PbmAsync(live, $"backup create -f {Backup}");
+            await live.Nodes[0].KillAsync(Cancellation);
+        }
+
+        await ForgetOwnersAsync();
+        await using var host = await StartCloudAsync();
+        await RunDrillAsync(await StartClusterAsync());
+        await SettleAsync();
+        Assert.All(await _cloud.AllServersAsync(Cancellation), server => Assert.Null(server.OwnerCluster));
+
+        await live.ResetAsync(Cancellation);
+        Assert.Equal((2, 0), await SettleAsync());
+        Assert.Equal(owner, await OwnerAsync());
+    }
+
+    [SimulatedFact]
+    public async Task An_interrupted_finish_changes_no_server_and_can_be_repeated()
+    {
+        await using var host = await StartCloudAsync();
+        var live = await StartClusterAsync();
+        await ScaleAsync(live, "web", 2);
+        await ScaleAsync(live, "api", 1);
+        await SettleAsync();
+        await PbmAsync(live, $"backup create -f {Backup}");
+        var copy = await StartClusterAsync();
+        await RunDrillAsync(copy);
+        await ScaleAsync(copy, "web", 1);
+        await ScaleAsync(copy, "api", 2);
+
+        var failing = (await _cloud.AllServersAsync(Cancellation))[0].Group;
+        await _cloud.AddFaultAsync(new CloudFault("fail-before", "list", failing), Cancellation);
+        Assert.Matches(@"stay on hold.*\(failed\)", await PbmAsync(copy, "backup finish --force"));
+        await copy.Nodes[0].KillAsync(Cancellation);
+        await _cloud.ClearFaultsAsync(Cancellation);
+        await copy.ResetAsync(Cancellation);
+        Assert.Equal((3, 0), await SettleAsync());
+        Assert.Equal(2, (await _cloud.AllServersAsync(Cancellation)).DistinctBy(each => each.OwnerCluster, StringComparer.Ordinal).Count());
+
+        Assert.Contains("finished", await PbmAsync(copy, "backup finish --force"), StringComparison.Ordinal);
+        Assert.Equal((6, 0), await SettleAsync());
+    }
+
+    [SimulatedFact]
+    public async Task Only_force_deletes_a_protected_server()
+    {
+        const string Server = "v1.0/default/groups/web/servers/srv-000001";
+        await using var host = await StartCloudAsync();
+        var cluster = await StartClusterAsync();
+        await ScaleAsync(cluster, "web", 1);
+        await SettleAsync();
+        using var http = new KeyedDoor(cluster.Nodes);
+        Assert.Equal(204, (await http.SendAsync("PUT", $"{Server}/protection")).Status);
+
+        Assert.Contains("ServerProtectedError", (await http.SendAsync("DELETE", Server)).Body, StringComparison.Ordinal);
+        await _cloud.FailBuildAsync("srv-000001", Cancellation);
+        Assert.Equal((2, 0), await SettleAsync());
+        await ScaleAsync(cluster, "web", -1);
+        Assert.Equal((2, 1), await SettleAsync());
+        Assert.Contains("1 server is protected", await PbmAsync(cluster, "autoscale delete -g web"), StringComparison.Ordinal);
+        await PbmAsync(cluster, "autoscale delete -g web --force");
+        Assert.Equal((2, 2), await SettleAsync());
     }
 
     [SimulatedFact]
@@ -130,10 +204,18 @@ public sealed class ClusterOwnershipSpec : IAsyncDisposable
 
     private Task<CloudHost> StartCloudAsync()
     {
-        _spec = CloudSpec.Of(freePort: true, "50ms");
         _cloud = new CloudClient(_spec.Http);
         var options = new CloudOptions(_spec.Port, _files["cloud.db"], TimeSpan.FromMilliseconds(50), CloudOptions.UsualQuota);
         return CloudHost.StartAsync(options, TimeProvider.System, Cancellation);
+    }
+
+    /// <summary>Turns the ledger into that of a version which had no owners.</summary>
+    private async Task ForgetOwnersAsync()
+    {
+        await using var connection = new SqliteConnection($"Data Source={_files["cloud.db"]};Pooling=false");
+        await connection.OpenAsync(Cancellation);
+        await using var command = new SqliteCommand("DROP TABLE owners", connection);
+        await command.ExecuteNonQueryAsync(Cancellation);
     }
 
     private async Task<RealCluster> StartClusterAsync()

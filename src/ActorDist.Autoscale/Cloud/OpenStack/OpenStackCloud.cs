@@ -27,7 +27,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     private readonly TimeSpan _timeout;
     private readonly ConcurrentDictionary<string, long> _fences = new(StringComparer.Ordinal);
 
-    /// <summary>The mark for each group's new servers, from its latest listing.</summary>
+    /// <summary>The mark for each group's new servers, from its latest listing or takeover.</summary>
     private readonly ConcurrentDictionary<string, OwnerMark> _marks = new(StringComparer.Ordinal);
 
     /// <summary>Creates a client. <see cref="CloudSettings.OpenStack"/> must be set.</summary>
@@ -183,6 +183,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
 
         if (!isOwned)
             return failure ?? new CloudAnswer(CloudOutcome.Busy, NothingToMark);
+        _marks[group] = ownership.Mark;
         return takesOver ? CloudAnswer.Done : failure ?? CloudAnswer.Done;
     }
 

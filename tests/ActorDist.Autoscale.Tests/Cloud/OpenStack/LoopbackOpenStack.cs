@@ -256,7 +256,7 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
                     _ when DownCell.Contains(server) => (500, Fault("computeFault", 500, "Unexpected API Error.")),
                     _ when server["locked"] is not null => (409, Fault("conflictingRequest", 409, $"Instance {id} is locked")),
                     (_, ["metadata", _]) when (string?)server["status"] is not ("ACTIVE" or "PAUSED" or "SUSPENDED" or "SHUTOFF") =>
-                        (409, Fault("conflictingRequest", 409, $"Cannot change the metadata of instance {id} in {server["status"]}")),
+                        (409, Fault("conflictingRequest", 409, $"Cannot '{MetadataAction(method)}' instance {id} in {server["status"]}")),
                     ("DELETE", []) => Delete(server),
                     ("DELETE", ["metadata", var key]) => (((JsonObject)server["metadata"]!).Remove(key) ? 204 : 404, null),
                     ("PUT", ["metadata", var key]) when body?["meta"]?[key] is { } value =>
@@ -267,6 +267,8 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
             };
         }
     }
+
+    private static string MetadataAction(string method) => method is "DELETE" ? "delete metadata" : "update metadata";
 
     private static bool HasId(JsonObject server, string id) => string.Equals((string?)server["id"], id, StringComparison.Ordinal);
 

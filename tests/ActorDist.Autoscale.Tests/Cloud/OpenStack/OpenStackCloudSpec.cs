@@ -268,11 +268,8 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     private OpenStackCloud Client(string settings, string? cluster = null)
     {
         var config = ConfigurationFactory.ParseString($"openstack {{ auth-url = \"{_openStack.AuthUrl}\", {settings} }}");
-        return new OpenStackCloud(
-            new CloudSettings(null, TimeSpan.FromSeconds(20), 8) { OpenStack = OpenStackSettings.From(config, new Hashtable()) }, new CloudTraffic(), _time)
-        {
-            ClusterId = () => cluster,
-        };
+        var cloud = new CloudSettings(null, TimeSpan.FromSeconds(20), 8) { OpenStack = OpenStackSettings.From(config, new Hashtable()) };
+        return new OpenStackCloud(cloud, new CloudTraffic(), _time) { ClusterId = () => cluster };
     }
 
     private Task<CloudAnswer> CreateAsync(string token, string launch = Launch) =>
