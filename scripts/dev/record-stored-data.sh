@@ -49,7 +49,7 @@ record_settings() {
 }
 
 record_cluster() {
-  # As in a node.conf from init.
+  # As in a node.conf from the init of 7260e2fc. Later releases ignore it.
   local settings=(--set actordist.requests.single-record=on)
   start_nodes 3 "${settings[@]}" --set actordist.registers.collect-after=12s
   write_values

@@ -15,7 +15,7 @@ public sealed class UpgradeScriptSpec : IDisposable
     [Fact]
     public async Task A_finalized_cluster_loses_nothing_in_an_upgrade_and_its_rollback()
     {
-        // As in a node.conf from init.
+        // As in a node.conf from the release's init. The other test leaves the release's default, which is off.
         var report = await UpgradeAsync("--set=actordist.requests.single-record=on");
 
         Assert.True((bool)report["startedFinalized"]!);

@@ -12,7 +12,7 @@ namespace ActorDist.Autoscale.Doors;
 /// </summary>
 public sealed class ScalingGroups
 {
-    private ScaleKeyGuard? _guard;
+    private readonly ScaleKeyGuard? _guard;
 
     /// <summary>Creates a client.</summary>
     /// <param name="consensus">The replicated state machines.</param>
@@ -39,8 +39,6 @@ public sealed class ScalingGroups
     public GroupNames Names => Store.Names;
 
     internal GroupStore Store { get; }
-
-    internal bool HasGuard => _guard is not null;
 
     /// <summary>Creates a group at its minimum size. A retry with the same key returns the original group.</summary>
     /// <param name="tenant">The tenant that owns the group.</param>
@@ -148,9 +146,4 @@ public sealed class ScalingGroups
 
         return groups;
     }
-
-    /// <summary>
-    /// Installs the guard on an existing client. Only the public constructors of <see cref="GroupEffectStore"/> need this.
-    /// </summary>
-    internal void AddGuard(ScaleKeyGuard guard) => _guard = guard;
 }

@@ -64,6 +64,9 @@ public sealed record GroupState(GroupConfiguration Configuration, ReadOnlyMemory
 
     internal AddedFields Added { get; init; }
 
+    /// <summary>A copy of the request ledger. Store a changed one with <see cref="With(RequestLedger)"/>.</summary>
+    internal RequestLedger Ledger => RequestLedger.Decode(Keys.Ledger);
+
     /// <summary>Builds the initial state from a create command.</summary>
     public static GroupState Of(GroupCommand.Create create) => new(create.Configuration, create.Launch, create.Secret)
     {
@@ -76,6 +79,20 @@ public sealed record GroupState(GroupConfiguration Configuration, ReadOnlyMemory
     public ScalingPolicy? Policy(Guid id) => Policies.FirstOrDefault(policy => policy.Id == id);
 
     internal GroupState Dirtied() => this with { DirtyVersion = DirtyVersion + 1 };
+
+    internal ScheduleLog ScheduleOf(ScalingPolicy policy) => ScheduleLogEncoding.Read(Keys, policy);
+
+    /// <summary>Replaces the logs of all versions of the policy.</summary>
+    internal GroupState With(ScalingPolicy policy, ScheduleLog log) => this with { Keys = ScheduleLogEncoding.Write(Keys, policy, log) };
+
+    internal GroupState With(RequestLedger ledger) => this with { Keys = Keys.WithLedger(ledger.Encode()) };
+
+    /// <summary>
+    /// Drops the expired records. The skipped runs of a current policy never expire, because a clock can stay ahead for any length of
+    /// time. Its start does expire. Otherwise a clock that is wrongly far behind would restart every schedule.
+    /// </summary>
+    internal GroupState WithoutExpired(long nowMs) =>
+        this with { Keys = Keys.Since(nowMs, isNeeded: key => ScheduleLogEncoding.IsSkippedRuns(key, Policy(key.Key))) };
 
     /// <summary>Replaces the policy that has the same ID.</summary>
     internal GroupState With(ScalingPolicy policy) =>

@@ -5,8 +5,8 @@ namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
 /// Legacy idempotency records in a group's or tenant's state. They are still replayed to retries, but new requests use
-/// <see cref="Cluster.Registers.OperationOptions.IdempotencyKey"/>. The request ledger and skipped schedule runs are stored here too.
-/// Immutable.
+/// <see cref="Cluster.Registers.OperationOptions.IdempotencyKey"/>. The same list stores <see cref="GroupState.Ledger"/> and
+/// <see cref="GroupState.ScheduleOf"/>. Immutable.
 /// </summary>
 public sealed class RememberedKeys
 {

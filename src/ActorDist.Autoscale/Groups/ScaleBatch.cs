@@ -60,7 +60,7 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
         WriteTokens(ref writer, batch.Closed);
         WriteTokens(ref writer, batch.Cancelled);
 
-        // Without names, older nodes can read the batch.
+        // The names are an optional trailer.
         if (Array.TrueForAll(batch.Requests, request => request.Command.ExpectedName is null))
             return;
         foreach (var request in batch.Requests)
@@ -76,14 +76,15 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
         if (!current.Exists)
             return AnswerAll(ScaleStatus.Gone);
         var group = GroupStateEncoding.Decode(current.Content);
-        var ledger = RequestLedger.Decode(group.Keys.Ledger);
+        var ledger = group.Ledger;
         Array.ForEach(Closed, ledger.Close);
         Array.ForEach(Cancelled, ledger.Cancel);
         var results = new ScaleResult[Requests.Length];
         for (var i = 0; i < results.Length; i++)
             results[i] = ledger.Decide(Requests[i], current.Version + 1, ref group);
-        var keys = Requests is [var first, ..] ? SkippedRuns.UnexpiredKeys(group, first.Command.Stamp.NowMs) : group.Keys;
-        var content = GroupStateEncoding.Encode(group with { Keys = keys.WithLedger(ledger.Encode()) });
+        if (Requests is [var first, ..])
+            group = group.WithoutExpired(first.Command.Stamp.NowMs);
+        var content = GroupStateEncoding.Encode(group.With(ledger));
         return content.Length <= RegisterState.MaxContentBytes
             ? Transition.Changed(content, EncodeReply(ledger.Newest, results))
             : AnswerAll(ScaleStatus.Full);

@@ -51,7 +51,7 @@ public sealed class ScalingGroupStateMachine : IStateMachine
         if (ReferenceEquals(changed, group))
             return Transition.Unchanged(ReplyOf(decision.Outcome, group, command.Stamp).Encode());
         Invariant.Check(changed.Fence >= (group?.Fence ?? 0), "a group's fencing token never falls");
-        var content = GroupStateEncoding.Encode(changed with { Keys = SkippedRuns.UnexpiredKeys(changed, command.Stamp.NowMs) });
+        var content = GroupStateEncoding.Encode(changed.WithoutExpired(command.Stamp.NowMs));
         return content.Length <= RegisterState.MaxContentBytes
             ? Transition.Changed(content, ReplyOf(decision.Outcome, changed, command.Stamp).Encode())
             : Transition.Unchanged(ReplyOf(GroupOutcome.TooLarge, group, command.Stamp).Encode());

@@ -1,61 +1,48 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>
-/// A range of scheduled runs that were skipped as too late. If the clock was ahead and is corrected, they can still fire. Ranges are stored
-/// in the group's <see cref="RememberedKeys"/>.
-/// </summary>
+/// <summary>A range of scheduled runs that were skipped as too late. They can still fire if the clock goes back.</summary>
 /// <param name="AfterMs">The exclusive start.</param>
 /// <param name="UntilMs">The inclusive end.</param>
 internal sealed record SkippedRuns(long AfterMs, long UntilMs)
 {
-    private const int KeptPerPolicy = 3;
-
-    private const GroupOutcome Range = GroupOutcome.Superseded, Start = GroupOutcome.Done;
-
-    public static IEnumerable<SkippedRuns> Of(GroupState group, ScalingPolicy policy) =>
-        Entries(group, policy, Range).Select(key => new SkippedRuns((long)key.BodyHash, key.AtMs));
+    public static IReadOnlyList<SkippedRuns> Of(GroupState group, ScalingPolicy policy) => group.ScheduleOf(policy).Skipped;
 
     /// <summary>The time at which this policy version's schedule started, or 0 if it is no longer known.</summary>
-    public static long StartOf(GroupState group, ScalingPolicy policy) =>
-        Entries(group, policy, Start).Select(key => key.AtMs).FirstOrDefault(policy.TouchedMs == 0 ? policy.OccurrenceMs : 0);
+    public static long StartOf(GroupState group, ScalingPolicy policy)
+    {
+        if (group.ScheduleOf(policy).Start is { } start)
+            return start.AtMs;
+        return policy.TouchedMs == 0 ? policy.OccurrenceMs : 0;
+    }
 
     /// <summary>Records the start time of new schedules, so that it can be rewound if the clock turns out to have been ahead.</summary>
     public static GroupState Begin(GroupState group, IEnumerable<ScalingPolicy> written) => written
         .Where(policy => policy.Draft.Schedule is not null)
-        .Aggregate(group, (begun, policy) => Store(begun, policy, [], policy.OccurrenceMs));
+        .Aggregate(group, (begun, policy) => begun.With(policy, new ScheduleLog(new ScheduleStart(policy.OccurrenceMs, FiredMs: 0), [])));
 
     /// <summary>Like <see cref="Begin"/>, but carries over the previous version's last execution time and skipped runs.</summary>
-    public static GroupState Edit(GroupState group, ScalingPolicy earlier, ScalingPolicy edited) => edited.Draft.Schedule is null
-        ? group
-        : Store(group, edited, Of(group, earlier).Where(runs => runs.UntilMs < edited.OccurrenceMs), edited.OccurrenceMs, earlier.TouchedMs);
+    public static GroupState Edit(GroupState group, ScalingPolicy earlier, ScalingPolicy edited)
+    {
+        if (edited.Draft.Schedule is null)
+            return group;
 
-    /// <summary>Moves the start back. The runs in between become due, unless an earlier version of the policy may have fired them.</summary>
+        var skipped = Of(group, earlier).Where(runs => runs.UntilMs < edited.OccurrenceMs);
+        return group.With(edited, new ScheduleLog(new ScheduleStart(edited.OccurrenceMs, earlier.TouchedMs), [.. skipped]));
+    }
+
+    /// <summary>Moves the start back. The runs in between become due, unless an earlier policy version may have fired them.</summary>
     public static GroupState Restart(GroupState group, ScalingPolicy policy, long startMs)
     {
-        var firedMs = Entries(group, policy, Start).Select(key => (long)key.BodyHash).FirstOrDefault();
-        var ranges = Of(group, policy).Append(new SkippedRuns(Math.Max(startMs, firedMs), StartOf(group, policy)));
-        return Store(group, policy, ranges.Where(runs => runs.AfterMs < runs.UntilMs), startMs, firedMs);
+        var log = group.ScheduleOf(policy);
+        var firedMs = log.Start?.FiredMs ?? 0;
+        var skipped = log.Skipped.Append(new SkippedRuns(Math.Max(startMs, firedMs), StartOf(group, policy)))
+            .Where(runs => runs.AfterMs < runs.UntilMs);
+        return group.With(policy, new ScheduleLog(new ScheduleStart(startMs, firedMs), [.. skipped]));
     }
 
-    public static GroupState Store(GroupState group, ScalingPolicy policy, IEnumerable<SkippedRuns> ranges, long? startMs = null, long firedMs = 0)
-    {
-        var start = startMs is { } atMs ? [Entry(Start, firedMs, atMs)] : Entries(group, policy, Start);
-        var skipped = ranges.TakeLast(KeptPerPolicy).Select(range => Entry(Range, range.AfterMs, range.UntilMs));
-        return group with { Keys = group.Keys.Replace(policy.Id, start.Concat(skipped)) };
-
-        RememberedKey Entry(GroupOutcome kind, long afterMs, long untilMs) =>
-            new(policy.Id, (ulong)afterMs, Guid.Empty, untilMs, kind, (int)policy.Version);
-    }
-
-    /// <summary>
-    /// The group's records without the expired ones. The ranges of a current policy never expire, because a clock can stay ahead for any
-    /// length of time. Its start time does expire. Otherwise a clock that is wrongly far behind would restart every schedule.
-    /// </summary>
-    public static RememberedKeys UnexpiredKeys(GroupState group, long nowMs) =>
-        group.Keys.Since(nowMs, isNeeded: key => key.Outcome == Range && group.Policy(key.Key)?.Version == key.Desired);
+    /// <summary>Replaces a policy's ranges, and keeps its start.</summary>
+    public static GroupState Store(GroupState group, ScalingPolicy policy, IEnumerable<SkippedRuns> ranges) =>
+        group.With(policy, group.ScheduleOf(policy) with { Skipped = [.. ranges] });
 
     public bool Contains(long atMs) => AfterMs < atMs && atMs <= UntilMs;
-
-    private static IEnumerable<RememberedKey> Entries(GroupState group, ScalingPolicy policy, GroupOutcome kind) =>
-        group.Keys.Keys.Where(key => key.Key == policy.Id && key.Desired == policy.Version && key.Outcome == kind);
 }

@@ -7,6 +7,7 @@ using ActorDist.Autoscale.Requests.Compatibility;
 using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.Doors;
@@ -21,29 +22,22 @@ public sealed partial class GroupEffectStore : IEffectStore
     private readonly GroupNames _names;
     private readonly TimeProvider _time;
     private readonly TimeSpan _maxWait;
-    private readonly RequestCompatibility _compatibility;
+    private readonly ClaimedRequests _claimed;
+    private readonly RequestCompatibility _keyed;
 
-    internal GroupEffectStore(
-        RegisterEffectStore effects,
-        GroupStore groups,
-        IConsensus consensus,
-        RegisterSettings settings,
-        TimeProvider time,
-        RequestFeatures features)
+    internal GroupEffectStore(GroupStore groups, IConsensus consensus, RegisterSettings settings, TimeProvider time)
     {
         _registers = new RequestRegisters(consensus);
         _names = groups.Names;
         _time = time;
         _maxWait = settings.OperationTimeout;
-        _compatibility = new RequestCompatibility(effects, groups, consensus, settings, time, features);
-        Claimed = new ClaimedRequests(_compatibility, groups, consensus, time);
+        _keyed = new RequestCompatibility(groups, consensus, settings, time);
+        _claimed = new ClaimedRequests(_registers, _keyed, groups, consensus, time);
         Answers = new RequestAnswers(groups, consensus, time);
     }
 
     /// <inheritdoc />
     bool IEffectStore.DetectsRepeats => true;
-
-    internal ClaimedRequests Claimed { get; }
 
     internal RequestAnswers Answers { get; }
 
@@ -53,7 +47,7 @@ public sealed partial class GroupEffectStore : IEffectStore
         try
         {
             // If the group is known, the claim doubles as the read.
-            if (_compatibility.MayClaim(effect) && await _names.TryFindAsync(effect.GroupId, _compatibility.ChecksNames) is { } group)
+            if (MayClaim(effect) && await _names.TryFindAsync(effect.GroupId) is { } group)
                 return await ClaimAsync(effect, group);
 
             // Otherwise the read comes first, because a retry must not create a group, or fail on a name that has become ambiguous.
@@ -76,8 +70,8 @@ public sealed partial class GroupEffectStore : IEffectStore
             var record = await _registers.ReadAsync(requestId);
             return record.State switch
             {
-                RequestState.Claimed => await Claimed.ReadAsync(record.Claim!),
-                RequestState.Keyed => await _compatibility.ReadAsync(record.Target!),
+                RequestState.Claimed => await _claimed.ReadAsync(record.Claim!),
+                RequestState.Keyed => await _keyed.ReadAsync(record.Target!),
                 _ => new EffectRead(record.Effect),
             };
         }
@@ -98,6 +92,9 @@ public sealed partial class GroupEffectStore : IEffectStore
         return (result, report.Answer);
     }
 
+    /// <summary>A generated idempotency key leaves no <see cref="KeyMarker"/>, so a request with such an ID is always keyed.</summary>
+    private static bool MayClaim(ScalingEffect effect) => !GeneratedKey.Is(effect.RequestId);
+
     private async Task<EffectWrite> ContinueAsync(ScalingEffect effect, RequestRecord record)
     {
         var isBound = record.State is RequestState.Claimed or RequestState.Rejected or RequestState.Keyed;
@@ -106,8 +103,8 @@ public sealed partial class GroupEffectStore : IEffectStore
 
         return record.State switch
         {
-            RequestState.New when _compatibility.MayClaim(effect) => await WithGroupAsync(effect, ClaimAsync, RejectAsync),
-            RequestState.Claimed => await Claimed.ResumeAsync(record.Claim!),
+            RequestState.New when MayClaim(effect) => await WithGroupAsync(effect, ClaimAsync, RejectAsync),
+            RequestState.Claimed => await _claimed.ResumeAsync(record.Claim!),
             RequestState.Executed => EffectWrite.Replay(effect, record.Effect!),
             RequestState.Rejected => record.Claim!.Replay!,
             RequestState.New or RequestState.Keyed or RequestState.UsedAsKey => await ContinueKeyedAsync(effect, record),
@@ -117,7 +114,7 @@ public sealed partial class GroupEffectStore : IEffectStore
 
     private async Task<EffectWrite> ClaimAsync(ScalingEffect effect, string group)
     {
-        var (result, earlier) = await Claimed.StartAsync(effect, group, _maxWait);
+        var (result, earlier) = await _claimed.StartAsync(effect, group, _maxWait);
         return result ?? await ContinueAsync(effect, earlier!);
     }
 
@@ -126,7 +123,7 @@ public sealed partial class GroupEffectStore : IEffectStore
     {
         var target = new RequestTarget(effect, AbsentId.GroupFor(effect.GroupId), _time.GetUtcNow().ToUnixTimeMilliseconds());
         var claim = new RequestClaim(target, (ulong)Random.Shared.NextInt64(), Sequence: 0) { Rejection = GroupOutcome.NoSuchGroup };
-        var record = await _compatibility.ClaimAsync(claim);
+        var record = await _registers.ClaimAsync(claim);
         if (record.State == RequestState.Rejected && record.Claim == claim)
             return new EffectWrite(EffectWriteStatus.Refused, $"{reason}, and use a new request ID");
         return await ContinueAsync(effect, record);
@@ -159,8 +156,7 @@ public sealed partial class GroupEffectStore : IEffectStore
             return await reject!(effect, $"There is no group '{effect.GroupId}', and a removal does not create one. Check the name");
 
         // A renamed group rejects the request itself, so that every retry gets the same answer.
-        var rejectsItself = found.WasRenamed && _compatibility.ChecksNames();
-        if (found.Kind == OutcomeKind.Done || rejectsItself)
+        if (found.Kind == OutcomeKind.Done || found.WasRenamed)
             return await start(effect, found.Group);
         return new EffectWrite(EffectWriteStatus.Failed, found.Error);
     }

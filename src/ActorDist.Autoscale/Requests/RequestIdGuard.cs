@@ -36,8 +36,8 @@ internal sealed class RequestIdGuard(GroupStore groups, IConsensus consensus, Ti
         try
         {
             var asked = new ScalingEffect(key, group, change);
-            var record = await _registers.SettleAsync(RequestTarget.KeyMarker(asked, time.GetUtcNow().ToUnixTimeMilliseconds()));
-            if (record.Target is not { IsKeyMarker: false } claimed)
+            var record = await _registers.MarkAsync(KeyMarker.Of(asked, time.GetUtcNow().ToUnixTimeMilliseconds()));
+            if (record.Target is not { } claimed)
                 return null;
 
             // On the same group, the idempotency key already deduplicates a keyed request, so only a claim needs handling here. On a
@@ -48,7 +48,7 @@ internal sealed class RequestIdGuard(GroupStore groups, IConsensus consensus, Ti
             if (!isRetry)
                 return null;
 
-            // An older node may have used the key in spite of the claim. That call keeps its own answer.
+            // Releases without markers stored keys in spite of a claim. Such a call keeps its own answer.
             if (await groups.Reads.FindReplyAsync(group, key, change) is not null)
                 return null;
             if (claimed.Effect.Change != change)

@@ -3,8 +3,6 @@ using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests.Bypass;
-using ActorDist.Autoscale.Requests.Compatibility;
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Hurry;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
@@ -40,20 +38,10 @@ internal static class RequestServices
             ? node.Get<GroupEffectStore>()
             : new AsynchronousEffectStore(node.Get<GroupEffectStore>(), AsynchronousEffectStore.UsualLag, node.Get<TimeProvider>()))
         .AddSingleton(CreateEffectStore)
-        .AddSingleton<RegisterEffectStore>()
         .AddSingleton(CreateGroups);
 
-    private static GroupEffectStore CreateEffectStore(IServiceProvider node)
-    {
-        // An application may have registered a ScalingGroups of its own. The public constructor adds the guard to it.
-        if (node.Get<ScalingGroups>() is not { HasGuard: true, Store: var groups })
-            return ActivatorUtilities.CreateInstance<GroupEffectStore>(node);
-        var features = RequestFeatures.Of(
-            node.Get<ActorSystem>(), node.Get<NodeDirectory>(), node.Get<IReplicas>(), node.Get<ScalingRequestSettings>());
-        var consensus = node.Get<IConsensus>();
-        var time = node.Get<TimeProvider>();
-        return new GroupEffectStore(node.Get<RegisterEffectStore>(), groups, consensus, node.Get<RegisterSettings>(), time, features);
-    }
+    private static GroupEffectStore CreateEffectStore(IServiceProvider node) =>
+        new(node.Get<ScalingGroups>().Store, node.Get<IConsensus>(), node.Get<RegisterSettings>(), node.Get<TimeProvider>());
 
     private static ScalingGroups CreateGroups(IServiceProvider node)
     {

@@ -1,10 +1,7 @@
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Requests.Bypass;
-using ActorDist.Autoscale.Requests.Compatibility;
 using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Latency;
 using ActorDist.Cluster.Sharding;
 using ActorDist.Cluster.Storage;
@@ -54,7 +51,5 @@ public static class ScalingRequestRegistration
 
             registry.Register<ScalingRequestActor>(region);
             system.KeepShardsAllocated(TypeName, settings.Shards);
-            if (services.GetService<GroupEffectStore>() is { } groups && services.GetService<NodeDirectory>() is { } directory)
-                system.ActorOf(Props.Create<RollbackSweep>(groups.Claimed, directory), "rollback-sweep");
         });
 }

@@ -21,9 +21,6 @@ public sealed record ScalingRequestSettings(
     /// <summary>The minimum time that a request is kept. Zero disables expiry.</summary>
     public TimeSpan Retention { get; init; }
 
-    /// <summary>Whether a request takes one register. If false, its effect goes into a second one, which 0.1.635 can read.</summary>
-    public bool SingleRecord { get; init; }
-
     /// <summary>Whether the receiving node runs a request itself if the owner is silent.</summary>
     internal bool BypassesSilentOwner { get; init; }
 
@@ -46,7 +43,6 @@ public sealed record ScalingRequestSettings(
             AtLeast(root, "actordist.requests.max-waiting", 1))
         {
             Retention = RetentionFrom(root),
-            SingleRecord = requests.HasPath("single-record") && root.Switch("actordist.requests.single-record"),
             BypassesSilentOwner = requests.HasPath("bypass-silent-owner") && root.Switch("actordist.requests.bypass-silent-owner"),
         };
     }

@@ -23,12 +23,6 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     /// <summary>The newest register format that the node reads. 0.1.1652 takes 0 for a confirmation of its own disk.</summary>
     public int RegisterFormat { get; init; }
 
-    /// <summary>From this version on, scaling requests may be claimed in format 2 and applied in batches.</summary>
-    public const int WireOfRequestBatches = 5;
-
-    /// <summary>From this version on, a scaling command may carry the name that its group must have.</summary>
-    public const int WireOfGroupNames = 7;
-
     /// <summary>The newest cluster version that the node supports.</summary>
     public int NewestWire { get; init; } = ClusterVersion.Newest;
 

@@ -39,18 +39,6 @@ public sealed class NodeDirectory : INodeNames
     /// <summary>The latest greeting of each peer that this node has a working link to, while one of the two is not Up.</summary>
     internal IReadOnlyList<Greeting> Contacts => _contacts;
 
-    /// <summary>Whether every known member supports this wire version.</summary>
-    public bool AllSpeak(int wire)
-    {
-        foreach (var node in Volatile.Read(ref _byAddress))
-        {
-            if (node.Value.NewestWire < wire)
-                return false;
-        }
-
-        return true;
-    }
-
     IEnumerable<(string Name, string Address)> INodeNames.Addresses => Nodes.Select(node => (node.Name, node.Address));
 
     /// <summary>Returns a member's name from its role, such as "name-n1", which is available from its first gossip.</summary>

@@ -26,9 +26,6 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
 
     private const int AuditedGroups = 24;
 
-    /// <summary>The record format that <c>actordist init</c> chooses, so that the demo tests the same one.</summary>
-    private const string InitRecordFormat = "actordist.requests.single-record=on";
-
     /// <summary>The server build time, chosen so that some server is building for most of the run.</summary>
     private const string BuildTime = "200ms";
 
@@ -198,7 +195,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
     {
         if (options.Mutant is not null && !NodeProcess.HasMutants)
             throw new ClusterException("--mutant requires actordist-mutant, which is not in the packages. Run scripts/demo.sh in a source checkout.");
-        var spec = ClusterSpec.Of(options.Nodes, options.Profile, freePorts: true, [InitRecordFormat, .. options.Settings]) with
+        var spec = ClusterSpec.Of(options.Nodes, options.Profile, freePorts: true, [.. options.Settings]) with
         {
             Cloud = options.Groups > 0 ? CloudSpec.Of(freePort: true, BuildTime) : null,
             Mutant = options.Mutant,

@@ -8,8 +8,6 @@ namespace ActorDist.Lab.Launcher;
 /// <summary>The options of <c>cluster up</c> that describe the cluster.</summary>
 internal sealed class UpOptions
 {
-    private const string RecordFormat = "actordist.requests.single-record";
-
     private readonly Option<int> _replicas = new("--replicas")
     {
         Description = "How many nodes of a new cluster store data. The others only serve clients and host shards. Default: all.",
@@ -92,7 +90,7 @@ internal sealed class UpOptions
     {
         var freePorts = parsed.GetValue(_freePorts);
         var real = _servers.Read(parsed, freePorts ? FreePorts.Next() : RealServerSpec.DefaultBalancerPort);
-        var spec = ClusterSpec.Of(count, parsed.GetRequiredValue(_profile), freePorts, SettingsOf(parsed, reused)) with
+        var spec = ClusterSpec.Of(count, parsed.GetRequiredValue(_profile), freePorts, SettingsOf(parsed)) with
         {
             Replicas = Replicas(parsed, count, reused) ?? KeptReplicas(reused, count),
             UsesPermit = true,
@@ -109,7 +107,7 @@ internal sealed class UpOptions
     }
 
     /// <summary>The user's settings come last, so they override the launcher's.</summary>
-    private List<string> SettingsOf(ParseResult parsed, ClusterSpec? reused)
+    private List<string> SettingsOf(ParseResult parsed)
     {
         var typed = parsed.GetRequiredValue(_settings);
         List<string> settings = [UpCommand.StartCommandSetting];
@@ -120,15 +118,9 @@ internal sealed class UpOptions
         if (parsed.GetValue(_servers.Enabled))
             settings.Add("actordist.autoscale.convergence.heal-interval=2s");
 
-        // A new cluster gets the record format that "actordist init" chooses, and an existing one keeps its own.
-        if (!typed.Any(IsRecordFormat))
-            settings.AddRange(reused?.Settings.Where(IsRecordFormat) ?? [$"{RecordFormat}=on"]);
-
         settings.AddRange(typed);
         return settings;
     }
-
-    private static bool IsRecordFormat(string setting) => setting.StartsWith(RecordFormat, StringComparison.Ordinal);
 
     private static bool IsTyped(ParseResult parsed, Option option) => parsed.GetResult(option) is { Implicit: false };
 

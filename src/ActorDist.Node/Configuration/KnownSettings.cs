@@ -23,7 +23,7 @@ public sealed class KnownSettings
     ];
 
     /// <summary>Settings that a node's file may still have. They have no effect.</summary>
-    private static readonly string[] Retired = ["actordist.storage.journal"];
+    private static readonly string[] Retired = ["actordist.requests.single-record", "actordist.storage.journal"];
 
     private readonly Config _known;
 

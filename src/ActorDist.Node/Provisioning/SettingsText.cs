@@ -72,8 +72,6 @@ internal static class SettingsText
           takeover.hello-port = 4054
           # Replication traffic between nodes, with mutual TLS.
           registers.stream-port = 4055
-          # One register per scaling request. This rules out a rollback to 0.1.635.
-          requests.single-record = on
         }
 
         petabridge.cmd {

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Requests;
 
-/// <summary>An owner crashed after it changed the group under an idempotency key, as older nodes do.</summary>
+/// <summary>An owner crashed after it changed the group under an idempotency key.</summary>
 public sealed class InterruptedKeyedRequestSpec
 {
     /// <summary>With many later requests, the record has moved out of the group's register.</summary>
@@ -25,7 +25,7 @@ public sealed class InterruptedKeyedRequestSpec
             new TenantStateMachine(), new ScalingGroupStateMachine(), new EffectStateMachine(), new RequestTargetStateMachine());
         var (consensus, time) = (nodes["n1"].Consensus, TimeProvider.System);
         var groups = new ScalingGroups(consensus, new ConvergenceClient(ActorRefs.Nobody, new(), time), time);
-        var store = new GroupEffectStore(new RegisterEffectStore(consensus), groups, consensus, nodes["n1"].Part<RegisterSettings>(), time);
+        var store = new GroupEffectStore(groups.Store, consensus, nodes["n1"].Part<RegisterSettings>(), time);
         var configuration = new GroupConfiguration("web", 0, 0, 1000, DeletionOrder.OldestFirst, []);
         var group = (await groups.CreateAsync("acme", key: null, configuration, "{}"u8.ToArray(), [])).Group;
         string[] ids = ["applied", "not-sent", "other-command", "rejected"];

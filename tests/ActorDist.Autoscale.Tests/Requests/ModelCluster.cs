@@ -4,6 +4,7 @@ using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
@@ -162,12 +163,12 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
         public ScalingGroups Groups { get; }
 
-        public GroupEffectStore Store => field ??= new(
-            new RegisterEffectStore(this), _groups, this, Settings, this, new(() => Batches, () => true, SingleRecord, CountsUptime: true));
+        public GroupEffectStore Store => field ??= new(_groups, this, Settings, this);
 
-        public bool Batches { get; init; } = true;
-
-        public bool SingleRecord { get; init; }
+        /// <summary>
+        /// Acts as 7260e2fc does by default: it records an applied request in <c>request/ID</c>, and leaves the claim as it is.
+        /// </summary>
+        public bool RecordsApart { get; init; }
 
         /// <summary>Selects the commands that find no quorum.</summary>
         public Func<ReadOnlyMemory<byte>, bool> Fails { get; init; } = _ => false;
@@ -197,7 +198,24 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         {
             if (ScaleBatch.Is(body.Span))
                 await BatchesWaitFor;
+            if (RecordsApart && EffectRecordedBy(key, body.Span) is { } effect)
+                return await ExecuteAsync(EffectStateMachine.KeyOf(effect.RequestId), EffectCommand.Record(effect), options);
             return Fails(body) ? new ConsensusAnswer(new(OutcomeKind.Failed, null, default, "no quorum"), null, null) : await SendAsync(key, body, options);
+        }
+
+        /// <summary>Makes a later request keyed, as a scale command does before it reaches its group.</summary>
+        public Task<ConsensusAnswer> MarkAsKeyAsync(string id)
+        {
+            var marker = KeyMarker.Of(new ScalingEffect(id, "acme/web", 1), GetUtcNow().ToUnixTimeMilliseconds());
+            return ExecuteAsync(RequestTargetStateMachine.KeyOf(id), RequestTargetStateMachine.Mark(marker), default);
+        }
+
+        private static ScalingEffect? EffectRecordedBy(RegisterKey key, ReadOnlySpan<byte> command)
+        {
+            var isUpdate = key.Kind is RequestTargetStateMachine.KindName && command is [_, 3, ..];
+            if (!isUpdate)
+                return null;
+            return RequestClaim.EffectIn(key.Text[(key.Kind.Length + 1)..], command[2..]);
         }
 
         private Task<ConsensusAnswer> SendAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)

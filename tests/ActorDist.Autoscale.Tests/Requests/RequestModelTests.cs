@@ -20,14 +20,12 @@ public sealed class RequestModelTests
     public void Should_execute_once_for_many_seeds() => Sweep(first: 6, count: 100);
 
     [Theory]
-    [InlineData(10, 1)]
-    [InlineData(480, 1)]
-    [InlineData(10, 2)]
-    [InlineData(480, 2)]
-    public void Should_batch_a_burst_without_idempotency_keys(int idBytes, int registersPerRequest)
+    [InlineData(10)]
+    [InlineData(480)]
+    public void Should_batch_a_burst_without_idempotency_keys(int idBytes)
     {
         var cluster = new ModelCluster(1);
-        ModelNode[] nodes = [.. Enumerable.Range(0, 3).Select(_ => new ModelNode(cluster) { SingleRecord = registersPerRequest == 1 })];
+        ModelNode[] nodes = [.. Enumerable.Range(0, 3).Select(_ => new ModelNode(cluster))];
         var group = Create(cluster, "acme", "web");
         var (before, registers, count) = (cluster.Operations, cluster.Registers, 450);
 
@@ -37,8 +35,8 @@ public sealed class RequestModelTests
         Assert.Equal([EffectWrite.Written], writes.Distinct());
         Assert.Equal(count, cluster.Applied.Count);
         Assert.Equal(0, cluster.IdempotencyRecords);
-        Assert.Equal(registersPerRequest * count, cluster.Registers - registers);
-        Assert.InRange(cluster.Operations - before, (registersPerRequest + 1) * count, (registersPerRequest + 2) * count);
+        Assert.Equal(count, cluster.Registers - registers);
+        Assert.InRange(cluster.Operations - before, 2 * count, 3 * count);
     }
 
     [Theory]
@@ -47,7 +45,7 @@ public sealed class RequestModelTests
     public void A_request_costs_three_register_operations_even_among_many_groups(string tenant)
     {
         var cluster = new ModelCluster(1);
-        var node = new ModelNode(cluster) { SingleRecord = true };
+        var node = new ModelNode(cluster);
         for (var i = 0; i < 100; i++)
             Create(cluster, "acme", $"web-{i}");
         Cost("first", "web-0");
@@ -63,14 +61,11 @@ public sealed class RequestModelTests
         }
     }
 
-    [Theory]
-    [InlineData(true, true)]
-    [InlineData(true, false)]
-    [InlineData(false, false)]
-    public void Should_not_repeat_a_request_that_was_stored_without_a_target(bool batches, bool singleRecord)
+    [Fact]
+    public void Should_not_repeat_a_request_that_was_stored_without_a_target()
     {
         var cluster = new ModelCluster(1);
-        var node = new ModelNode(cluster) { Batches = batches, SingleRecord = singleRecord };
+        var node = new ModelNode(cluster);
         var effect = new ScalingEffect("old", Create(cluster, "acme", "web"), 1);
         cluster.Run(() => new RegisterEffectStore(node).WriteAsync(effect));
 
@@ -91,32 +86,34 @@ public sealed class RequestModelTests
             Assert.Equal(EffectWriteStatus.Refused, cluster.Run(() => store.WriteAsync(effect with { Change = change })).Status);
     }
 
-    [Fact]
-    public void Should_record_exactly_the_applied_requests_of_crashed_owners_before_a_rollback()
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public void Should_finish_the_requests_of_crashed_owners_once(bool ownersRecordApart, bool survivorRecordsApart)
     {
         var cluster = new ModelCluster(1);
-        var survivor = new ModelNode(cluster);
-        CrashOwnersAtEveryStep(cluster);
+        var survivor = new ModelNode(cluster) { RecordsApart = survivorRecordsApart };
+        var effects = CrashOwnersAtEveryStep(cluster, ownersRecordApart);
+        Assert.InRange(cluster.Applied.Count, List(cluster).Count + 1, effects.Count - 1);
+        var recordedApart = cluster.Run(() => new RegisterEffectStore(survivor).ListAsync("", 100)).Effects;
+        Assert.Equal(ownersRecordApart, recordedApart.Count > 0);
 
-        var applied = cluster.Applied.ToList();
-        Assert.InRange(applied.Count, KnownToOlderNodes().Count + 1, 23);
+        var statuses = effects.ConvertAll(effect => cluster.Run(() => survivor.Store.WriteAsync(effect)).Status);
 
-        cluster.After(0, () => _ = survivor.Store.Claimed.RecordDecidedAsync());
-        cluster.Run();
-
-        Assert.Equal(applied, KnownToOlderNodes().Select(effect => (effect.RequestId, effect.Change)));
-        Assert.Equal(applied, cluster.Applied);
-
-        IReadOnlyList<ScalingEffect> KnownToOlderNodes() => cluster.Run(() => new RegisterEffectStore(survivor).ListAsync("", 100)).Effects;
+        Assert.Equal([EffectWriteStatus.Written], statuses.Distinct());
+        Assert.Equal(effects.Select(effect => (effect.RequestId, 1)), cluster.Applied.OrderBy(one => one.Id, StringComparer.Ordinal));
+        Assert.Equal(effects, List(cluster));
     }
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Should_find_exactly_the_applied_requests_of_crashed_owners(bool singleRecord)
+    public void Should_find_exactly_the_applied_requests_of_crashed_owners(bool ownersRecordApart)
     {
         var cluster = new ModelCluster(1);
-        var (survivor, effects) = (new ModelNode(cluster) { SingleRecord = singleRecord }, CrashOwnersAtEveryStep(cluster));
+        var survivor = new ModelNode(cluster);
+        var effects = CrashOwnersAtEveryStep(cluster, ownersRecordApart);
         var applied = cluster.Applied.ToList();
 
         var reads = effects.ConvertAll(effect => cluster.Run(() => survivor.Store.ReadAsync(effect.RequestId)));
@@ -140,11 +137,12 @@ public sealed class RequestModelTests
         Assert.Contains(reads, read => read.Error is not null);
     }
 
-    private static List<ScalingEffect> CrashOwnersAtEveryStep(ModelCluster cluster) =>
+    private static List<ScalingEffect> CrashOwnersAtEveryStep(ModelCluster cluster, bool recordsApart = false) =>
     [
         .. Enumerable.Range(0, 24).Select(crashAt =>
         {
-            var (owner, effect) = (new ModelNode(cluster), new ScalingEffect($"r{crashAt:00}", Create(cluster, "acme", $"g{crashAt}"), 1));
+            var owner = new ModelNode(cluster) { RecordsApart = recordsApart };
+            var effect = new ScalingEffect($"r{crashAt:00}", Create(cluster, "acme", $"g{crashAt}"), 1);
             cluster.After(0, () => _ = owner.Store.WriteAsync(effect));
             cluster.After(crashAt, () => owner.IsCrashed = true);
             cluster.Run();
@@ -203,11 +201,10 @@ public sealed class RequestModelTests
         ResendAll();
         return cluster.Statuses;
 
-        // By seed: no node, some nodes or all nodes keep a single record.
+        // By seed: no node, some nodes or all nodes record apart.
         ModelNode Start() => new(cluster)
         {
-            Batches = random.Next(8) > 0,
-            SingleRecord = random.Next(2) < seed / 2 % 3,
+            RecordsApart = random.Next(2) < seed / 2 % 3,
             SkewMs = seed % 3 * random.Next(-1000, 1000),
         };
 
@@ -267,8 +264,15 @@ public sealed class RequestModelTests
         0 => (await node.Store.ScaleAsync(effect)).Write,
         1 => await ReleasedAsync(node, effect),
         2 => (await node.Store.ReadAsync(effect.RequestId)).Effect == effect ? EffectWrite.Written : await ReleasedAsync(node, effect),
+        3 => await KeyedAsync(node, effect),
         _ => await node.Store.WriteAsync(effect),
     };
+
+    private static async Task<EffectWrite> KeyedAsync(ModelNode node, ScalingEffect effect)
+    {
+        await node.MarkAsKeyAsync(effect.RequestId);
+        return await node.Store.WriteAsync(effect);
+    }
 
     /// <summary>
     /// Submits as release be13fe2 does through pbm, without first reading the effect. Returns null unless the request executed.

@@ -57,7 +57,7 @@ public sealed class RequestRouteModelTests
 
         return ids.Count(id => Check($"seed {seed}: {id.Id}", id, cluster));
 
-        ModelNode Start() => new(cluster) { Batches = random.Next(8) > 0, SingleRecord = random.Next(2) < seed % 3 };
+        ModelNode Start() => new(cluster) { RecordsApart = random.Next(2) < seed % 3 };
 
         void Crash(int index)
         {

@@ -1,4 +1,3 @@
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Requests.Records;
@@ -50,9 +49,9 @@ public sealed class RequestScriptTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void An_id_applies_once_per_group_whichever_route_is_first(bool singleRecord)
+    public void An_id_applies_once_per_group_whichever_route_is_first(bool recordsApart)
     {
-        var (api, node) = (Create("api"), new ModelNode(_cluster) { SingleRecord = singleRecord });
+        var (api, node) = (Create("api"), new ModelNode(_cluster) { RecordsApart = recordsApart });
         Submit("request-first", node);
         InterruptAfterDecision("interrupted");
         ScaleByKey(_web, "key-first");
@@ -71,12 +70,14 @@ public sealed class RequestScriptTests
     }
 
     [Theory]
-    [InlineData(true, true)]
-    [InlineData(true, false)]
     [InlineData(false, false)]
-    public void A_retry_gets_the_original_answer_of_the_group(bool batches, bool singleRecord)
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void A_retry_gets_the_original_answer_of_the_group(bool isKeyed, bool recordsApart)
     {
-        var node = new ModelNode(_cluster) { Batches = batches, SingleRecord = singleRecord };
+        var node = new ModelNode(_cluster) { RecordsApart = recordsApart };
+        if (isKeyed)
+            MarkAsKeys("down", "up");
         Assert.Equal((GroupOutcome.NoChange, 0, false), Answer("down", -1));
         Assert.Equal((GroupOutcome.Done, 2, false), Answer("up", 2));
         for (var i = 0; i < 30; i++)
@@ -97,9 +98,11 @@ public sealed class RequestScriptTests
     [InlineData(true, false)]
     [InlineData(false, true)]
     [InlineData(false, false)]
-    public void A_new_request_goes_to_the_group_that_now_has_the_name(bool batches, bool deletes)
+    public void A_new_request_goes_to_the_group_that_now_has_the_name(bool isKeyed, bool deletes)
     {
-        var node = new ModelNode(_cluster) { Batches = batches };
+        var node = new ModelNode(_cluster);
+        if (isKeyed)
+            MarkAsKeys("before", "after");
         Submit("before", node);
         var successor = Replace(deletes);
 
@@ -148,17 +151,18 @@ public sealed class RequestScriptTests
     [Fact]
     public void A_keyed_request_does_not_repeat_if_its_key_expires_while_the_clock_goes_back()
     {
-        Submit("order", new ModelNode(_cluster) { Batches = false, Fails = _ => _cluster.Applied.Count > 0 });
+        MarkAsKeys("order", "new");
+        Submit("order", new ModelNode(_cluster) { Fails = _ => _cluster.Applied.Count > 0 });
         _cluster.ExpireKeys();
 
         Assert.Equal((EffectWriteStatus.Unknown, 1), (Submit("order"), Size(_web)));
-        Assert.Equal((EffectWriteStatus.Written, 2), (Submit("new", new ModelNode(_cluster) { Batches = false }), Size(_web)));
+        Assert.Equal((EffectWriteStatus.Written, 2), (Submit("new"), Size(_web)));
     }
 
     [Fact]
     public void A_restored_request_that_has_no_recorded_target_group_is_not_applied_again()
     {
-        var node = new ModelNode(_cluster) { SingleRecord = true };
+        var node = new ModelNode(_cluster);
         Submit("first", node);
         _cluster.VersionFloor = 1L << 40;
         _cluster.Run(() => new RegisterEffectStore(node).WriteAsync(new("restored", "acme/web", 1)));
@@ -202,11 +206,13 @@ public sealed class RequestScriptTests
     }
 
     [Theory]
-    [InlineData(true, true)]
-    [InlineData(true, false)]
     [InlineData(false, false)]
-    public void A_new_owner_reports_the_original_sizes_while_the_history_still_has_them(bool batches, bool singleRecord)
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void A_new_owner_reports_the_original_sizes_while_the_history_still_has_them(bool isKeyed, bool recordsApart)
     {
+        if (isKeyed)
+            MarkAsKeys("up", "down", "limited");
         Assert.Equal("0 -> 6 False", Report("up", 6, NewOwner()));
         Assert.Equal("6 -> 4 False", Report("down", -2, NewOwner()));
         Assert.Equal("4 -> 0 False", Report("limited", -9, NewOwner()));
@@ -217,7 +223,7 @@ public sealed class RequestScriptTests
 
         Assert.Equal(" -> 0 True", Report("limited", -9, NewOwner()));
 
-        ModelNode NewOwner() => new(_cluster) { Batches = batches, SingleRecord = singleRecord };
+        ModelNode NewOwner() => new(_cluster) { RecordsApart = recordsApart };
     }
 
     [Fact]
@@ -230,27 +236,21 @@ public sealed class RequestScriptTests
         Assert.Equal(("0 -> 1 True", 2), (Report("decided", 1, _node), Size(_web)));
     }
 
-    [Fact]
-    public void The_public_constructors_share_request_IDs_and_keys_too()
-    {
-        var groups = new ScalingGroups(_node, _node, _node);
-        _ = new GroupEffectStore(new RegisterEffectStore(_node), groups, _node, ModelCluster.Settings, _node);
-        Submit("order", _node);
-        Assert.True(_cluster.Run(() => groups.DecideAsync(_web, "order", AddOneToWeb)).Reply!.IsReplay);
-        Assert.Equal(1, Size(_web));
-    }
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void A_request_id_retried_as_an_idempotency_key_does_not_scale_a_new_group_of_the_same_name(bool batches)
+    public void A_request_id_retried_as_an_idempotency_key_does_not_scale_a_new_group_of_the_same_name(bool isKeyed)
     {
-        Submit("order", new ModelNode(_cluster) { Batches = batches });
+        if (isKeyed)
+            MarkAsKeys("order");
+        Submit("order");
         var successor = Replace(deletes: false);
 
         var retry = _cluster.Run(() => _node.Groups.DecideAsync(successor, "order", AddOneToWeb));
         Assert.Equal((GroupOutcome.Done, 1, 0), (retry.Reply!.Outcome, Size(_web), Size(successor)));
     }
+
+    private void MarkAsKeys(params string[] ids) => _cluster.Run(() => Task.WhenAll(ids.Select(_node.MarkAsKeyAsync)));
 
     private string Report(string id, int change, ModelNode node)
     {

@@ -184,9 +184,12 @@ public sealed class NodeSettingsTests
 
     private static string Refusal(NodeOptions options) => Assert.Throws<SettingException>(() => Read(options)).Message;
 
-    [Fact]
-    public void A_node_still_accepts_the_retired_journal_setting() =>
-        Assert.Equal(Valid.Name, Read(Valid with { Overrides = ["actordist.storage.journal=off"] }).Name);
+    [Theory]
+    [InlineData("actordist.storage.journal=off")]
+    [InlineData("actordist.requests.single-record=off")]
+    [InlineData("actordist.requests.single-record=on")]
+    public void A_node_still_accepts_a_retired_setting(string setting) =>
+        Assert.Equal(Valid.Name, Read(Valid with { Overrides = [setting] }).Name);
 
     private static NodeSettings Read(NodeOptions options) => NodeSettings.From(
         HoconLayers.Load(Path.Combine(AppContext.BaseDirectory, "hocon"), options, new Hashtable()), options.Seeds);

@@ -34,9 +34,6 @@ public sealed class InMemoryGroups : IConsensus, IConvergence
     /// <summary>If set, every operation gets this outcome instead of running.</summary>
     public Outcome? Broken { get; set; }
 
-    /// <summary>Selects operations that fail, by returning their outcome.</summary>
-    public Func<RegisterKey, Outcome?> Fails { get; set; } = _ => null;
-
     /// <summary>Every operation waits for this task before it runs.</summary>
     public Task Held { get; set; } = Task.CompletedTask;
 
@@ -47,7 +44,7 @@ public sealed class InMemoryGroups : IConsensus, IConvergence
     {
         Interlocked.Increment(ref _came);
         await Held;
-        if ((Broken ?? Fails(key)) is { } broken)
+        if (Broken is { } broken)
             return new ConsensusAnswer(broken, null, null);
         lock (_lock)
             return Execute(key, body, options);

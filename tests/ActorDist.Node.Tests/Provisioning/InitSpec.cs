@@ -89,8 +89,7 @@ public sealed class InitSpec : IDisposable
         var added = Read("n2");
         Assert.Equal(("n2", "10.77.0.2", "debug"), (added.Name, added.Peers.Self.Host, added.Config.GetString("actordist.log.level")));
         Assert.Equal((IPAddress.Any, IPAddress.Loopback), (added.Http.Address, added.Pbm.EndPoint.Address));
-        Assert.All(["requests.single-record", "node.verify-tokens"],
-            setting => Assert.True(added.Config.GetBoolean($"actordist.{setting}")));
+        Assert.True(added.Config.GetBoolean("actordist.node.verify-tokens"));
     }
 
     [Theory]

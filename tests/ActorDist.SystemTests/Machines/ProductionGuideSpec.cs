@@ -54,7 +54,7 @@ public sealed class ProductionGuideSpec : MachinesTest
         await FollowAsync("Run it as a service", Prepare("n5")[0]);
         var nodes = Machines.Skip(1).ToList();
         await ReadyAsync(nodes);
-        Assert.Contains("single-record = on", await RunAsync("n5", "cat /etc/actordist/node.conf"), StringComparison.Ordinal);
+        Assert.Contains("stream-port = 4055", await RunAsync("n5", "cat /etc/actordist/node.conf"), StringComparison.Ordinal);
 
         var steps = Manual("Back up and restore");
         Assert.DoesNotContain("without", await AdminAsync(steps[0]), StringComparison.Ordinal);

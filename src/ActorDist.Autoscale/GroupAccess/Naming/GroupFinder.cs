@@ -17,10 +17,8 @@ internal sealed class GroupFinder(GroupReads reads, FixedNames fixedNames, TimeP
     /// <summary>
     /// Resolves a group from the index alone, so the cost does not grow with the number of groups. Returns null if a full search is needed.
     /// </summary>
-    /// <remarks>
-    /// Verifying the match can be skipped if the caller's command includes the expected name, because the group then checks it.
-    /// </remarks>
-    public async Task<string?> TryFindAsync(string group, bool confirms = true)
+    /// <remarks>The match is not verified, so the caller's command must include the expected name.</remarks>
+    public async Task<string?> TryFindAsync(string group)
     {
         var (tenant, called) = Split(group);
         if (tenant is not null && !TenantStateMachine.IsValid(tenant))
@@ -28,7 +26,7 @@ internal sealed class GroupFinder(GroupReads reads, FixedNames fixedNames, TimeP
         if (Guid.TryParse(called, out var id))
             return tenant is null ? null : $"{tenant}/{id}";
         var hits = await _index.FindAsync(tenant, called);
-        return !confirms && hits is [var only] ? only : await ConfirmAsync(hits, called);
+        return hits is [var only] ? only : null;
     }
 
     /// <inheritdoc cref="ScalingGroups.FindAsync"/>

@@ -82,11 +82,11 @@ public sealed class GroupNames
     /// <summary>
     /// Resolves a name from the cache or index, or returns null. The result may be seconds old, so the group must verify its name.
     /// </summary>
-    internal async ValueTask<string?> TryFindAsync(string called, Func<bool> groupChecksName)
+    internal async ValueTask<string?> TryFindAsync(string called)
     {
         if (Known(called) is { } known)
             return known;
-        var found = await _finder.TryFindAsync(called, confirms: !groupChecksName());
+        var found = await _finder.TryFindAsync(called);
         if (found is not null)
             Know(called, found);
         return found;

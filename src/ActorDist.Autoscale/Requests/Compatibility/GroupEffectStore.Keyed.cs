@@ -3,13 +3,13 @@ using ActorDist.Autoscale.Requests.Records;
 
 namespace ActorDist.Autoscale.Doors;
 
-// A keyed request uses its ID as the group's idempotency key. See RequestCompatibility for when that is necessary.
+// A keyed request uses its ID as the group's idempotency key. docs/internals/scaling-requests.md says when that is necessary.
 public sealed partial class GroupEffectStore
 {
     private async Task<EffectWrite> ContinueKeyedAsync(ScalingEffect effect, RequestRecord record)
     {
         if (record.State == RequestState.Keyed)
-            return await _compatibility.ResumeAsync(record.Target!);
+            return await _keyed.ResumeAsync(record.Target!);
         if (await Answers.FirstMeantAsync(effect, record) is { } group)
             return await StartKeyedAsync(effect, group);
         return await WithGroupAsync(effect, StartKeyedAsync);
@@ -17,7 +17,7 @@ public sealed partial class GroupEffectStore
 
     private async Task<EffectWrite> StartKeyedAsync(ScalingEffect effect, string group)
     {
-        var (result, earlier) = await _compatibility.StartAsync(effect, group);
+        var (result, earlier) = await _keyed.StartAsync(effect, group);
         return result ?? await ContinueAsync(effect, earlier!);
     }
 }

@@ -10,7 +10,7 @@ namespace ActorDist.Autoscale.Requests.Compatibility;
 /// <see cref="RequestTarget"/> has only a wall-clock time. To relate the two, the cluster stores a note with the uptime period in which
 /// each wall-clock hour was first seen.
 /// </summary>
-internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings settings, bool countsUptime)
+internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings settings)
 {
     /// <summary>An arbitrary constant that separates the notes from idempotency records, whose identities are hashes.</summary>
     public const ulong Notes = 0x6b65_7965_642d_6174;
@@ -26,7 +26,7 @@ internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings se
         Volatile.Write(ref _noted, SlotOf(target));
     }
 
-    /// <summary>Requires the request to be recent by both uptime and wall clock, because older nodes do not write uptime notes.</summary>
+    /// <summary>Requires the request to be recent by both uptime and wall clock, because a stored request may have no note.</summary>
     public async Task<bool> MayResendAsync(RequestTarget target, long nowMs) =>
         Math.Abs(nowMs - target.AtMs) < settings.Remember.TotalMilliseconds / 2 && await UptimeSinceAsync(target) < settings.Remember / 2;
 
@@ -34,8 +34,6 @@ internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings se
 
     private async Task<TimeSpan> UptimeSinceAsync(RequestTarget target)
     {
-        if (!countsUptime)
-            return TimeSpan.Zero;
         var period = await registers.ReadPeriodAsync();
         var note = await registers.ExecuteAsync(
             ReceiptStateMachine.KeyOf(new OpId(Notes, (ulong)SlotOf(target))),

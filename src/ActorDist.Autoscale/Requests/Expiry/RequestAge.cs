@@ -17,7 +17,7 @@ internal sealed record RequestAge(TimeSpan Retention, TimeSpan PeriodLength, lon
 
     /// <summary>
     /// Returns the record stamped with the current period, or null if no stamp is needed now. Format 1 has no spare field, so the stamp
-    /// overwrites the timestamp, but only once older nodes would consider the record expired anyway.
+    /// overwrites the timestamp, but only once the record has expired by the wall clock.
     /// </summary>
     public byte[]? Stamp(RequestRecord record)
     {
@@ -25,17 +25,23 @@ internal sealed record RequestAge(TimeSpan Retention, TimeSpan PeriodLength, lon
             return null;
         if (record.Claim is { } claim)
             return (claim with { SeenInPeriod = Period }).Encode();
-        return IsOldByWallClock(record) ? (record.Target! with { AtMs = Period }).Encode() : null;
+        if (!IsOldByWallClock(record))
+            return null;
+        if (record.Marker is { } marker)
+            return (marker with { AtMs = Period }).Encode();
+        return (record.Target! with { AtMs = Period }).Encode();
     }
 
-    private bool IsOldByWallClock(RequestRecord record) => NowMs - record.Target!.AtMs >= Retention.TotalMilliseconds;
+    private static long TimeOf(RequestRecord record) => record.Marker?.AtMs ?? record.Target!.AtMs;
+
+    private bool IsOldByWallClock(RequestRecord record) => NowMs - TimeOf(record) >= Retention.TotalMilliseconds;
 
     /// <summary>
     /// Reads the stamp. A value above the current period is ignored: it is a wall-clock time, or comes from another cluster's backup.
     /// </summary>
     private long? StampOf(RequestRecord record)
     {
-        var seen = record.Claim is { } claim ? claim.SeenInPeriod : record.Target!.AtMs;
+        var seen = record.Claim is { } claim ? claim.SeenInPeriod : TimeOf(record);
         return seen <= Period ? seen : null;
     }
 }

@@ -88,7 +88,6 @@ internal sealed class RequestExpiry : ReceiveActor, IWithTimers
         await ExecuteAsync(targetKey, RequestRemoval.At(target.Version!.Value), read: null);
     }
 
-    /// <summary>Proposes here, because a node of an older version does not know the removal command.</summary>
     private async Task<Outcome> ExecuteAsync(RegisterKey key, byte[] command, ReadMode? read)
     {
         var outcome = (await _consensus.ExecuteAsync(key, command, new OperationOptions(read, ProposeHere: true))).Outcome;

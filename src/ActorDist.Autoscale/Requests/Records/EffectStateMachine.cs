@@ -38,9 +38,9 @@ public sealed class EffectStateMachine : IStateMachine
         var operation = (EffectOperation)reader.Byte("operation");
         switch (operation)
         {
-            case EffectOperation.Get or EffectOperation.Prepare:
+            case EffectOperation.Get:
                 reader.End("command");
-                return operation == EffectOperation.Get;
+                return true;
             case EffectOperation.Record:
                 EffectEncoding.Decode("", body[EffectCommand.HeadBytes..]);
                 return false;

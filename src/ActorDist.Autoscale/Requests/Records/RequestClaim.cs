@@ -5,8 +5,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>
-/// The idempotency record in <c>request-target/ID</c> of a request that goes through its group's <see cref="RequestLedger"/>. Older
-/// nodes do not know that ledger. They reject both formats, so they cannot apply the request a second time.
+/// The idempotency record in <c>request-target/ID</c> of a request that goes through its group's <see cref="RequestLedger"/>.
 /// </summary>
 /// <param name="Target">The request and its group.</param>
 /// <param name="Token">Random. Identifies the request in the ledger, and tells an attempt whether it made the claim.</param>
@@ -58,7 +57,7 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
         var outcome = (GroupOutcome)reader.Byte("rejection");
         var target = RequestTarget.DecodeFormat1(requestId, encoded[reader.Bytes("target", encoded.Length)]);
 
-        // Older nodes neither write nor read the last two fields.
+        // A stored claim may end before either of the last two fields.
         ScaleResult? decision = null;
         if (reader.Position < encoded.Length && reader.Flag("has decision"))
             decision = ScaleResult.Read(ref reader);

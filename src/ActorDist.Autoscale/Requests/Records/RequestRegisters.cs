@@ -7,12 +7,16 @@ namespace ActorDist.Autoscale.Requests.Records;
 /// <summary>Reads and writes a request's registers. A failed or unknown outcome throws <see cref="QuorumUnavailableException"/>.</summary>
 internal sealed class RequestRegisters(IConsensus consensus)
 {
-    private static readonly byte[] Prepare = [EffectCommand.Format, (byte)EffectOperation.Prepare];
+    /// <summary>Before a restore writes anything, it makes new registers start above this version.</summary>
+    private const long FirstRestoredVersion = 1L << 40;
 
-    public Task<ScalingEffect?> ReadEffectAsync(string id) => EffectAsync(id, EffectCommand.Get(), ReadMode.Linearizable);
+    private Task<IReadOnlyList<RegisterKey>>? _firstEffect;
 
-    /// <inheritdoc cref="EffectOperation.Prepare"/>
-    public Task<ScalingEffect?> PrepareEffectAsync(string id) => EffectAsync(id, Prepare, read: null);
+    public async Task<ScalingEffect?> ReadEffectAsync(string id)
+    {
+        var content = await ExecuteAsync(EffectStateMachine.KeyOf(id), EffectCommand.Get(), ReadMode.Linearizable);
+        return EffectStateMachine.Standing(id, content.Span);
+    }
 
     public Task<ReadOnlyMemory<byte>> ReadTargetAsync(string id) =>
         ExecuteAsync(RequestTargetStateMachine.KeyOf(id), RequestTargetStateMachine.Get(), ReadMode.Linearizable);
@@ -30,13 +34,28 @@ internal sealed class RequestRegisters(IConsensus consensus)
             return null;
 
         var record = await ReadAsync(id);
-        if (record.Target is not { IsKeyMarker: false } target)
+        if (record.Target is not { } target)
             return null;
         return (target.Tenant, target.Name) == (tenant, name) ? target.Group : null;
     }
 
-    public Task<(ReadOnlyMemory<byte> Content, long? Version)> ClaimAsync(RequestClaim claim) =>
-        ProposeAsync(RequestTargetStateMachine.KeyOf(claim.Id), RequestTargetStateMachine.Claim(claim), read: null);
+    /// <summary>
+    /// Stores a claim unless the ID is bound. A new claim does not prove that a request is new, because 0.1.323 stored effects without
+    /// targets. So <c>request/ID</c> is read too, unless the cluster had no such register and has restored no other cluster's backup.
+    /// </summary>
+    public async Task<RequestRecord> ClaimAsync(RequestClaim claim)
+    {
+        var effect = await HadEffectsAsync() ? ReadEffectAsync(claim.Id) : null;
+        var (stored, version) = await ProposeAsync(
+            RequestTargetStateMachine.KeyOf(claim.Id), RequestTargetStateMachine.Claim(claim), read: null);
+        var record = RequestRecord.Of(claim.Id, effect: null, stored.Span);
+        var isCertainlyNew = effect is null && record.Claim == claim && version < FirstRestoredVersion;
+        if (isCertainlyNew)
+            return record;
+
+        var storedEffect = await (effect ?? ReadEffectAsync(claim.Id));
+        return RequestRecord.Of(claim.Id, storedEffect, stored.Span);
+    }
 
     public async Task<ReadOnlyMemory<byte>> ExecuteAsync(RegisterKey key, byte[] command, ReadMode? read) =>
         (await ProposeAsync(key, command, read)).Reply;
@@ -49,11 +68,11 @@ internal sealed class RequestRegisters(IConsensus consensus)
     }
 
     /// <summary>Stores a target unless the ID is bound. The result does not include <c>request/ID</c>.</summary>
-    public async Task<RequestRecord> SettleAsync(RequestTarget target)
-    {
-        var id = target.Effect.RequestId;
-        return RequestRecord.Of(id, effect: null, (await WriteTargetAsync(id, RequestTargetStateMachine.Settle(target))).Span);
-    }
+    public Task<RequestRecord> SettleAsync(RequestTarget target) =>
+        WriteRecordAsync(target.Effect.RequestId, RequestTargetStateMachine.Settle(target));
+
+    /// <summary>Stores a marker unless the ID is bound. The result does not include <c>request/ID</c>.</summary>
+    public Task<RequestRecord> MarkAsync(KeyMarker marker) => WriteRecordAsync(marker.Id, RequestTargetStateMachine.Mark(marker));
 
     /// <summary>Compare-and-swap. Returns whether the register now holds the new content.</summary>
     public async Task<bool> SwapAsync(string id, ReadOnlyMemory<byte> expected, byte[] next) =>
@@ -88,8 +107,24 @@ internal sealed class RequestRegisters(IConsensus consensus)
     private static RequestClaim? ClaimIn(ReadOnlyMemory<byte> content, string id, ulong token) =>
         RequestClaim.Decode(id, content.Span) is { } claim && claim.Token == token ? claim : null;
 
-    private async Task<ScalingEffect?> EffectAsync(string id, byte[] command, ReadMode? read) =>
-        EffectStateMachine.Standing(id, (await ExecuteAsync(EffectStateMachine.KeyOf(id), command, read)).Span);
+    private async Task<RequestRecord> WriteRecordAsync(string id, byte[] command) =>
+        RequestRecord.Of(id, effect: null, (await WriteTargetAsync(id, command)).Span);
+
+    /// <summary>
+    /// Whether the cluster has any <c>request/ID</c> register. The check runs once in the background, and the result is true until it
+    /// completes.
+    /// </summary>
+    private async ValueTask<bool> HadEffectsAsync()
+    {
+        var listing = _firstEffect;
+        if (listing is null || listing.IsFaulted)
+        {
+            listing = consensus.ListAsync(EffectStateMachine.KindName, "", 1);
+            _firstEffect = listing;
+        }
+
+        return !listing.IsCompletedSuccessfully || (await listing).Count > 0;
+    }
 
     private async Task<(ReadOnlyMemory<byte> Reply, long? Version)> ProposeAsync(RegisterKey key, byte[] command, ReadMode? read)
     {

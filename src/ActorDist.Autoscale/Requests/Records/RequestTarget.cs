@@ -1,5 +1,6 @@
 using System.Text;
 using ActorDist.Autoscale.GroupAccess.Naming;
+using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Core.StateMachines.Encoding;
 
@@ -18,22 +19,13 @@ public sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs
     /// <summary>Longest name of a group, in bytes of UTF-8.</summary>
     private const int MaxGroupBytes = 512;
 
-    private const string MarkerGroup = "idempotency-key";
-
-    /// <summary>Whether this only marks the ID as <see cref="RequestState.UsedAsKey"/>.</summary>
-    internal bool IsKeyMarker => Group is MarkerGroup;
-
-    internal string Tenant => (IsKeyMarker ? Effect.GroupId : Group).Split('/')[0];
+    internal string Tenant => Group.Split('/')[0];
 
     /// <summary>The name that the group must have, or null if the request gave the group's ID.</summary>
     internal string? Name => GroupFinder.NameIn(Effect.GroupId, Group);
 
-    /// <summary>
-    /// Creates the marker for an ID that is used as an idempotency key. An older node sees it as a conflicting request, and so rejects the
-    /// ID.
-    /// </summary>
-    internal static RequestTarget KeyMarker(ScalingEffect effect, long nowMs) =>
-        new(effect with { GroupId = $"{effect.GroupId} (by Idempotency-Key)" }, MarkerGroup, nowMs);
+    /// <summary>The command for the group, which rejects it if it no longer has the name that the client gave.</summary>
+    internal GroupCommand.Scale ScaleCommand(CommandStamp stamp) => new(stamp, Effect.Change) { ExpectedName = Name };
 
     /// <summary>Decodes the target of the given request.</summary>
     /// <exception cref="FormatException">The data is malformed or has an unknown format.</exception>

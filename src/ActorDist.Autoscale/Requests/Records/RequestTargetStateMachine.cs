@@ -39,6 +39,9 @@ public sealed class RequestTargetStateMachine : IStateMachine
     /// <summary>Encodes a command that stores a target unless the request ID is already bound.</summary>
     public static byte[] Settle(RequestTarget target) => [Format, (byte)Operation.Settle, .. target.Encode()];
 
+    /// <summary>Stores a marker unless the request ID is already bound.</summary>
+    internal static byte[] Mark(KeyMarker marker) => [Format, (byte)Operation.Settle, .. marker.Encode()];
+
     /// <summary>Stores a claim if the register is empty.</summary>
     internal static byte[] Claim(RequestClaim claim) => [Format, (byte)Operation.Settle, .. claim.Encode()];
 
@@ -103,7 +106,7 @@ public sealed class RequestTargetStateMachine : IStateMachine
 
         // A key marker blocks a claim, but a plain target may overwrite it.
         var isPlainTarget = RequestClaim.Decode("", proposed) is null;
-        return isPlainTarget && RequestTarget.Decode("", current.Content.Span).IsKeyMarker;
+        return isPlainTarget && RequestRecord.Of("", effect: null, current.Content.Span).Marker is not null;
     }
 
     private static bool MayUpdate(in Snapshot current, ReadOnlySpan<byte> proposed)

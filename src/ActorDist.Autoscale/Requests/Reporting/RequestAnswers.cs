@@ -39,7 +39,7 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
     /// If the ID was first used as an idempotency key, returns the group that the name resolved to at that time. Otherwise null.
     /// </summary>
     public async Task<string?> FirstMeantAsync(ScalingEffect effect, RequestRecord record) =>
-        record.Target is { IsKeyMarker: true } marker
+        record.Marker is { } marker
             ? await groups.Addressees.RecallAsync(marker.Tenant, effect.GroupId, effect.RequestId)
             : null;
 
@@ -65,8 +65,7 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
     private async Task<bool> IsAppliedAsync(RequestClaim claim)
     {
         var group = await groups.Reads.ReadAsync(claim.Target.Group);
-        var ledger = RequestLedger.Decode(group?.Keys.Ledger ?? default);
-        if (ledger.DecisionOf(claim.Token) is { } decision)
+        if (group?.Ledger.DecisionOf(claim.Token) is { } decision)
             return decision.Outcome is GroupOutcome.Done or GroupOutcome.NoChange;
 
         var record = await _registers.ReadAsync(claim.Id);
@@ -81,7 +80,7 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
         if (record.State is RequestState.New or RequestState.Claimed)
             return null;
 
-        var target = record.Target is { IsKeyMarker: false } bound ? bound : null;
+        var target = record.Target;
         var storedEffect = record.Effect ?? target?.Effect;
         if (storedEffect is not null && storedEffect != effect)
             return null;
@@ -123,14 +122,13 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
         return new RequestReport(answer, before, after) { IsRepeat = isRepeat };
     }
 
-    /// <summary>Without <c>single-record</c>, the decision is only in the ledger. It is copied to the claim for later retries.</summary>
+    /// <summary>If the effect is in <c>request/ID</c>, only the ledger has the decision. It is copied to the claim for retries.</summary>
     private async Task<ScaleResult?> DecisionAsync(RequestClaim claim, GroupState? group)
     {
         if (claim.Decision is not null)
             return claim.Decision;
 
-        var ledger = RequestLedger.Decode(group?.Keys.Ledger ?? default);
-        if (ledger.DecisionOf(claim.Token) is not { } decision)
+        if (group?.Ledger.DecisionOf(claim.Token) is not { } decision)
             return null;
         await _registers.UpdateAsync(claim with { Decision = decision, IsShared = true });
         return decision;

@@ -106,7 +106,7 @@ internal static class BenchScalingCommand
 
         ISystemUnderTest CreateSystem(string name, string[] settings) => name is SystemNames.Etcd
             ? new EtcdSystem(etcd!, leaderOnly: true)
-            : new NodeSystem("production", [.. settings, .. InitSettingsOf(name), .. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
+            : new NodeSystem("production", [.. settings, .. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
             {
                 Name = name,
                 Spares = name is Larger ? spares : 0,
@@ -142,7 +142,7 @@ internal static class BenchScalingCommand
         ParseResult parsed, string name, IProgress<string> progress, CancellationToken cancellation)
     {
         const int Requests = 1000;
-        await using var nodes = new NodeSystem("demo", [.. InitSettingsOf(name), .. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
+        await using var nodes = new NodeSystem("demo", [.. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
         {
             Nodes = 5,
             Cloud = CloudOf(parsed),
@@ -156,11 +156,6 @@ internal static class BenchScalingCommand
         var summary = JsonSerializer.Deserialize<LoadSummary>(output.Trim().Split('\n')[^1], JsonSerializerOptions.Web)!;
         return new Measurement(summary.PerSecond, summary.P50Ms, summary.P99Ms, cpu, 0, summary.Failed, summary.Unknown, null);
     }
-
-    /// <summary>
-    /// The settings that <c>actordist init</c> gives a new cluster. They are omitted for the compared version, which may not know them.
-    /// </summary>
-    private static string[] InitSettingsOf(string name) => name is Other ? [] : ["actordist.requests.single-record=on"];
 
     private static string? ProgramOf(ParseResult parsed, string name) => name is Other ? parsed.GetRequiredValue(Beside).FullName : null;
 

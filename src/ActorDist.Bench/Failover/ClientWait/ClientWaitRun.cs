@@ -21,7 +21,7 @@ internal sealed class ClientWaitRun(int rounds, IReadOnlyList<string> chosen, Cl
 
     public async Task RunAsync(string profile, CancellationToken cancellation)
     {
-        var spec = ClusterSpec.Of(MemberFaults.Members, profile, freePorts: false, ["actordist.requests.single-record=on"]).WithTls();
+        var spec = ClusterSpec.Of(MemberFaults.Members, profile, freePorts: false, []).WithTls();
         await using var links = await NamespaceLinks.CreateAsync(spec.Nodes, cancellation);
         spec = spec with { Nodes = [.. spec.Nodes.Select(links.Inside)] };
         if (!File.Exists(GuideBalancer.Program))

@@ -19,7 +19,7 @@ internal sealed class NodeCascade : IClusterExperiment
 
     public string Claim => "Without admission control, overloaded nodes finish almost nothing in time. With it, they reject the excess and keep serving.";
 
-    public ClusterSpec Cluster => ClusterSpec.Of(3, "production", freePorts: true, ["actordist.requests.single-record=on"]).WithTls();
+    public ClusterSpec Cluster => ClusterSpec.Of(3, "production", freePorts: true, []).WithTls();
 
     public bool NeedsSharedNetwork => true;
 

@@ -147,7 +147,7 @@ internal sealed class PlanGenerator(int seed)
     private ClusterPlan DrawMixed()
     {
         var plan = OneIn(8)
-            ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], [])
+            ? new(seed, 5, GrowsFromOne: false, "demo", [], ["requests", "registers"], [])
             : DrawCluster();
         return WithEnding(WithFaults(plan, lastingKind: null, burstCount: 3), rarity: 1);
     }
@@ -187,7 +187,6 @@ internal sealed class PlanGenerator(int seed)
             [
                 .. Variations.Where(_ => OneIn(3)),
                 .. Costs.Select(choice => OneIn(24) ? choice.Costly : choice.Usual),
-                $"actordist.requests.single-record={Any("on", "off")}",
             ],
             [.. OneIn(3) ? [] : (string[])["requests"], .. Workloads.Select(row => Any(row)), "single-writer"],
             [])
