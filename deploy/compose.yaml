@@ -3,6 +3,7 @@
 #   chmod 700 cluster && chmod -R a+rX cluster/n?      (the image's user can read its mount, and other users of this machine cannot)
 #   VERSION=0.1.$(git rev-list --count HEAD) docker compose build && docker compose up -d
 #   docker compose exec n1 pbm cluster doctor
+#   rm cluster/n?/bootstrap-permit                     (once all are ready, so that empty volumes never form a new cluster)
 x-node: &node
   image: actordist:local
   pull_policy: never

@@ -45,6 +45,7 @@ start_nodes() {
     # Without downing, a busy machine or a slow link removes no node.
     "$program" --name "n$number" --data "$home/n$number" --profile lab --replicas "$1" --port "$((14052 + number))" \
       --http 0 --http2 0 --pbm 0 "${seeds[@]}" --set 'akka.cluster.downing-provider-class=""' \
+      --set 'actordist.node.bootstrap-permit=""' \
       --set akka.cluster.failure-detector.acceptable-heartbeat-pause=20s "${@:2}" >/dev/null &
     nodes+=("$!")
   done

@@ -73,6 +73,7 @@ public static class NodeCommand
             Examples:
               actordist --name n1 --port 4053 --http 8081 --http2 9081 --pbm 9110 --seed 127.0.0.1:4053 --seed 127.0.0.1:4054 --data ./n1
               actordist --name n2 --port 4054 --http 8082 --http2 9082 --pbm 9111 --seed 127.0.0.1:4053 --seed 127.0.0.1:4054 --data ./n2
+              touch ./n1/bootstrap-permit                        (once, to let empty nodes form a new cluster)
               actordist --name n1 --data ./n1 --profile demo --set actordist.log.level=debug
               actordist --config /etc/actordist/node.conf        (written by actordist init, for several machines)
 

@@ -102,6 +102,7 @@ internal sealed class LeasedCluster(LeasedApp app) : IAsyncDisposable
             [
                 "--name", node.Name, "--host", "127.0.0.1", "--port", $"{node.Port}", "--http", $"{node.HttpPort}", "--http2", "0", "--pbm", "0",
                 "--data", node.Folder, "--seed", $"127.0.0.1:{lockNodes[0].Port}", "--set", "actordist.telemetry.enabled=off",
+                "--set", "actordist.node.bootstrap-permit=\"\"",
                 .. TestProfile.Settings(Downing.Off).SelectMany(setting => (string[])["--set", setting]),
             ];
         }

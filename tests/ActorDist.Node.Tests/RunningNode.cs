@@ -47,6 +47,7 @@ public sealed class RunningNode : IAsyncLifetime
             Replicas = 1,
             Profile = "lab",
         };
+        await File.WriteAllTextAsync(_folder["bootstrap-permit"], "", _leave.Token);
         _process = NodeProcess.RunAsync(options, [_recorder], _leave.Token);
         var file = _folder["endpoints.json"];
         await Eventually.HoldsAsync(() => File.Exists(file) || _process.IsCompleted, "the node listens");
@@ -80,7 +81,7 @@ public sealed class RunningNode : IAsyncLifetime
         _folder.Dispose();
     }
 
-    private static int FreePort()
+    internal static int FreePort()
     {
         using var probe = new TcpListener(IPAddress.Loopback, 0);
         probe.Start();

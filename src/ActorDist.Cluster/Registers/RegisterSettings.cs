@@ -84,7 +84,7 @@ public sealed record RegisterSettings(
             TlsStreamEndPoint = tls,
             AwaitsRestore = root.Switch("actordist.registers.await-restore"),
             JoinsOnly = root.Switch("actordist.node.join-only"),
-            Permit = root.GetString("actordist.node.bootstrap-permit", "") is { Length: > 0 } permit ? new(Path.GetFullPath(permit)) : null,
+            Permit = BootstrapPermit.From(root),
             Idempotency = ReceiptSettings.From(root),
             RecentBytes = root.Size("actordist.registers.recent-bytes"),
             SpreadsProposers = root.Switch("actordist.registers.spread-proposers"),

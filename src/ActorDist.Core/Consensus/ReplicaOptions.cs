@@ -49,6 +49,9 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// <summary>The acknowledgements for which a write drops records. If null, the records stay until they are archived.</summary>
     internal IKnownClients? Clients { get; init; }
 
+    /// <summary>Reads the Unix time in microseconds, at which fencing tokens start. If null, they start at 1.</summary>
+    internal Func<long>? WallTime { get; init; }
+
     /// <summary>
     /// How long a busy register may delay its next round to batch follow-up requests from the previous round's clients, in milliseconds.
     /// Null disables the delay.

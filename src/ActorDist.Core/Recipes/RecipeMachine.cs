@@ -65,6 +65,9 @@ public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[
             : Transition.Unchanged(new RecipeReply(RecipeStatus.Full) { Number = RegisterState.MaxContentBytes }.Encode());
     }
 
+    /// <inheritdoc/>
+    public virtual bool MayStartTokens(in Snapshot current, ReadOnlyMemory<byte> body) => false;
+
     /// <summary>Validates a command, independently of the state.</summary>
     /// <exception cref="FormatException">The command is invalid.</exception>
     protected abstract void Check(RecipeCommand command);

@@ -20,6 +20,14 @@ public interface IStateMachine
     Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body);
 
     /// <summary>
+    /// Whether the command may issue the register's first fencing token. The version then jumps to the wall clock before the command is
+    /// applied, unless it already stems from one. That keeps the tokens above those of an earlier cluster whose data is gone.
+    /// </summary>
+    /// <param name="current">The register as it is.</param>
+    /// <param name="body">An encoded command.</param>
+    bool MayStartTokens(in Snapshot current, ReadOnlyMemory<byte> body) => false;
+
+    /// <summary>
     /// Adapts backed-up content for a restore into another cluster. The original cluster may have continued after the backup.
     /// </summary>
     /// <param name="content">The content in the backup.</param>

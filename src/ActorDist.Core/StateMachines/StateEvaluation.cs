@@ -51,6 +51,9 @@ public sealed class StateEvaluation
     /// <inheritdoc cref="Consensus.ReplicaOptions.Clients"/>
     internal IKnownClients? Clients { get; init; }
 
+    /// <inheritdoc cref="Consensus.ReplicaOptions.WallTime"/>
+    internal Func<long>? WallTime { get; init; }
+
     private ReadOnlySpan<OperationRecord> Records => _operations is null ? _base.Operations.Span : CollectionsMarshal.AsSpan(_operations);
 
     /// <summary>The state after all commands so far.</summary>
@@ -82,7 +85,8 @@ public sealed class StateEvaluation
         if (_locks is { IsLocked: true } && !_machine.IsRead(command.Body.Span))
             return new Evaluated(Evaluation.Locked, _version, new Vote(VoteKind.Busy, _locks.Writer ?? _locks.Readers[0]).Encode());
 
-        var transition = _machine.Apply(new Snapshot(_version, _exists, _content), command.Body);
+        var current = SnapshotFor(command);
+        var transition = _machine.Apply(current, command.Body);
         if (transition.Kind == TransitionKind.Unchanged)
         {
             // Record the rejection, or another copy could succeed after the client has seen this one fail.
@@ -95,7 +99,7 @@ public sealed class StateEvaluation
             throw new InvalidOperationException($"a command of kind '{_machine.Kind}' changed a register without an operation ID");
         if (transition.Content.Length > RegisterState.MaxContentBytes)
             throw new InvalidOperationException($"kind '{_machine.Kind}' made {transition.Content.Length} bytes of content");
-        _version++;
+        _version = current.Version + 1;
         _exists = transition.Kind == TransitionKind.Changed;
         _content = transition.Content;
         Record(command, transition.Reply);
@@ -164,6 +168,18 @@ public sealed class StateEvaluation
         _content = replacement.Content;
         if (_calls is not null || replacement.Calls is not null)
             _calls = (_calls ?? CallHistory.None).WithBackup(replacement);
+    }
+
+    /// <summary>
+    /// The state that a command sees. Only the proposer reads its clock, and the other replicas accept the resulting state, so they
+    /// cannot disagree.
+    /// </summary>
+    private Snapshot SnapshotFor(Command command)
+    {
+        var current = new Snapshot(_version, _exists, _content);
+        if (WallTime is null || _version >= ClockVersion.Lowest || !_machine.MayStartTokens(current, command.Body))
+            return current;
+        return current with { Version = Math.Max(_version, ClockVersion.At(WallTime())) };
     }
 
     /// <summary>Applies a transaction step, such as a vote, commit or abort.</summary>

@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Globalization;
+using ActorDist.Cluster.Registers.Bootstrap;
 using ActorDist.Core;
 using Akka.Configuration;
 
@@ -103,6 +104,7 @@ public static class HoconLayers
         var (file, folder) = (ReadFile(path), Path.GetDirectoryName(Path.GetFullPath(path))!);
         return Paths
             .Where(setting => file.HasPath(setting) && file.GetString(setting) is { Length: > 0 } relative && !Path.IsPathRooted(relative))
+            .Where(setting => setting is not BootstrapPermit.Setting || file.GetString(setting) is not BootstrapPermit.Auto)
             .Aggregate(file, (layers, setting) => Parse($"{setting} = {Quote(Path.Combine(folder, file.GetString(setting)))}", path).WithFallback(layers));
     }
 

@@ -26,7 +26,7 @@ internal sealed record ClusterSpec(
     /// <summary>The name of the mutant that all nodes run, or null for the real node.</summary>
     public string? Mutant { get; init; }
 
-    /// <summary>Whether the nodes bootstrap only in a folder without data. Older versions of the node lack that setting.</summary>
+    /// <summary>Whether the nodes bootstrap only in a folder without data. If false, they require no permit.</summary>
     public bool UsesPermit { get; init; }
 
     /// <summary>A cluster of n1 to nN.</summary>

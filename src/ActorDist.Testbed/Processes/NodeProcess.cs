@@ -158,7 +158,7 @@ internal sealed class NodeProcess : OwnedProcess
         .. Spec.ClockSkew is { } skew ? (string[])["--clock-skew", skew] : [],
         .. seeds.SelectMany(seed => (string[])["--seed", seed.Address]),
         .. cluster.Cloud is { } cloud ? (string[])["--set", $"actordist.autoscale.cloud.url=\"{cloud.Http}\""] : [],
-        .. cluster.UsesPermit ? (string[])["--set", PreparePermit()] : [],
+        "--set", cluster.UsesPermit ? PreparePermit() : "actordist.node.bootstrap-permit=\"\"",
         .. PrepareTls().Concat(cluster.Settings).Concat(Spec.Settings).SelectMany(setting => (string[])["--set", setting]),
     ];
 }

@@ -63,7 +63,7 @@ public sealed class FoundingTests(ITestOutputHelper output)
         founding.Hear(self, Fresh(1, 0));
         founding.Hear(self, Fresh(2, 0));
         Assert.Equal(
-            "no node has reported a replica set yet. The oldest member bootstraps it once 3 nodes are up",
+            "no node has reported a replica set yet. The oldest member bootstraps it once 3 nodes are up. If they are, read its log",
             founding.Look(self, 3, others).Waits);
         founding.IsOldest = true;
         Assert.Equal(others, founding.Look(self, 3, others).Join);

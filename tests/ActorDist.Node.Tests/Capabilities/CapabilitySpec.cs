@@ -35,6 +35,7 @@ public sealed class CapabilitySpec : IDisposable
             Replicas = 1,
             Profile = "lab",
         };
+        await File.WriteAllTextAsync(_folder["bootstrap-permit"], "", cancel);
         var node = NodeProcess.RunAsync(options, [new TallyCapability()], leave.Token);
         try
         {
@@ -76,6 +77,7 @@ public sealed class CapabilitySpec : IDisposable
         using var leave = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var web = FreePort();
         var options = new NodeOptions { Name = "n1", Data = _folder.Path, Port = FreePort(), Http = web, Http2 = 0, Pbm = 0, Replicas = 1 };
+        await File.WriteAllTextAsync(_folder["bootstrap-permit"], "", cancel);
         var node = NodeProcess.RunAsync(options, [new FailingCapability()], leave.Token);
         try
         {

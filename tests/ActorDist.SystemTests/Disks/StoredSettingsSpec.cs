@@ -35,6 +35,13 @@ public sealed class StoredSettingsSpec : IDisposable
         File.Delete(FileOf("bootstrap-permit"));
         await Recordings.UnpackAsync($"settings-by-{release}.tgz", FileOf(""));
 
+        // The first releases wrote no permit, so a new cluster from their files takes the default one.
+        if (!File.Exists(FileOf("bootstrap-permit")))
+        {
+            Directory.CreateDirectory(FileOf("data"));
+            await File.WriteAllTextAsync(FileOf("data/bootstrap-permit"), "", Cancellation);
+        }
+
         using var node = Script.Start(Program, _home.Path, ["--config", FileOf("node.conf"), .. PortOptions()]);
         using var http = NewClient();
         await Eventually.HoldsAsync(async () => node.HasEnded || await IsReadyAsync(http), "the node is ready");

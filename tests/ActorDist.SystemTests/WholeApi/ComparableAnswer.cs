@@ -7,7 +7,7 @@ namespace ActorDist.SystemTests.WholeApi;
 internal static partial class ComparableAnswer
 {
     /// <summary>Addresses, times, and counters that only have to increase.</summary>
-    private static readonly string[] Varying = ["links", "owner", "bypassedOwner", "time", "version", "token", "repeated"];
+    private static readonly string[] Varying = ["links", "owner", "bypassedOwner", "time", "version", "token", "epoch", "repeated"];
 
     /// <summary>The generated IDs of groups and policies, sessions, and the vertices of a dag.</summary>
     [GeneratedRegex(

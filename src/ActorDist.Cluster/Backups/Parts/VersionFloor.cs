@@ -14,7 +14,7 @@ namespace ActorDist.Cluster.Backups.Parts;
 internal sealed class VersionFloor(ReplicaEngine engine, TimeSpan timeout)
 {
     private const int Attempts = 3;
-    private const long Gap = 1L << 40;
+    private const long Gap = ClockVersion.Lowest;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
 
     // A register that is never written, because no idempotency key hashes to its ID. Reading its version gives the floor.
@@ -26,11 +26,13 @@ internal sealed class VersionFloor(ReplicaEngine engine, TimeSpan timeout)
     public async Task<long> ReadAsync() => (await _states.ReadAsync(NeverWritten)).Version;
 
     /// <summary>
-    /// A version that the lost cluster cannot have reached after its backup: Unix time in microseconds. No register changes once per
-    /// microsecond, and until the year 2255 the number is exact in JSON. If the clock is behind, 2^40 versions are skipped instead.
+    /// A version that the lost cluster cannot have reached after its backup. If the clock is behind, 2^40 versions are skipped instead.
     /// </summary>
-    public static long Above(long highestInBackup, DateTimeOffset now) =>
-        now.ToUnixTimeMilliseconds() * 1000 is var clock && clock > Math.Max(highestInBackup, Gap) ? clock : highestInBackup + Gap;
+    public static long Above(long highestInBackup, DateTimeOffset now)
+    {
+        var clock = ClockVersion.At(now.ToUnixTimeMilliseconds() * 1000);
+        return clock > Math.Max(highestInBackup, Gap) ? clock : highestInBackup + Gap;
+    }
 
     /// <summary>Raises the floor by writing a tombstone with the given version and collecting it.</summary>
     /// <exception cref="BackupException">A replica does not take part.</exception>

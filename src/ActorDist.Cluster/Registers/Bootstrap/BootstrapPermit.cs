@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Storage;
 using ActorDist.Core;
+using Akka.Configuration;
 
 namespace ActorDist.Cluster.Registers.Bootstrap;
 
@@ -10,6 +11,26 @@ namespace ActorDist.Cluster.Registers.Bootstrap;
 internal sealed record BootstrapPermit(string Path)
 {
     public const string FileName = "bootstrap-permit";
+    public const string Setting = "actordist.node.bootstrap-permit";
+
+    /// <summary>The setting's value for the file in the node's data directory.</summary>
+    public const string Auto = "auto";
+
+    private string CommandToCreate => OperatingSystem.IsWindows()
+        ? $"New-Item '{Path.Replace("'", "''", StringComparison.Ordinal)}'"
+        : $"touch '{Path.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+
+    /// <summary>The permit that the settings require, or null for none.</summary>
+    public static BootstrapPermit? From(Config root)
+    {
+        var file = root.GetString(Setting, "");
+        if (file is not Auto)
+            return string.IsNullOrEmpty(file) ? null : new(System.IO.Path.GetFullPath(file));
+
+        // An application that embeds the registers does not name its data directory in the settings.
+        var data = root.GetString("actordist.node.data", "");
+        return string.IsNullOrEmpty(data) ? null : new(System.IO.Path.GetFullPath(System.IO.Path.Combine(data, FileName)));
+    }
 
     public static string TextFor(IEnumerable<string> names) =>
         "# Allows one bootstrap, once all of these nodes are present with empty data directories. The node then deletes this file.\n"
@@ -32,7 +53,7 @@ internal sealed record BootstrapPermit(string Path)
             return Read()?.Except(present, StringComparer.OrdinalIgnoreCase).ToArray() switch
             {
                 null => "this node has not found its cluster. Start the other nodes, or fix the network. Only if no cluster exists, "
-                    + $"allow a new one by creating the empty file {Path}",
+                    + $"allow a new, empty one with: {CommandToCreate}",
                 [] => null,
                 var absent => $"bootstrap requires every node that {Path} lists. Missing: {string.Join(", ", absent)}",
             };

@@ -68,6 +68,7 @@ internal sealed record EngineOptions(
     {
         Quorums = Quorums,
         Clients = Clients,
+        WallTime = static () => KnownClients.WallTime,
         HasOtherStores = true,
         IsReturning = true,
         MaxWaiting = Settings.MaxWaiting,

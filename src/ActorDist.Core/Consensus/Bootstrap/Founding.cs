@@ -128,7 +128,8 @@ public sealed class Founding(bool isFounder, int replicas)
         }
 
         var founder = IsOldest is null ? "first seed" : "oldest member";
-        return $"no node has reported a replica set yet. The {founder} bootstraps it once {replicas} nodes are up";
+        return $"no node has reported a replica set yet. The {founder} bootstraps it once {replicas} nodes are up. "
+            + "If they are, read its log";
     }
 
     private static FoundingStep Wait(string reason) => new() { Waits = reason };

@@ -80,6 +80,7 @@ internal sealed class RoundBatch(ReplicaOptions options)
             InheritedVersion = inheritedVersion,
             RememberedOperations = options.RememberedOperations,
             Clients = options.Clients,
+            WallTime = options.WallTime,
         };
         foreach (var isRead in (ReadOnlySpan<bool>)[false, true])
         {

@@ -1,3 +1,5 @@
+using ActorDist.Core.StateMachines;
+
 namespace ActorDist.Core.Recipes.Granting;
 
 /// <summary>
@@ -11,6 +13,9 @@ namespace ActorDist.Core.Recipes.Granting;
 public abstract class GrantMachine(string kind, params RecipeOperation[] operations) : RecipeMachine<GrantState>(
     kind, [RecipeOperation.Acquire, RecipeOperation.Release, RecipeOperation.Evict, .. operations])
 {
+    /// <summary>Only while the recipe is free, because a waiter's ticket must stay close to the version of its grant.</summary>
+    public override bool MayStartTokens(in Snapshot current, ReadOnlyMemory<byte> body) => !current.Exists;
+
     /// <summary>The recipe's total number of permits, according to a command.</summary>
     protected abstract int LimitOf(RecipeCommand command);
 

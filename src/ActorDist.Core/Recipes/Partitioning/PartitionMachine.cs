@@ -1,5 +1,7 @@
 using ActorDist.Core.StateMachines.Encoding;
 
+using ActorDist.Core.StateMachines;
+
 namespace ActorDist.Core.Recipes.Partitioning;
 
 /// <summary>
@@ -14,6 +16,9 @@ public sealed class PartitionMachine() : RecipeMachine<PartitionState>(
 {
     /// <summary>The key prefix: <c>partition/name</c>.</summary>
     public const string KindName = "partition";
+
+    /// <inheritdoc/>
+    public override bool MayStartTokens(in Snapshot current, ReadOnlyMemory<byte> body) => !current.Exists;
 
     /// <inheritdoc/>
     protected override void Check(RecipeCommand command)

@@ -25,6 +25,10 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
     private const int MaxItemOverhead = 20;
 
     /// <inheritdoc/>
+    public override bool MayStartTokens(in Snapshot current, ReadOnlyMemory<byte> body) =>
+        RecipeCommand.Decode(body).Operation == RecipeOperation.Take;
+
+    /// <inheritdoc/>
     protected override void Check(RecipeCommand command)
     {
         switch (command.Operation)
