@@ -130,9 +130,11 @@ interrupt_requests() {
 
 # Lists the claims on each stopped node's disk.
 list_claims() {
-  local node
+  local node partial=()
+  # Earlier releases lack the flag.
+  [[ $("$program" backup --help) != *--allow-partial* ]] || partial=(--allow-partial)
   for node in n1 n2 n3; do
-    "$program" backup --data "$home/$node" --file "$home/$node.backup" >/dev/null 2>&1
+    "$program" backup --data "$home/$node" --file "$home/$node.backup" "${partial[@]}" >/dev/null 2>&1
     gzip -dc "$home/$node.backup" | grep -aoE 'request-target/cut-[0-9]+' | sort -u
   done >"$home/claims"
 }

@@ -7,9 +7,10 @@ using ActorDist.Pbm.Protocol;
 namespace ActorDist.Pbm;
 
 /// <summary>
-/// <c>backup download</c> and <c>backup upload</c>. Each part of the file is one command on the authenticated connection.
+/// <c>backup download</c>, <c>backup upload</c>, and the copy that <c>backup create</c> makes of a bare name. Each part of the file is one
+/// command on the authenticated connection.
 /// </summary>
-internal sealed class BackupTransfer(PbmConnection connection, string command, string path)
+internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<string> words, string path)
 {
     /// <summary>In Base64, a part must fit the node's line limit of 64 KiB.</summary>
     private const int UploadPartBytes = 32 * 1024;
@@ -19,17 +20,31 @@ internal sealed class BackupTransfer(PbmConnection connection, string command, s
     private long _shownPercent = -1;
 
     /// <summary>Null for any other command, and if the node does not offer this one.</summary>
-    public static BackupTransfer? Of(PbmConnection connection, IReadOnlyList<string> words, PbmFrames.Command? definition) =>
-        definition is not null && words is ["backup", "download" or "upload", "-f" or "-F" or "--file", { Length: > 0 } file]
-            ? new BackupTransfer(connection, words[1], Path.GetFullPath(file))
-            : null;
+    public static BackupTransfer? Of(PbmConnection connection, IReadOnlyList<string> words, PbmFrames.Command? definition)
+    {
+        var file = words switch
+        {
+            ["backup", "download" or "upload", "-f" or "-F" or "--file", var given] => given,
+            ["backup", "create", ..] => BareNameIn(words),
+            _ => null,
+        };
+        return definition is null || string.IsNullOrEmpty(file) ? null : new BackupTransfer(connection, words, Path.GetFullPath(file));
+    }
 
     /// <summary>Yields the progress, and then the result.</summary>
     /// <exception cref="IOException">The file cannot be read or written, here or on the node.</exception>
-    public IAsyncEnumerable<PbmFrames.Incoming> RunAsync(CancellationToken cancel)
+    public IAsyncEnumerable<PbmFrames.Incoming> RunAsync(CancellationToken cancel) => words[1] switch
     {
-        connection.DetectsSilence = true;
-        return command is "download" ? DownloadAsync(cancel) : UploadAsync(cancel);
+        "create" => CreateAsync(cancel),
+        "download" => DownloadAsync(cancel),
+        _ => UploadAsync(cancel),
+    };
+
+    /// <summary>A path is the user's own choice of a place on the node, whose operating system may differ from this one.</summary>
+    private static string? BareNameIn(IReadOnlyList<string> words)
+    {
+        var file = words.SkipWhile(word => word is not ("-f" or "-F" or "--file")).ElementAtOrDefault(1);
+        return file.AsSpan().ContainsAny('/', '\\') ? null : file;
     }
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
@@ -41,39 +56,55 @@ internal sealed class BackupTransfer(PbmConnection connection, string command, s
         Data = JsonElement.Parse(new JsonObject { ["outcome"] = outcome, ["file"] = file, ["bytes"] = bytes }.ToJsonString()),
     };
 
-    private async IAsyncEnumerable<PbmFrames.Incoming> DownloadAsync([EnumeratorCancellation] CancellationToken cancel)
+    /// <summary>Holds the node's result back until the copy is here, because the node's own file is lost with its disk.</summary>
+    private async IAsyncEnumerable<PbmFrames.Incoming> CreateAsync([EnumeratorCancellation] CancellationToken cancel)
     {
         if (Path.Exists(path))
-            throw new IOException($"{path} already exists. Use another folder, or remove it.");
-        var (unfinished, size) = ($"{path}.{Guid.NewGuid():N}.unfinished", long.MaxValue);
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        try
+            throw new IOException($"{path} already exists, and no backup was started. Use another name.");
+        using var file = new DownloadedFile(path);
+        PbmFrames.Incoming? written = null;
+        await foreach (var response in connection.RunAsync(words, cancel))
         {
-            await using (var file = new FileStream(unfinished, options))
-            {
-                while (file.Position < size)
-                {
-                    var answer = await AskAsync(["--offset", Text(file.Position)], cancel);
-                    size = answer.GetProperty("size").GetInt64();
-                    await file.WriteAsync(answer.GetProperty("part").GetBytesFromBase64(), cancel);
-                    if (Progress(file.Position, size) is { } progress)
-                        yield return progress;
-                }
-
-                await file.FlushAsync(cancel);
-                RandomAccess.FlushToDisk(file.SafeFileHandle);
-            }
-
-            File.Move(unfinished, path);
-        }
-        finally
-        {
-            File.Delete(unfinished);
+            if (response is { Final: true, Error: not true })
+                written = response;
+            else
+                yield return response;
         }
 
-        yield return Result("downloaded", path, size);
+        if (written is null)
+            yield break;
+        await foreach (var progress in CopyAsync(file, cancel))
+            yield return progress;
+
+        var data = JsonObject.Create(written.Data!.Value)!;
+        data["copy"] = path;
+        yield return written with { Msg = $"{written.Msg} | copied to {path}", Data = JsonElement.Parse(data.ToJsonString()) };
+    }
+
+    private async IAsyncEnumerable<PbmFrames.Incoming> DownloadAsync([EnumeratorCancellation] CancellationToken cancel)
+    {
+        using var file = new DownloadedFile(path);
+        await foreach (var progress in CopyAsync(file, cancel))
+            yield return progress;
+        yield return Result("downloaded", path, new FileInfo(path).Length);
+    }
+
+    private async IAsyncEnumerable<PbmFrames.Incoming> CopyAsync(DownloadedFile file, [EnumeratorCancellation] CancellationToken cancel)
+    {
+        long? firstSize = null;
+        while (file.Content.Position != firstSize)
+        {
+            var answer = await AskAsync("download", ["--offset", Text(file.Content.Position)], cancel);
+            var size = answer.GetProperty("size").GetInt64();
+            firstSize ??= size;
+            if (size != firstSize)
+                throw new IOException($"{connection.Hello.Node}: {Path.GetFileName(path)} changed during the download. Download it again.");
+            await file.Content.WriteAsync(answer.GetProperty("part").GetBytesFromBase64(), cancel);
+            if (Progress(file.Content.Position, size) is { } progress)
+                yield return progress;
+        }
+
+        file.Complete();
     }
 
     private async IAsyncEnumerable<PbmFrames.Incoming> UploadAsync([EnumeratorCancellation] CancellationToken cancel)
@@ -86,7 +117,8 @@ internal sealed class BackupTransfer(PbmConnection connection, string command, s
         {
             var part = new byte[Math.Min(UploadPartBytes, size - file.Position)];
             await file.ReadExactlyAsync(part, cancel);
-            stored = (await AskAsync([.. first, "--data", Convert.ToBase64String(part)], cancel)).GetProperty("file").GetString()!;
+            var answer = await AskAsync("upload", [.. first, "--data", Convert.ToBase64String(part)], cancel);
+            stored = answer.GetProperty("file").GetString()!;
             if (Progress(file.Position, size) is { } progress)
                 yield return progress;
         }
@@ -102,8 +134,9 @@ internal sealed class BackupTransfer(PbmConnection connection, string command, s
         return Response with { Progress = new PbmFrames.Progress(done, size, "bytes") };
     }
 
-    private async Task<JsonElement> AskAsync(string[] options, CancellationToken cancel)
+    private async Task<JsonElement> AskAsync(string command, string[] options, CancellationToken cancel)
     {
+        connection.DetectsSilence = true;
         var answer = await connection.RunAsync(["backup", command, "-f", Path.GetFileName(path), .. options], cancel).LastAsync(cancel);
         return answer is { Error: not true, Data: { } data } ? data : throw new IOException($"{connection.Hello.Node}: {answer.Msg}");
     }

@@ -20,11 +20,14 @@ internal static class CommandRunner
         var definition = connection.Palettes
             .FirstOrDefault(p => string.Equals(p.Name, invocation.Words[0], StringComparison.Ordinal))
             ?.Find(invocation.Words.Skip(1));
-        var streaming = definition is { Streaming: true };
+
+        // Ctrl+C is the normal end of a stream, but an interrupted backup, check or restore has not succeeded.
+        var streaming = definition is { Streaming: true } && invocation.Words[0] is not "backup";
         var load = LoadRun.Of(invocation.Words, definition);
         var keyed = KeyedCommand.Of(invocation.Words, definition, connection.KeyEpoch);
         var transfer = BackupTransfer.Of(connection, invocation.Words, definition);
-        var limit = invocation.Timeout ?? (streaming || transfer is not null ? Timeout.InfiniteTimeSpan : DefaultTimeout);
+        var isLong = definition is { Streaming: true } || transfer is not null;
+        var limit = invocation.Timeout ?? (isLong ? Timeout.InfiniteTimeSpan : DefaultTimeout);
         var unread = streaming ? OutputReader.Gone : CancellationToken.None;
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancel, unread);
         ending.CancelAfter(limit);

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Palettes;
 using ActorDist.Node.Tests.Commands;
+using ActorDist.Node.Tests.Http;
 using Xunit;
 
 namespace ActorDist.Pbm.Tests;
@@ -10,17 +11,22 @@ namespace ActorDist.Pbm.Tests;
 public sealed class BackupTransferSpec : IAsyncLifetime
 {
     private readonly TemporaryDirectory _files = new();
+    private readonly TextBackups _backups = new();
+
+    /// <summary>A bare name, whose copy goes to the working directory.</summary>
+    private readonly string _name = $"{Guid.NewGuid():N}.backup";
     private DoorHost _node = null!;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync() => _node = await DoorHost.StartAsync(
-        options: null, joined: false, new BackupPalette(backups: null!, new BackupFolder(_files["data"])));
+        options: null, joined: false, new BackupPalette(_backups, new BackupFolder(_files["data"])));
 
     public async ValueTask DisposeAsync()
     {
         await _node.DisposeAsync();
         _files.Dispose();
+        File.Delete(_name);
     }
 
     [Fact]
@@ -30,13 +36,55 @@ public sealed class BackupTransferSpec : IAsyncLifetime
         await File.WriteAllBytesAsync(file, content, Cancel);
         await PbmAsync(0, "uploaded", "upload", "-f", file);
         await PbmAsync(1, "already exists", "upload", "-f", file);
+        await PbmAsync(0, "downloaded", "download", "-f", file);
+        await File.WriteAllTextAsync(file, "another backup", Cancel);
         await PbmAsync(1, "already exists", "download", "-f", file);
+        Assert.Equal("another backup", await File.ReadAllTextAsync(file, Cancel));
         File.Delete(file);
         await PbmAsync(0, "\"bytes\":1200001", "download", $"--file={file}", "--json");
 
         Assert.Equal(content, await File.ReadAllBytesAsync(file, Cancel));
         if (!OperatingSystem.IsWindows())
             Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(file));
+    }
+
+    [Fact]
+    public async Task A_new_backup_with_a_bare_name_is_also_copied_to_the_caller()
+    {
+        await PbmAsync(0, $"| copied to {Path.GetFullPath(_name)}", "create", "-f", _name);
+        Directory.Delete(_files["data"], recursive: true);
+
+        Assert.Equal("content", await File.ReadAllTextAsync(_name, Cancel));
+        await PbmAsync(1, "no backup was started", "create", "-f", _name);
+        Assert.False(Directory.Exists(_files["data"]));
+    }
+
+    [Fact]
+    public async Task A_partial_backup_fails_and_leaves_no_file_unless_it_is_accepted()
+    {
+        _backups.Missing = ["n3"];
+
+        await PbmAsync(1, "--allow-partial", "create", "-f", _name);
+
+        Assert.Empty(Directory.GetFiles(".", $"{_name}*"));
+        await PbmAsync(0, "\"copy\":", "create", "--allow-partial", "-f", _name, "--json");
+    }
+
+    [Fact]
+    public async Task An_interrupted_backup_does_not_report_success()
+    {
+        using var interrupt = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        _backups.Meanwhile = async cancellation =>
+        {
+            await interrupt.CancelAsync();
+            await Task.Delay(Timeout.InfiniteTimeSpan, cancellation);
+        };
+        using var output = new StringWriter();
+
+        var code = await PbmApp.RunAsync([_node.Address, "backup", "create", "-f", _files["monday"]], output, output, interrupt.Token);
+
+        Assert.NotEqual(0, code);
+        await Eventually.HoldsAsync(() => Directory.GetFiles(_files["."], "monday*").Length == 0);
     }
 
     [Fact]

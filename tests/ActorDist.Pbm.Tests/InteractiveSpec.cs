@@ -100,6 +100,23 @@ public sealed class InteractiveSpec
     }
 
     [Fact]
+    [System.Runtime.Versioning.UnsupportedOSPlatform("windows")]
+    public void A_new_history_file_is_private_and_an_old_one_becomes_so()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no file modes.");
+        const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        using var folder = new TemporaryDirectory();
+        var path = folder["history"];
+
+        History.Load(path).Add("register put -k password -v secret");
+        Assert.Equal(Private, File.GetUnixFileMode(path));
+
+        File.SetUnixFileMode(path, Private | UnixFileMode.OtherRead);
+        Assert.Single(History.Load(path).Lines);
+        Assert.Equal(Private, File.GetUnixFileMode(path));
+    }
+
+    [Fact]
     public void The_history_file_is_bounded_and_omits_tokens()
     {
         var path = Path.GetTempFileName();

@@ -46,11 +46,19 @@ internal sealed class Script : IDisposable
     /// <param name="home">The folder for its cluster and its output files.</param>
     /// <param name="environment">Variables in addition to those of this process.</param>
     /// <param name="arguments">Its arguments.</param>
-    public static Script Start(string name, string home, IReadOnlyDictionary<string, string?> environment, params string[] arguments)
+    public static Script Start(string name, string home, IReadOnlyDictionary<string, string?> environment, params string[] arguments) =>
+        Launch(name, home, workingDirectory: "", environment, arguments);
+
+    /// <summary>Starts a script that writes to its working directory, which is <paramref name="home"/>.</summary>
+    public static Script StartInHome(string name, string home, params string[] arguments) => Launch(name, home, home, Nothing, arguments);
+
+    private static Script Launch(
+        string name, string home, string workingDirectory, IReadOnlyDictionary<string, string?> environment, string[] arguments)
     {
         var start = new ProcessStartInfo(ProgramFor(name), arguments)
         {
             UseShellExecute = false,
+            WorkingDirectory = workingDirectory,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             Environment = { ["ACTORDIST_HOME"] = home, ["TMPDIR"] = home },

@@ -21,13 +21,17 @@ internal sealed class BackupClient(
     private const int MostNamed = 3;
 
     /// <inheritdoc/>
-    public async Task<BackupReport> SaveAsync(Stream to, IProgress<BackupProgress>? progress, CancellationToken cancellation)
+    public Task<BackupReport> SaveAsync(Stream to, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
+        SaveAsync(to, key: null, progress, cancellation);
+
+    /// <inheritdoc/>
+    public async Task<BackupReport> SaveAsync(Stream to, string? key, IProgress<BackupProgress>? progress, CancellationToken cancellation)
     {
         RequireRestored();
 
         // Catch up first: keyed CRDT writes block during the snapshot's own catch-up, and this keeps that one short.
         await stores.CatchUpAsync(cancellation);
-        await using var file = new BackupWriter(to, engine.Cluster!, time.GetUtcNow(), stores.Objects?.Missing ?? [], progress);
+        await using var file = new BackupWriter(to, engine.Cluster!, time.GetUtcNow(), stores.Objects?.Missing ?? [], progress, key);
         var (others, footer) = (new StoreSnapshot(stores, cancellation), new Schema.Footer());
         var isWatched = await keyedWrites.RunAsync(others, async () =>
         {

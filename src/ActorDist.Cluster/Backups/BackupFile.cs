@@ -64,6 +64,21 @@ internal static class BackupFile
         }
     }
 
+    /// <summary>Whether a request with this idempotency key wrote the file. False if it cannot be read as a backup.</summary>
+    public static bool HasKey(string path, string key)
+    {
+        try
+        {
+            using var unpacked = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
+            var size = 0L;
+            return string.Equals(Next(unpacked, isFirst: true, ref size).Header?.IdempotencyKey, key, StringComparison.Ordinal);
+        }
+        catch (Exception e) when (e is BackupException or IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Reads every entry of a backup.</summary>
     /// <exception cref="BackupException">The file is not a backup, is damaged or is truncated.</exception>
     public static async IAsyncEnumerable<Schema.Entry> ReadAsync(Stream from, [EnumeratorCancellation] CancellationToken cancellation)

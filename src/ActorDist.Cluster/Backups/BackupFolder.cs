@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Storage;
+using ActorDist.Management.Files;
 
 namespace ActorDist.Cluster.Backups;
 
@@ -6,22 +7,37 @@ namespace ActorDist.Cluster.Backups;
 /// <param name="data">The node's data directory. Bare file names resolve to its <c>backups</c> folder.</param>
 public sealed class BackupFolder(string data)
 {
-    private const string Unfinished = ".unfinished";
+    /// <summary>The suffix of a file that is still being written, or that a crash has left.</summary>
+    internal const string Unfinished = ".unfinished";
+
+    private const string Name = "backups";
 
     /// <summary>Resolves a file name to an absolute path.</summary>
     /// <exception cref="BackupException">The argument is neither a bare name nor an absolute path.</exception>
     public string PathOf(string file)
     {
+        if (file.EndsWith(Unfinished, StringComparison.Ordinal))
+            throw new BackupException($"'{file}' ends with {Unfinished}, which marks an incomplete file. Use another name.");
         if (Path.IsPathFullyQualified(file))
             return Path.GetFullPath(file);
         return file.Length > 0 && string.Equals(Path.GetFileName(file), file, StringComparison.Ordinal) && file is not ("." or "..")
-            ? Path.Combine(data, "backups", file)
-            : throw new BackupException($"'{file}' must be an absolute path, or the name of a file in {Path.Combine(data, "backups")}.");
+            ? Path.Combine(data, Name, file)
+            : throw new BackupException($"'{file}' must be an absolute path, or the name of a file in {Path.Combine(data, Name)}.");
+    }
+
+    /// <summary>Resolves the name of a new backup. In the data directory, only the backup folder is safe from a fresh start.</summary>
+    /// <exception cref="BackupException">The name is invalid, or the path is elsewhere in the data directory.</exception>
+    public string PathOfNew(string file)
+    {
+        var path = PathOf(file);
+        if (IsWithin(data, path) && !IsWithin(Path.Combine(data, Name), path))
+            throw new BackupException($"{path} would be deleted with the node's data. Choose a path outside {data}.");
+        return path;
     }
 
     /// <summary>Writes to a temporary file, syncs it, and then renames it to the final path.</summary>
     /// <exception cref="BackupException">The file already exists or cannot be written.</exception>
-    public async Task<T> WriteAsync<T>(string path, Func<Stream, Task<T>> writeAsync)
+    public static async Task<T> WriteAsync<T>(string path, Func<Stream, Task<T>> writeAsync)
     {
         if (File.Exists(path))
             throw new BackupException($"{path} already exists (written {File.GetLastWriteTimeUtc(path):u}). Use another name, or remove it.");
@@ -62,11 +78,11 @@ public sealed class BackupFolder(string data)
         // Removes the leftover of a crash, which may have a wider mode. Fails if another backup is writing the file.
         if (File.Exists(path))
             File.OpenHandle(path, FileMode.Open, FileAccess.Write, FileShare.None, FileOptions.DeleteOnClose).Dispose();
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, Share = FileShare.None };
-        if (!OperatingSystem.IsWindows())
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        return new FileStream(path, options);
+        return PrivatePath.OpenFile(path, FileMode.CreateNew, FileShare.None);
     }
+
+    private static bool IsWithin(string folder, string path) => path.StartsWith(
+        Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder)) + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     /// <summary>Opens a file and passes it to the callback.</summary>
     /// <exception cref="BackupException">The file cannot be read.</exception>

@@ -7,25 +7,50 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDi
     private readonly CancellationTokenSource _ending = new();
     private readonly LatestProgress _progress = new();
     private BackupJob? _last;
+    private string? _lastKey;
     private Task _work = Task.CompletedTask;
 
-    /// <summary>Starts a backup, unless the file exists or a backup is already running.</summary>
+    /// <summary>Starts a backup. A retry with the same key gets the status of the backup that the first attempt started.</summary>
     /// <param name="name">The file name in the node's backup folder.</param>
-    /// <returns>The job's status. If another backup is running, the status of that backup.</returns>
-    /// <exception cref="BackupException">The name is invalid.</exception>
-    public BackupJob Start(string name)
+    /// <param name="key">The request's idempotency key, or null.</param>
+    /// <param name="allowsPartial">Whether to keep a backup that not all nodes took part in.</param>
+    /// <exception cref="BackupException">The name is invalid or taken, or another backup is running.</exception>
+    public BackupJob Start(string name, string? key = null, bool allowsPartial = false)
     {
+        var path = folder.PathOf(name);
         lock (_gate)
         {
-            if (_last is { Stage: BackupStage.Writing })
+            if (_last is { Stage: BackupStage.Writing } && IsRetryOfLast(name, key))
                 return Shown(_last);
-            if (Find(name) is { Stage: BackupStage.Written } there)
-                return there;
-            var path = folder.PathOf(name);
+            if (File.Exists(path))
+                return Existing(name, path, key);
+            if (_last is { Stage: BackupStage.Writing })
+                throw new BackupException($"This node is still writing the backup '{_last.Name}'. Start another when it has finished.");
+
             _progress.Report(default);
             _last = new BackupJob(name, BackupStage.Writing);
-            _work = Task.Run(() => WriteAsync(name, path), CancellationToken.None);
+            _lastKey = key;
+            _work = Task.Run(() => WriteAsync(name, path, key, allowsPartial), CancellationToken.None);
             return _last;
+        }
+    }
+
+    /// <summary>Like <see cref="Find"/>, but first waits until that backup is no longer being written.</summary>
+    /// <exception cref="BackupException">The name is invalid.</exception>
+    public async Task<BackupJob?> WaitAsync(string name, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            Task work;
+            lock (_gate)
+            {
+                var job = Find(name);
+                if (job is not { Stage: BackupStage.Writing })
+                    return job;
+                work = _work;
+            }
+
+            await work.WaitAsync(cancellation);
         }
     }
 
@@ -55,12 +80,26 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDi
 
     private BackupJob Shown(BackupJob job) => job.Stage == BackupStage.Writing ? job with { Progress = _progress.Value } : job;
 
-    private async Task WriteAsync(string name, string path)
+    private bool IsRetryOfLast(string name, string? key) => key is not null
+        && string.Equals(_lastKey, key, StringComparison.Ordinal)
+        && string.Equals(_last?.Name, name, StringComparison.Ordinal);
+
+    /// <summary>The key is read from the file, so that a retry also works after a restart.</summary>
+    private BackupJob Existing(string name, string path, string? key)
+    {
+        if (key is not null && BackupFile.HasKey(path, key))
+            return Find(name) is { Stage: BackupStage.Written } job ? job : new BackupJob(name, BackupStage.Written);
+        throw new BackupException(
+            $"The backup '{name}' already exists (written {File.GetLastWriteTimeUtc(path):u}), and no new one was started. "
+            + "Use another name. A retry must have the Idempotency-Key of the first attempt.");
+    }
+
+    private async Task WriteAsync(string name, string path, string? key, bool allowsPartial)
     {
         BackupJob ended;
         try
         {
-            var report = await folder.WriteAsync(path, file => backups.SaveAsync(file, _progress, _ending.Token));
+            var report = await BackupFiles.WriteAsync(path, allowsPartial, file => backups.SaveAsync(file, key, _progress, _ending.Token));
             ended = new BackupJob(name, BackupStage.Written) { Report = report };
         }
         catch (Exception e)

@@ -9,10 +9,17 @@ internal sealed class BackupWriter : IAsyncDisposable
     private readonly Schema.Header _header;
     private readonly EntryCount _count;
 
-    public BackupWriter(Stream to, string cluster, DateTimeOffset began, IEnumerable<string> missing, IProgress<BackupProgress>? progress)
+    public BackupWriter(
+        Stream to,
+        string cluster,
+        DateTimeOffset began,
+        IEnumerable<string> missing,
+        IProgress<BackupProgress>? progress,
+        string? key = null)
     {
         (_file, _count) = (BackupFile.Write(to), new EntryCount(progress));
         _header = new() { Version = BackupFile.Version, Cluster = cluster, Began = began.ToUnixTimeMilliseconds(), Missing = { missing } };
+        _header.IdempotencyKey = key ?? "";
         new Schema.Entry { Header = _header }.WriteDelimitedTo(_file);
     }
 

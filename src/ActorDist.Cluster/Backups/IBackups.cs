@@ -10,6 +10,10 @@ public interface IBackups
     /// <exception cref="BackupException">Some data could not be read.</exception>
     Task<BackupReport> SaveAsync(Stream to, IProgress<BackupProgress>? progress, CancellationToken cancellation);
 
+    /// <summary>Writes a backup that records the idempotency key of its request, so that a retry can recognize the file.</summary>
+    internal Task<BackupReport> SaveAsync(Stream to, string? key, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
+        SaveAsync(to, progress, cancellation);
+
     /// <summary>Verifies a backup by reading all of it.</summary>
     /// <exception cref="BackupException">The backup is damaged or incomplete.</exception>
     Task<BackupReport> CheckAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation);

@@ -157,10 +157,11 @@ public static class RegisterHosting
             system.ActorOf(ReplicaReporter.Props(engine, store, options.Node), ReplicaReporter.Name);
             system.ActorOf(
                 BootstrapActor.Props(engine, directory, options.Node, isFirstSeed, options.Settings, seeds), BootstrapActor.Name);
-            system.ActorOf(
-                StoreReporter.Props(engine, options.Self, [.. services.GetService<IEnumerable<IReplicatedStore>>()!]), StoreReporter.Name);
-            system.ActorOf(HandOverDriver.Props(
-                engine, options.Self, directory, services.GetService<HandOverTracker>()!, options.Settings.ResumeChangeAfter), "replica-hand-over");
+            IReplicatedStore[] stores = [.. services.GetService<IEnumerable<IReplicatedStore>>()!];
+            system.ActorOf(StoreReporter.Props(engine, options.Self, stores), StoreReporter.Name);
+            var driver = HandOverDriver.Props(
+                engine, options.Self, directory, services.GetService<HandOverTracker>()!, stores, options.Settings.ResumeChangeAfter);
+            system.ActorOf(driver, "replica-hand-over");
             system.ActorOf(RollbackCheckActor.Props(guard, directory), RollbackCheckActor.Name);
             system.ActorOf(
                 RejoiningActor.Props(new RejoiningActor.Parts(

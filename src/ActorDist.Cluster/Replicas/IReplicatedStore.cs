@@ -11,8 +11,11 @@ internal interface IReplicatedStore
     /// <summary>The display name.</summary>
     string Name { get; }
 
-    /// <summary>The fewest replicas that the store places an item on. By default, every replica has every item.</summary>
-    int FewestCopies => Configuration.MaxMembers;
+    /// <summary>The fewest disks that hold an acknowledged write, in a replica set of this size. By default, a majority.</summary>
+    int FewestCopies(int replicas) => (replicas / 2) + 1;
+
+    /// <summary>How many replicas of such a set may miss a handover, while the others still get enough copies of every write.</summary>
+    int SpareCopies(int replicas) => replicas - FewestCopies(replicas);
 
     /// <summary>Starts a handover round if necessary, and returns the store's progress on this node.</summary>
     /// <param name="joint">The joint configuration of the change.</param>

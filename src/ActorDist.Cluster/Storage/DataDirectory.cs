@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Text;
 using System.Text.RegularExpressions;
 using ActorDist.Core.Consensus.RollbackCheck;
+using ActorDist.Management.Files;
 
 namespace ActorDist.Cluster.Storage;
 
@@ -40,7 +41,7 @@ public sealed partial class DataDirectory : IDisposable
     /// <summary>The recent runs on this directory, including this one. Null before <see cref="CountStart"/>.</summary>
     internal DiskHistory? History { get; private set; }
 
-    /// <summary>Creates the directory if necessary, locks it, and increments the incarnation.</summary>
+    /// <summary>Creates the directory if necessary, locks it, closes it to other users, and increments the incarnation.</summary>
     /// <param name="path">The directory.</param>
     /// <param name="nodeName">The configured name: letters, digits, dots, dashes and underscores, at most 64.</param>
     /// <param name="clusterId">The cluster to belong to; null for whichever the directory names. Same characters as a name.</param>
@@ -58,7 +59,9 @@ public sealed partial class DataDirectory : IDisposable
         {
             DurableFile.CreateDirectory(directory);
             @lock = Lock(directory);
-            return new DataDirectory(directory, @lock, RaiseIncarnation(directory, nodeName, clusterId));
+            var identity = RaiseIncarnation(directory, nodeName, clusterId);
+            PrivatePath.RestrictChosenFolder(directory, name => name is "storage" or "log" or "backups");
+            return new DataDirectory(directory, @lock, identity);
         }
         catch (Exception fault)
         {

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using ActorDist.Cluster.Storage.Journaling;
+using ActorDist.Management.Files;
 
 namespace ActorDist.Cluster.Storage;
 
@@ -74,6 +75,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         try
         {
             DurableFile.CreateDirectory(path);
+            PrivatePath.TryRestrict(path);
             mark = SyncedSequenceFile.Open(path + MarkExtension);
             var settings = RocksDbSettings.From(options);
             var remains = new RecoveredJournal(path);

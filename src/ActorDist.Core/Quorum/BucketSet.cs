@@ -20,9 +20,6 @@ public sealed class BucketSet
         _byName = byName;
     }
 
-    /// <summary>The smallest n of any bucket.</summary>
-    internal int FewestCopies => _byName.Values.Append(_others).Min(bucket => bucket.N);
-
     /// <summary>Options of a bucket.</summary>
     public BucketOptions this[ReadOnlySpan<char> bucket] =>
 #if NET9_0_OR_GREATER
@@ -34,8 +31,23 @@ public sealed class BucketSet
     /// <summary>Options of a key's bucket.</summary>
     public BucketOptions Of(QuorumKey key) => this[key.Bucket];
 
+    /// <summary>The smallest w of any bucket in a replica set of this size. An acknowledged write may be on only that many disks.</summary>
+    internal int FewestCopies(int replicas) => SizesIn(replicas).Min(size => size.W);
+
+    /// <summary>The smallest n - w of any bucket. If more primaries are silent, the others cannot hold w copies.</summary>
+    internal int SpareCopies(int replicas) => SizesIn(replicas).Min(size => size.N - size.W);
+
     internal CopyLayout LayoutOn(ReplicaRing ring) =>
         new(ring, _others.N, _byName.ToDictionary(bucket => bucket.Key, bucket => bucket.Value.N, StringComparer.Ordinal));
+
+    private IEnumerable<(int N, int W)> SizesIn(int replicas)
+    {
+        foreach (var bucket in _byName.Values.Append(_others))
+        {
+            var n = Math.Min(bucket.N, replicas);
+            yield return (n, Math.Clamp(QuorumSize.Default.Resolve(n, bucket.W), 1, n));
+        }
+    }
 
     private static void Check(string bucket, BucketOptions options)
     {

@@ -7,6 +7,7 @@ internal static class HomeContents
 {
     private const string ShutdownFile = "shutdown.json";
     private const string Dashboard = "dashboard";
+    private const string Backups = "backups";
 
     private static readonly string[] ClusterFiles = ["faults.json", "traffic.json", "traffic.stop", "traffic.lock", "cluster.json"];
 
@@ -29,6 +30,7 @@ internal static class HomeContents
         {
             var data = new DirectoryInfo(Path.Combine(folder, "data"));
             var names = data.Exists ? data.GetFileSystemInfos().Select(entry => entry.Name).ToList() : [];
+            names.Remove(Backups);
             if (names.Count > 0 && !names.Exists(name => name is "identity" or "cloud.db"))
                 throw new ClusterException($"{data.FullName} holds files that are not a cluster's. Move them, or pass another --home.");
         }
@@ -45,7 +47,9 @@ internal static class HomeContents
         }
     }
 
-    /// <summary>Deletes the data, logs and options, including those of nodes that a smaller <c>up</c> left out. Nothing may run.</summary>
+    /// <summary>
+    /// Deletes the data, logs and options, including those of nodes that a smaller <c>up</c> left out. Backups stay. Nothing may run.
+    /// </summary>
     /// <exception cref="ClusterException">A file cannot be deleted, or is in use, or may not be the launcher's.</exception>
     public static void Delete(ClusterHome home)
     {
@@ -102,10 +106,27 @@ internal static class HomeContents
     {
         var data = new DirectoryInfo(Path.Combine(folder, "data"));
         if (data.Exists && KeepsData(folder))
-            data.Delete(recursive: true);
+            DeleteData(data);
         DeleteFiles(folder, ProcessFiles);
         if (!Directory.EnumerateFileSystemEntries(folder).Any())
             Directory.Delete(folder);
+    }
+
+    private static void DeleteData(DirectoryInfo data)
+    {
+        // The launcher did not make the target of a link.
+        if (data.LinkTarget is not null)
+        {
+            data.Delete();
+            return;
+        }
+
+        foreach (var subfolder in data.GetDirectories().Where(subfolder => subfolder.Name is not Backups))
+            subfolder.Delete(recursive: true);
+        foreach (var file in data.GetFiles())
+            file.Delete();
+        if (data.GetFileSystemInfos().Length == 0)
+            data.Delete();
     }
 
     private static void DeleteFiles(string folder, string[] names)

@@ -22,7 +22,7 @@ internal sealed class UpCommand
 
     private readonly Option<bool> _fresh = new("--fresh")
     {
-        Description = "Stop this folder's cluster and delete its data and logs first. On its own, it keeps the nodes and options.",
+        Description = "Stop this folder's cluster and delete its data and logs, but no backups. Alone, it keeps the nodes and options.",
     };
 
     private readonly UpOptions _options = new();

@@ -59,9 +59,8 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
         var began = DateTimeOffset.UtcNow;
         var place = report ?? Path.Combine(Path.GetTempPath(), "actordist-runs", string.Create(CultureInfo.InvariantCulture, $"node-{test.Workload}-{began:yyyyMMdd-HHmmss-fff}"));
         var logs = Path.Combine(place, "node-logs");
-        if (Directory.Exists(logs))
-            Directory.Delete(logs, recursive: true);
-        Directory.CreateDirectory(logs);
+        OutputFolder.Delete(logs);
+        OutputFolder.Claim(logs);
         var run = new RunRecorder(timeline);
         NodeLauncher launch = (output, readErrors) => Nodes.NodeProcess.Start(program, test.Arguments, output, readErrors);
         var result = await new NodeTest(test, launch, run, logs, TimeProvider.System).RunAsync(cancellation);

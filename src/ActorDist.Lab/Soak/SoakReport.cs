@@ -10,15 +10,26 @@ internal static class SoakReport
 {
     private const int MostRows = 500;
 
+    /// <summary>The subfolder with the latest round.</summary>
+    public static string PlaceIn(string folder) => Path.Combine(folder, "round");
+
     /// <summary>Writes the report of the last of <paramref name="rounds"/>, replacing the previous one.</summary>
     /// <returns>The path of the HTML report.</returns>
     public static string Write(
         string folder, RunRecorder run, RoundResult result, IReadOnlyList<SoakRow> rounds, DateTimeOffset began, SoakCluster cluster, string again)
     {
-        var place = Path.Combine(folder, "round");
+        var place = PlaceIn(folder);
         if (rounds is [.., { Verdict: Verdict.Unknown } before, _])
-            Directory.Move(place, Vacated($"{place}-{N(before.Round)}"));
-        var (kept, row) = (new RunFolder(Vacated(place)), rounds[^1]);
+        {
+            var archived = $"{place}-{N(before.Round)}";
+            OutputFolder.Delete(archived);
+            Directory.Move(place, archived);
+        }
+
+        OutputFolder.Delete(place);
+        OutputFolder.Claim(place);
+        var kept = new RunFolder(place);
+        var row = rounds[^1];
         kept.Write(
             new RunRecord(
                 "soak",
@@ -41,14 +52,6 @@ internal static class SoakReport
             },
             [.. result.Workloads.Select(workload => workload.History!)]);
         return kept.Report;
-    }
-
-    /// <summary>Deletes any existing directory at a path, and returns the path.</summary>
-    private static string Vacated(string place)
-    {
-        if (Directory.Exists(place))
-            Directory.Delete(place, recursive: true);
-        return place;
     }
 
     private static Dictionary<string, long> Counts(SoakRow row, RoundResult result)

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Verdicts;
 using ActorDist.Testbed.Processes;
@@ -33,6 +34,7 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
     /// <exception cref="ClusterException">The cluster did not start.</exception>
     public async Task<(Verdict Verdict, string? Reason)> RunAsync(bool keep, CancellationToken stop)
     {
+        OutputFolder.RequireOwn(SoakReport.PlaceIn(folder));
         var cluster = new SoakCluster(options, progress);
         var verdict = (Verdict: Verdict.Unknown, Reason: (string?)null);
         try

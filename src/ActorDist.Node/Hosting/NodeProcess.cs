@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Storage;
+using ActorDist.Management.Files;
 using ActorDist.Node.Access;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
@@ -91,6 +92,7 @@ public static class NodeProcess
                 using (var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.Report))
                 {
                     directory.CountStart(storage);
+                    KeepPrivate(directory, log);
                     var resources = new NodeResources(directory, storage, failure, log) { LogLevel = level };
                     exitCode = await RunAsync(settings, given, capabilities, resources, replace, cancellation);
                     if (failure.StartsAgain && !cancellation.IsCancellationRequested)
@@ -216,5 +218,13 @@ public static class NodeProcess
         {
             endpoints.Delete();
         }
+    }
+
+    /// <summary>The subfolders matter if the data directory itself stays open, as a volume that belongs to another user does.</summary>
+    private static void KeepPrivate(DataDirectory directory, Serilog.ILogger log)
+    {
+        PrivatePath.CreateFolder(Path.Combine(directory.Path, "log"));
+        if (!PrivatePath.TryRestrict(directory.StoragePath))
+            log.Warning("Other users may be able to read {Storage:l}. Make this user its owner, and set mode 700.", directory.StoragePath);
     }
 }

@@ -35,7 +35,7 @@ internal static class ForcedRecovery
             await progress.WriteLineAsync($"Reading {source}");
             if (new RefusalFile(source).Warning() is { } warning)
                 await progress.WriteLineAsync(warning);
-            var backup = await new BackupFolder(work).WriteAsync(
+            var backup = await BackupFolder.WriteAsync(
                 file, stream => OfflineBackup.SaveAsync(source, stream, progress: null, cancellation));
             await progress.WriteLineAsync($"Writing {backup.Registers + backup.Objects + backup.Replicated} entries to {to}");
             await RestoreAsync(Isolated(options, data), file, new RestoreOptions { HoldsGroups = holdsGroups }, cancellation);

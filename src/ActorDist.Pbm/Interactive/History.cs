@@ -1,8 +1,10 @@
+using ActorDist.Management.Files;
+
 namespace ActorDist.Pbm.Interactive;
 
 /// <summary>
-/// The command history, stored in <c>PBM_HISTORY</c> or else <c>~/.pbm_history</c>. Lines with a token are not stored. File errors are
-/// ignored.
+/// The command history, stored in <c>PBM_HISTORY</c> or else <c>~/.pbm_history</c>. It holds values, so it is private. Lines with a
+/// token are not stored. File errors are ignored.
 /// </summary>
 internal sealed class History
 {
@@ -23,7 +25,10 @@ internal sealed class History
     {
         try
         {
-            return new History(path, File.Exists(path) ? [.. File.ReadLines(path).TakeLast(MaxLines)] : []);
+            List<string> lines = File.Exists(path) ? [.. File.ReadLines(path).TakeLast(MaxLines)] : [];
+            if (lines.Count > 0)
+                PrivatePath.TryRestrict(path);
+            return new History(path, lines);
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
@@ -41,16 +46,28 @@ internal sealed class History
             if (_lines.Count > MaxLines)
             {
                 _lines.RemoveRange(0, _lines.Count - MaxLines);
-                File.WriteAllLines(_path, _lines);
+                Write(FileMode.Create, _lines);
             }
             else
             {
-                File.AppendAllLines(_path, [line]);
+                Write(FileMode.Append, [line]);
             }
         }
         catch (Exception unwritable) when (unwritable is IOException or UnauthorizedAccessException)
         {
             // The line stays in this session's history.
         }
+    }
+
+    private void Write(FileMode mode, List<string> lines)
+    {
+        using var file = PrivatePath.OpenFile(_path, mode, FileShare.Read);
+        using var writer = new StreamWriter(file);
+        lines.ForEach(writer.WriteLine);
+        writer.Flush();
+
+        // A device such as /dev/null stays empty, and must keep its mode.
+        if (file is { CanSeek: true, Length: > 0 })
+            PrivatePath.TryRestrict(_path);
     }
 }

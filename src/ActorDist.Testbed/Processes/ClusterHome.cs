@@ -63,7 +63,7 @@ internal sealed class ClusterHome
     /// <exception cref="ClusterException">Another command is changing it.</exception>
     public IDisposable Lock()
     {
-        Directory.CreateDirectory(Folder);
+        CreateFolder();
         FileStream held;
         try
         {
@@ -109,8 +109,9 @@ internal sealed class ClusterHome
     /// <summary>Saves a new spec. The nodes' data is kept.</summary>
     public void Save(ClusterSpec spec)
     {
-        Directory.CreateDirectory(Folder);
+        CreateFolder();
         AtomicFile.WriteAllText(SpecFile, JsonSerializer.Serialize(spec, Format));
+        PrivatePath.TryRestrict(SpecFile);
         Use(spec);
     }
 
@@ -124,6 +125,12 @@ internal sealed class ClusterHome
     /// <exception cref="ClusterException">The cluster has none of that name.</exception>
     public OwnedProcess Process(string name) =>
         Cloud is not null && string.Equals(name, CloudSpec.Name, StringComparison.Ordinal) ? Cloud : Node(name);
+
+    private void CreateFolder()
+    {
+        Directory.CreateDirectory(Folder);
+        PrivatePath.RestrictChosenFolder(Folder, name => File.Exists(Path.Combine(Folder, name, "console.log")));
+    }
 
     /// <summary>An unchanged node keeps its object, which knows the exit code of the process that it launched.</summary>
     private void Use(ClusterSpec? spec)

@@ -114,7 +114,7 @@ internal abstract class OwnedProcess(string folder, string name)
         }
 
         FreePorts.Require(Name, ports);
-        Directory.CreateDirectory(folder);
+        PrivatePath.CreateFolder(folder);
         string[] words = [.. through ?? [], executable, .. arguments];
         (_launched, _exitCode) = ProcessTable.Current.Start(words[0], words[1..], ConsoleLog);
         if (_launched is { } identity)

@@ -186,6 +186,31 @@ public sealed class ReplicaChangeSpec
 
     [Fact]
     [FullTier]
+    public async Task A_replica_that_stops_while_it_hands_over_the_only_copies_is_removed_only_by_force()
+    {
+        var store = new HeldStore { Copies = 1 };
+        await using var nodes = await RegisterNodes.StartAsync(
+            3, RegisterNodes.Settings, more => more.AddSingleton<IReplicatedStore>(store), Cancel);
+        await nodes.StartAsync("n4", Cancel);
+        var replicas = nodes["n4"].Replicas;
+        await Eventually.HoldsAsync(() => nodes["n4"].Knows("n3") && replicas.View.WaitingFor is null);
+        var replacement = new ReplicaChange(["n4"], ["n3"]);
+        var change = replicas.ChangeAsync(replacement, progress: null, Cancel);
+        await Eventually.HoldsAsync(() => Waits("is held"));
+
+        await nodes.StopAsync("n3");
+        await Eventually.HoldsAsync(() => Waits("--force"));
+        store.IsHeld = false;
+
+        Assert.True(replicas.View.Configuration.IsJoint);
+        Assert.Equal("n1 n2 n4", Names(await replicas.ChangeAsync(replacement with { Force = true }, progress: null, Cancel)));
+        await change;
+
+        bool Waits(string reason) => replicas.View.Reconfiguration.WaitsFor?.Contains(reason, StringComparison.Ordinal) == true;
+    }
+
+    [Fact]
+    [FullTier]
     public async Task Deleted_registers_are_collected_and_stay_deleted()
     {
         var settings = RegisterNodes.Settings with
@@ -247,7 +272,11 @@ public sealed class ReplicaChangeSpec
     {
         public bool IsHeld { get; set; } = true;
 
+        public int Copies { get; init; } = 2;
+
         public string Name => "held store";
+
+        public int FewestCopies(int replicas) => Copies;
 
         public Task<StoreReport> HandOverAsync(Configuration joint, long round) => Task.FromResult(new StoreReport(joint.Epoch, round, IsHeld ? "is held" : null));
     }

@@ -50,7 +50,7 @@ public sealed class FailedSyncTests : IDisposable
         var backups = new BackupFolder(_folder.Path);
 
         // The backup creates its own file, so its descriptor is redirected instead.
-        var error = await Assert.ThrowsAsync<BackupException>(() => backups.WriteAsync(
+        var error = await Assert.ThrowsAsync<BackupException>(() => BackupFolder.WriteAsync(
             backups.PathOf("monday"), file => Task.FromResult(Redirect(unsyncable, ((FileStream)file).SafeFileHandle))));
 
         Assert.Contains("cannot be synced", error.Message, StringComparison.Ordinal);

@@ -34,6 +34,34 @@ public sealed class HomeContentsTests : IDisposable
     }
 
     [Fact]
+    public void A_fresh_start_keeps_the_backups_and_can_start_beside_them()
+    {
+        Write("", "n1/data/backups/monday.backup", "n1/data/storage/0.journal");
+
+        HomeContents.Delete(_home);
+
+        Assert.Equal([Path.GetFullPath(_folder["n1/data/backups/monday.backup"])], Files());
+        HomeContents.RequireNoForeignData(_home, ClusterSpec.Of(1, "lab", freePorts: false, []));
+    }
+
+    [Fact]
+    [System.Runtime.Versioning.UnsupportedOSPlatform("windows")]
+    public void The_home_becomes_private_unless_it_holds_other_folders()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no file modes.");
+        const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+        const UnixFileMode Open = Private | UnixFileMode.OtherRead | UnixFileMode.OtherExecute;
+        Write("", "own/n1/console.log", "shared/n1/console.log", "shared/website/index.html");
+        string[] folders = [_folder["own"], _folder["shared"], _folder["shared/n1"], _folder["shared/website"]];
+        Array.ForEach(folders, folder => File.SetUnixFileMode(folder, Open));
+
+        new ClusterHome(_folder["own"]).Lock().Dispose();
+        new ClusterHome(_folder["shared"]).Lock().Dispose();
+
+        Assert.Equal([Private, Open, Private, Open], folders.Select(folder => File.GetUnixFileMode(folder)));
+    }
+
+    [Fact]
     public void A_new_node_does_not_adopt_a_folder_with_other_data()
     {
         Write("", "n2/data/thesis.tex");

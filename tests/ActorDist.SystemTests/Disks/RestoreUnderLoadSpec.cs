@@ -124,7 +124,7 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
         duration = TimeSpan.FromTicks(Math.Min(duration.Ticks, (Cluster.Clock.Elapsed - began).Ticks));
 
         // In virtual time, the next backup is reading the CRDTs at that point.
-        var backup = BackupAsync("create", "stalled");
+        var backup = BackupAsync("create", "stalled", "--allow-partial");
         await Task.Delay(duration * 0.7, Cancellation);
         await Cluster.Nodes[0].PauseAsync(Cancellation);
         using var other = new KeyedDoor([Cluster.Nodes[1]]);
@@ -157,13 +157,15 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
     }
 
     [SimulatedFact]
-    public async Task A_backup_without_a_replica_is_not_resend_safe()
+    public async Task A_backup_without_a_replica_fails_unless_it_may_be_partial()
     {
         await NewClusterAsync(3);
         await Cluster.Node("n3").KillAsync(Cancellation);
         await Eventually.HoldsAsync(async () => !(await PbmAsync("cluster", "show")).Contains("n3", StringComparison.Ordinal));
 
-        Assert.Matches("without n3.*not resend-safe", await BackupAsync("create", "all"));
+        Assert.Matches(@"(?s)only n3 are missing.*\(failed\)", await PbmAsync("backup", "create", "-f", PathOf("all")));
+        Assert.False(File.Exists(PathOf("all")));
+        Assert.Matches("without n3.*not resend-safe", await BackupAsync("create", "all", "--allow-partial"));
     }
 
     /// <summary>The group has two servers in the backup, and four after the changes.</summary>

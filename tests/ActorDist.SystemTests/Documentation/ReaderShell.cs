@@ -19,6 +19,9 @@ public sealed partial class ReaderShell : IAsyncDisposable
 
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-docs-").FullName;
 
+    /// <summary>The backups that examples have copied into the checkout.</summary>
+    private readonly List<string> _backups = [];
+
     /// <summary>Additional environment variables of every example.</summary>
     internal Dictionary<string, string?> Variables { get; } = [];
 
@@ -28,6 +31,7 @@ public sealed partial class ReaderShell : IAsyncDisposable
     {
         await new ClusterControl(new ClusterHome(_home)).KillAllAsync();
         NodeLogs.KeepAndDelete(_home);
+        _backups.ForEach(File.Delete);
     }
 
     internal async Task CheckAsync(Example example)
@@ -67,7 +71,10 @@ public sealed partial class ReaderShell : IAsyncDisposable
         // A reader sees tables, unless the example pipes or captures the output.
         if (!RedirectedPbm().IsMatch(command))
             command = $"export PBM_FORMAT=table; {command}";
+        var earlier = Backups();
         var result = await Script.RunAsync("/bin/bash", _home, Variables, "-ec", $"exec 2>&1; cd \"$0\"; {command}", Script.Root);
+        _backups.AddRange(Backups().Except(earlier, StringComparer.Ordinal)
+            .Where(file => command.Contains(Path.GetFileName(file), StringComparison.Ordinal)));
         var documented = Ports().ToDictionary(pair => pair.Actual, pair => pair.Documented);
         return (result.ExitCode, Translate(result.Output + result.Error, port => documented.GetValueOrDefault(port, port)));
     }
@@ -76,6 +83,8 @@ public sealed partial class ReaderShell : IAsyncDisposable
         .SelectMany(node => PortsOf(NodeSpec.WithDefaultPorts(node.Spec.Number)).Zip(PortsOf(node.Spec)))
         .Concat(new ClusterHome(_home).Dashboard is { } page ? [(DashboardProcess.DefaultPort, page.Http.Port)] : [])
         .Concat(new ClusterHome(_home).Cloud?.Spec.Servers is { } real ? [(RealServerSpec.DefaultBalancerPort, real.BalancerPort)] : []);
+
+    private static string[] Backups() => Directory.GetFiles(Script.Root, "*.backup");
 
     private static int[] PortsOf(NodeSpec node) => [node.Port, node.HttpPort, node.Http2Port, node.PbmPort];
 

@@ -25,6 +25,8 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         "backup restore --key", "backup restore --prefix", "backup restore --overwrite", "backup restore --dry-run",
         // These need a restored cluster. RestoreFinishSpec checks their effect.
         "backup finish --force", "backup finish --adopt",
+        // This needs a replica that is down. RestoreUnderLoadSpec checks its effect.
+        "backup create --allow-partial",
         // pbm sets these for each part of a file. BackupTransferSpec checks their effect.
         "backup download --offset", "backup upload --size", "backup upload --data",
         // This matters only on a node that is behind. CrdtResumeSpec checks the catching up.

@@ -152,9 +152,11 @@ async function useStores() {
   await expect(200, 'DELETE', `/v1/recipes/sessions/${holder}`);
   await send('DELETE', `/v1/recipes/sessions/${holder}`);
 
-  await expect(202, 'PUT', '/v1/backups/a');
+  await expect(202, 'PUT', '/v1/backups/a', undefined, { 'Idempotency-Key': 'monday' });
+  await expect(200, 'POST', '/v1/backups/a/download');
   await until('/v1/backups/a', backup => backup.state === 'written');
-  await expect(200, 'PUT', '/v1/backups/a');
+  await expect(200, 'PUT', '/v1/backups/a', undefined, { 'Idempotency-Key': 'monday' });
+  await expect(409, 'PUT', '/v1/backups/a');
 }
 
 async function useGroups() {

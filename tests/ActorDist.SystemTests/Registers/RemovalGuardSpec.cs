@@ -21,9 +21,14 @@ public sealed class RemovalGuardSpec() : ClusterTest(RealCluster.Of(7))
     {
         for (var i = 0; i < Objects; i++)
             Assert.True((await Quorum.PutAsync($"cart/{i}", "milk", "w=3&pw=3", context: null, Cancellation)).IsDone);
-        foreach (var node in Stopped)
-            await Home.Node(node).EndAsync(ClusterControl.LeaveTimeout, Cancellation);
 
+        // Two disks acknowledge a write, so two silent replicas are already too many.
+        foreach (var node in Stopped[1..])
+            await Home.Node(node).EndAsync(ClusterControl.LeaveTimeout, Cancellation);
+        var early = await ChangeAsync(new { Remove = Stopped[2..] }, HttpStatusCode.Conflict);
+        Assert.Contains("n6, n7. With w = 2", (string?)early["error"], StringComparison.Ordinal);
+
+        await Home.Node(Stopped[0]).EndAsync(ClusterControl.LeaveTimeout, Cancellation);
         foreach (var removed in (string[][])[Stopped, ["n5"]])
         {
             var refused = await ChangeAsync(new { Remove = removed }, HttpStatusCode.Conflict);

@@ -133,7 +133,7 @@ internal sealed class Replay
         if (format is Step.Json)
             arguments.Add("--json");
         arguments.AddRange(CommandLineParser.SplitCommandLine(command).Select(Expand));
-        return Script.Start(Path.Combine(_checkout, "scripts/pbm"), _home, [.. arguments]);
+        return Script.StartInHome(Path.Combine(_checkout, "scripts/pbm"), _home, [.. arguments]);
     }
 
     /// <summary>Splitting removes double quotes, so a script writes single ones in JSON.</summary>

@@ -12,8 +12,10 @@ internal sealed class BackupCommands : CommandHandlerActor
     {
         Process("create", (_, arguments) => Run(async (progress, cancellation) =>
         {
-            var path = folder.PathOf(arguments.Required("file"));
-            return Written(path, await folder.WriteAsync(path, file => backups.SaveAsync(file, progress, cancellation)));
+            var path = folder.PathOfNew(arguments.Required("file"));
+            var allowsPartial = arguments.Has("allow-partial");
+            var backup = await BackupFiles.WriteAsync(path, allowsPartial, file => backups.SaveAsync(file, progress, cancellation));
+            return Written(path, backup);
         }));
         Process("check", (_, arguments) => Run(async (progress, cancellation) =>
         {

@@ -9,8 +9,12 @@ public sealed class BackupPalette(IBackups backups, BackupFolder folder) : Comma
     /// <summary>The commands of <c>backup</c>.</summary>
     public static CommandPalette Definition { get; } = new("backup", "back up and restore the cluster; files are on the node's machine",
     [
-        new CommandDefinitionBuilder().WithName("create").WithDescription("writes a backup of the whole cluster while clients keep writing")
-            .WithArgument(File).IsStreaming().Build(),
+        new CommandDefinitionBuilder().WithName("create")
+            .WithDescription("writes a backup of the whole cluster; with a bare name, pbm also copies it to the current folder")
+            .WithArgument(File)
+            .WithArgument(partial => partial.WithName("allow-partial").WithSwitch("--allow-partial").IsFlag()
+                .WithDescription("keeps the backup even if a node did not take part, so that writes may be missing"))
+            .IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("check").WithDescription("verifies that this node can restore a backup, and shows its time and size")
             .WithArgument(File).IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("restore")

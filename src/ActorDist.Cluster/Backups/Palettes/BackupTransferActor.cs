@@ -72,7 +72,7 @@ internal sealed class BackupTransferActor : ReceiveActor
 
         // Outside the actor's scheduler, so that the partial file is also removed after the actor has stopped.
         var stored = Task.Run(
-            () => _folder.WriteAsync(path, file =>
+            () => BackupFolder.WriteAsync(path, file =>
             {
                 opened.SetResult(file);
                 return received.Task;

@@ -12,7 +12,10 @@ internal sealed class QuorumHandOver(QuorumActors actors, QuorumSettings setting
     public string Name => "quorum store";
 
     /// <inheritdoc/>
-    public int FewestCopies => settings.Buckets.FewestCopies;
+    public int FewestCopies(int replicas) => settings.Buckets.FewestCopies(replicas);
+
+    /// <inheritdoc/>
+    public int SpareCopies(int replicas) => settings.Buckets.SpareCopies(replicas);
 
     /// <inheritdoc/>
     public async Task<StoreReport> HandOverAsync(Configuration joint, long round)

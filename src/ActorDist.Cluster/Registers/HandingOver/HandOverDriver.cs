@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Registers.Reports;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
@@ -25,6 +26,7 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
     private readonly ReplicaId _self;
     private readonly ReachableNodes _nodes;
     private readonly HandOverTracker _board;
+    private readonly IReadOnlyList<IReplicatedStore> _stores;
     private readonly TimeSpan _resumeAfter;
     private StoreHandOver? _handOver;
     private (long Epoch, long Since) _standing;
@@ -32,8 +34,15 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
     private int _ticks;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
-    public HandOverDriver(ReplicaEngine engine, ReplicaId self, NodeDirectory directory, HandOverTracker board, TimeSpan resumeAfter)
+    public HandOverDriver(
+        ReplicaEngine engine,
+        ReplicaId self,
+        NodeDirectory directory,
+        HandOverTracker board,
+        IReadOnlyList<IReplicatedStore> stores,
+        TimeSpan resumeAfter)
     {
+        _stores = stores;
         (_engine, _self, _board, _resumeAfter) = (engine, self, board, resumeAfter);
         _nodes = new ReachableNodes(Akka.Cluster.Cluster.Get(Context.System), directory);
         Receive<Tick>(_ => Look());
@@ -52,9 +61,16 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
     /// <param name="self">This node's replica ID.</param>
     /// <param name="directory">The members' names and replica IDs.</param>
     /// <param name="board">Receives progress updates.</param>
+    /// <param name="stores">The stores whose last copies must not be removed.</param>
     /// <param name="resumeAfter">How long a change may stall before it is resumed.</param>
-    public static Props Props(ReplicaEngine engine, ReplicaId self, NodeDirectory directory, HandOverTracker board, TimeSpan resumeAfter) =>
-        Akka.Actor.Props.Create(() => new HandOverDriver(engine, self, directory, board, resumeAfter));
+    public static Props Props(
+        ReplicaEngine engine,
+        ReplicaId self,
+        NodeDirectory directory,
+        HandOverTracker board,
+        IReadOnlyList<IReplicatedStore> stores,
+        TimeSpan resumeAfter) =>
+        Akka.Actor.Props.Create(() => new HandOverDriver(engine, self, directory, board, stores, resumeAfter));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Interval);
@@ -78,9 +94,18 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
             return;
         }
 
+        // Replicas can fail after the change was accepted. Once they are back, the earlier reports no longer count.
+        var nodes = _nodes.ByDisk();
+        var rules = new ReplicaChangeRules(configuration, _stores, member => nodes.ContainsKey(member.Id));
+        if (_board.ForcedEpoch != configuration.Epoch && rules.RiskOfLoss() is { } risk)
+        {
+            _handOver = null;
+            Say(new HandOverStep { WaitsFor = $"silent replicas. {risk} Start them, or repeat the change with --force" });
+            return;
+        }
+
         if (_handOver?.Joint.Epoch != configuration.Epoch)
             _handOver = new StoreHandOver(configuration, (long)Patience.TotalMilliseconds);
-        var nodes = _nodes.ByDisk();
         var step = _handOver.Look(Environment.TickCount64, nodes.ToDictionary(node => node.Key, node => node.Value.Name), _nodes.Silent());
         Say(step);
         if (step.IsDone)

@@ -34,7 +34,8 @@ public sealed class ReplicasPalette(IReplicas replicas) : CommandPaletteHandler(
     public override Props HandlerProps => Props.Create(() => new ReplicasCommands(replicas));
 
     private static void Force(ArgumentDefinitionBuilder argument) => argument.WithName("force")
-        .WithDescription("proceeds even if the silent replicas may hold every copy of some quorum objects").WithSwitch("--force").IsFlag();
+        .WithDescription("proceeds even if the silent replicas may hold every copy of an acknowledged write")
+        .WithSwitch("--force").IsFlag();
 
     private static void Nodes(ArgumentDefinitionBuilder argument, string description) =>
         argument.WithName("node").WithDescription(description).WithSwitch("-n").WithSwitch("-N").WithSwitch("--node")

@@ -86,6 +86,8 @@ internal sealed class ReplicaAdministration(
             var current = on.Replica!.Configuration;
             if (!Configuration.AreSame(current.Old, configuration.Old) && !Configuration.AreSame(current.New, target))
                 return false;
+            if (change.Force)
+                board.ForcedEpoch = current.IsJoint ? current.Epoch : current.Epoch + 1;
             on.Replica.Reconfigure(now, target, session, on.Outbox);
             return true;
         });

@@ -10,7 +10,30 @@ namespace ActorDist.Cluster.Registers.Reports;
 internal sealed class ReplicaChangeRules(Configuration joint, IReadOnlyList<IReplicatedStore> stores, Func<Member, bool> isLive)
 {
     /// <summary>Why the change must be rejected, and what to do. Null if it may begin.</summary>
-    public string? Objection() => MissingMajority() ?? SilentCopier() ?? LastCopyAtRisk();
+    public string? Objection() => MissingMajority() ?? SilentCopier() ?? UnforcedLoss();
+
+    /// <summary>Why completing the change now could lose an acknowledged write. Null if it cannot.</summary>
+    public string? RiskOfLoss()
+    {
+        var removed = joint.Old.Except(joint.New).ToList();
+        if (removed.Count == 0)
+            return null;
+
+        // Count all silent replicas, not only the removed ones, or removing them one at a time would bypass the check.
+        var silent = Silent(joint.Old);
+        var unread = stores.FirstOrDefault(store => silent.Count >= store.FewestCopies(joint.Old.Length));
+        if (unread is not null && !removed.TrueForAll(member => isLive(member)))
+        {
+            return $"No answer from the disk of {Names(silent)}. With w = {unread.FewestCopies(joint.Old.Length)}, the {unread.Name} "
+                + "may have no other copy of an acknowledged write.";
+        }
+
+        // The next removal relies on w copies too, so this one must leave that many.
+        var unfilled = Silent(joint.New);
+        if (stores.FirstOrDefault(store => unfilled.Count > store.SpareCopies(joint.New.Length)) is not { } thinned)
+            return null;
+        return $"No answer from the disk of {Names(unfilled)}. The {thinned.Name} would be left with too few copies of some writes.";
+    }
 
     public static string Names(IEnumerable<Member> members) =>
         string.Join(", ", members.Select(member => member.Name).Order(StringComparer.Ordinal));
@@ -43,19 +66,9 @@ internal sealed class ReplicaChangeRules(Configuration joint, IReadOnlyList<IRep
         return $"No answer from the disk of {Names(silent)}. {reason}";
     }
 
-    /// <summary>Counts all silent replicas, not only those being removed, or removing them one at a time would bypass the check.</summary>
-    private string? LastCopyAtRisk()
-    {
-        if (joint.Old.Except(joint.New).All(isLive))
-            return null;
-        var silent = Silent(joint.Old);
-        if (stores.FirstOrDefault(each => each.FewestCopies <= silent.Count) is not { } store)
-            return null;
-
-        return $"No answer from the disk of {Names(silent)}. With n = {store.FewestCopies}, the "
-            + $"{store.Name} may have no other copy of some objects. Nothing was changed. Start those nodes, then remove them. "
-            + "If the disks are lost, repeat the change with --force (HTTP: \"force\": true).";
-    }
+    private string? UnforcedLoss() => RiskOfLoss() is { } risk
+        ? $"{risk} Nothing was changed. Start those nodes first. If the disks are lost, add --force (HTTP: \"force\": true)."
+        : null;
 
     private bool HasMajority(IEnumerable<Member> set) => set.Count(isLive) > set.Count() / 2;
 

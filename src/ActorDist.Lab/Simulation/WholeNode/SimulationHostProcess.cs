@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Verdicts;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
@@ -18,7 +19,7 @@ internal static class SimulationHostProcess
     /// <summary>Runs a plan, and leaves the plan, the nodes' logs and the report in a folder.</summary>
     public static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string folder, CancellationToken cancellation)
     {
-        Directory.CreateDirectory(folder);
+        OutputFolder.Claim(folder);
         await File.WriteAllTextAsync(Path.Combine(folder, ClusterOutcome.PlanFile), JsonSerializer.Serialize(plan, ClusterPlan.Json), cancellation);
         return await ErrorOfAsync([folder], cancellation) is { } error
             ? new ClusterOutcome(plan.Seed, Verdict.Violated, $"simulator: {error}")

@@ -10,6 +10,11 @@ internal static class BackupCommand
 {
     private static readonly Option<DirectoryInfo> Data = new("--data") { Description = "The stopped node's data directory.", Required = true };
     private static readonly Option<FileInfo> Target = new("--file", "-f") { Description = "The backup file to create.", Required = true };
+    private static readonly Option<bool> AllowPartial = new("--allow-partial")
+    {
+        Description = "Accept missing writes. Required unless the node was the only replica.",
+    };
+
     private static readonly Option<bool> Json = new("--json") { Description = "Print the result as JSON." };
 
     public static Command Create()
@@ -21,12 +26,12 @@ internal static class BackupCommand
             'pbm backup create' instead if the cluster still has a majority.
 
             Example:
-              actordist backup --data /var/lib/actordist --file rescued.backup
+              actordist backup --data /var/lib/actordist --file rescued.backup --allow-partial
 
             Exit codes: 0 written, 1 failed.
             """)
         {
-            Data, Target, Json,
+            Data, Target, AllowPartial, Json,
         };
         command.SetAction(RunAsync);
         return command;
@@ -40,7 +45,10 @@ internal static class BackupCommand
             await error.WriteLineAsync(warning);
         try
         {
-            var backup = await new BackupFolder(data).WriteAsync(file, to => OfflineBackup.SaveAsync(data, to, new Lines(error), cancellation));
+            var backup = await BackupFiles.WriteAsync(
+                new BackupFolder(data).PathOfNew(file),
+                parsed.GetValue(AllowPartial),
+                to => OfflineBackup.SaveAsync(data, to, new Lines(error), cancellation));
             await output.WriteLineAsync(parsed.GetValue(Json)
                 ? JsonSerializer.Serialize(new { outcome = "written", file, backup }, JsonSerializerOptions.Web)
                 : $"Wrote {file}: {backup.Registers} registers, {backup.Objects} quorum store objects, {backup.Replicated} CRDT entries.");

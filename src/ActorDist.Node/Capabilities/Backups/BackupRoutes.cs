@@ -5,11 +5,12 @@ using ActorDist.Node.Http.Description;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// The HTTP routes that start a backup and report its status. Backups are stored by name in the backup folder of the serving node.
+/// The HTTP routes that start a backup, report its status and download it. Backups are stored by name on the serving node.
 /// </summary>
 public static partial class BackupRoutes
 {
     private const string Route = "/v1/backups/{name}";
+    private const string AllowPartial = "allow-partial";
 
     /// <summary>Maps /v1/backups.</summary>
     public static void MapBackupRoutes(this IEndpointRouteBuilder routes)
@@ -20,12 +21,23 @@ public static partial class BackupRoutes
             Refusals = [404],
         });
         routes.MapPut(Route, Serve(StartAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
-            "backups", "Starts a backup of the cluster on this node. If the name exists, returns 200 with alreadyExisted and starts nothing.")
+            "backups",
+            "Starts a backup of the cluster on this node. An existing name gets 409, unless the request is a retry.",
+            RouteInput.Switch(AllowPartial, "Keeps the backup even if a node did not take part, so that writes may be missing."),
+            RouteInput.Header(RegisterHeaders.IdempotencyKeyName, "Identifies a retry, for as long as this node has the file."))
         {
             Answer = typeof(BackupJson.BackupBody),
             Status = StatusCodes.Status202Accepted,
             Refusals = [409],
             OtherAnswers = [(200, typeof(BackupJson.BackupBody))],
+        });
+
+        // A POST, because the file holds the secrets of webhooks. It requires the token even if reads do not.
+        routes.MapPost(Route + "/download", Serve(DownloadAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
+            "backups", "Waits until a backup on this node is written, and returns its file. A failed backup gets 409.")
+        {
+            Answer = RouteDescription.Bytes,
+            Refusals = [404, 409],
         });
 
         RequestDelegate Serve(Func<HttpContext, BackupJobs, Task> serve) => RefusedRequestException.Answered(routes.ServiceProvider, serve);
@@ -34,19 +46,42 @@ public static partial class BackupRoutes
     private static Task ShowAsync(HttpContext http, BackupJobs jobs)
     {
         var name = Name(http);
-        return WriteAsync(
-            http, StatusCodes.Status200OK, jobs.Find(name) ?? throw new RefusedRequestException(StatusCodes.Status404NotFound, $"This node has no backup '{name}'."));
+        return WriteAsync(http, StatusCodes.Status200OK, jobs.Find(name) ?? throw Absent(name));
     }
 
     private static Task StartAsync(HttpContext http, BackupJobs jobs)
     {
         var name = Name(http);
-        var job = jobs.Start(name);
-        return string.Equals(job.Name, name, StringComparison.Ordinal)
-            ? WriteAsync(http, job.Stage == BackupStage.Written ? StatusCodes.Status200OK : StatusCodes.Status202Accepted, job)
-            : throw new RefusedRequestException(
-                StatusCodes.Status409Conflict, $"This node is still writing the backup '{job.Name}'. Retry when it has finished.");
+        var key = RequiredKeys.IsDeclined(http.Request) ? null : RegisterHeaders.IdempotencyKey(http.Request);
+        var given = http.Request.Query[AllowPartial];
+        var allowsPartial = QuerySwitch.Of(given)
+            ?? throw RefusedRequestException.BadRequest($"{AllowPartial} must be true or false; it is '{given}'.");
+        try
+        {
+            var job = jobs.Start(name, key, allowsPartial);
+            return WriteAsync(http, job.Stage == BackupStage.Written ? StatusCodes.Status200OK : StatusCodes.Status202Accepted, job);
+        }
+        catch (BackupException conflict)
+        {
+            throw new RefusedRequestException(StatusCodes.Status409Conflict, conflict.Message);
+        }
     }
+
+    private static async Task DownloadAsync(HttpContext http, BackupJobs jobs)
+    {
+        var name = Name(http);
+        var job = await jobs.WaitAsync(name, http.RequestAborted) ?? throw Absent(name);
+        if (job.Stage == BackupStage.Failed)
+            throw new RefusedRequestException(StatusCodes.Status409Conflict, $"The backup '{name}' has failed. {job.Error}");
+
+        // With the length, a client notices a broken transfer.
+        await using var file = File.OpenRead(http.RequestServices.GetRequiredService<BackupFolder>().PathOf(name));
+        http.Response.ContentType = "application/octet-stream";
+        http.Response.ContentLength = file.Length;
+        await file.CopyToAsync(http.Response.Body, http.RequestAborted);
+    }
+
+    private static RefusedRequestException Absent(string name) => new(StatusCodes.Status404NotFound, $"This node has no backup '{name}'.");
 
     private static Task WriteAsync(HttpContext http, int status, BackupJob job) => NodeJson.WriteAsync(http, status, new BackupJson.BackupBody(
         job.Name,
@@ -68,10 +103,15 @@ public static partial class BackupRoutes
     });
 
     /// <summary>Accepts only a plain file name, so that an HTTP caller cannot write outside the backup folder.</summary>
-    private static string Name(HttpContext http) => (string)http.Request.RouteValues["name"]! is var name && Word().IsMatch(name)
-        ? name
-        : throw RefusedRequestException.BadRequest(
-            "A backup name must have 1 to 64 letters, digits, dots, dashes or underscores, and must not start with a dot.");
+    private static string Name(HttpContext http)
+    {
+        var name = (string)http.Request.RouteValues["name"]!;
+        if (Word().IsMatch(name) && !name.EndsWith(BackupFolder.Unfinished, StringComparison.Ordinal))
+            return name;
+        throw RefusedRequestException.BadRequest(
+            "A backup name must have 1 to 64 letters, digits, dots, dashes or underscores. "
+            + $"It must not start with a dot or end with {BackupFolder.Unfinished}.");
+    }
 
     [GeneratedRegex(@"\A[A-Za-z0-9_-][A-Za-z0-9._-]{0,63}\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 100)]
     private static partial Regex Word();

@@ -20,7 +20,7 @@ public static class BackupJson
         /// <summary>When the file was written.</summary>
         public DateTimeOffset? WrittenAt { get; init; }
 
-        /// <summary>Set by PUT. If true, a file of this name already existed and no new backup was started.</summary>
+        /// <summary>Set by PUT. If true, an earlier attempt with the same idempotency key wrote the file.</summary>
         public bool? AlreadyExisted { get; init; }
 
         /// <summary>Whether registers of all kinds are from one instant.</summary>
