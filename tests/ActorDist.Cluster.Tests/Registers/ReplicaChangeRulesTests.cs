@@ -56,10 +56,10 @@ public sealed class ReplicaChangeRulesTests
                     continue;
 
                 accepted++;
-                var primaries = Math.Min(n, joint.New.Length);
+                var primaries = Math.Min(n, joint.New.Count());
                 Assert.DoesNotContain(
                     Subsets(old, w), holders => !holders.Exists(answering.Contains) && holders.Exists(removed.Contains));
-                Assert.DoesNotContain(Subsets(joint.New, primaries), set => set.Count(answering.Contains) < Math.Min(w, primaries));
+                Assert.DoesNotContain(Subsets([.. joint.New], primaries), set => set.Count(answering.Contains) < Math.Min(w, primaries));
             }
         }
 

@@ -21,16 +21,16 @@ internal sealed class ReplicaChangeRules(Configuration joint, IReadOnlyList<IRep
 
         // Count all silent replicas, not only the removed ones, or removing them one at a time would bypass the check.
         var silent = Silent(joint.Old);
-        var unread = stores.FirstOrDefault(store => silent.Count >= store.FewestCopies(joint.Old.Length));
+        var unread = stores.FirstOrDefault(store => silent.Count >= store.FewestCopies(joint.Old.Count()));
         if (unread is not null && !removed.TrueForAll(member => isLive(member)))
         {
-            return $"No answer from the disk of {Names(silent)}. With w = {unread.FewestCopies(joint.Old.Length)}, the {unread.Name} "
+            return $"No answer from the disk of {Names(silent)}. With w = {unread.FewestCopies(joint.Old.Count())}, the {unread.Name} "
                 + "may have no other copy of an acknowledged write.";
         }
 
         // The next removal relies on w copies too, so this one must leave that many.
         var unfilled = Silent(joint.New);
-        if (stores.FirstOrDefault(store => unfilled.Count > store.SpareCopies(joint.New.Length)) is not { } thinned)
+        if (stores.FirstOrDefault(store => unfilled.Count > store.SpareCopies(joint.New.Count())) is not { } thinned)
             return null;
         return $"No answer from the disk of {Names(unfilled)}. The {thinned.Name} would be left with too few copies of some writes.";
     }
