@@ -113,9 +113,10 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
         Assert.Equal(["old"], await ValuesAsync("cart/b"));
         Assert.Contains(second, (await DoneAsync("GET", "recipes/lock/deploy")).Body, StringComparison.Ordinal);
 
-        Assert.False((bool)(await DoneAsync("PUT", "backups/weekly")).Json()["alreadyExisted"]!);
+        Assert.False((bool)(await DoneAsync("PUT", "backups/weekly", key: "week 1")).Json()["alreadyExisted"]!);
         await Eventually.HoldsAsync(async () => (await DoneAsync("GET", "backups/weekly")).Json()["writtenAt"] is not null);
-        Assert.True((bool)(await DoneAsync("PUT", "backups/weekly")).Json()["alreadyExisted"]!);
+        Assert.True((bool)(await DoneAsync("PUT", "backups/weekly", key: "week 1")).Json()["alreadyExisted"]!);
+        Assert.Equal(409, (await SendAsync("PUT", "backups/weekly", body: null, key: "week 2")).Status);
     }
 
     [Fact]
