@@ -19,13 +19,17 @@ internal sealed class BackupClient(
     : IBackups
 {
     /// <inheritdoc/>
-    public async Task<BackupReport> SaveAsync(Stream to, IProgress<BackupProgress>? progress, CancellationToken cancellation)
+    public Task<BackupReport> SaveAsync(Stream to, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
+        SaveAsync(to, key: null, progress, cancellation);
+
+    /// <inheritdoc/>
+    public async Task<BackupReport> SaveAsync(Stream to, string? key, IProgress<BackupProgress>? progress, CancellationToken cancellation)
     {
         RequireRestored();
 
         // Catch up first: keyed CRDT writes block during the snapshot's own catch-up, and this keeps that one short.
         await stores.CatchUpAsync(cancellation);
-        await using var file = new BackupWriter(to, engine.Cluster!, time.GetUtcNow(), stores.Objects?.Missing ?? [], progress);
+        await using var file = new BackupWriter(to, engine.Cluster!, time.GetUtcNow(), stores.Objects?.Missing ?? [], progress, key);
         var others = new StoreSnapshot(stores, cancellation);
         var footer = new Schema.Footer { Snapshot = true };
         var isWatched = await keyedWrites.RunAsync(others, async () =>

@@ -170,7 +170,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
         _ => throw new NotSupportedException($"no step {execute.Step.GetType().Name}"),
     };
 
-    /// <summary>Marks the servers of older versions, and those that a takeover had to skip. The round does not wait for it.</summary>
+    /// <summary>Marks the servers that 0.1.1652 left unmarked, and those that a takeover had to skip. No round waits for it.</summary>
     private void MarkIfNeeded(CloudListing listing)
     {
         var isDue = _markedAt is not { } at || _parts.Time.GetElapsedTime(at) >= MarkInterval;
