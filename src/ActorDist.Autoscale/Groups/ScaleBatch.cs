@@ -12,7 +12,7 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
     /// <summary>Keeps the reply below <see cref="RegisterState.MaxReplyBytes"/>.</summary>
     public const int MaxRequests = 32;
 
-    /// <summary>One above the format of <see cref="GroupCommandEncoding"/>, so that an older node rejects the command.</summary>
+    /// <summary>One above the format of <see cref="GroupCommandEncoding"/>, which tells the two kinds of command apart.</summary>
     private const byte Format = 2;
 
     public static bool Is(ReadOnlySpan<byte> body) => body is [Format, ..];
@@ -60,7 +60,7 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
         WriteTokens(ref writer, batch.Closed);
         WriteTokens(ref writer, batch.Cancelled);
 
-        // The names are an optional trailer.
+        // The names are an optional tail.
         if (Array.TrueForAll(batch.Requests, request => request.Command.ExpectedName is null))
             return;
         foreach (var request in batch.Requests)

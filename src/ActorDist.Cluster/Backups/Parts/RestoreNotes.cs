@@ -17,10 +17,10 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     /// <summary>While set, no restored scaling group may change its servers.</summary>
     public OpId HoldsAllGroups => Named("holds all groups");
 
-    /// <summary>Set by older versions. While set, a restored scaling group without <see cref="Matched"/> may change no server.</summary>
+    /// <summary>Set by 0.1.1652. While set, a restored scaling group without <see cref="Matched"/> may change no server.</summary>
     public OpId HoldsDifferingGroups => Named("holds grown groups");
 
-    /// <summary>Set by older versions once a restored group had matched the cloud, which ended its hold.</summary>
+    /// <summary>Set by 0.1.1652 once a restored group had matched the cloud, which ended its hold.</summary>
     public OpId Matched(string group) => Named($"matched {group}");
 
     /// <summary>Set once another cluster was found to own a group's servers. It stays even if that cluster deletes them all.</summary>
