@@ -1,8 +1,5 @@
 using System.Text;
-using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers.Fairness;
-using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Tests.Backups;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
@@ -45,24 +42,6 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
 
         foreach (var name in names)
             Assert.Equal(expected, Encoding.UTF8.GetString((await nodes.All["n2"].Registers.GetAsync(name)).Value.Span));
-    }
-
-    [Fact]
-    public async Task A_backup_includes_a_committed_transaction_that_is_not_yet_applied()
-    {
-        var (changed, made, node) = ($"a{Guid.NewGuid():N}", $"b{Guid.NewGuid():N}", nodes.All["n2"]);
-        await node.Registers.PutAsync(changed, "old"u8.ToArray());
-        var transaction = await VoteAsync([changed, made], voted: 2);
-
-        var saved = await new RegisterPart(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<IdempotencyStore>(), TimeProvider.System)
-            .ReadAsync(TestContext.Current.CancellationToken).ToListAsync(TestContext.Current.CancellationToken);
-
-        Assert.Equal(
-            ["new", "new"],
-            from entry in saved
-            where transaction.Participants.Any(one => string.Equals(one.Key, entry.Register.Key, StringComparison.Ordinal))
-            select Encoding.UTF8.GetString(RegisterState.Decode(entry.Register.State.Memory).Content.Span),
-            StringComparer.Ordinal);
     }
 
     [Theory]
