@@ -2,7 +2,6 @@ using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Reports;
 using ActorDist.Cluster.Replicas;
 using Akka.Actor;
 

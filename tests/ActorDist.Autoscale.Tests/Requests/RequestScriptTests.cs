@@ -120,13 +120,15 @@ public sealed class RequestScriptTests
     }
 
     [Fact]
-    public void A_name_creates_a_new_group_after_its_first_one_was_renamed()
+    public void A_former_name_creates_no_new_group()
     {
         _cluster.Run(() => _node.Store.WriteAsync(new("first", "auto", 1)));
         _cluster.Run(() => _node.RenameAsync(_cluster.AppliedTo[0].Group, "archive"));
 
-        Assert.Equal(EffectWrite.Written, _cluster.Run(() => new ModelNode(_cluster).Store.WriteAsync(new("second", "auto", 1))));
-        Assert.Equal(1, Size(_cluster.AppliedTo[0].Group));
+        var second = _cluster.Run(() => new ModelNode(_cluster).Store.WriteAsync(new("second", "auto", 1)));
+
+        Assert.Equal(EffectWriteStatus.Refused, second.Status);
+        Assert.Equal(1, Size(Assert.Single(_cluster.AppliedTo).Group));
     }
 
     [Theory]

@@ -1,5 +1,4 @@
 using ActorDist.SystemTests.Machines;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Transport;

@@ -2,7 +2,6 @@ using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Recovery;
 using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
-using ActorDist.Cluster.Membership;
 using ActorDist.Core.Crdts.Counters;
 using Akka.Actor;
 using Akka.DistributedData;

@@ -8,7 +8,6 @@ using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Dispatch.MessageQueues;
 using Akka.DistributedData;
-using Akka.DistributedData.Internal;
 using Akka.Event;
 
 namespace ActorDist.Cluster.Crdts.Replication;

@@ -87,12 +87,17 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
         await ada.TextBecomesAsync("");
         await bob.TextBecomesAsync("");
 
-        foreach (var sender in (OpenDocument[])[ada, bob, ada])
-            Assert.Equal(DocumentOutcomeKind.Accepted, (await sender.InsertAsync(ada.FirstId, "x")).Kind);
+        await ada.InsertAsync(ada.FirstId, "x");
         await bob.TextBecomesAsync("x");
+        foreach (var sender in (OpenDocument[])[bob, ada])
+            Assert.Equal(DocumentOutcomeKind.Accepted, (await sender.InsertAsync(ada.FirstId, "x")).Kind);
         Assert.Equal(["n1"], Assert.Single(bob.Changes).By);
-        await bob.InsertAsync(bob.FirstId, "x");
+
+        // This resend may arrive before the gossip.
+        foreach (var sender in (OpenDocument[])[bob, ada])
+            Assert.Equal(DocumentOutcomeKind.Accepted, (await sender.InsertAsync(bob.FirstId, "x")).Kind);
         await ada.TextBecomesAsync("xx");
+        await bob.TextBecomesAsync("xx");
     }
 
     [Fact]
