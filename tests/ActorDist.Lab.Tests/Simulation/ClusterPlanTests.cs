@@ -20,7 +20,7 @@ public sealed class ClusterPlanTests
         Assert.Empty(SoakWorkloads.Names.Except(plans.SelectMany(plan => plan.Workloads), StringComparer.Ordinal));
         var mainJob = plans.FindAll(plan => plan.Workloads.Contains("requests", StringComparer.Ordinal) && plan.Faults.Any(fault => fault.IsCrash));
         Assert.InRange(mainJob.Count, 250, 500);
-        Assert.Contains(mainJob, plan => plan is { Replicas: 5, Profile: "demo", TinyLimit: null, Settings.Count: 1 });
+        Assert.Contains(mainJob, plan => plan is { Replicas: 5, Profile: "demo", TinyLimit: null, Settings.Count: 0 });
     }
 
     [Fact]
