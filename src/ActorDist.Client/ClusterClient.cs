@@ -34,7 +34,7 @@ public sealed class ClusterClient : IDisposable
     /// <summary>Linearizable keys.</summary>
     public Registers Registers { get; }
 
-    /// <summary>Keys that stay writable in a partition. Concurrent writes become siblings.</summary>
+    /// <summary>Keys that need only a quorum of their own replicas. Concurrent writes become siblings.</summary>
     public QuorumStore Quorum { get; }
 
     /// <summary>Locks, semaphores and elections, with leases.</summary>

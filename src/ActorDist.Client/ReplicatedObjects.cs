@@ -104,12 +104,12 @@ public sealed class ReplicatedObjects
 /// <summary>The consistency level of a CRDT read or write.</summary>
 public enum Reach
 {
-    /// <summary>A majority of the nodes.</summary>
+    /// <summary>A majority of the replicas.</summary>
     Majority,
 
     /// <summary>Only the node that receives the request.</summary>
     Local,
 
-    /// <summary>All nodes.</summary>
+    /// <summary>All replicas.</summary>
     All,
 }

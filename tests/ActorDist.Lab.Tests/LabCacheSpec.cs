@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using ActorDist.Lab.LocalDashboard;
 using ActorDist.Lab.Stage;
 using ActorDist.Lab.Timelines;
@@ -15,15 +14,12 @@ public sealed class LabCacheSpec : IDisposable
 {
     private readonly TemporaryDirectory _folder = new();
     private readonly ClusterHome _home;
-    private readonly int _port;
+    private readonly int _port = TestPorts.Next();
 
     public LabCacheSpec()
     {
         _home = new ClusterHome(_folder.Path);
         _home.Save(ClusterSpec.Of(1, "lab", freePorts: true, []));
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        _port = ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

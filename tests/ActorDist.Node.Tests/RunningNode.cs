@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Text.Json;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
@@ -43,7 +42,7 @@ public sealed class RunningNode : IAsyncLifetime
         {
             Name = "n1",
             Data = _folder.Path,
-            Port = FreePort(),
+            Port = TestPorts.Next(),
             Http = 0,
             Http2 = 0,
             Pbm = 0,
@@ -83,13 +82,6 @@ public sealed class RunningNode : IAsyncLifetime
         await _process;
         _leave.Dispose();
         _folder.Dispose();
-    }
-
-    internal static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
     private sealed class RouteRecorder : Capability

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Json;
-using System.Net.Sockets;
 using System.Text.Json;
 using ActorDist.Dashboard;
 using Akka.Actor;
@@ -53,7 +52,7 @@ public sealed class ApplicationDoctorSpec
     public async Task A_node_that_has_not_joined_names_its_seeds()
     {
         // The seed is this node's own listener under another system name, which it refuses.
-        var port = FreePort();
+        var port = TestPorts.Next();
         using var system = ActorSystem.Create("alone", $$"""
             akka { actor.provider = cluster, loglevel = off, remote.dot-netty.tcp { hostname = 127.0.0.1, port = {{port}} } }
             akka.cluster.seed-nodes = ["akka.tcp://misspelt@127.0.0.1:{{port}}"]
@@ -64,13 +63,6 @@ public sealed class ApplicationDoctorSpec
 
         await DoctorSaysAsync(pbm, exitCode: 1, seeds);
         Assert.Contains(seeds, (await RunAsync(pbm, "cluster", "gossip")).Text, StringComparison.Ordinal);
-    }
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
     private static async Task DoctorSaysAsync(ClusterDashboard pbm, int exitCode, params string[] parts)

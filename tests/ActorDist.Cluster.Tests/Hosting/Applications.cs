@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Net.Sockets;
 using ActorDist.Cluster.Hosting;
 using Akka.Actor;
 using Akka.Cluster.Hosting;
@@ -27,16 +26,7 @@ internal sealed class Applications : IAsyncDisposable
     private readonly int[] _ports = FreePorts(4);
     private readonly List<IHost> _running = [];
 
-    public static int[] FreePorts(int count)
-    {
-        var probes = Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToArray();
-        foreach (var probe in probes)
-            probe.Start();
-        var ports = probes.Select(probe => ((IPEndPoint)probe.LocalEndpoint).Port).ToArray();
-        foreach (var probe in probes)
-            probe.Dispose();
-        return ports;
-    }
+    public static int[] FreePorts(int count) => [.. Enumerable.Range(0, count).Select(_ => TestPorts.Next())];
 
     public static Akka.Cluster.Cluster ClusterOf(IHost host) => Akka.Cluster.Cluster.Get(host.Services.GetRequiredService<ActorSystem>());
 

@@ -20,7 +20,7 @@ public sealed class ConnectionResetSpec
     {
         using var proxy = new TcpListener(IPAddress.Loopback, 0);
         proxy.Start();
-        var (port, publicPort) = (FreePort(), ((IPEndPoint)proxy.LocalEndpoint).Port);
+        var (port, publicPort) = (TestPorts.Next(), ((IPEndPoint)proxy.LocalEndpoint).Port);
         using ActorSystem watcher = Start("port = 0"), peer = Start($"port = {port}, public-port = {publicPort}");
         var region = peer.ActorOf(Props.Empty, "region");
         var inbox = Inbox.Create(watcher);
@@ -55,13 +55,6 @@ public sealed class ConnectionResetSpec
         await using var stream = new NetworkStream(near);
         await await Task.WhenAny(until, stream.CopyToAsync(far.GetStream(), Cancel), far.GetStream().CopyToAsync(stream, Cancel));
         near.LingerState = new LingerOption(enable: true, seconds: 0);
-    }
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
     private static ActorSystem Start(string ports) => ActorSystem.Create("reset", $$"""

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using ActorDist.Cluster.Membership.Joining;
 using Akka.Actor;
 using Akka.Hosting;
@@ -20,7 +19,7 @@ public sealed class JoiningSpec
     [Fact]
     public async Task A_node_reports_an_unreachable_seed_and_joins_once_that_seed_starts()
     {
-        var (self, seed) = (FreePort(), FreePort());
+        var (self, seed) = (TestPorts.Next(), TestPorts.Next());
         var waiting = await StartAsync(self, seed);
         var board = JoinBoard.Get(waiting.Services.GetRequiredService<ActorSystem>());
         await Eventually.HoldsAsync(() => board.Describe().Contains($"127.0.0.1:{seed} (", StringComparison.Ordinal));
@@ -35,9 +34,9 @@ public sealed class JoiningSpec
     [Fact]
     public async Task A_node_that_is_quarantined_before_it_is_welcomed_starts_again()
     {
-        var (self, seed) = (FreePort(), FreePort());
+        var (self, seed) = (TestPorts.Next(), TestPorts.Next());
         var fatal = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var (silent, waiting) = (await StartAsync(seed, FreePort()), await StartAsync(self, seed, reason => fatal.TrySetResult(reason)));
+        var (silent, waiting) = (await StartAsync(seed, TestPorts.Next()), await StartAsync(self, seed, reason => fatal.TrySetResult(reason)));
         var (other, own) = (silent.Services.GetRequiredService<ActorSystem>(), waiting.Services.GetRequiredService<ActorSystem>());
         await other.ActorSelection(new RootActorPath(AddressOf(self)) / "user").ResolveOne(Patience, Cancel);
 
@@ -50,9 +49,9 @@ public sealed class JoiningSpec
     [Fact]
     public async Task A_node_that_has_quarantined_a_running_peer_before_its_join_starts_again()
     {
-        var (self, seed) = (FreePort(), FreePort());
+        var (self, seed) = (TestPorts.Next(), TestPorts.Next());
         var fatal = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var silent = await StartAsync(seed, FreePort());
+        var silent = await StartAsync(seed, TestPorts.Next());
         var waiting = await StartAsync(self, seed, reason => fatal.TrySetResult(reason));
         var (other, own) = (silent.Services.GetRequiredService<ActorSystem>(), waiting.Services.GetRequiredService<ActorSystem>());
         await own.ActorSelection(new RootActorPath(AddressOf(seed)) / "user").ResolveOne(Patience, Cancel);
@@ -92,11 +91,4 @@ public sealed class JoiningSpec
     }
 
     private static Address AddressOf(int port) => new("akka.tcp", "joining", "127.0.0.1", port);
-
-    private static int FreePort()
-    {
-        using var free = new TcpListener(IPAddress.Loopback, 0);
-        free.Start();
-        return ((IPEndPoint)free.LocalEndpoint).Port;
-    }
 }

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Json;
-using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Node.Capabilities;
@@ -28,7 +27,7 @@ public sealed class CapabilitySpec : IDisposable
         {
             Name = "n1",
             Data = _folder.Path,
-            Port = FreePort(),
+            Port = TestPorts.Next(),
             Http = 0,
             Http2 = 0,
             Pbm = 0,
@@ -75,8 +74,8 @@ public sealed class CapabilitySpec : IDisposable
     {
         var cancel = TestContext.Current.CancellationToken;
         using var leave = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        var web = FreePort();
-        var options = new NodeOptions { Name = "n1", Data = _folder.Path, Port = FreePort(), Http = web, Http2 = 0, Pbm = 0, Replicas = 1 };
+        var web = TestPorts.Next();
+        var options = new NodeOptions { Name = "n1", Data = _folder.Path, Port = TestPorts.Next(), Http = web, Http2 = 0, Pbm = 0, Replicas = 1 };
         await File.WriteAllTextAsync(_folder["bootstrap-permit"], "", cancel);
         var node = NodeProcess.RunAsync(options, [new FailingCapability()], leave.Token);
         try
@@ -114,14 +113,6 @@ public sealed class CapabilitySpec : IDisposable
     {
         await commands.SendAsync(JsonSerializer.Serialize(new { type = "run", id = 1, words }));
         return (await commands.ReadAsync())!.Value.GetProperty("msg").GetString();
-    }
-
-    /// <summary>Picks a free port in advance, because a member's address must be in its settings.</summary>
-    private static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
     private sealed class FailingCapability : Capability

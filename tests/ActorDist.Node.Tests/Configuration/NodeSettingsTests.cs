@@ -169,17 +169,10 @@ public sealed class NodeSettingsTests
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();
         var port = ((IPEndPoint)taken.LocalEndpoint).Port;
-        var free = Valid with { Http = 0, Http2 = 0, Pbm = 0, Port = FreePort() };
+        var free = Valid with { Http = 0, Http2 = 0, Pbm = 0, Port = TestPorts.Next() };
         var settings = Read(option.EndsWith('2') ? free with { Http2 = port } : free with { Http = port });
         var refused = Assert.Throws<SettingException>(settings.CheckPorts);
         Assert.Contains($"{port} ({option})", refused.Message, StringComparison.Ordinal);
-    }
-
-    private static int FreePort()
-    {
-        using var free = new TcpListener(IPAddress.Loopback, 0);
-        free.Start();
-        return ((IPEndPoint)free.LocalEndpoint).Port;
     }
 
     private static string Refusal(NodeOptions options) => Assert.Throws<SettingException>(() => Read(options)).Message;

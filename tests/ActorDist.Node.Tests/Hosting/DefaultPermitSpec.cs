@@ -19,7 +19,7 @@ public sealed class DefaultPermitSpec
         using var data = new TemporaryDirectory();
         using var leave = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var permit = data["bootstrap-permit"];
-        var options = new NodeOptions { Name = "n1", Data = data.Path, Port = RunningNode.FreePort(), Http = 0, Http2 = 0, Pbm = 0 };
+        var options = new NodeOptions { Name = "n1", Data = data.Path, Port = TestPorts.Next(), Http = 0, Http2 = 0, Pbm = 0 };
         var node = NodeProcess.RunAsync(options with { Replicas = 1 }, leave.Token);
         try
         {

@@ -13,15 +13,9 @@ public sealed class CheckSpec : IDisposable
 {
     private readonly TemporaryDirectory _folder = new();
     private readonly TcpListener _taken = new(IPAddress.Loopback, 0);
-    private readonly int _port;
+    private readonly int _port = TestPorts.Next();
 
-    public CheckSpec()
-    {
-        _taken.Start();
-        using var free = new TcpListener(IPAddress.Loopback, 0);
-        free.Start();
-        _port = ((IPEndPoint)free.LocalEndpoint).Port;
-    }
+    public CheckSpec() => _taken.Start();
 
     private int TakenPort => ((IPEndPoint)_taken.LocalEndpoint).Port;
 
