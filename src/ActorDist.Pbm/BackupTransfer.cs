@@ -73,12 +73,21 @@ internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<str
 
         if (written is null)
             yield break;
+        var data = JsonObject.Create(written.Data!.Value)!;
+        RequireOutsideData((string)data["file"]!);
         await foreach (var progress in CopyAsync(file, cancel))
             yield return progress;
 
-        var data = JsonObject.Create(written.Data!.Value)!;
         data["copy"] = path;
         yield return written with { Msg = $"{written.Msg} | copied to {path}", Data = JsonElement.Parse(data.ToJsonString()) };
+    }
+
+    /// <param name="onNode">The node's file, in DATA/backups. It exists here only if the node runs on this machine.</param>
+    private void RequireOutsideData(string onNode)
+    {
+        var data = Path.GetDirectoryName(Path.GetDirectoryName(onNode)) + Path.DirectorySeparatorChar;
+        if (File.Exists(onNode) && path.StartsWith(data, StringComparison.Ordinal))
+            throw new IOException($"{onNode} is written, but a copy here would be lost with it. Run 'backup download' outside {data}.");
     }
 
     private async IAsyncEnumerable<PbmFrames.Incoming> DownloadAsync([EnumeratorCancellation] CancellationToken cancel)

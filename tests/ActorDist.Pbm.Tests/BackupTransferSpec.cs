@@ -60,6 +60,19 @@ public sealed class BackupTransferSpec : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_copy_inside_the_data_directory_of_the_node_is_no_success()
+    {
+        await _node.DisposeAsync();
+        var folder = new BackupFolder(Environment.CurrentDirectory);
+        _node = await DoorHost.StartAsync(options: null, joined: false, new BackupPalette(_backups, folder));
+
+        await PbmAsync(1, "would be lost with it", "create", "-f", _name);
+
+        Assert.False(File.Exists(_name));
+        File.Delete(folder.PathOf(_name));
+    }
+
+    [Fact]
     public async Task A_partial_backup_fails_and_leaves_no_file_unless_it_is_accepted()
     {
         _backups.Missing = ["n3"];

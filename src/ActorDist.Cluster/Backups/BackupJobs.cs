@@ -1,7 +1,9 @@
+using Microsoft.Extensions.Logging;
+
 namespace ActorDist.Cluster.Backups;
 
 /// <summary>Runs backups in the background for clients that poll. Only one runs at a time, because each reads all data.</summary>
-public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDisposable
+public sealed class BackupJobs(IBackups backups, BackupFolder folder, ILogger<BackupJobs>? log = null) : IAsyncDisposable
 {
     private readonly Lock _gate = new();
     private readonly CancellationTokenSource _ending = new();
@@ -104,7 +106,8 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDi
         }
         catch (Exception e)
         {
-            // No caller awaits this task, so keep the error for the next status request.
+            // The caller may have left, so log the error and keep it for the next status request.
+            log?.LogWarning("The backup '{Name}' has failed. {Error}", name, e.Message);
             ended = new BackupJob(name, BackupStage.Failed) { Error = e.Message };
         }
 

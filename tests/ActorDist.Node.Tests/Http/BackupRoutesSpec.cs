@@ -45,10 +45,10 @@ public sealed class BackupRoutesSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_partial_backup_can_be_downloaded_only_if_it_was_accepted()
+    public async Task A_partial_backup_fails_both_requests_unless_it_is_accepted()
     {
         _backups.Missing = ["n3"];
-        await SendAsync(HttpMethod.Put, "nightly", HttpStatusCode.Accepted);
+        Assert.Contains("only n3", await SendAsync(HttpMethod.Put, "nightly", HttpStatusCode.Conflict), StringComparison.Ordinal);
         Assert.Contains("only n3", await SendAsync(HttpMethod.Post, "nightly/download", HttpStatusCode.Conflict), StringComparison.Ordinal);
 
         await SendAsync(HttpMethod.Put, "nightly?allow-partial=perhaps", HttpStatusCode.BadRequest);

@@ -71,6 +71,26 @@ public sealed class ClusterOwnershipSpec : IAsyncDisposable
     }
 
     [SimulatedFact]
+    public async Task Finish_takes_back_a_group_that_has_not_noticed_its_loss()
+    {
+        await using var host = await StartCloudAsync();
+        var live = await StartClusterAsync();
+        await ScaleAsync(live, "web", 2);
+        await SettleAsync();
+        var owner = await OwnerAsync();
+        await PbmAsync(live, $"backup create -f {Backup}");
+        await PbmAsync(live, "autoscale pause -g web");
+        var copy = await StartClusterAsync();
+        await RunDrillAsync(copy);
+        await PbmAsync(copy, "backup finish");
+        Assert.NotEqual(owner, await OwnerAsync(), StringComparer.Ordinal);
+
+        Assert.Contains("finished", await PbmAsync(live, "backup finish"), StringComparison.Ordinal);
+
+        Assert.Equal(owner, await OwnerAsync());
+    }
+
+    [SimulatedFact]
     public async Task Unmarked_servers_stay_their_clusters_and_a_restored_copy_does_not_mark_them()
     {
         var live = await StartClusterAsync();

@@ -12,6 +12,9 @@ public static partial class BackupRoutes
     private const string Route = "/v1/backups/{name}";
     private const string AllowPartial = "allow-partial";
 
+    /// <summary>How long a PUT waits for its backup, so that a script which only checks the status learns of a failure.</summary>
+    private static readonly TimeSpan FailureWait = TimeSpan.FromSeconds(20);
+
     /// <summary>Maps /v1/backups.</summary>
     public static void MapBackupRoutes(this IEndpointRouteBuilder routes)
     {
@@ -22,7 +25,8 @@ public static partial class BackupRoutes
         });
         routes.MapPut(Route, Serve(StartAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
             "backups",
-            "Starts a backup of the cluster on this node. An existing name gets 409, unless the request is a retry.",
+            "Starts a backup of the cluster on this node, and waits up to 20 s for it. "
+            + "A failed backup gets 409, and so does an existing name unless the request is a retry.",
             RouteInput.Switch(AllowPartial, "Keeps the backup even if a node did not take part, so that writes may be missing."),
             RouteInput.Header(RegisterHeaders.IdempotencyKeyName, "Identifies a retry, for as long as this node has the file."))
         {
@@ -49,17 +53,29 @@ public static partial class BackupRoutes
         return WriteAsync(http, StatusCodes.Status200OK, jobs.Find(name) ?? throw Absent(name));
     }
 
-    private static Task StartAsync(HttpContext http, BackupJobs jobs)
+    private static async Task StartAsync(HttpContext http, BackupJobs jobs)
     {
         var name = Name(http);
         var key = RequiredKeys.IsDeclined(http.Request) ? null : RegisterHeaders.IdempotencyKey(http.Request);
         var given = http.Request.Query[AllowPartial];
         var allowsPartial = QuerySwitch.Of(given)
             ?? throw RefusedRequestException.BadRequest($"{AllowPartial} must be true or false; it is '{given}'.");
+        var job = Start(jobs, name, key, allowsPartial);
+        if (job.Stage == BackupStage.Written)
+        {
+            await WriteAsync(http, StatusCodes.Status200OK, job);
+            return;
+        }
+
+        await Task.WhenAny(jobs.WaitAsync(name, http.RequestAborted), Task.Delay(FailureWait, http.RequestAborted));
+        await WriteAsync(http, StatusCodes.Status202Accepted, Unfailed(jobs.Find(name) ?? throw Absent(name)));
+    }
+
+    private static BackupJob Start(BackupJobs jobs, string name, string? key, bool allowsPartial)
+    {
         try
         {
-            var job = jobs.Start(name, key, allowsPartial);
-            return WriteAsync(http, job.Stage == BackupStage.Written ? StatusCodes.Status200OK : StatusCodes.Status202Accepted, job);
+            return jobs.Start(name, key, allowsPartial);
         }
         catch (BackupException conflict)
         {
@@ -70,9 +86,7 @@ public static partial class BackupRoutes
     private static async Task DownloadAsync(HttpContext http, BackupJobs jobs)
     {
         var name = Name(http);
-        var job = await jobs.WaitAsync(name, http.RequestAborted) ?? throw Absent(name);
-        if (job.Stage == BackupStage.Failed)
-            throw new RefusedRequestException(StatusCodes.Status409Conflict, $"The backup '{name}' has failed. {job.Error}");
+        _ = Unfailed(await jobs.WaitAsync(name, http.RequestAborted) ?? throw Absent(name));
 
         // With the length, a client notices a broken transfer.
         await using var file = File.OpenRead(http.RequestServices.GetRequiredService<BackupFolder>().PathOf(name));
@@ -80,6 +94,10 @@ public static partial class BackupRoutes
         http.Response.ContentLength = file.Length;
         await file.CopyToAsync(http.Response.Body, http.RequestAborted);
     }
+
+    private static BackupJob Unfailed(BackupJob job) => job.Stage == BackupStage.Failed
+        ? throw new RefusedRequestException(StatusCodes.Status409Conflict, $"The backup '{job.Name}' has failed. {job.Error}")
+        : job;
 
     private static RefusedRequestException Absent(string name) => new(StatusCodes.Status404NotFound, $"This node has no backup '{name}'.");
 
@@ -97,7 +115,7 @@ public static partial class BackupRoutes
         WrittenAt = job.Stage == BackupStage.Written
             ? new DateTimeOffset(File.GetLastWriteTimeUtc(http.RequestServices.GetRequiredService<BackupFolder>().PathOf(job.Name)))
             : null,
-        AlreadyExisted = HttpMethods.IsPut(http.Request.Method) ? job.Stage == BackupStage.Written : null,
+        AlreadyExisted = HttpMethods.IsPut(http.Request.Method) ? status == StatusCodes.Status200OK : null,
         IsSnapshot = job.Report?.IsSnapshot,
         IsResendSafe = job.Report?.IsResendSafe,
     });

@@ -28,7 +28,13 @@ internal sealed class GroupAdoption(
         var all = await ReadAllAsync(cancellation);
         if (all.Find(each => each.Reply.Outcome is RecordOutcome.Failed or RecordOutcome.Unknown) is (var unread, { } failed))
             throw Unfinished($"{unread} cannot be read: {failed.Error}");
-        var held = all.FindAll(each => each.Reply.Goal is { IsHeld: true });
+        List<(string Group, RecordReply Reply)> held = [];
+        foreach (var some in all.Chunk(AtOnce))
+        {
+            var needsTakeover = await Task.WhenAll(some.Select(each => NeedsTakeoverAsync(each.Group, each.Reply, cancellation)));
+            held.AddRange(some.Where((_, index) => needsTakeover[index]));
+        }
+
         if (mode is FinishMode.Match && await CompareAsync(held, report, cancellation) is [_, ..] differences)
             throw Differing(differences);
         foreach (var some in held.Chunk(AtOnce))
@@ -39,6 +45,18 @@ internal sealed class GroupAdoption(
             await AdoptAsync(await CompareAsync(held, report, cancellation), mode is FinishMode.AdoptUnmarked, cancellation);
         foreach (var some in held.Where(each => each.Reply.Goal!.HasErrors).Chunk(AtOnce))
             await Task.WhenAll(some.Select(each => notes.RemoveAsync(notes.Lost(each.Group)))).WaitAsync(cancellation);
+    }
+
+    /// <summary>A group is put on hold only at its next listing after it has lost its servers, and a paused group makes none.</summary>
+    private async Task<bool> NeedsTakeoverAsync(string group, RecordReply reply, CancellationToken cancellation)
+    {
+        if (reply.Goal is { IsHeld: true })
+            return true;
+        if (cloud is null || reply.Goal is not { IsDeleting: false })
+            return false;
+
+        var listing = await cloud.ListAsync(group, cancellation);
+        return listing.Error is { } error ? throw Unfinished($"The owner of {group} is unknown: {error}") : listing.OtherOwner is not null;
     }
 
     private async Task<List<CloudDifference>> CompareAsync(
