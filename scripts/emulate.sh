@@ -27,7 +27,7 @@ windows() {
   # Under Wine, a Windows pid can be mistaken for a Linux one. The namespace also ends every process with this script.
   # A randomly placed heap can cover an address that Wine 8 needs, and that process then fails to start. setarch prevents that.
   local isolated=(unshare --pid --kill-child --mount-proc setarch --addr-no-randomize)
-  require "Wine. Run ./scripts/install-test-tools.sh" command -v wine
+  require "Wine. Run ./scripts/dev/install-test-tools.sh" command -v wine
   require "a pid namespace. Run as root" "${isolated[@]}" true
   lay_out win-x64
   # The prefix has a link to /. Inside the checkout, dotnet format would follow it and fail.
@@ -50,8 +50,8 @@ arm64() {
   export QEMU_LD_PREFIX=/usr/aarch64-linux-gnu QEMU_SET_ENV=LD_LIBRARY_PATH=$openssl
   # The default processor has pointer authentication, which is slow to emulate.
   export QEMU_CPU=neoverse-n1
-  require "qemu. Run ./scripts/install-test-tools.sh" command -v qemu-aarch64
-  require "libraries for Arm64. Run ./scripts/install-test-tools.sh" ls "$openssl/libssl.so.3" "$QEMU_LD_PREFIX/lib/libstdc++.so.6"
+  require "qemu. Run ./scripts/dev/install-test-tools.sh" command -v qemu-aarch64
+  require "libraries for Arm64. Run ./scripts/dev/install-test-tools.sh" ls "$openssl/libssl.so.3" "$QEMU_LD_PREFIX/lib/libstdc++.so.6"
   lay_out linux-arm64
   # The simulator copies "dotnet" into its private runtime and starts it there. A script needs no binfmt handler in the kernel.
   cat >"$layout/dotnet/dotnet" <<'END'

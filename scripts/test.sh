@@ -70,7 +70,7 @@ done
 [[ -n $tier$filter || ${#projects[@]} -gt 0 ]] || tier=default
 [[ ${#projects[@]} -gt 0 ]] || projects=(${all[@]+"${all[@]}"})
 
-[[ -z $install ]] || scripts/install-test-tools.sh
+[[ -z $install ]] || scripts/dev/install-test-tools.sh
 
 . scripts/dotnet-root.env
 . scripts/short-lived.env
@@ -113,7 +113,7 @@ methods_of() {
 if [[ -n $shard ]]; then
   for name in ${projects[@]+"${projects[@]}"}; do
     methods_of "$name" ${selection[@]+"${selection[@]}"}
-  done | scripts/test-shards.sh "$shard" "$shards" >"$results/classes.txt"
+  done | scripts/dev/test-shards.sh "$shard" "$shards" >"$results/classes.txt"
   classes=()
   while IFS= read -r name; do classes+=("$name"); done <"$results/classes.txt"
   [[ ${#classes[@]} -gt 0 ]] || refuse "Shard $shard/$shards has no tests. Use fewer shards."
@@ -212,4 +212,4 @@ for name in ${alone[@]+"${alone[@]}"}; do
 done
 wait
 
-exec scripts/test-report.sh "$results"
+exec scripts/dev/test-report.sh "$results"

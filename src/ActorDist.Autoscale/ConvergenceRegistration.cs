@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Cloud.OpenStack;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Monitoring;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
@@ -12,10 +13,10 @@ using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using static ActorDist.Autoscale.Convergence.Running.ConvergenceProtocol;
 
-namespace ActorDist.Autoscale.Convergence.Running;
+namespace ActorDist.Autoscale;
 
 /// <summary>Registers the convergence services and actors. They require the register subsystem.</summary>
-public static class ConvergenceRegistration
+internal static class ConvergenceRegistration
 {
     /// <summary>The entity type's name in Cluster.Sharding.</summary>
     public const string TypeName = "converger";

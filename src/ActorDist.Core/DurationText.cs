@@ -3,7 +3,7 @@ using System.Globalization;
 namespace ActorDist.Core;
 
 /// <summary>Durations as people write them: <c>250ms</c>, <c>5s</c>, <c>1.5m</c>, <c>2h</c>, <c>-5s</c>; a bare number is seconds.</summary>
-public static class DurationText
+internal static class DurationText
 {
     /// <summary>Parses a duration.</summary>
     public static bool TryParse(string text, out TimeSpan duration)

@@ -3,7 +3,7 @@ using System.Text;
 namespace ActorDist.Core;
 
 /// <summary>Decodes a user's text file as UTF-8, or as its byte-order mark says.</summary>
-public static class PlainText
+internal static class PlainText
 {
     /// <summary>It has a preamble, because a reader otherwise switches to a lenient UTF-8 when it finds the mark.</summary>
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);

@@ -8,7 +8,7 @@ namespace ActorDist.Core;
 /// <param name="sizeOf">Returns a record's size in bytes.</param>
 /// <typeparam name="TKey">The key type.</typeparam>
 /// <typeparam name="TRecord">The record type.</typeparam>
-public sealed class RecordPage<TKey, TRecord>(int limit, long bytes, Func<TRecord, long> sizeOf)
+internal sealed class RecordPage<TKey, TRecord>(int limit, long bytes, Func<TRecord, long> sizeOf)
     where TKey : struct
 {
     private readonly List<KeyValuePair<TKey, TRecord>> _records = [];

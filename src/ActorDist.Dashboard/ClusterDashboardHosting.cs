@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using ActorDist.Cluster.Overview.Gossip;
 using ActorDist.Dashboard.Page;
+using ActorDist.Management.Overview.Gossip;
 using Akka.Actor;
 using Akka.Hosting;
 using Microsoft.AspNetCore.Authorization;

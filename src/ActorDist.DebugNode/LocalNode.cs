@@ -1,3 +1,4 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.DebugNode;

@@ -1,5 +1,6 @@
 using ActorDist.DebugNode;
-using ActorDist.Node.Configuration;
+using ActorDist.Harness.Processes;
+using ActorDist.Node;
 using ActorDist.Testbed.Processes;
 using NodeProcess = ActorDist.Node.Hosting.NodeProcess;
 

@@ -1,7 +1,9 @@
-namespace ActorDist.Cluster.Faults;
+using ActorDist.Cluster.Faults;
+
+namespace ActorDist.Faults;
 
 /// <summary>Reports every link as open. Used if fault injection is disabled.</summary>
-public sealed class NoLinkFaults : ILinkFaults
+internal sealed class NoLinkFaults : ILinkFaults
 {
     private NoLinkFaults()
     {

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using ActorDist.Harness.Processes;
 using ActorDist.Management.Files;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab;
 

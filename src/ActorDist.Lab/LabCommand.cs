@@ -13,6 +13,7 @@ using ActorDist.Bench.Registers;
 using ActorDist.Bench.Starts;
 using ActorDist.Bench.Telemetry;
 using ActorDist.Bench.Transactions;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Benchmarks;
 using ActorDist.Lab.Checking;
 using ActorDist.Lab.Cloud;
@@ -30,12 +31,11 @@ using ActorDist.Lab.Simulation;
 using ActorDist.Lab.Soak;
 using ActorDist.Lab.Stage;
 using ActorDist.Lab.Upgrades;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab;
 
 /// <summary>The command line <c>lab</c>.</summary>
-public static class LabCommand
+internal static class LabCommand
 {
     /// <summary>Serializes edits to the help texts, which concurrent callers share because some options are static.</summary>
     private static readonly Lock SharedOptions = new();

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab;
 using ActorDist.Lab.Launcher;
 using ActorDist.Node;
-using ActorDist.Testbed.Processes;
 
 DirectLoopback.Install();
 Installation.Current.Scripts = Environment.GetEnvironmentVariable("ACTORDIST_SCRIPTS") is { Length: > 0 } scripts ? scripts : null;

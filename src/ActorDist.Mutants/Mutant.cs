@@ -1,6 +1,6 @@
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Crdts;

@@ -1,5 +1,5 @@
 using ActorDist.Mutants;
-using ActorDist.Node.Configuration;
+using ActorDist.Node;
 using ActorDist.Node.Hosting;
 
 const int badUsage = 2;

@@ -1,11 +1,12 @@
 using System.CommandLine;
 using ActorDist.Node.Capabilities.Backups;
+using ActorDist.Node.Configuration;
 using ActorDist.Node.Provisioning;
 
-namespace ActorDist.Node.Configuration;
+namespace ActorDist.Node;
 
 /// <summary>The command line of the node process.</summary>
-public static class NodeCommand
+internal static class NodeCommand
 {
     private static readonly Option<string?> Name = new("--name") { Description = "The node's name, e.g. n1; kept in its data directory." };
     private static readonly Option<string?> Host = new("--host") { Description = "The name or address that peers reach this node at." };

@@ -1,4 +1,4 @@
-using ActorDist.Node.Configuration;
+using ActorDist.Node;
 using ActorDist.Node.Hosting;
 
 using var trimming = NativeHeap.TrimPeriodically();

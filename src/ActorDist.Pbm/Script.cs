@@ -1,5 +1,5 @@
+using ActorDist.Management.Commands;
 using ActorDist.Pbm.CommandLine;
-using ActorDist.Terminal;
 
 namespace ActorDist.Pbm;
 

@@ -6,7 +6,7 @@ using ActorDist.Lab.Verdicts;
 
 namespace ActorDist.SimulationHost;
 
-/// <summary>The search of <c>scripts/seeded-bugs.sh</c>. It runs each seed without a bug, then each bug on seeds that reach it.</summary>
+/// <summary>The search of <c>scripts/dev/seeded-bugs.sh</c>. It runs each seed without a bug, then each bug on seeds that reach it.</summary>
 /// <param name="folder">Keeps the outcomes without a bug for later searches on the same build.</param>
 internal sealed class BugSearch(string folder)
 {

@@ -1,7 +1,7 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Simulation.Networking;
 using ActorDist.Simulation.Scheduling;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost;

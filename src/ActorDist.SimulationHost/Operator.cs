@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
+using ActorDist.Harness.Clients;
 using ActorDist.Simulation;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost;

@@ -14,7 +14,7 @@ internal static class PlanRun
     public static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string folder, MachineLog log)
     {
         var bug = plan.Bug;
-        // scripts/seeded-bugs.sh compiles each switch into a call of this function.
+        // scripts/dev/seeded-bugs.sh compiles each switch into a call of this function.
         Dictionary<string, int> switches = new(StringComparer.Ordinal);
         AppContext.SetData("SeededBug", (string name) =>
         {
@@ -28,7 +28,7 @@ internal static class PlanRun
         while (clients.IsRunning)
             await Task.Delay(Interval, CancellationToken.None);
         if (bug is not null && outcome!.Verdict == Verdict.Held && !switches.ContainsKey(bug))
-            outcome = outcome with { Verdict = Verdict.Unknown, Reason = $"bug: the run never reached '{bug}'. Use scripts/seeded-bugs.sh." };
+            outcome = outcome with { Verdict = Verdict.Unknown, Reason = $"bug: the run never reached '{bug}'. Use scripts/dev/seeded-bugs.sh." };
         return outcome! with
         {
             Switches = switches.Count > 0 ? switches : null,

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using ActorDist.Core;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
@@ -16,10 +18,9 @@ using ActorDist.Simulation.Scheduling;
 using ActorDist.SimulationHost.Checks;
 using ActorDist.SimulationHost.Checks.Failover;
 using ActorDist.SimulationHost.Faults;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Checked = ActorDist.Verification.Judgements.Verdict;
-using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
+using RunCoverage = ActorDist.Verification.Verdicts.RunCoverage;
 
 namespace ActorDist.SimulationHost;
 

@@ -1,5 +1,7 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Mutants;
 using ActorDist.Node.Configuration;
@@ -7,7 +9,6 @@ using ActorDist.Node.Recovery;
 using ActorDist.Simulation;
 using ActorDist.SimulationHost.Checks;
 using ActorDist.SimulationHost.Faults;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -1,4 +1,4 @@
-using ActorDist.Node.Configuration;
+using ActorDist.Node;
 using ActorDist.Simulation;
 using ActorDist.Testbed.Processes;
 

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Faults.Links;
-using ActorDist.Faults;
+using ActorDist.Faults.Links;
+using ActorDist.Faults.Tested;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Networking;
 using ActorDist.Simulation.Running;

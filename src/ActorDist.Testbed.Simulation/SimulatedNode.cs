@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.ExceptionServices;
 using ActorDist.Cluster.Faults.Links;
-using ActorDist.Faults;
+using ActorDist.Faults.Tested;
 using ActorDist.Management.Problems;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Running;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
+using ActorDist.Testbed.Nodes;
 using ActorDist.Testbed.Simulation.AkkaBindings;
 using Microsoft.Extensions.DependencyInjection;
 

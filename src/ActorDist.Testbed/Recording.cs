@@ -6,6 +6,7 @@ using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Linearizability;
 using ActorDist.Verification.Models;
+using ActorDist.Verification.Verdicts;
 
 namespace ActorDist.Testbed;
 

@@ -1,4 +1,4 @@
-using ActorDist.Faults;
+using ActorDist.Faults.Tested;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed;

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Faults.Links;
-using ActorDist.Faults;
+using ActorDist.Faults.Tested;
 using ActorDist.Testbed.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -104,7 +104,7 @@ public sealed partial class TestedCluster : IAsyncDisposable
         new(certainlyNotDone) { Cluster = this };
 
     /// <summary>Adds a link fault. Faults on other links remain.</summary>
-    /// <exception cref="ActorDist.Cluster.Faults.FaultRefusedException">The fault is invalid for these nodes.</exception>
+    /// <exception cref="ActorDist.Faults.FaultRefusedException">The fault is invalid for these nodes.</exception>
     public Task BreakAsync(FaultShape shape)
     {
         ArgumentNullException.ThrowIfNull(shape);

@@ -11,6 +11,7 @@ public sealed class DependencySpec
     private const string Faults = "ActorDist.Faults";
     private const string Bench = "ActorDist.Bench";
     private const string Testbed = "ActorDist.Testbed";
+    private const string Harness = "ActorDist.Harness";
     private const string Verification = "ActorDist.Verification";
     private const string Cluster = "ActorDist.Cluster";
     private const string Autoscale = "ActorDist.Autoscale";
@@ -19,7 +20,7 @@ public sealed class DependencySpec
     private const string Dashboard = "ActorDist.Dashboard";
 
     private static readonly string[] All = [Core, Faults, Verification, Testbed, Bench, Cluster, Autoscale, Client, "actordist", "pbm", "lab", "actordist-mutant",
-        "ActorDist.Simulation", "actordist-sim", "ActorDist.Testbed.Simulation", Management, Dashboard];
+        "ActorDist.Simulation", "actordist-sim", "ActorDist.Testbed.Simulation", Management, Dashboard, Harness];
 
     /// <summary>Each assembly, and the assemblies that it may reference.</summary>
     public static TheoryData<string, string[]> Allowed => new()
@@ -29,14 +30,15 @@ public sealed class DependencySpec
         { Client, [] },
         { Faults, [Core] },
         { Testbed, [Client, Verification, Faults, Management, Core] },
-        { Bench, [Testbed, Client, Verification, Core] },
+        { Harness, [Testbed, Client, Verification, Management, Core] },
+        { Bench, [Harness, Testbed, Client, Verification, Core] },
         { Management, [Core] },
         { Dashboard, [Management, Core] },
         { Cluster, [Management, Faults, Core] },
         { Autoscale, [Cluster, Management, Faults, Core] },
         { "actordist", [Autoscale, Cluster, Dashboard, Management, Faults, Core] },
         { "pbm", [] },
-        { "lab", [Bench, Testbed, Client, Verification, Management, Core] },
+        { "lab", [Bench, Harness, Testbed, Client, Verification, Management, Core] },
     };
 
     [Theory]

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using ActorDist.Cluster.Hosting;
 using ActorDist.Faults;
-using ActorDist.Node.Configuration;
+using ActorDist.Node;
 using ActorDist.Node.Hosting;
 using Akka.Actor;
 using Akka.Cluster.Hosting;

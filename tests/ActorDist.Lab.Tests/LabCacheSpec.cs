@@ -1,8 +1,8 @@
 using System.Net;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.LocalDashboard;
 using ActorDist.Lab.Stage;
 using ActorDist.Lab.Timelines;
-using ActorDist.Testbed.Processes;
 using ActorDist.Testing.Http;
 using Microsoft.AspNetCore.Builder;
 using Xunit;

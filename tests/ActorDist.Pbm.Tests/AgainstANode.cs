@@ -1,5 +1,6 @@
 using System.Text.Json;
-using ActorDist.Node.Commands;
+using ActorDist.Management.Pbm;
+using ActorDist.Node.Configuration;
 using ActorDist.Node.Tests.Commands;
 using Akka.Actor;
 using Akka.Event;
@@ -12,9 +13,9 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
 {
     public sealed class Host : IAsyncLifetime
     {
-        public DoorHost Door { get; private set; } = null!;
+        public PbmHost Door { get; private set; } = null!;
 
-        public async ValueTask InitializeAsync() => Door = await DoorHost.StartAsync();
+        public async ValueTask InitializeAsync() => Door = await PbmHost.StartAsync();
 
         public ValueTask DisposeAsync() => Door.DisposeAsync();
     }
@@ -293,7 +294,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     [Fact]
     public async Task The_token_option_works_before_and_after_the_command()
     {
-        await using var host = await DoorHost.StartAsync(new CommandDoorOptions { Token = "secret" });
+        await using var host = await PbmHost.StartAsync(new PbmListenerOptions { Token = "secret" });
         foreach (var line in (string[][])[["--token", "secret", host.Address, "cluster", "status"], [host.Address, "cluster", "status", "--token", "secret"]])
             Assert.Equal(0, await PbmApp.RunAsync(line, TextWriter.Null, TextWriter.Null, Cancel));
         using var errors = new StringWriter { NewLine = "\n" };

@@ -15,11 +15,11 @@ public sealed class BackupTransferSpec : IAsyncLifetime
 
     /// <summary>A bare name, whose copy goes to the working directory.</summary>
     private readonly string _name = $"{Guid.NewGuid():N}.backup";
-    private DoorHost _node = null!;
+    private PbmHost _node = null!;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    public async ValueTask InitializeAsync() => _node = await DoorHost.StartAsync(
+    public async ValueTask InitializeAsync() => _node = await PbmHost.StartAsync(
         options: null, joined: false, new BackupPalette(_backups, new BackupFolder(_files["data"])));
 
     public async ValueTask DisposeAsync()
@@ -64,7 +64,7 @@ public sealed class BackupTransferSpec : IAsyncLifetime
     {
         await _node.DisposeAsync();
         var folder = new BackupFolder(Environment.CurrentDirectory);
-        _node = await DoorHost.StartAsync(options: null, joined: false, new BackupPalette(_backups, folder));
+        _node = await PbmHost.StartAsync(options: null, joined: false, new BackupPalette(_backups, folder));
 
         await PbmAsync(1, "would be lost with it", "create", "-f", _name);
 

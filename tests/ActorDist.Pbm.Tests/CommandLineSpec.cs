@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 using ActorDist.Pbm.CommandLine;
 using Xunit;
 

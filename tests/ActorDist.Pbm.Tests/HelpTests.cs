@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 using ActorDist.Pbm.CommandLine;
 using Xunit;
 

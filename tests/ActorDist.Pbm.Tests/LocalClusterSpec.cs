@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using ActorDist.Node.Commands;
+using ActorDist.Node.Configuration;
 using ActorDist.Node.Tests.Commands;
 using ActorDist.Pbm.CommandLine;
 using ActorDist.Pbm.Protocol;
@@ -18,7 +18,7 @@ public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDispos
 
     /// <summary>Bound but not listening, so connections to it are refused.</summary>
     private readonly Socket _first = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-    private readonly DoorHost _survivor;
+    private readonly PbmHost _survivor;
 
     public LocalClusterSpec(AgainstANode.Host host)
     {
@@ -84,7 +84,7 @@ public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDispos
             Assert.Equal(0, await session.RunAsync(Invocation.ParseLine(line), Cancel));
         Assert.Empty(_errors.ToString());
         var written = await File.ReadAllLinesAsync(_home["a b"], Cancel);
-        Assert.Contains("CommandHost | ActorDist.Cluster.Commands.CommandHost | 1", written, StringComparer.Ordinal);
+        Assert.Contains("CommandHost | ActorDist.Management.Commands.CommandHost | 1", written, StringComparer.Ordinal);
         Assert.Equal("Count: 1 nodes", written[^1]);
         Assert.Null(Invocation.ParseLine("register put -k a -v '>' b").Redirect);
 
@@ -112,7 +112,7 @@ public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDispos
     [Fact]
     public async Task A_rejected_token_is_not_tried_on_another_node()
     {
-        await using var guarded = await DoorHost.StartAsync(new CommandDoorOptions { Token = "secret" });
+        await using var guarded = await PbmHost.StartAsync(new PbmListenerOptions { Token = "secret" });
         Record(guarded.Port, _survivor.Port);
         Assert.True((await FailureAsync(guarded.Port)).IsRefusal);
     }

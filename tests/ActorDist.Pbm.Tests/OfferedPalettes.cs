@@ -1,4 +1,4 @@
-using ActorDist.Autoscale.Doors.Palettes;
+using ActorDist.Autoscale.Palettes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Names;
 using ActorDist.Pbm.Protocol;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 using ActorDist.Node.Tests.Commands;
 using Akka.Actor;
 using Xunit;
@@ -19,7 +20,7 @@ public sealed class PipeSpec
     [InlineData("--json phi tail -i 1m | head -n 1")]
     public async Task A_stream_ends_when_its_pipe_is_closed(string line)
     {
-        await using var host = await DoorHost.StartAsync();
+        await using var host = await PbmHost.StartAsync();
         var (_, output, errors) = await ShellAsync(
             $"exec 3>&1; {{ '{Pbm}' {host.Address} {line.Replace("|", "; echo ended $? >&3; } |", StringComparison.Ordinal)}");
         Assert.EndsWith("ended 0\n", output, StringComparison.Ordinal);
@@ -29,7 +30,7 @@ public sealed class PipeSpec
     [Fact]
     public async Task A_stream_continues_if_it_is_redirected_to_a_file()
     {
-        await using var host = await DoorHost.StartAsync();
+        await using var host = await PbmHost.StartAsync();
         using var folder = new TemporaryDirectory();
 
         var (_, output, _) = await ShellAsync($"""
@@ -45,7 +46,7 @@ public sealed class PipeSpec
     [Fact]
     public async Task Users_text_reaches_the_terminal_escaped_and_in_its_row()
     {
-        await using var host = await DoorHost.StartAsync(more: new SayPalette());
+        await using var host = await PbmHost.StartAsync(more: new SayPalette());
         var (code, output, _) = await ShellAsync($"printf 'a\\033[2Jb\\rc\\302\\233\\n' | '{Pbm}' {host.Address} say row -t@-");
         Assert.Equal((0, "said | a\\u001b[2Jb\\rc\\u009b\\n\n"), (code, output));
         (_, output, _) = await ShellAsync($"'{Pbm}' {host.Address} say raw -t=\"$(printf 'a\\033b\\nc')\"");

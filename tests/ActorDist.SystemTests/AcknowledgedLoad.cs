@@ -1,6 +1,6 @@
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Verification.Judgements;
 using Xunit;
 

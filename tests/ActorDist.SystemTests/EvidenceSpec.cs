@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests;

@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Requests;
+using ActorDist.Harness.Requests;
 using Xunit;
 
 namespace ActorDist.SystemTests;

@@ -1,5 +1,5 @@
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using Xunit;
 
 namespace ActorDist.SystemTests;

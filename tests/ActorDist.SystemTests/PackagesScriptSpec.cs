@@ -27,7 +27,7 @@ public sealed class PackagesScriptSpec : IDisposable
         using var guide = new PackageGuide(_home, feed);
         await guide.FollowAsync();
 
-        using var existing = Script.Start("scripts/try-existing-projects.sh", _home, feed);
+        using var existing = Script.Start("scripts/dev/try-existing-projects.sh", _home, feed);
         result = await existing.EndAsync(TimeSpan.FromMinutes(10));
         Assert.True(result.ExitCode == 0, $"{result}");
     }

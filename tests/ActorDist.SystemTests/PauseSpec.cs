@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests;

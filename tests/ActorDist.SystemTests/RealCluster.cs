@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Workloads;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using Xunit;
 using Xunit.Sdk;
 using Xunit.v3;

@@ -1,5 +1,5 @@
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.ReleasedBehaviour;
-using ActorDist.Testbed.Processes;
 using ActorDist.Testing.Release;
 using Xunit;
 

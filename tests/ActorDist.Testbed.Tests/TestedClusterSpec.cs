@@ -1,4 +1,3 @@
-using ActorDist.Cluster.Faults;
 using ActorDist.Faults;
 using Akka.Actor;
 using Akka.Hosting;

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Autoscale.Cloud;
 
 /// <summary>An admin client for the simulated cloud. It reads the servers and the ledger, and injects faults.</summary>
-public sealed class CloudConsole(CloudSettings settings) : IDisposable
+internal sealed class CloudConsole(CloudSettings settings) : IDisposable
 {
     private const int MostReplyBytes = 8 * 1024 * 1024;
     private readonly HttpClient _http = new() { BaseAddress = settings.Url, Timeout = settings.Timeout, MaxResponseContentBufferSize = MostReplyBytes };
@@ -72,7 +72,7 @@ public sealed class CloudConsole(CloudSettings settings) : IDisposable
 }
 
 /// <summary>Thrown if the simulated cloud is unavailable or rejects an admin request.</summary>
-public sealed class CloudConsoleException : Exception
+internal sealed class CloudConsoleException : Exception
 {
     /// <summary>Creates an exception for a rejected request.</summary>
     public CloudConsoleException(string message)

@@ -1,5 +1,5 @@
 using ActorDist.Autoscale.Cloud.OpenStack;
-using ActorDist.Cluster.Hocon;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Autoscale.Cloud;
@@ -8,7 +8,7 @@ namespace ActorDist.Autoscale.Cloud;
 /// <param name="Url">The simulated cloud's address, or null if it is not used.</param>
 /// <param name="Timeout">The timeout of one call. A call that times out has an unknown outcome.</param>
 /// <param name="MaxConnections">The maximum number of concurrent calls from this node.</param>
-public sealed record CloudSettings(Uri? Url, TimeSpan Timeout, int MaxConnections)
+internal sealed record CloudSettings(Uri? Url, TimeSpan Timeout, int MaxConnections)
 {
     private const string Section = "actordist.autoscale.cloud";
 

@@ -9,7 +9,7 @@ namespace ActorDist.Autoscale.Cloud;
 /// The HTTP client of the simulated cloud, with a concurrency limit and a timeout per call. A call that gets no response is reported as
 /// unknown rather than failed, because the cloud may have applied it.
 /// </summary>
-public sealed class HttpCloud : ICloud, IDisposable
+internal sealed class HttpCloud : ICloud, IDisposable
 {
     private const string Draining = "DRAINING";
     private const string ClusterHeader = "Cluster-Id";

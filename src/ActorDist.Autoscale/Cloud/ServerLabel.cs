@@ -8,7 +8,7 @@ namespace ActorDist.Autoscale.Cloud;
 /// </summary>
 /// <param name="LaunchVersion">The version of the launch configuration, or 0 if the label has none.</param>
 /// <param name="Balancing">The load balancer settings.</param>
-public sealed record ServerLabel(long LaunchVersion, LoadBalancing Balancing)
+internal sealed record ServerLabel(long LaunchVersion, LoadBalancing Balancing)
 {
     /// <summary>Parses a label. Malformed parts fall back to their defaults.</summary>
     public static ServerLabel Parse(string text)

@@ -65,7 +65,7 @@ public enum ServerStatus
 }
 
 /// <summary>Parses server statuses.</summary>
-public static class ServerStatuses
+internal static class ServerStatuses
 {
     /// <summary>Parses a Nova status name. Returns <see cref="ServerStatus.Unknown"/> for any other text.</summary>
     public static ServerStatus Parse(string name)

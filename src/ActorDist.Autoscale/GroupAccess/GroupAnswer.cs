@@ -2,14 +2,14 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Autoscale.Doors;
+namespace ActorDist.Autoscale.GroupAccess;
 
 /// <summary>The result of sending a command to a group.</summary>
 /// <param name="Group">The group, as <c>TENANT/ID</c>.</param>
 /// <param name="Kind">Whether the group processed the command. A processed command may still have been rejected.</param>
 /// <param name="Reply">The group's reply, if it processed the command.</param>
 /// <param name="Error">The reason for a failed or unknown outcome.</param>
-public sealed record GroupAnswer(string Group, OutcomeKind Kind, GroupReply? Reply, string Error)
+internal sealed record GroupAnswer(string Group, OutcomeKind Kind, GroupReply? Reply, string Error)
 {
     /// <summary>True if the request was not run because another with the same idempotency key is in progress on this node.</summary>
     public bool IsInProgress { get; init; }

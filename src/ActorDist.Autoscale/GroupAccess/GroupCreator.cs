@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;

@@ -1,4 +1,3 @@
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 

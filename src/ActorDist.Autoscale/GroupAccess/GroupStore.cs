@@ -1,5 +1,4 @@
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;

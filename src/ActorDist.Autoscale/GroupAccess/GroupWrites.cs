@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;

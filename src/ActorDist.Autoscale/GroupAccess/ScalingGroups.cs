@@ -1,16 +1,16 @@
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 
-namespace ActorDist.Autoscale.Doors;
+namespace ActorDist.Autoscale.GroupAccess;
 
 /// <summary>
 /// The in-process client for scaling groups. A change is durable on a majority of replicas before it is acknowledged. The client then wakes
 /// the group's owner.
 /// </summary>
-public sealed class ScalingGroups
+internal sealed class ScalingGroups
 {
     private readonly ScaleKeyGuard? _guard;
 

@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>Derives the IDs of created items from the request ID. A replay can then return the same IDs without storing them.</summary>
-public static class DerivedId
+internal static class DerivedId
 {
     private const int GuidBytes = 16;
 

@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>Encodes group commands as a format byte, an operation byte, the stamp and the operation's fields.</summary>
-public static class GroupCommandEncoding
+internal static class GroupCommandEncoding
 {
     private const byte Format = 1;
 

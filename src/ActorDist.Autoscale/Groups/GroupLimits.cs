@@ -4,7 +4,7 @@ namespace ActorDist.Autoscale.Groups;
 /// The limits on groups and tenants. The counts follow Otter. The byte limits ensure that a group fits in one register
 /// (<see cref="Core.StateMachines.RegisterState.MaxContentBytes"/>).
 /// </summary>
-public static class GroupLimits
+internal static class GroupLimits
 {
     /// <summary>The upper limit for a group's minimum, maximum and desired size.</summary>
     public const int MaxEntities = 1000;

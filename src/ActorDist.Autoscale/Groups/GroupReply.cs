@@ -7,7 +7,7 @@ namespace ActorDist.Autoscale.Groups;
 /// <param name="Desired">The desired size after the command.</param>
 /// <param name="DirtyVersion">The dirty version after the command.</param>
 /// <param name="RequestId">The request that produced the reply. For a replay, this is the original request.</param>
-public sealed record GroupReply(GroupOutcome Outcome, int Desired, long DirtyVersion, Guid RequestId)
+internal sealed record GroupReply(GroupOutcome Outcome, int Desired, long DirtyVersion, Guid RequestId)
 {
     /// <summary>Whether this is the stored reply to an earlier request with the same key. A replay changes nothing.</summary>
     public bool IsReplay { get; init; }

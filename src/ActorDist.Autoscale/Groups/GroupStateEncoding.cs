@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>The binary form of a group in its register.</summary>
-public static class GroupStateEncoding
+internal static class GroupStateEncoding
 {
     private const byte Format = 1;
 

@@ -7,7 +7,7 @@ namespace ActorDist.Autoscale.Groups;
 /// Parses a launch configuration's load balancer settings, in Otter's format: <c>args.loadBalancers</c> (up to 5 entries of
 /// <c>{loadBalancerId, port, type}</c>) and <c>args.draining_timeout</c> (30 to 3600 s).
 /// </summary>
-public static class LaunchBalancing
+internal static class LaunchBalancing
 {
     /// <summary>Reads the settings from a stored launch configuration, which the API has already validated.</summary>
     public static LoadBalancing Of(ReadOnlySpan<byte> launch)

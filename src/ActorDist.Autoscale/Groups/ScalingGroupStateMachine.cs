@@ -8,7 +8,7 @@ namespace ActorDist.Autoscale.Groups;
 /// The state machine of a scaling group (register kind <c>autoscale-group</c>). Every change is a command on the group's register, so
 /// changes are serialized, deterministic, and durable on a majority before they are acknowledged.
 /// </summary>
-public sealed class ScalingGroupStateMachine : IStateMachine
+internal sealed class ScalingGroupStateMachine : IStateMachine
 {
     /// <summary>The key prefix, as in <c>autoscale-group/TENANT/GROUP</c>.</summary>
     public const string KindName = "autoscale-group";

@@ -6,7 +6,7 @@ namespace ActorDist.Autoscale.Groups;
 /// The secret in a webhook's URL. It is derived from the group's random secret, so it can be shown to the tenant again without being
 /// stored. Lookups use only its hash.
 /// </summary>
-public static class WebhookCapability
+internal static class WebhookCapability
 {
     /// <summary>The length in bytes of a capability, its hash and a group's secret.</summary>
     public const int Bytes = 32;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Health;
-using ActorDist.Terminal;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Autoscale.Monitoring;
 

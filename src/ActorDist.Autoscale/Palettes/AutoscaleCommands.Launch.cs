@@ -1,8 +1,9 @@
 using System.Text;
 using System.Text.Json;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Autoscale.Palettes;
 

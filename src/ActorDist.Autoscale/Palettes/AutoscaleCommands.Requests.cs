@@ -1,13 +1,16 @@
 using System.Text.Json;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Requests.Bypass;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Membership.Hurry;
+using ActorDist.Cluster.Membership.Acceleration;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Sharding;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Sharding;
 using Akka.Cluster.Sharding;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 using OutcomeKind = ActorDist.Core.Consensus.OutcomeKind;
@@ -17,7 +20,7 @@ namespace ActorDist.Autoscale.Palettes;
 /// <summary>The commands for scaling requests.</summary>
 internal sealed partial class AutoscaleCommands
 {
-    private void ProcessRequests(ScalingRequestSettings settings, RequestTelemetry telemetry, GroupEffectStore? effects, RequestLoad.Admit? admit)
+    private void ProcessRequests(ScalingRequestSettings settings, RequestTelemetry telemetry, RequestExecutor? effects, RequestLoad.Admit? admit)
     {
         var region = ClusterSharding.Get(Context.System).ShardRegion(ScalingRequestRegistration.TypeName);
         var requests = new ScalingRequestClient(region, settings, telemetry)

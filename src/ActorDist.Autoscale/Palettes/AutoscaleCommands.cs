@@ -1,14 +1,13 @@
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Convergence.Schedules;
-using ActorDist.Autoscale.Doors;
-using ActorDist.Autoscale.Doors.Palettes;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Groups.Schedules;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Commands;
 using ActorDist.Core;
 using ActorDist.Core.Consensus;
-using ActorDist.Terminal;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Autoscale.Palettes;
@@ -27,7 +26,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         ConvergenceExplainer explainer,
         ScalingRequestSettings requests,
         RequestTelemetry telemetry,
-        GroupEffectStore? effects,
+        RequestExecutor? effects,
         RequestLoad.Admit? admit,
         ILaunchReader? launches)
         : base(AutoscalePalette.Definition)

@@ -1,12 +1,13 @@
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
-using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Names;
 
-namespace ActorDist.Autoscale.Doors;
+namespace ActorDist.Autoscale.Palettes;
 
 /// <summary>Lists the names of groups, policies, tenants and requests.</summary>
-public static class AutoscaleNames
+internal static class AutoscaleNames
 {
     /// <summary>Returns a name lister for each kind of resource.</summary>
     /// <param name="groups">The groups.</param>

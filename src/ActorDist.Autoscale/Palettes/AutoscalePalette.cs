@@ -1,13 +1,13 @@
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Palettes;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Events.Tracing;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using Akka.Actor;
 
-namespace ActorDist.Autoscale.Doors.Palettes;
+namespace ActorDist.Autoscale.Palettes;
 
 /// <summary>The <c>autoscale</c> commands, which manage scaling groups and submit scaling requests.</summary>
 /// <param name="groups">The client for scaling groups.</param>
@@ -15,19 +15,13 @@ namespace ActorDist.Autoscale.Doors.Palettes;
 /// <param name="requests">The limits and timeouts of requests.</param>
 /// <param name="telemetry">Records metrics and traces of submitted requests.</param>
 /// <param name="effects">If set, the output of a request includes the group's reply.</param>
-public sealed class AutoscalePalette(
+internal sealed class AutoscalePalette(
     ScalingGroups groups,
     ConvergenceExplainer explainer,
     ScalingRequestSettings requests,
     RequestTelemetry telemetry,
-    GroupEffectStore? effects = null) : CommandPaletteHandler(Definition)
+    RequestExecutor? effects = null) : CommandPaletteHandler(Definition)
 {
-    /// <summary>Creates a palette that reports request outcomes without the group's reply.</summary>
-    public AutoscalePalette(ScalingGroups groups, ConvergenceExplainer explainer, ScalingRequestSettings requests, RequestTelemetry telemetry)
-        : this(groups, explainer, requests, telemetry, effects: null)
-    {
-    }
-
     /// <summary>The commands of <c>autoscale</c>.</summary>
     public static CommandPalette Definition { get; } = new("autoscale", "manages scaling groups and submits scaling requests",
     [
@@ -129,7 +123,7 @@ public sealed class AutoscalePalette(
         argument.WithName("group").WithDescription("the group: TENANT/ID, TENANT/NAME or its name").WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web");
 
     private static void Key(ArgumentDefinitionBuilder argument) =>
-        argument.WithName("key").WithDescription($"idempotency key: {ReceiptSettings.Promise}").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key");
+        argument.WithName("key").WithDescription($"idempotency key: {IdempotencySettings.Promise}").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key");
 
     private static void GeneratedKey(ArgumentDefinitionBuilder argument)
     {

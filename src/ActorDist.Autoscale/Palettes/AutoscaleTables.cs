@@ -1,10 +1,11 @@
 using System.Text.Json;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Requests.Reporting;
-using ActorDist.Cluster.Commands;
 using ActorDist.Core;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Autoscale.Palettes;
 

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Autoscale.Palettes;

@@ -1,5 +1,6 @@
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 

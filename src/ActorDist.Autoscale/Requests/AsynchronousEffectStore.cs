@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorDist.Autoscale.Requests.Records;
 
 namespace ActorDist.Autoscale.Requests;
 
@@ -9,7 +10,7 @@ namespace ActorDist.Autoscale.Requests;
 /// <param name="replicas">The replicated store.</param>
 /// <param name="lag">The replication delay. See <see cref="UsualLag"/>.</param>
 /// <param name="time">The clock.</param>
-public sealed class AsynchronousEffectStore(IEffectStore replicas, TimeSpan lag, TimeProvider time) : IEffectStore, IDisposable
+internal sealed class AsynchronousEffectStore(IEffectStore replicas, TimeSpan lag, TimeProvider time) : IEffectStore, IDisposable
 {
     /// <summary>The maximum number of effects awaiting replication.</summary>
     public const int MaxWaiting = 10_000;

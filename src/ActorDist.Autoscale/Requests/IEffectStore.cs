@@ -1,11 +1,12 @@
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>Stores the effects of scaling requests, so that acknowledged requests survive a node failure.</summary>
-public interface IEffectStore
+internal interface IEffectStore
 {
     /// <summary>Whether a write finds an earlier effect by itself, so that the entity need not read first.</summary>
     internal bool DetectsRepeats => false;
@@ -26,19 +27,19 @@ public interface IEffectStore
 /// <summary>A page of effects in request ID order.</summary>
 /// <param name="Effects">The effects. A page can be empty even if more pages follow.</param>
 /// <param name="Next">The cursor for the next page, or null on the last page.</param>
-public sealed record EffectPage(IReadOnlyList<ScalingEffect> Effects, string? Next);
+internal sealed record EffectPage(IReadOnlyList<ScalingEffect> Effects, string? Next);
 
 /// <summary>The result of reading an effect from a quorum.</summary>
 /// <param name="Effect">The effect, or null if the request was not executed or the read failed.</param>
 /// <param name="Error">Why the read failed, or null on success.</param>
-public sealed record EffectRead(ScalingEffect? Effect, string? Error = null)
+internal sealed record EffectRead(ScalingEffect? Effect, string? Error = null)
 {
     /// <summary>A successful read that found no effect.</summary>
     public static EffectRead Absent { get; } = new((ScalingEffect?)null);
 }
 
 /// <summary>The outcome of writing an effect.</summary>
-public enum EffectWriteStatus
+internal enum EffectWriteStatus
 {
     /// <summary>The effect is durable on a quorum.</summary>
     Written,
@@ -60,7 +61,7 @@ public enum EffectWriteStatus
 /// <param name="Status">The outcome.</param>
 /// <param name="Error">The reason for an unsuccessful outcome.</param>
 /// <param name="Standing">The effect already stored under the request ID, on a conflict or a replay.</param>
-public sealed record EffectWrite(EffectWriteStatus Status, string? Error = null, ScalingEffect? Standing = null)
+internal sealed record EffectWrite(EffectWriteStatus Status, string? Error = null, ScalingEffect? Standing = null)
 {
     /// <summary>A successful write.</summary>
     public static EffectWrite Written { get; } = new(EffectWriteStatus.Written);

@@ -1,9 +1,10 @@
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests.Bypass;
-using ActorDist.Cluster.Membership.Hurry;
+using ActorDist.Autoscale.Requests.Records;
+using ActorDist.Autoscale.Requests.Reporting;
+using ActorDist.Cluster.Membership.Acceleration;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using Akka.Actor;
@@ -17,7 +18,7 @@ namespace ActorDist.Autoscale.Requests;
 /// <list type="number">
 /// <item><see cref="ScalingRequestClient"/> takes the request from a route or from pbm, and sends it to the shard region.</item>
 /// <item><see cref="ScalingRequestActor"/>, the entity of its ID, runs one attempt at a time.</item>
-/// <item><see cref="GroupEffectStore"/> finds out how far earlier attempts got.</item>
+/// <item><see cref="RequestExecutor"/> finds out how far earlier attempts got.</item>
 /// <item><see cref="ClaimedRequests"/> makes the three writes: claim, decide and record.</item>
 /// <item><see cref="GroupBatcher"/> carries the second write to the group, whose <see cref="RequestLedger"/> applies it once.</item>
 /// </list>
@@ -35,12 +36,12 @@ internal static class RequestServices
             Bypass = OwnerBypass.Of(node.Get<ActorSystem>()),
         })
         .AddSingleton<IEffectStore>(node => settings.WriteToMajority
-            ? node.Get<GroupEffectStore>()
-            : new AsynchronousEffectStore(node.Get<GroupEffectStore>(), AsynchronousEffectStore.UsualLag, node.Get<TimeProvider>()))
+            ? node.Get<RequestExecutor>()
+            : new AsynchronousEffectStore(node.Get<RequestExecutor>(), AsynchronousEffectStore.UsualLag, node.Get<TimeProvider>()))
         .AddSingleton(CreateEffectStore)
         .AddSingleton(CreateGroups);
 
-    private static GroupEffectStore CreateEffectStore(IServiceProvider node) =>
+    private static RequestExecutor CreateEffectStore(IServiceProvider node) =>
         new(node.Get<ScalingGroups>().Store, node.Get<IConsensus>(), node.Get<RegisterSettings>(), node.Get<TimeProvider>());
 
     private static ScalingGroups CreateGroups(IServiceProvider node)

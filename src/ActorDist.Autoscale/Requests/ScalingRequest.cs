@@ -9,7 +9,7 @@ namespace ActorDist.Autoscale.Requests;
 /// <param name="RequestId">The ID, unique across all groups. See <see cref="ValidateId"/>.</param>
 /// <param name="GroupId">The group to scale: <c>TENANT/ID</c>, <c>TENANT/NAME</c> or a name.</param>
 /// <param name="Change">The number of servers to add, or to remove if negative.</param>
-public sealed record ScalingRequest(string RequestId, string GroupId, int Change)
+internal sealed record ScalingRequest(string RequestId, string GroupId, int Change)
 {
     /// <summary>The longest request or group ID, in characters.</summary>
     public const int MaxIdLength = 256;

@@ -11,7 +11,7 @@ namespace ActorDist.Autoscale.Requests;
 /// The sharded entity for one request ID. It feeds its messages to a <see cref="ScalingRequestMachine{TWaiter}"/>, and performs the
 /// resulting reads and writes on an <see cref="IEffectStore"/>.
 /// </summary>
-public sealed class ScalingRequestActor : UntypedActor
+internal sealed class ScalingRequestActor : UntypedActor
 {
     private readonly ScalingRequestMachine<IActorRef> _machine;
     private readonly IEffectStore _store;

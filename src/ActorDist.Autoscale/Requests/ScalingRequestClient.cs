@@ -1,14 +1,14 @@
 using System.Diagnostics;
 using ActorDist.Autoscale.Requests.Bypass;
 using ActorDist.Autoscale.Requests.Reporting;
-using ActorDist.Cluster.Membership.Hurry;
+using ActorDist.Cluster.Membership.Acceleration;
 using Akka.Actor;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>Sends scaling requests to their shard region, with retries and a timeout.</summary>
-public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSettings settings, RequestTelemetry telemetry) : IScalingRequests
+internal sealed class ScalingRequestClient(IActorRef region, ScalingRequestSettings settings, RequestTelemetry telemetry) : IScalingRequests
 {
     private readonly ResendBudget _resends = new(TimeProvider.System);
     private readonly ResendBudget _standIns = new(TimeProvider.System);

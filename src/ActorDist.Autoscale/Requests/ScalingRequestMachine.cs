@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.Requests.Records;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
 namespace ActorDist.Autoscale.Requests;
@@ -11,7 +12,7 @@ namespace ActorDist.Autoscale.Requests;
 /// <param name="requestId">The request ID.</param>
 /// <param name="owner">The name of the hosting node, which is included in replies.</param>
 /// <param name="maxWaiting">The maximum number of callers that can wait for one store operation.</param>
-public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owner, int maxWaiting)
+internal sealed class ScalingRequestMachine<TWaiter>(string requestId, string owner, int maxWaiting)
 {
     private static readonly Output[] Nothing = [];
 

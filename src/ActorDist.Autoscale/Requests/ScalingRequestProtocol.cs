@@ -1,9 +1,10 @@
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Events;
 
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>The messages between a client and the entity that owns a request ID.</summary>
-public static class ScalingRequestProtocol
+internal static class ScalingRequestProtocol
 {
     /// <summary>Marks the remote messages that <see cref="ScalingRequestSerializer"/> handles.</summary>
     public interface IScalingRequestMessage;

@@ -13,7 +13,7 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>Registers scaling requests with the actor system.</summary>
-public static class ScalingRequestRegistration
+internal static class ScalingRequestRegistration
 {
     /// <summary>The entity type's name in Cluster.Sharding.</summary>
     public const string TypeName = "request";

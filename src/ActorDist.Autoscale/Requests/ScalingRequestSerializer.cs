@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Serialization;
 using Akka.Actor;
@@ -6,7 +7,7 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>Serializes the messages defined in <c>requests.proto</c>.</summary>
-public sealed class ScalingRequestSerializer : ProtobufSerializer
+internal sealed class ScalingRequestSerializer : ProtobufSerializer
 {
     /// <summary>Creates the serializer. Called by Akka.</summary>
     public ScalingRequestSerializer(ExtendedActorSystem system)

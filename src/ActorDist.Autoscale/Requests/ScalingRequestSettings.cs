@@ -1,5 +1,5 @@
-using ActorDist.Cluster.Hocon;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Autoscale.Requests;
@@ -11,7 +11,7 @@ namespace ActorDist.Autoscale.Requests;
 /// <param name="AnswerTimeout">How long the client waits before it reports an unknown outcome.</param>
 /// <param name="RetryAfter">How long the client waits before it resends a request.</param>
 /// <param name="MaxWaiting">The maximum number of callers that can wait for one ID.</param>
-public sealed record ScalingRequestSettings(
+internal sealed record ScalingRequestSettings(
     int Shards,
     bool WriteToMajority,
     TimeSpan AnswerTimeout,
@@ -51,7 +51,7 @@ public sealed record ScalingRequestSettings(
     {
         const string Setting = "actordist.requests.retention";
         var retention = root.HasPath(Setting) ? root.Time(Setting) : TimeSpan.Zero;
-        var least = ReceiptSettings.From(root).Remember;
+        var least = IdempotencySettings.From(root).Remember;
         if (retention == TimeSpan.Zero || retention >= least)
             return retention;
         throw new ConfigurationException(

@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Tenants;
 
 /// <summary>A command on a tenant's list of groups.</summary>
-public abstract record TenantCommand
+internal abstract record TenantCommand
 {
     private const byte Format = 1;
 

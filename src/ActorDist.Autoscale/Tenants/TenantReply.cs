@@ -6,7 +6,7 @@ namespace ActorDist.Autoscale.Tenants;
 /// <summary>The reply to a write command on a tenant's list.</summary>
 /// <param name="Outcome">Success, or the reason for a rejection.</param>
 /// <param name="GroupId">The affected group. For a retry, this is the group of the original command.</param>
-public sealed record TenantReply(TenantOutcome Outcome, Guid GroupId)
+internal sealed record TenantReply(TenantOutcome Outcome, Guid GroupId)
 {
     /// <summary>Encodes the reply.</summary>
     public byte[] Encode() => GroupWire.Encode(this, static (TenantReply reply, ref SpanWriter writer) =>
@@ -27,7 +27,7 @@ public sealed record TenantReply(TenantOutcome Outcome, Guid GroupId)
 }
 
 /// <summary>The outcome of a tenant command.</summary>
-public enum TenantOutcome : byte
+internal enum TenantOutcome : byte
 {
     /// <summary>The command succeeded.</summary>
     Done,

@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Tenants;
 
 /// <summary>The groups of a tenant, oldest first. Immutable.</summary>
-public sealed record TenantState(IReadOnlyList<TenantGroup> Groups)
+internal sealed record TenantState(IReadOnlyList<TenantGroup> Groups)
 {
     private const byte Format = 1;
 
@@ -70,4 +70,4 @@ public sealed record TenantState(IReadOnlyList<TenantGroup> Groups)
 /// <summary>A group in its tenant's list.</summary>
 /// <param name="Id">The group.</param>
 /// <param name="AddedMs">When it was added, Unix time in milliseconds.</param>
-public sealed record TenantGroup(Guid Id, long AddedMs);
+internal sealed record TenantGroup(Guid Id, long AddedMs);

@@ -12,7 +12,7 @@ namespace ActorDist.Autoscale.Tenants;
 /// A group is listed before it is created and unlisted after it is deleted. An interrupted creation therefore leaves an entry without a
 /// group. Old entries of this kind are removed when the tenant reaches its limit.
 /// </remarks>
-public sealed class TenantStateMachine : IStateMachine
+internal sealed class TenantStateMachine : IStateMachine
 {
     /// <summary>The key prefix, as in <c>autoscale-tenant/TENANT</c>.</summary>
     public const string KindName = "autoscale-tenant";

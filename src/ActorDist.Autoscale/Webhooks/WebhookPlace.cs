@@ -5,7 +5,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Webhooks;
 
 /// <summary>An index entry that locates a webhook by tenant, group and policy.</summary>
-public sealed record WebhookPlace(string Tenant, Guid GroupId, Guid PolicyId, Guid WebhookId)
+internal sealed record WebhookPlace(string Tenant, Guid GroupId, Guid PolicyId, Guid WebhookId)
 {
     private const byte Format = 1;
 

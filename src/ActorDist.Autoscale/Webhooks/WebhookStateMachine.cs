@@ -9,7 +9,7 @@ namespace ActorDist.Autoscale.Webhooks;
 /// An index from capability hashes to webhooks (register kind <c>autoscale-webhook</c>). An entry grants no access, because the group
 /// verifies the hash itself. Entries left over from deleted or never-created webhooks are therefore harmless.
 /// </summary>
-public sealed class WebhookStateMachine : IStateMachine
+internal sealed class WebhookStateMachine : IStateMachine
 {
     /// <summary>The key prefix, as in <c>autoscale-webhook/HASH</c>.</summary>
     public const string KindName = "autoscale-webhook";

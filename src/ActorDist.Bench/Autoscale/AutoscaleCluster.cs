@@ -1,5 +1,6 @@
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Autoscale;

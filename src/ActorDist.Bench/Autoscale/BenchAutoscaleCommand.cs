@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using ActorDist.Bench.Commands;
 using ActorDist.Bench.Registers.Output;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using static ActorDist.Bench.Commands.BoundedOption;
 
 namespace ActorDist.Bench.Autoscale;

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 
 namespace ActorDist.Bench.Autoscale;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using ActorDist.Bench.Registers.Loads;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Autoscale;

@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Checking;
+using ActorDist.Harness.Checking;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Histories.Formats;

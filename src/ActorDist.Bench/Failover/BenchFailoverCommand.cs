@@ -2,7 +2,8 @@ using System.CommandLine;
 using ActorDist.Bench.Commands;
 using ActorDist.Bench.Failover.ClientWait;
 using ActorDist.Bench.Registers.Output;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using static ActorDist.Bench.Commands.BoundedOption;
 

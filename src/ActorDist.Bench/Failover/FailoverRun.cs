@@ -2,9 +2,10 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Bench.Registers.Output;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using Akka.Util;
 
 namespace ActorDist.Bench.Failover;

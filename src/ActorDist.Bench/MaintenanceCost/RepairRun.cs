@@ -5,7 +5,7 @@ using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Bench.Registers.Output;
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.MaintenanceCost;

@@ -7,7 +7,7 @@ using ActorDist.Bench.Quorum.Output;
 using ActorDist.Bench.Quorum.Siblings;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Output;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using static ActorDist.Bench.Commands.BoundedOption;
 
 namespace ActorDist.Bench.Quorum;

@@ -4,7 +4,7 @@ using ActorDist.Bench.Registers.Kills;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Memory;
 using ActorDist.Bench.Registers.Output;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using static ActorDist.Bench.Commands.BoundedOption;
 
 namespace ActorDist.Bench.Registers;

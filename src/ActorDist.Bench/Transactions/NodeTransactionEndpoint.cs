@@ -3,7 +3,7 @@ using System.Text.Json;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Bench.Transactions;

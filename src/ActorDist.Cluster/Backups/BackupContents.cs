@@ -3,7 +3,7 @@ using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 
 namespace ActorDist.Cluster.Backups;
 
@@ -63,8 +63,8 @@ internal sealed class BackupContents
                     contents.Leases.AddRange(stores.Registers.LeasesIn(new RegisterKey(key), state));
                 if (record is not null)
                     contents.Records.Add(record);
-                if (record?.Kind is ReceiptStateMachine.KindName && state is { Exists: true })
-                    contents.HasStoreRecords |= NamedEffects.HasJsonAnswer(Receipt.Decode(state.Content));
+                if (record?.Kind is KeyRecordStateMachine.KindName && state is { Exists: true })
+                    contents.HasStoreRecords |= NamedEffects.HasJsonAnswer(KeyRecord.Decode(state.Content));
             }
             catch (FormatException e)
             {

@@ -1,4 +1,4 @@
 namespace ActorDist.Cluster.Backups;
 
 /// <summary>A backup could not be written, verified or restored.</summary>
-public sealed class BackupException(string message, Exception? cause = null) : Exception(message, cause);
+internal sealed class BackupException(string message, Exception? cause = null) : Exception(message, cause);

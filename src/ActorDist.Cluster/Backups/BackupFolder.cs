@@ -5,7 +5,7 @@ namespace ActorDist.Cluster.Backups;
 
 /// <summary>Reads and writes backup files on this node's machine.</summary>
 /// <param name="data">The node's data directory. Bare file names resolve to its <c>backups</c> folder.</param>
-public sealed class BackupFolder(string data)
+internal sealed class BackupFolder(string data)
 {
     /// <summary>The suffix of a file that is still being written, or that a crash has left.</summary>
     internal const string Unfinished = ".unfinished";

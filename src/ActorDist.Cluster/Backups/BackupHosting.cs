@@ -7,9 +7,9 @@ using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
+using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Registers.Replication;
-using ActorDist.Cluster.Registers.RollbackCheck;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Core.Transactions;
 using Akka.Hosting;
@@ -19,7 +19,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace ActorDist.Cluster.Backups;
 
 /// <summary>Adds backups to a host that has the registers. They include the quorum store and the CRDTs if the host has those.</summary>
-public static class BackupHosting
+internal static class BackupHosting
 {
     /// <summary>Registers the client. <c>AddActorDist</c> includes it.</summary>
     public static IServiceCollection AddBackups(this IServiceCollection services)
@@ -84,7 +84,7 @@ public static class BackupHosting
         {
             RecordKinds =
             [
-                new(ReceiptStateMachine.KindName, EffectKind: null),
+                new(KeyRecordStateMachine.KindName, EffectKind: null),
                 new(TransactionResultStateMachine.KindName, RegisterStateMachine.KindName),
                 .. provider.GetServices<RecordKind>(),
             ],

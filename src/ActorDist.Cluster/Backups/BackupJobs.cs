@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace ActorDist.Cluster.Backups;
 
 /// <summary>Runs backups in the background for clients that poll. Only one runs at a time, because each reads all data.</summary>
-public sealed class BackupJobs(IBackups backups, BackupFolder folder, ILogger<BackupJobs>? log = null) : IAsyncDisposable
+internal sealed class BackupJobs(IBackups backups, BackupFolder folder, ILogger<BackupJobs>? log = null) : IAsyncDisposable
 {
     private readonly Lock _gate = new();
     private readonly CancellationTokenSource _ending = new();
@@ -117,7 +117,7 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder, ILogger<Ba
 }
 
 /// <summary>The status of a background backup.</summary>
-public sealed record BackupJob(string Name, BackupStage Stage)
+internal sealed record BackupJob(string Name, BackupStage Stage)
 {
     /// <summary>The number of entries written so far.</summary>
     public BackupProgress Progress { get; init; }
@@ -130,7 +130,7 @@ public sealed record BackupJob(string Name, BackupStage Stage)
 }
 
 /// <summary>The stage of a background backup.</summary>
-public enum BackupStage
+internal enum BackupStage
 {
     /// <summary>The backup is being written.</summary>
     Writing,

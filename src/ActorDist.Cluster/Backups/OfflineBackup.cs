@@ -9,6 +9,8 @@ using ActorDist.Cluster.Storage;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Storing;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.DistributedData;
@@ -20,7 +22,7 @@ namespace ActorDist.Cluster.Backups;
 /// Writes a backup from the data directory of a stopped node. Writes that reached only other replicas are missing, so unless the node was
 /// the only replica, a transaction may be incomplete. <see cref="BackupReport.Missing"/> names the other replicas.
 /// </summary>
-public static class OfflineBackup
+internal static class OfflineBackup
 {
     private const int PageObjects = 1000;
     private const int PageBytes = 1024 * 1024;

@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Clocks;
 /// skew exists to test them. Timeouts, logs and reports use machine time. Monotonic time (<see cref="GetTimestamp"/> and timers) is not
 /// skewed.
 /// </summary>
-public sealed class NodeClock : TimeProvider
+internal sealed class NodeClock : TimeProvider
 {
     /// <summary>The maximum skew in either direction.</summary>
     public static readonly TimeSpan MaxSkew = TimeSpan.FromDays(1);

@@ -12,7 +12,7 @@ namespace ActorDist.Cluster.Crdts;
 /// Maps the names of this node's CRDTs to their types. A name has two types only if two nodes created it concurrently. Both CRDTs then
 /// exist, and clients must specify the type.
 /// </summary>
-public sealed class CrdtCatalogue(ActorSystem system)
+internal sealed class CrdtCatalogue(ActorSystem system)
 {
     /// <summary>When creating CRDTs, a cache miss refreshes the catalogue at most this often.</summary>
     private static readonly TimeSpan Freshness = TimeSpan.FromMilliseconds(500);

@@ -6,12 +6,12 @@ using ActorDist.Cluster.Crdts.Recovery;
 using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Cluster.Events;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Consensus;
+using ActorDist.Faults.Hocon;
 using Akka.DistributedData;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,7 +19,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorDist.Cluster.Crdts;
 
 /// <summary>Adds CRDTs to a node. Requires node storage.</summary>
-public static class CrdtHosting
+internal static class CrdtHosting
 {
     /// <summary>Registers the CRDT client. Requires the node's clock and event log as services.</summary>
     public static IServiceCollection AddCrdts(this IServiceCollection services, CrdtSettings settings) => services

@@ -14,7 +14,7 @@ public enum CrdtLevel
 }
 
 /// <summary>Parses consistency levels.</summary>
-public static class CrdtLevels
+internal static class CrdtLevels
 {
     /// <summary>Parses a level. A null or empty name means majority.</summary>
     /// <exception cref="CrdtRefusedException">There is no such level.</exception>

@@ -1,7 +1,7 @@
 namespace ActorDist.Cluster.Crdts;
 
 /// <summary>The reason that a CRDT request was rejected. Nothing was changed.</summary>
-public enum CrdtRefusal
+internal enum CrdtRefusal
 {
     /// <summary>The request is invalid: an argument is missing or wrong, or a position is out of range.</summary>
     Malformed,

@@ -1,7 +1,7 @@
 namespace ActorDist.Cluster.Crdts;
 
 /// <summary>A CRDT request was rejected, and nothing was changed.</summary>
-public sealed class CrdtRefusedException(CrdtRefusal reason, string message) : Exception(message)
+internal sealed class CrdtRefusedException(CrdtRefusal reason, string message) : Exception(message)
 {
     /// <summary>The category of the error.</summary>
     public CrdtRefusal Reason => reason;

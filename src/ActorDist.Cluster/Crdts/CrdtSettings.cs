@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Crdts.Operations;
-using ActorDist.Cluster.Hocon;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Cluster.Crdts;
@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Crdts;
 /// <param name="Timeout">The timeout at levels majority and all.</param>
 /// <param name="MaxState">The maximum size of a CRDT's state, or of one part of a set, in bytes.</param>
 /// <param name="DeliveryFault">The fault to inject into operation-based CRDTs, or null.</param>
-public sealed record CrdtSettings(TimeSpan Timeout, int MaxState, DeliveryFault? DeliveryFault = null)
+internal sealed record CrdtSettings(TimeSpan Timeout, int MaxState, DeliveryFault? DeliveryFault = null)
 {
     /// <summary>
     /// A node that was offline for longer replaces its CRDTs with its peers' copies. Null means DistributedData's pruning marker lifetime.

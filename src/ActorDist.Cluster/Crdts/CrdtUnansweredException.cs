@@ -3,7 +3,7 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Cluster.Crdts;
 
 /// <summary>Too few replicas answered a read for its consistency level.</summary>
-public sealed class CrdtUnansweredException(string message) : Exception(message)
+internal sealed class CrdtUnansweredException(string message) : Exception(message)
 {
     /// <summary>A level that could succeed instead, or null if this node itself cannot serve the request.</summary>
     internal string? WeakerLevel { get; init; }

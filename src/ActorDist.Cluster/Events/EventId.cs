@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Events;
 /// <param name="Node">The node that recorded it.</param>
 /// <param name="Incarnation">The node's incarnation, which differs after each restart.</param>
 /// <param name="Sequence">The event's number within the incarnation, from 1 and without gaps.</param>
-public readonly record struct EventId(string Node, long Incarnation, long Sequence)
+internal readonly record struct EventId(string Node, long Incarnation, long Sequence)
 {
     /// <summary>Whether this is the empty ID.</summary>
     public bool IsNone => Sequence == 0;

@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Events;
 /// A reader's last event from each node. The position is valid on every node, so a reader can resume elsewhere if its node fails. Sequence
 /// numbers have no gaps, so it also shows how many events the reader missed.
 /// </summary>
-public sealed class EventPosition
+internal sealed class EventPosition
 {
     /// <summary>The maximum length of a serialized position, in characters.</summary>
     public const int MaxText = 16 * 1024;

@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Events;
 
@@ -13,7 +13,7 @@ namespace ActorDist.Cluster.Events;
 /// <param name="To">The destination node or new owner.</param>
 /// <param name="Detail">Free-form details.</param>
 /// <param name="Cause">The ID of the event that caused this one.</param>
-public sealed record EventRow(
+internal sealed record EventRow(
     string Id,
     string Node,
     DateTimeOffset Time,

@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Hocon;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Cluster.Events;
@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Events;
 /// <param name="SampledPerSecond">The number of event chains recorded per second for each sampled kind.</param>
 /// <param name="MaxReaders">The maximum number of concurrent readers.</param>
 /// <param name="File">Whether local events are also written to files.</param>
-public sealed record EventSettings(int Kept, int Gathered, int SampledPerSecond, int MaxReaders, bool File)
+internal sealed record EventSettings(int Kept, int Gathered, int SampledPerSecond, int MaxReaders, bool File)
 {
     private const int MostKept = 1_000_000;
 

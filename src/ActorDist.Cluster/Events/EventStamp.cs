@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Events;
 /// <summary>
 /// An event's ID and Lamport time. Messages carry it so that resulting events can name their cause and be ordered after it.
 /// </summary>
-public readonly record struct EventStamp(EventId Id, LamportClock Time)
+internal readonly record struct EventStamp(EventId Id, LamportClock Time)
 {
     /// <summary>Whether nothing was recorded.</summary>
     public bool IsNone => Id.IsNone;

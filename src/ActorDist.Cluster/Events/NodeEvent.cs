@@ -12,7 +12,7 @@ namespace ActorDist.Cluster.Events;
 /// <param name="To">The destination node or new owner.</param>
 /// <param name="Detail">Free-form details.</param>
 /// <param name="Cause">The event that caused this one, if any.</param>
-public readonly record struct NodeEvent(
+internal readonly record struct NodeEvent(
     EventId Id,
     EventKind Kind,
     DateTimeOffset Time,

@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Events;
 /// readers poll. Frequent events use head sampling: if the first event of a causal chain is dropped, it has no stamp to pass on, and the
 /// rest are dropped too.
 /// </summary>
-public sealed class NodeEventLog
+internal sealed class NodeEventLog
 {
     private const int MaxReserve = 20;
 

@@ -2,10 +2,11 @@ using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Faults.Processes;
 using ActorDist.Cluster.Faults.Table;
-using ActorDist.Cluster.Faults.Transport;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Remoting;
 using ActorDist.Cluster.Tls;
+using ActorDist.Faults;
+using ActorDist.Faults.Transport;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -3,6 +3,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Replicas;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Health;

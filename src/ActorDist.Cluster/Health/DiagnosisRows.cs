@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Health;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using ActorDist.Cluster.Registers.Replication;
-using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Repair;
 
 namespace ActorDist.Cluster.Health;
 

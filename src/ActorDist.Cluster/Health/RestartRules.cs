@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Repair;
 
 namespace ActorDist.Cluster.Health;
 

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using ActorDist.Cluster.Sharding;
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;

@@ -1,5 +1,5 @@
 using System.Runtime.ExceptionServices;
-using ActorDist.Cluster.Registers.RollbackCheck;
+using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Storage;
 using Microsoft.Extensions.Hosting;
 

@@ -5,7 +5,7 @@ using System.Net.Sockets;
 namespace ActorDist.Cluster.Membership;
 
 /// <summary>A DNS name or IP address with a port. A name stays a name until it is resolved, and the port is always written out.</summary>
-public sealed record HostAddress
+internal sealed record HostAddress
 {
     private HostAddress(string host, int port)
     {

@@ -4,6 +4,7 @@ using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership.Acceleration;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Core.Membership;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
@@ -12,7 +13,7 @@ using Akka.Hosting;
 namespace ActorDist.Cluster.Membership;
 
 /// <summary>Adds the node directory and the failover optimizations to the actor system.</summary>
-public static class MembershipRegistration
+internal static class MembershipRegistration
 {
     /// <summary>Starts the actor that maintains the node directory.</summary>
     public static AkkaConfigurationBuilder AddNodeDirectory(
@@ -43,7 +44,7 @@ public static class MembershipRegistration
             var board = EvidenceBoard.Get(system);
             var self = EvidenceActor.KeyOf(Akka.Cluster.Cluster.Get(system).SelfUniqueAddress);
             board.Uid = self.Uid;
-            var hurries = settings.Hurries && CanHurry(system.Log);
+            var hurries = settings.IsAccelerated && CanAccelerate(system.Log);
             if (settings.EarlyMinorityAfter is { } after)
                 StartEarlyMinority(system, after, hurries);
             if (hurries)
@@ -58,7 +59,7 @@ public static class MembershipRegistration
             new ExitAnnouncement(Akka.Cluster.Cluster.Get(system), directory).Register();
         });
 
-    internal static bool CanHurry(ILoggingAdapter log)
+    internal static bool CanAccelerate(ILoggingAdapter log)
     {
         var error = AkkaInternals.Check("actordist.takeover.hurry", static () => AkkaTicks.Probe());
         if (error is not null)

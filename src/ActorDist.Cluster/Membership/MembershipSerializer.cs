@@ -8,7 +8,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Membership;
 
 /// <summary>Serializes the messages defined in <c>membership.proto</c>.</summary>
-public sealed class MembershipSerializer : ProtobufSerializer
+internal sealed class MembershipSerializer : ProtobufSerializer
 {
     /// <summary>Created by Akka.</summary>
     public MembershipSerializer(ExtendedActorSystem system)

@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Membership;
 /// <param name="Pbm">Its command host endpoint, as host:port.</param>
 /// <param name="DiskId">The identity of its data directory.</param>
 /// <param name="Incarnation">How many times it has started on that directory.</param>
-public sealed record NodeDescription(string Name, string Address, string Http, string Http2, string Pbm, string DiskId, ulong Incarnation)
+internal sealed record NodeDescription(string Name, string Address, string Http, string Http2, string Pbm, string DiskId, ulong Incarnation)
     : NodeDirectory.IMessage
 {
     /// <summary>Its loopback address for replica streams without TLS, as host:port. Empty if it accepts none.</summary>

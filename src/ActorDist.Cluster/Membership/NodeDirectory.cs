@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using ActorDist.Cluster.Faults.Table;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
@@ -7,7 +8,7 @@ using Akka.Event;
 namespace ActorDist.Cluster.Membership;
 
 /// <summary>The names and endpoints of the members known to this node.</summary>
-public sealed class NodeDirectory : INodeNames
+internal sealed class NodeDirectory : INodeNames
 {
     private const int MostFormer = 100;
 

@@ -1,7 +1,7 @@
 using ActorDist.Cluster.AkkaBindings;
-using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Membership;
+using ActorDist.Management.Membership;
 using Akka.Cluster;
 using Member = Akka.Cluster.Member;
 

@@ -1,8 +1,8 @@
+using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
 using ActorDist.Cluster.Events.Tracing;
 using ActorDist.Cluster.Events.Watching;
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Monitoring;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Storage;
@@ -11,10 +11,10 @@ using Akka.Actor;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace ActorDist.Cluster.Events;
+namespace ActorDist.Cluster.Monitoring;
 
 /// <summary>Adds the event stream to a node.</summary>
-public static class EventRegistration
+internal static class EventRegistration
 {
     /// <summary>Registers the local event log and the buffer of cluster-wide events.</summary>
     public static IServiceCollection AddEvents(this IServiceCollection services, NodeIdentity identity, EventSettings settings) => services

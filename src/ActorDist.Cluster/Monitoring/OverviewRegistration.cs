@@ -1,12 +1,13 @@
 using ActorDist.Cluster.Events;
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
+using ActorDist.Management.Membership;
+using ActorDist.Management.Overview;
 using Akka.Hosting;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Cluster.Monitoring;
 
 /// <summary>Adds the overview to a node.</summary>
-public static class OverviewRegistration
+internal static class OverviewRegistration
 {
     /// <summary>
     /// Starts the actors that produce this node's report and collect those of all nodes. Requires a <see cref="ClusterOverview"/> service.

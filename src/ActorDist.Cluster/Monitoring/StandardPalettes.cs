@@ -1,10 +1,14 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Health;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Palettes;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Cluster.Monitoring;
 
 /// <summary>The palettes that every node offers, whatever it runs.</summary>
-public static class StandardPalettes
+internal static class StandardPalettes
 {
     /// <summary>The standard palettes, with a log level that cannot be changed.</summary>
     public static IReadOnlyList<CommandPaletteHandler> Create() => Create(log: null);

@@ -7,7 +7,7 @@ using Akka.Cluster.Sharding;
 namespace ActorDist.Cluster.Names;
 
 /// <summary>Lists the names of existing registers, locks, nodes and other objects, for Tab completion and searching.</summary>
-public sealed class ExistingNames
+internal sealed class ExistingNames
 {
     /// <summary>The kind for full keys of the form kind/name, such as <c>lock/deploy</c> and <c>register/color</c>.</summary>
     public const string AnyKey = "key";
@@ -38,13 +38,6 @@ public sealed class ExistingNames
         foreach (var (kind, lister) in more)
             _listers[kind] = lister;
     }
-
-    /// <summary>Lists the names of one kind in order.</summary>
-    /// <param name="kind">The kind, followed by <c>:OWNER</c> if its names are scoped to an owner.</param>
-    /// <param name="begins">The required prefix, or empty for all names.</param>
-    /// <param name="limit">The maximum number of names.</param>
-    /// <exception cref="FormatException">The kind is unknown or the prefix is invalid.</exception>
-    public Task<IReadOnlyList<string>> ListAsync(string kind, string begins, int limit) => ListAsync(kind, begins, after: "", limit);
 
     /// <summary>Continues a list after a name. Fewer names than the limit means that there are no more.</summary>
     internal async Task<IReadOnlyList<string>> ListAsync(string kind, string begins, string after, int limit)
@@ -85,4 +78,4 @@ public sealed class ExistingNames
 /// <param name="owner">The scope in a kind such as <c>policy:acme/web</c>, otherwise empty.</param>
 /// <param name="begins">The requested prefix.</param>
 /// <param name="limit">The maximum number of names that the caller uses.</param>
-public delegate Task<IReadOnlyList<string>> NameLister(string owner, string begins, int limit);
+internal delegate Task<IReadOnlyList<string>> NameLister(string owner, string begins, int limit);

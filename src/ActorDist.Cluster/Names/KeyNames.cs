@@ -8,7 +8,7 @@ using ActorDist.Core.StateMachines.Registers;
 namespace ActorDist.Cluster.Names;
 
 /// <summary>Lists the names of registers and recipes, excluding deleted ones.</summary>
-public sealed class KeyNames(IConsensus consensus, IRecipes recipes)
+internal sealed class KeyNames(IConsensus consensus, IRecipes recipes)
 {
     private const int Page = 100;
 

@@ -1,7 +1,7 @@
 namespace ActorDist.Cluster.Names;
 
 /// <summary>Maps command arguments to the kinds of names that complete them.</summary>
-public static class NameKinds
+internal static class NameKinds
 {
     /// <summary>
     /// Returns the <see cref="ExistingNames"/> kind for an argument, or null if it does not name an existing object. A placeholder in

@@ -1,6 +1,6 @@
 using System.Globalization;
 using ActorDist.Core.Clocks;
-using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 
 namespace ActorDist.Cluster.Quorum;
 
@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Quorum;
 /// Formats vector clocks and dots, like <c>{n1:3, n2:1}</c> and <c>n1:3</c>. A former replica appears as a prefix of its ID. If a replica
 /// has entries in several epochs, the epoch is included: <c>n1/17:2</c>.
 /// </summary>
-public static class ClockText
+internal static class ClockText
 {
     private const int DiskDigits = 8;
 

@@ -1,9 +1,10 @@
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 
 namespace ActorDist.Cluster.Quorum;
 
 /// <summary>Administers the quorum store: key placement, replica status and manual repair.</summary>
-public interface IQuorumReplicas
+internal interface IQuorumReplicas
 {
     /// <summary>The ring that places keys on replicas. Empty until the cluster is bootstrapped.</summary>
     ReplicaRing Ring { get; }

@@ -19,7 +19,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorDist.Cluster.Quorum;
 
 /// <summary>Adds the quorum store to a node that has the registers, whose set of replicas it shares.</summary>
-public static class QuorumHosting
+internal static class QuorumHosting
 {
     /// <summary>Registers the quorum store's clients.</summary>
     /// <param name="services">Must contain an <see cref="ActorSystem"/>, a <see cref="NodeDirectory"/> and a

@@ -14,7 +14,7 @@ namespace ActorDist.Cluster.Quorum;
 /// <param name="RequestBytes">Bytes sent for requests.</param>
 /// <param name="HandOffBytes">Bytes sent for hinted hand-off.</param>
 /// <param name="AntiEntropyBytes">Bytes sent for anti-entropy.</param>
-public sealed record QuorumReport(
+internal sealed record QuorumReport(
     string Node,
     string Replica,
     string? WaitingFor,
@@ -36,7 +36,7 @@ public sealed record QuorumReport(
 /// <param name="Bytes">The total size of the values.</param>
 /// <param name="Digest">A hash of the object's history as 16 hexadecimal digits, equal for equal copies. Empty if it is missing.</param>
 /// <param name="Epoch">The epoch of this replica's dots for the object, or 0 for none.</param>
-public sealed record QuorumInspection(string Node, string Clock, int Siblings, long Bytes, string Digest, ulong Epoch);
+internal sealed record QuorumInspection(string Node, string Clock, int Siblings, long Bytes, string Digest, ulong Epoch);
 
 /// <summary>The result of a manual anti-entropy run on one node.</summary>
 /// <param name="Node">The node's name.</param>
@@ -44,4 +44,4 @@ public sealed record QuorumInspection(string Node, string Clock, int Siblings, l
 /// <param name="Failed">The peers with which it failed.</param>
 /// <param name="Received">The number of objects updated on this node during the run.</param>
 /// <param name="Bytes">The anti-entropy bytes that this node sent during the run.</param>
-public sealed record QuorumRepair(string Node, IReadOnlyList<string> Exchanged, IReadOnlyList<string> Failed, long Received, long Bytes);
+internal sealed record QuorumRepair(string Node, IReadOnlyList<string> Exchanged, IReadOnlyList<string> Failed, long Received, long Bytes);

@@ -2,6 +2,7 @@ using ActorDist.Cluster.Quorum.Channel;
 using ActorDist.Cluster.Serialization;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using Akka.Actor;
 using Google.Protobuf;
 using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
@@ -9,7 +10,7 @@ using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
 namespace ActorDist.Cluster.Quorum;
 
 /// <summary>The quorum store's messages, as <c>quorum.proto</c> and <c>quorum_reports.proto</c> describe them.</summary>
-public sealed class QuorumSerializer : ProtobufSerializer
+internal sealed class QuorumSerializer : ProtobufSerializer
 {
     /// <summary>Created by Akka.</summary>
     public QuorumSerializer(ExtendedActorSystem system)

@@ -1,6 +1,6 @@
 using System.Globalization;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Core.Quorum;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Cluster.Quorum;
@@ -13,7 +13,7 @@ namespace ActorDist.Cluster.Quorum;
 /// <param name="MaxRequests">The maximum number of concurrent requests per node.</param>
 /// <param name="MaxHints">The maximum number of hints per node.</param>
 /// <param name="MaxClockSkew">How far a last-write-wins timestamp may be ahead of the local clock.</param>
-public sealed record QuorumSettings(
+internal sealed record QuorumSettings(
     BucketSet Buckets,
     TimeSpan FallbackAfter,
     TimeSpan HandOffEvery,

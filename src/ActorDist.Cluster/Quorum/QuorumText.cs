@@ -2,6 +2,8 @@ using System.Globalization;
 using ActorDist.Cluster.Tracing;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
 namespace ActorDist.Cluster.Quorum;

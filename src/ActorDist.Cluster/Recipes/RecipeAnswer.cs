@@ -5,7 +5,7 @@ using ActorDist.Core.Recipes;
 namespace ActorDist.Cluster.Recipes;
 
 /// <summary>Converts recipe results to the JSON that clients receive.</summary>
-public static class RecipeAnswer
+internal static class RecipeAnswer
 {
     /// <summary>Returns the outcome or recipe status with its details. The session is null if the command used none.</summary>
     public static JsonObject Of(string kind, string name, RecipeOperation operation, RecipeResult result, string? session)

@@ -4,7 +4,6 @@ using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Telemetry;
 using ActorDist.Core.Consensus;
@@ -212,7 +211,7 @@ internal sealed class RecipeClient(
     /// </summary>
     private async Task<RecipeResult> WithOriginalStepKeysAsync(RegisterKey queue, RecipeCommand take, string key, RecipeResult first)
     {
-        var oldPrefix = IdempotentOperations.OldStepKeyPrefix(key);
+        var oldPrefix = IdempotentOperations.PlainStepKeyPrefix(key);
         if (string.Equals(first.StepKeyPrefix, oldPrefix, StringComparison.Ordinal))
             return first;
         var replay = await SendOnceAsync(queue, take.Encode(), new OperationOptions(IdempotencyKey: key) { Request = RequestOf(take) });

@@ -11,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorDist.Cluster.Recipes;
 
 /// <summary>Adds the recipes to a node that has registers; their state machines are <see cref="Core.Recipes.RecipeMachines.All"/>.</summary>
-public static class RecipeHosting
+internal static class RecipeHosting
 {
     /// <summary>Registers the recipe client. Requires registers. The node's identity is used in session IDs.</summary>
     public static IServiceCollection AddRecipes(this IServiceCollection services, NodeIdentity identity, RecipeSettings settings) =>

@@ -1,5 +1,5 @@
-using ActorDist.Cluster.Hocon;
 using ActorDist.Core.Recipes;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Cluster.Recipes;
@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Recipes;
 /// <param name="DefaultLease">The lease of a session that does not specify one.</param>
 /// <param name="SweepInterval">The interval between checks for expired sessions.</param>
 /// <param name="MaxWaits">The maximum number of waiting callers per node.</param>
-public sealed record RecipeSettings(TimeSpan DefaultLease, TimeSpan SweepInterval, int MaxWaits)
+internal sealed record RecipeSettings(TimeSpan DefaultLease, TimeSpan SweepInterval, int MaxWaits)
 {
     /// <summary>The default settings.</summary>
     public static RecipeSettings Default { get; } = new(TimeSpan.FromSeconds(30), TimeSpan.FromMilliseconds(500), MaxWaits: 10_000);

@@ -13,7 +13,7 @@ using ActorDist.Core.Recipes.Sessions;
 namespace ActorDist.Cluster.Recipes;
 
 /// <summary>Renders a recipe's state for clients. JSON and text output use the same field names.</summary>
-public static class RecipeView
+internal static class RecipeView
 {
     /// <summary>Decodes a recipe's state as JSON.</summary>
     /// <param name="kind">The recipe kind.</param>

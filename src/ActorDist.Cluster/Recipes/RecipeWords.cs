@@ -4,7 +4,7 @@ using ActorDist.Core.Recipes;
 namespace ActorDist.Cluster.Recipes;
 
 /// <summary>The text of recipe replies, shared by all client interfaces.</summary>
-public static class RecipeWords
+internal static class RecipeWords
 {
     /// <summary>A status in one word: <c>ok</c>, <c>already-held</c>.</summary>
     public static string Of(RecipeStatus status) => JsonNamingPolicy.KebabCaseLower.ConvertName(status.ToString());

@@ -3,7 +3,7 @@ using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Reports;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers;
@@ -36,7 +36,7 @@ internal sealed class ConsensusClient(
     public Task<ConsensusAnswer> PresentAsync(
         RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, IdempotentOperation? named, TimeSpan timeout)
     {
-        if (Refusal(key, body) is { } refusal && key.Kind is not (ReceiptStateMachine.KindName or ReceiptLedgerStateMachine.KindName))
+        if (Refusal(key, body) is { } refusal && key.Kind is not (KeyRecordStateMachine.KindName or KeyLedgerStateMachine.KindName))
             return Task.FromResult(Failed(refusal));
         var operation = new Operation(key, body, named, options.Read, options.ProposeHere, (long)timeout.TotalMilliseconds);
         if (!engine.Run(operation, maySync: false))

@@ -10,19 +10,20 @@ using ActorDist.Cluster.Registers.Collection;
 using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.HandingOver;
 using ActorDist.Cluster.Registers.Idempotency;
+using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Reports;
-using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using ActorDist.Core.Transactions;
 using Akka.Actor;
 using Akka.Hosting;
@@ -32,7 +33,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorDist.Cluster.Registers;
 
 /// <summary>Adds the registers to a node.</summary>
-public static class RegisterHosting
+internal static class RegisterHosting
 {
     /// <summary>Registers the replica engine and its clients.</summary>
     /// <param name="services">Must contain an <see cref="ActorSystem"/>, a <see cref="NodeDirectory"/> and a
@@ -65,7 +66,7 @@ public static class RegisterHosting
     {
         IStateMachine[] builtIn =
         [
-            new ConfigurationStateMachine(), new ReceiptStateMachine(), new ReceiptLedgerStateMachine(),
+            new ConfigurationStateMachine(), new KeyRecordStateMachine(), new KeyLedgerStateMachine(),
             new TransactionResultStateMachine(), new KeyHorizonStateMachine(),
         ];
         return new EngineOptions(
@@ -163,7 +164,7 @@ public static class RegisterHosting
             var driver = HandOverDriver.Props(
                 engine, options.Self, directory, services.GetService<HandOverTracker>()!, stores, options.Settings.ResumeChangeAfter);
             system.ActorOf(driver, "replica-hand-over");
-            system.ActorOf(RollbackCheckActor.Props(guard, directory), RollbackCheckActor.Name);
+            system.ActorOf(OldCopyCheckActor.Props(guard, directory), OldCopyCheckActor.Name);
             system.ActorOf(
                 RejoiningActor.Props(new RejoiningActor.Parts(
                     engine, directory, services.GetService<PeersFile>()!, new PlainMembers(disk.Directory.Path),

@@ -1,7 +1,7 @@
 using System.Net;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Registers.Bootstrap;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Cluster.Registers;
@@ -15,7 +15,7 @@ namespace ActorDist.Cluster.Registers;
 /// <param name="PreparedBytes">The cache size for registers whose next ballot is already promised.</param>
 /// <param name="CollectAfter">The minimum lifetime of a tombstone. Zero disables collection.</param>
 /// <param name="StreamEndPoint">The loopback address for replica streams without TLS, or null for none.</param>
-public sealed record RegisterSettings(
+internal sealed record RegisterSettings(
     int FoundingReplicas,
     TimeSpan OperationTimeout,
     TimeSpan HedgeAfter,
@@ -59,7 +59,7 @@ public sealed record RegisterSettings(
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>The retention and limit of idempotency keys.</summary>
-    public ReceiptSettings Idempotency { get; init; } = ReceiptSettings.Usual;
+    public IdempotencySettings Idempotency { get; init; } = IdempotencySettings.Usual;
 
     /// <summary>Returns the defaults from actordist.conf, using Akka.Remote.</summary>
     /// <param name="replicas">The size of the initial replica set.</param>
@@ -91,7 +91,7 @@ public sealed record RegisterSettings(
             AwaitsRestore = root.Switch("actordist.registers.await-restore"),
             JoinsOnly = root.Switch("actordist.node.join-only"),
             Permit = BootstrapPermit.From(root),
-            Idempotency = ReceiptSettings.From(root),
+            Idempotency = IdempotencySettings.From(root),
             RecentBytes = root.Size("actordist.registers.recent-bytes"),
             SpreadsProposers = root.Switch("actordist.registers.spread-proposers"),
             AcceptLoss = root.Switch("actordist.storage.accept-loss"),

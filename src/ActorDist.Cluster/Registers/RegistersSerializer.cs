@@ -2,20 +2,23 @@ using ActorDist.Cluster.Registers.Bootstrap;
 using ActorDist.Cluster.Registers.Channel;
 using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.HandingOver;
+using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Cluster.Registers.Reports;
-using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Serialization;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
+using ActorDist.Core.Consensus.Reconfiguring;
+using ActorDist.Core.Consensus.Returning;
 using Akka.Actor;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Registers;
 
 /// <summary>The registers' messages, as <c>replicas.proto</c> and <c>reports.proto</c> describe them.</summary>
-public sealed class RegistersSerializer : ProtobufSerializer
+internal sealed class RegistersSerializer : ProtobufSerializer
 {
     /// <summary>Created by Akka.</summary>
     public RegistersSerializer(ExtendedActorSystem system)

@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 
 namespace ActorDist.Cluster.Replicas;
 

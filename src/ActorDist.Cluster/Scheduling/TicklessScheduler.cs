@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Scheduling;
 /// An Akka scheduler whose thread sleeps until the next job is due. The default one wakes a timer and the thread pool on every tick, which
 /// is a third of an idle node's CPU time. Select it with <c>akka.scheduler.implementation</c>.
 /// </summary>
-public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeProvider, IDisposable
+internal sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeProvider, IDisposable
 {
     private readonly object _gate = new();
     private readonly long _started = Stopwatch.GetTimestamp();

@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Serialization;
 /// Replaces the Newtonsoft serializer (ID 1) and rejects everything. Akka's <c>allow-unregistered-types = off</c> covers only outgoing
 /// messages, so a peer could otherwise make this node deserialize arbitrary JSON types.
 /// </summary>
-public sealed class RefusingSerializer : Serializer
+internal sealed class RefusingSerializer : Serializer
 {
     /// <summary>Called by Akka if the serializer has no settings section.</summary>
     public RefusingSerializer(ExtendedActorSystem system)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Sharding;

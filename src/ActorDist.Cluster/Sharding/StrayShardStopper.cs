@@ -1,4 +1,5 @@
 using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;

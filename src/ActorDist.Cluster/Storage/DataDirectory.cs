@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using System.Text.RegularExpressions;
-using ActorDist.Core.Consensus.RollbackCheck;
+using ActorDist.Core.Consensus.OldCopies;
 using ActorDist.Management.Files;
 
 namespace ActorDist.Cluster.Storage;
@@ -10,7 +10,7 @@ namespace ActorDist.Cluster.Storage;
 /// A node's data directory, containing <c>lock</c>, <c>identity</c> and <c>storage/</c>. It is permanently bound to one node name. One
 /// process holds the lock, which the operating system releases if that process dies.
 /// </summary>
-public sealed partial class DataDirectory : IDisposable
+internal sealed partial class DataDirectory : IDisposable
 {
     private const int WouldBlockOnLinux = 11;
     private const int WouldBlockOnMac = 35;

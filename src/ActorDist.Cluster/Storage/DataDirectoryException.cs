@@ -4,7 +4,7 @@ namespace ActorDist.Cluster.Storage;
 /// The data directory is locked, belongs to another node, is damaged, or is not writable. The node prints the message, which gives the path
 /// and the remedy, and exits.
 /// </summary>
-public sealed class DataDirectoryException(string message, Exception? cause = null) : Exception(message, cause)
+internal sealed class DataDirectoryException(string message, Exception? cause = null) : Exception(message, cause)
 {
     /// <summary>Whether a restart would fail in the same way, so that a supervisor should not try one.</summary>
     internal bool NeedsOperator { get; init; }

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using ActorDist.Cluster.Storage.Schema;
-using ActorDist.Core.Consensus;
-using ActorDist.Core.Consensus.RollbackCheck;
+using ActorDist.Core.Consensus.OldCopies;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Storage;

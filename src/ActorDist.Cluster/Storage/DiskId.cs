@@ -10,7 +10,7 @@ namespace ActorDist.Cluster.Storage;
 /// still has its earlier promises.
 /// </summary>
 /// <param name="Value">The bits; written as 32 lower-case hexadecimal digits.</param>
-public readonly record struct DiskId(UInt128 Value)
+internal readonly record struct DiskId(UInt128 Value)
 {
     /// <summary>Generates a random ID.</summary>
     public static DiskId Create()

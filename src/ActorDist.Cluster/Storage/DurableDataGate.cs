@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>Can delay loading by <see cref="DurableDataStore"/> until the stored data has been checked. Open by default.</summary>
-public sealed class DurableDataGate : IExtension
+internal sealed class DurableDataGate : IExtension
 {
     private Task<TimeSpan> _away = Task.FromResult(TimeSpan.Zero);
 

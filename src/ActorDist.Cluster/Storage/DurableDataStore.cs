@@ -14,7 +14,7 @@ namespace ActorDist.Cluster.Storage;
 /// <c>akka.cluster.distributed-data.durable.store-actor-class</c>. A write is acknowledged after fsync. With <c>write-behind = on</c> it is
 /// acknowledged immediately, and a crash may lose it.
 /// </summary>
-public sealed class DurableDataStore : UntypedActor
+internal sealed class DurableDataStore : UntypedActor
 {
     /// <summary>The column family of whole states: key as UTF-8, value as the serializer's bytes of the <see cref="DurableDataEnvelope"/>.</summary>
     public const string ColumnFamily = DurableStates.WholeFamily;

@@ -4,7 +4,7 @@ namespace ActorDist.Cluster.Storage;
 /// One feature's key space, in unsigned byte order. A read sees every batch committed before it began, and none that is still waiting for
 /// its sync.
 /// </summary>
-public interface IColumnFamily
+internal interface IColumnFamily
 {
     /// <summary>The name under which it was opened.</summary>
     string Name { get; }

@@ -7,7 +7,7 @@ namespace ActorDist.Cluster.Storage;
 /// <remarks>
 /// The interface is independent of RocksDB and Akka, so that a simulator can implement a storage that loses unsynced writes.
 /// </remarks>
-public interface INodeStorage
+internal interface INodeStorage
 {
     /// <summary>
     /// A sequence number that rises with every durable write. A lower value after a restart means data loss. 0 if not tracked.

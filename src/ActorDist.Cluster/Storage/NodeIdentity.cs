@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Storage;
 /// <param name="Incarnation">The number of starts on this directory, from 1. It is durably incremented first at each start, and keeps
 /// ballots and dots unique across restarts.</param>
 /// <param name="ClusterId">The cluster that the directory belongs to, or null before it joins one.</param>
-public sealed record NodeIdentity(string Name, DiskId DiskId, long Incarnation, string? ClusterId)
+internal sealed record NodeIdentity(string Name, DiskId DiskId, long Incarnation, string? ClusterId)
 {
     private readonly long? _start;
 

@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Storage;
 /// Implements <see cref="INodeStorage"/> with one RocksDB database per node. Every commit is a synced write to the <see cref="Journal"/> or
 /// to RocksDB's log. Any failed write, sync or read disables the storage permanently (see <see cref="StorageFailedException"/>).
 /// </summary>
-public sealed partial class NodeStorage : INodeStorage, IDisposable
+internal sealed partial class NodeStorage : INodeStorage, IDisposable
 {
     /// <summary>The synced mark is stored outside the storage directory, so that deleting files there does not remove it.</summary>
     private const string MarkExtension = ".synced";

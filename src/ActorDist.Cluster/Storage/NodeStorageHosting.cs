@@ -6,7 +6,7 @@ using Akka.Hosting;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>Makes the node's storage known to actors.</summary>
-public static class NodeStorageHosting
+internal static class NodeStorageHosting
 {
     /// <summary>
     /// Makes an open storage available to the actor system. Open it first, so that a damaged or locked directory fails before anything

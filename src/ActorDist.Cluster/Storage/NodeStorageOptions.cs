@@ -1,10 +1,10 @@
-using ActorDist.Cluster.Hocon;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>Limits of a node's storage; the section <c>actordist.storage</c> of the configuration.</summary>
-public sealed record NodeStorageOptions
+internal sealed record NodeStorageOptions
 {
     private const string Section = "actordist.storage";
     private const long MiB = 1024 * 1024;

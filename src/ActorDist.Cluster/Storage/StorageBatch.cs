@@ -1,7 +1,7 @@
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>Writes that become durable together or not at all. Later writes of a key win over earlier ones.</summary>
-public sealed class StorageBatch
+internal sealed class StorageBatch
 {
     /// <summary>The bytes counted per write in addition to its key and value, so that empty writes also count toward the limit.</summary>
     private const int OverheadPerWrite = 32;

@@ -7,7 +7,7 @@ namespace ActorDist.Cluster.Storage;
 /// <param name="message">One line with the storage and the cause.</param>
 /// <param name="mayHaveBeenWritten">Whether the failed write may be on disk after a restart.</param>
 /// <param name="cause">The original error, if any.</param>
-public sealed class StorageFailedException(string message, bool mayHaveBeenWritten, Exception? cause = null) : Exception(message, cause)
+internal sealed class StorageFailedException(string message, bool mayHaveBeenWritten, Exception? cause = null) : Exception(message, cause)
 {
     /// <summary>
     /// True if the write was part of the failed commit, so its outcome is unknown until the storage is reopened. False if it was never

@@ -42,9 +42,6 @@ internal sealed class SyncedSequenceFile : IDisposable
     /// <summary>The sequence number of the last durable write.</summary>
     public ulong Sequence => Volatile.Read(ref _sequence);
 
-    /// <summary>The file.</summary>
-    public string Path => _path;
-
     /// <summary>Opens or creates the file. A missing or damaged one reads as 0.</summary>
     /// <exception cref="DataDirectoryException">It has a version that is not known.</exception>
     public static SyncedSequenceFile Open(string path)

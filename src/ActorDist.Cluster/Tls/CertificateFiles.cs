@@ -5,7 +5,7 @@ namespace ActorDist.Cluster.Tls;
 /// <param name="Key">A PEM file with the private key. Empty if the certificate file includes it.</param>
 /// <param name="Password">The key's password, or empty.</param>
 /// <param name="Authority">A PEM file with the cluster CA, or empty.</param>
-public sealed record CertificateFiles(string Certificate, string Key = "", string Password = "", string Authority = "")
+internal sealed record CertificateFiles(string Certificate, string Key = "", string Password = "", string Authority = "")
 {
     /// <summary>The paths without the password, which must not reach a log.</summary>
     public override string ToString() => Certificate;

@@ -5,7 +5,7 @@ using System.Text;
 namespace ActorDist.Cluster.Tls;
 
 /// <summary>Reads certificates from PKCS #12 or PEM. PEM blocks may be in any order, with the key in the same or a separate file.</summary>
-public static class CertificateReader
+internal static class CertificateReader
 {
     private const string PemMark = "-----BEGIN ";
 

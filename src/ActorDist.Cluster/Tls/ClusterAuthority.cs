@@ -5,7 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace ActorDist.Cluster.Tls;
 
 /// <summary>A minimal certificate authority (CA) for a cluster. Any process with a certificate from it can join.</summary>
-public sealed class ClusterAuthority : IDisposable
+internal sealed class ClusterAuthority : IDisposable
 {
     private static readonly TimeSpan ClockSlack = TimeSpan.FromHours(1);
 

@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Tls;
 /// A node's certificate and chain, reloaded within seconds when its files change. If a file is incomplete or invalid, the previous
 /// certificate stays in use and <see cref="Fault"/> gives the reason.
 /// </summary>
-public sealed class NodeCertificate
+internal sealed class NodeCertificate
 {
     private readonly WatchedFiles<State>? _state;
     private readonly State? _fixed;

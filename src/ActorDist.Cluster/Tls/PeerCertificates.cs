@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace ActorDist.Cluster.Tls;
 
 /// <summary>Validates the certificates of other nodes.</summary>
-public static class PeerCertificates
+internal static class PeerCertificates
 {
     /// <summary>Validates a peer's certificate.</summary>
     /// <param name="authority">The trusted CAs, roots or intermediates. If empty, every certificate is rejected.</param>

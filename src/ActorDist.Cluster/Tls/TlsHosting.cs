@@ -4,7 +4,7 @@ using Akka.Hosting;
 namespace ActorDist.Cluster.Tls;
 
 /// <summary>Enables TLS between cluster members.</summary>
-public static class TlsHosting
+internal static class TlsHosting
 {
     /// <summary>Installs the TLS transport in Akka.Remote. Call it before <c>AddFaults</c>, which wraps it.</summary>
     /// <param name="builder">The actor system's builder.</param>

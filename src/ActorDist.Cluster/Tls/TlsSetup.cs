@@ -5,7 +5,7 @@ using Akka.Actor.Setup;
 namespace ActorDist.Cluster.Tls;
 
 /// <summary>Passes the certificate and trust settings to the TLS transport, which Akka instantiates.</summary>
-public sealed class TlsSetup(NodeCertificate certificate) : Setup
+internal sealed class TlsSetup(NodeCertificate certificate) : Setup
 {
     /// <summary>The node's certificate.</summary>
     public NodeCertificate Certificate => certificate;

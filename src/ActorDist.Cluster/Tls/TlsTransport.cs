@@ -3,8 +3,8 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Remoting;
+using ActorDist.Faults.Hocon;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
@@ -17,7 +17,7 @@ namespace ActorDist.Cluster.Tls;
 /// An Akka.Remote transport with mutual TLS, using the same framing and scheme as Akka's own. That one terminates the actor system if a
 /// peer disconnects during a handshake.
 /// </summary>
-public sealed class TlsTransport : AkkaTransport
+internal sealed class TlsTransport : AkkaTransport
 {
     /// <summary>The maximum number of concurrent inbound handshakes. Further connections are closed immediately.</summary>
     private const int MaxHandshakes = 256;

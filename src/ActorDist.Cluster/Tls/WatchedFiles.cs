@@ -4,7 +4,7 @@ namespace ActorDist.Cluster.Tls;
 /// A value loaded from files, and reloaded within seconds when they change. If a file is incomplete or invalid, the previous value stays in
 /// use and <see cref="Fault"/> gives the reason.
 /// </summary>
-public sealed class WatchedFiles<T>
+internal sealed class WatchedFiles<T>
 {
     private static readonly TimeSpan Freshness = TimeSpan.FromSeconds(5);
 

@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Tracing;
 

@@ -1,7 +1,6 @@
 using System.Collections.ObjectModel;
 using System.Text;
 using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
@@ -83,7 +82,7 @@ internal sealed class AcknowledgedPuts(IdempotencyStore idempotency, ArchiveCand
         if (history.NeedsLookup(record.Attempt, state.Forgotten))
         {
             var lookup = await idempotency.LookUpAsync(id, record.Attempt);
-            if (lookup.Receipt is { } receipt)
+            if (lookup.KeyRecord is { } receipt)
                 return new Check(record, TransactionAnswerEncoding.DecodeAnswer(receipt.Reply));
             if ((lookup.Error ?? await idempotency.ExpiredAsync(record.Request)) is { } error)
                 return new Check(record, TransactionAnswer.Failed(error));

@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>Adds transactions to a node that has registers.</summary>
-public static class TransactionHosting
+internal static class TransactionHosting
 {
     /// <summary>Registers the transaction client, and makes plain operations wait for transaction locks.</summary>
     public static IServiceCollection AddTransactions(this IServiceCollection services)

@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Transactions;
 /// Parses conditions such as <c>stock &gt; 0; state = open; lock absent</c> and steps such as <c>incr stock -1; put state 'sold out'</c>.
 /// Keywords are case-insensitive. A line break can replace a semicolon.
 /// </summary>
-public static class TransactionText
+internal static class TransactionText
 {
     /// <summary>Parses conditions.</summary>
     /// <exception cref="FormatException">The text is invalid. The message gives the line and column.</exception>

@@ -4,7 +4,7 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Broadcast;
 
 /// <summary>A message between members of a causal broadcast. It may be lost, duplicated or delayed.</summary>
-public abstract record BroadcastMessage
+internal abstract record BroadcastMessage
 {
     private BroadcastMessage()
     {

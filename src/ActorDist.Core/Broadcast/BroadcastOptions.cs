@@ -8,7 +8,7 @@ namespace ActorDist.Core.Broadcast;
 /// <param name="MaxPayload">Maximum bytes per operation.</param>
 /// <param name="MaxBatchBytes">Payload bytes at which a message is full.</param>
 /// <param name="CompactEvery">Number of stable operations that triggers a checkpoint.</param>
-public sealed record BroadcastOptions(
+internal sealed record BroadcastOptions(
     int MaxUnstable = 16 * 1024,
     int MaxPending = 4096,
     int MaxBatch = 256,

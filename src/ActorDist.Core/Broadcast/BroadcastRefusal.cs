@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Broadcast;
 
 /// <summary>Why an operation was rejected without effect.</summary>
-public enum BroadcastRefusal
+internal enum BroadcastRefusal
 {
     /// <summary>The operation was accepted.</summary>
     None,

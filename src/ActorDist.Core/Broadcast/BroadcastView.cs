@@ -10,7 +10,7 @@ namespace ActorDist.Core.Broadcast;
 /// </summary>
 /// <param name="Epoch">Rises with each change.</param>
 /// <param name="Members">At most <see cref="Configuration.MaxMembers"/> replicas. A wiped node is a new replica.</param>
-public sealed record BroadcastView(long Epoch, ImmutableSortedSet<ReplicaId> Members)
+internal sealed record BroadcastView(long Epoch, ImmutableSortedSet<ReplicaId> Members)
 {
     /// <summary>The empty view, used until a configuration is known.</summary>
     public static BroadcastView None { get; } = new(0, []);

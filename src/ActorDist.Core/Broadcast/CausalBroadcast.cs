@@ -14,7 +14,7 @@ namespace ActorDist.Core.Broadcast;
 /// Messages are held until the operations they mention are durable. Otherwise a crash could lose an operation that other members have, and
 /// its dot would be reused. The class is deterministic: <see cref="Tick"/> drives its timers.
 /// </remarks>
-public sealed class CausalBroadcast
+internal sealed class CausalBroadcast
 {
     private readonly BroadcastOptions _options;
     private readonly IDelivery _type;

@@ -11,7 +11,7 @@ namespace ActorDist.Core.Broadcast;
 /// <param name="self">The local replica. Its operations do not cross the network and are unaffected.</param>
 /// <param name="times">How often an affected operation is delivered: 0 or 2.</param>
 /// <param name="every">One in this many remote operations is affected.</param>
-public sealed class FaultyDelivery(IDelivery type, ReplicaId self, int times, int every) : IDelivery
+internal sealed class FaultyDelivery(IDelivery type, ReplicaId self, int times, int every) : IDelivery
 {
     private int _seen;
 

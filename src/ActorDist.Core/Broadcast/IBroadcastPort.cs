@@ -4,7 +4,7 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Broadcast;
 
 /// <summary>Receives the output of a <see cref="CausalBroadcast"/>.</summary>
-public interface IBroadcastPort
+internal interface IBroadcastPort
 {
     /// <summary>Sends a message to another member. It may be lost.</summary>
     void Send(ReplicaId to, BroadcastMessage message);

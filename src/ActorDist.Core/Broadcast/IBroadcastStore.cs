@@ -5,7 +5,7 @@ namespace ActorDist.Core.Broadcast;
 /// <summary>
 /// The durable log. Changes become durable in order, in group commits. A crash loses only a suffix of uncommitted changes.
 /// </summary>
-public interface IBroadcastStore
+internal interface IBroadcastStore
 {
     /// <summary>The number of the last durable commit.</summary>
     long DurableCommit { get; }

@@ -3,7 +3,7 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Broadcast;
 
 /// <summary>An operation-based CRDT that receives broadcast operations. Not thread-safe.</summary>
-public interface IDelivery
+internal interface IDelivery
 {
     /// <summary>Validates a payload without applying it.</summary>
     /// <exception cref="FormatException">The payload is malformed.</exception>

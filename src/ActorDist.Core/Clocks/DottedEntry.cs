@@ -9,7 +9,7 @@ namespace ActorDist.Core.Clocks;
 /// <param name="Counter">All events up to this one are known.</param>
 /// <param name="Values">Values not yet replaced, newest first. The value at index i has the dot <c>Counter - i</c>.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct DottedEntry<T>(Origin Origin, ulong Counter, ImmutableArray<T> Values)
+internal readonly record struct DottedEntry<T>(Origin Origin, ulong Counter, ImmutableArray<T> Values)
 {
     /// <summary>Values with counters up to this one have been replaced.</summary>
     internal ulong Replaced => Counter - (ulong)Values.Length;

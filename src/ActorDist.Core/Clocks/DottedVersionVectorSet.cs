@@ -11,7 +11,7 @@ namespace ActorDist.Core.Clocks;
 /// </summary>
 /// <typeparam name="T">The values.</typeparam>
 [SuppressMessage("Naming", "CA1711:Identifiers should not have incorrect suffix", Justification = "The structure's name in the field.")]
-public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSet<T>>
+internal sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSet<T>>
 {
     private DottedVersionVectorSet(ImmutableArray<DottedEntry<T>> entries, ImmutableArray<T> anonymous)
     {

@@ -10,7 +10,7 @@ namespace ActorDist.Core.Clocks;
 /// physical clock was set back.</param>
 /// <param name="MaxSkew">Milliseconds that a received timestamp may be ahead of the local physical clock.</param>
 /// <param name="Lease">Milliseconds by which the ceiling is raised in advance, to avoid a disk write per timestamp.</param>
-public sealed record HybridLogicalClock(HybridTimestamp Last, HybridTimestamp Ceiling, long MaxSkew, long Lease)
+internal sealed record HybridLogicalClock(HybridTimestamp Last, HybridTimestamp Ceiling, long MaxSkew, long Lease)
 {
     /// <summary>Creates the clock at start-up.</summary>
     /// <param name="ceiling">The stored ceiling, or the default on a new disk.</param>

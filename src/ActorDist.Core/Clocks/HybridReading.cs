@@ -4,4 +4,4 @@ namespace ActorDist.Core.Clocks;
 /// <param name="Timestamp">Greater than every timestamp that the clock has issued or received.</param>
 /// <param name="Clock">The updated clock.</param>
 /// <param name="RaisesCeiling">If true, store the new <see cref="HybridLogicalClock.Ceiling"/> durably before using the timestamp.</param>
-public sealed record HybridReading(HybridTimestamp Timestamp, HybridLogicalClock Clock, bool RaisesCeiling);
+internal sealed record HybridReading(HybridTimestamp Timestamp, HybridLogicalClock Clock, bool RaisesCeiling);

@@ -7,7 +7,7 @@ namespace ActorDist.Core.Clocks;
 /// another, its time is lower; the converse does not hold, so two times say nothing about concurrency.
 /// </summary>
 /// <param name="Time">Time of the last event; 0 before the first.</param>
-public readonly record struct LamportClock(ulong Time) : IComparable<LamportClock>
+internal readonly record struct LamportClock(ulong Time) : IComparable<LamportClock>
 {
     /// <summary>Advances the clock for a local event, such as sending a message.</summary>
     public LamportClock Tick() => new(checked(Time + 1));

@@ -9,7 +9,7 @@ namespace ActorDist.Core.Clocks;
 /// of external consistency rests on it.
 /// </summary>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct TimeInterval
+internal readonly record struct TimeInterval
 {
     private TimeInterval(long earliest, long latest)
     {

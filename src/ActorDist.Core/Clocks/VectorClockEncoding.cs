@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Clocks;
 
 /// <summary>Encodes a clock as the entry count, followed by each entry's 128-bit replica ID, epoch and counter.</summary>
-public static class VectorClockEncoding
+internal static class VectorClockEncoding
 {
     /// <summary>The maximum entry count when decoding. A clock has an entry for each replica and epoch that ever wrote the key.</summary>
     public const int MaxEntries = 4096;

@@ -8,7 +8,7 @@ namespace ActorDist.Core.Consensus;
 /// </summary>
 /// <param name="least">The minimum timeout in milliseconds.</param>
 /// <param name="most">The maximum timeout in milliseconds.</param>
-public sealed class AnswerTimes(long least, long most)
+internal sealed class AnswerTimes(long least, long most)
 {
     private readonly Dictionary<ReplicaId, (double Smoothed, double Deviation)> _times = [];
 

@@ -9,7 +9,7 @@ namespace ActorDist.Core.Consensus;
 /// <param name="Epoch">The sender's configuration epoch. Other epochs are fenced off.</param>
 /// <param name="Message">The message.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct Envelope(ReplicaId From, ReplicaId To, string Cluster, long Epoch, RegisterProtocol.Message Message)
+internal readonly record struct Envelope(ReplicaId From, ReplicaId To, string Cluster, long Epoch, RegisterProtocol.Message Message)
 {
     /// <summary>
     /// The quorum does not need this message, so it may be delayed a few milliseconds to share a frame and an fsync with others.

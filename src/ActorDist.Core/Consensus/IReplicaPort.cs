@@ -1,3 +1,5 @@
+using ActorDist.Core.Consensus.Accepting;
+
 namespace ActorDist.Core.Consensus;
 
 /// <summary>The services that a replica provides to its components: proposer, state copy, reconfiguration and collection.</summary>

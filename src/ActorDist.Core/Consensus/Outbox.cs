@@ -4,7 +4,7 @@ namespace ActorDist.Core.Consensus;
 /// The output of one replica step. The caller sends the messages, delivers the completions and clears the outbox before the next step. None
 /// of it needs to wait for the disk, because the replica holds back such output itself.
 /// </summary>
-public sealed class Outbox
+internal sealed class Outbox
 {
     /// <summary>Messages to other replicas. Losing, doubling or reordering them does no harm.</summary>
     public IList<Envelope> Messages { get; } = [];

@@ -1,8 +1,9 @@
+using ActorDist.Core.Consensus.Accepting;
 
 namespace ActorDist.Core.Consensus;
 
 /// <summary>The messages that replicas exchange.</summary>
-public static class RegisterProtocol
+internal static class RegisterProtocol
 {
     /// <summary>The base type of all protocol messages.</summary>
     public abstract record Message;

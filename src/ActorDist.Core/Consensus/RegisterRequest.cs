@@ -8,7 +8,7 @@ namespace ActorDist.Core.Consensus;
 /// <param name="Command">The command, for <see cref="RequestPurpose.Command"/> and <see cref="RequestPurpose.StaleRead"/>.</param>
 /// <param name="Deadline">When it times out as failed or unknown, in milliseconds of the caller's clock.</param>
 /// <param name="Tag">Caller state, returned with the completion.</param>
-public sealed record RegisterRequest(RegisterKey Key, RequestPurpose Purpose, Command? Command, long Deadline, object? Tag)
+internal sealed record RegisterRequest(RegisterKey Key, RequestPurpose Purpose, Command? Command, long Deadline, object? Tag)
 {
     /// <summary>The replica that forwarded the request, if any. It affects only performance.</summary>
     public ReplicaId? HandedOverBy { get; init; }
@@ -20,7 +20,7 @@ public sealed record RegisterRequest(RegisterKey Key, RequestPurpose Purpose, Co
     internal uint Holders { get; init; }
 
     /// <summary>For <see cref="RequestPurpose.Release"/>: the operations.</summary>
-    public IReadOnlyList<OpId> Receipted { get; init; } = [];
+    public IReadOnlyList<OpId> Archived { get; init; } = [];
 
     /// <summary>For <see cref="RequestPurpose.Restore"/>: the state.</summary>
     public RegisterState? Restored { get; init; }

@@ -1,3 +1,4 @@
+using ActorDist.Core.Consensus.Proposing;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
 
@@ -9,7 +10,7 @@ namespace ActorDist.Core.Consensus;
 /// <param name="Cluster">Messages from other clusters are dropped.</param>
 /// <param name="Machines">The state machines by kind, in addition to the built-in ones.</param>
 /// <param name="Backoff">The delay after a conflict.</param>
-public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Cluster, StateMachineSet Machines, IBackoff Backoff)
+internal sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Cluster, StateMachineSet Machines, IBackoff Backoff)
 {
     /// <summary>The quorum rule.</summary>
     public IQuorumRule Quorums { get; init; } = new MajorityQuorum();

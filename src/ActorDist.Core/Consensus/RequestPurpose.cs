@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>The kind of a request to a replica.</summary>
-public enum RequestPurpose
+internal enum RequestPurpose
 {
     /// <summary>Apply a command; a read answers a chosen value.</summary>
     Command,

@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Crdts;
 
 /// <summary>Binary form of a state or a delta: format, kind, then what the type writes.</summary>
-public static class CrdtEncoding
+internal static class CrdtEncoding
 {
     /// <summary>The format that is written, and the newest that is read.</summary>
     public const byte Format = 1;

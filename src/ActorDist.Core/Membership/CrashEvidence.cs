@@ -14,7 +14,7 @@ namespace ActorDist.Core.Membership;
 /// </summary>
 /// <param name="self">This member.</param>
 /// <param name="options">The timing settings.</param>
-public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
+internal sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 {
     private readonly Dictionary<MemberKey, EvidenceCase> _cases = [];
     private readonly HashSet<MemberKey> _announcedExit = [];

@@ -11,7 +11,7 @@ namespace ActorDist.Core.Membership;
 /// <param name="after">How long the member may be in a minority before it shuts down.</param>
 /// <param name="longestGap">A longer gap between checks resets the timer, because the process was paused and its failure detector is
 /// stale.</param>
-public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
+internal sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
 {
     /// <summary>Extra time for a joining node, which hosts no shards and is still warming up.</summary>
     private static readonly TimeSpan JoiningGrace = TimeSpan.FromSeconds(5);
@@ -70,4 +70,4 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
 
 /// <summary>Whether the local failure detector considers a member available. Always true for this node.</summary>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct Hearing(MemberKey Member, bool IsHeard);
+internal readonly record struct Hearing(MemberKey Member, bool IsHeard);

@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Membership;
 
 /// <summary>The timing and thresholds of <see cref="CrashEvidence"/>.</summary>
-public sealed record EvidenceOptions
+internal sealed record EvidenceOptions
 {
     /// <summary>Consecutive refused connections required to vote that a member has crashed.</summary>
     public int Refusals { get; init; } = 3;

@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Membership;
 
 /// <summary>The inputs and outputs of <see cref="CrashEvidence"/>.</summary>
-public static class EvidenceProtocol
+internal static class EvidenceProtocol
 {
     /// <summary>The base type of input events.</summary>
     public abstract record Input;

@@ -7,7 +7,7 @@ namespace ActorDist.Core.Membership;
 /// <param name="RefusedBy">Members whose current vote reports a refused port.</param>
 /// <param name="VetoedBy">Members that found it alive or its port open.</param>
 /// <param name="DecidedBy">The member that downed it, if known.</param>
-public sealed record EvidenceReport(
+internal sealed record EvidenceReport(
     MemberKey Member,
     EvidenceState State,
     string Reason,

@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Membership;
 
 /// <summary>A node's current conclusion about a possibly crashed member.</summary>
-public enum EvidenceState
+internal enum EvidenceState
 {
     /// <summary>Probes are running and have no result yet.</summary>
     Probing,

@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Membership;
 
 /// <summary>The result of probing a member, broadcast as a vote.</summary>
-public enum Finding
+internal enum Finding
 {
     /// <summary>Its process has ended: the probe port is closed or belongs to another incarnation.</summary>
     Refused,

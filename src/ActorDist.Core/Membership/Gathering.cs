@@ -8,7 +8,7 @@ namespace ActorDist.Core.Membership;
 /// <param name="self">This node's advertised address.</param>
 /// <param name="enough">The number of nodes required to bootstrap.</param>
 /// <param name="settled">How long the list must be unchanged, because nodes see discovery updates at different times.</param>
-public sealed class Gathering(string self, int enough, TimeSpan settled)
+internal sealed class Gathering(string self, int enough, TimeSpan settled)
 {
     private string[] _found = [];
     private TimeSpan _since;
@@ -46,4 +46,4 @@ public sealed class Gathering(string self, int enough, TimeSpan settled)
 /// <summary>A node's next step in joining or forming a cluster.</summary>
 /// <param name="Seeds">The seed nodes, in order. If this node is first, it bootstraps unless another seed is in a cluster.</param>
 /// <param name="Waits">Why this node may not bootstrap, or null if it may.</param>
-public sealed record GatheringStep(IReadOnlyList<string> Seeds, string? Waits);
+internal sealed record GatheringStep(IReadOnlyList<string> Seeds, string? Waits);

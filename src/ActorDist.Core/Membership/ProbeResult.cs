@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Membership;
 
 /// <summary>The result of one connection attempt to a member's probe port.</summary>
-public enum ProbeResult
+internal enum ProbeResult
 {
     /// <summary>The connection was refused: nothing listens there.</summary>
     Refused,

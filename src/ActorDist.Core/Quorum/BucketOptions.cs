@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Quorum;
 
 /// <summary>Mode, defaults of requests and limits of a bucket. They follow Riak KV's, except that quorums are strict.</summary>
-public sealed record BucketOptions
+internal sealed record BucketOptions
 {
     /// <summary>What it does with concurrent writes. Must not change while the bucket holds anything.</summary>
     public BucketMode Mode { get; init; } = BucketMode.Siblings;

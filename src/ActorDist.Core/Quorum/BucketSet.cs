@@ -1,7 +1,11 @@
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Core.Quorum.Storing;
+
 namespace ActorDist.Core.Quorum;
 
 /// <summary>The buckets of a cluster; every replica must have the same.</summary>
-public sealed class BucketSet
+internal sealed class BucketSet
 {
     private readonly BucketOptions _others;
     private readonly Dictionary<string, BucketOptions> _byName;

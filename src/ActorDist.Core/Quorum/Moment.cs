@@ -8,4 +8,4 @@ namespace ActorDist.Core.Quorum;
 /// Unix milliseconds of the node's physical clock, which may be wrong and may jump. Only last-write-wins buckets look at it.
 /// </param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct Moment(long Elapsed, long Wall);
+internal readonly record struct Moment(long Elapsed, long Wall);

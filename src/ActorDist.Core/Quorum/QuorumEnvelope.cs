@@ -9,7 +9,7 @@ namespace ActorDist.Core.Quorum;
 /// <param name="Cluster">The sender's cluster; messages of another cluster are dropped.</param>
 /// <param name="Message">The message.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct QuorumEnvelope(ReplicaId From, ReplicaId To, string Cluster, QuorumProtocol.Message Message)
+internal readonly record struct QuorumEnvelope(ReplicaId From, ReplicaId To, string Cluster, QuorumProtocol.Message Message)
 {
     /// <summary>The sender's placement epoch, or 0 if unspecified.</summary>
     public long Epoch { get; init; }

@@ -5,10 +5,10 @@ namespace ActorDist.Core.Quorum;
 
 /// <summary>A monitoring event about one key and one peer replica.</summary>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct QuorumNotice(QuorumNoticeKind Kind, QuorumKey Key, ReplicaId Replica);
+internal readonly record struct QuorumNotice(QuorumNoticeKind Kind, QuorumKey Key, ReplicaId Replica);
 
 /// <summary>The kind of a monitoring event.</summary>
-public enum QuorumNoticeKind : byte
+internal enum QuorumNoticeKind : byte
 {
     /// <summary>A hint was stored for the unreachable peer.</summary>
     HintStored,

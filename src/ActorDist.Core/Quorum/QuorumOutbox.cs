@@ -4,7 +4,7 @@ namespace ActorDist.Core.Quorum;
 /// The output of one replica step. The caller sends the messages, delivers the completions and clears the outbox before the next step. None
 /// of it needs to wait for the disk, because the replica holds back such output itself.
 /// </summary>
-public sealed class QuorumOutbox
+internal sealed class QuorumOutbox
 {
     /// <summary>Messages to other replicas. The protocol tolerates loss, duplication and reordering.</summary>
     public IList<QuorumEnvelope> Messages { get; } = [];

@@ -1,10 +1,11 @@
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Objects;
 
 namespace ActorDist.Core.Quorum;
 
 /// <summary>The messages between quorum replicas. A reply is sent only after the state that it reports is durable.</summary>
-public static class QuorumProtocol
+internal static class QuorumProtocol
 {
     /// <summary>The base type of all protocol messages.</summary>
     public abstract record Message;

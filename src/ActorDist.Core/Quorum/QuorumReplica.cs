@@ -1,6 +1,8 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum.Coordinating;
 using ActorDist.Core.Quorum.HandingOff;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
 using ActorDist.Core.Quorum.Repairing;
 using ActorDist.Core.Quorum.Storing;
 using static ActorDist.Core.Quorum.QuorumProtocol;
@@ -17,7 +19,7 @@ namespace ActorDist.Core.Quorum;
 /// not linearizable: without blocking repair, an unacknowledged put can appear, disappear and reappear. A sloppy quorum gives no read
 /// guarantee until its hints are delivered.
 /// </remarks>
-public sealed class QuorumReplica : IQuorumPort
+internal sealed class QuorumReplica : IQuorumPort
 {
     private readonly QuorumReplicaOptions _options;
     private readonly IQuorumStore _store;

@@ -7,7 +7,7 @@ namespace ActorDist.Core.Quorum;
 /// <param name="Incarnation">Count of starts on that disk, raised and made durable before this replica is made.</param>
 /// <param name="Cluster">Messages of other clusters are dropped.</param>
 /// <param name="Buckets">Modes, defaults and limits.</param>
-public sealed record QuorumReplicaOptions(ReplicaId Self, long Incarnation, string Cluster, BucketSet Buckets)
+internal sealed record QuorumReplicaOptions(ReplicaId Self, long Incarnation, string Cluster, BucketSet Buckets)
 {
     /// <summary>Milliseconds until a silent replica is asked again; doubles with each time.</summary>
     public long ResendAfter { get; init; } = 100;

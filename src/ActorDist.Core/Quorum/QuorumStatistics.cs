@@ -8,5 +8,5 @@ namespace ActorDist.Core.Quorum;
 /// <param name="Exchanged">Local objects changed by exchanges.</param>
 /// <param name="IsTreeBuilt">Whether the hash trees are complete. Exchanges wait for this.</param>
 /// <param name="IsExchanging">Whether an exchange started by this replica is in progress.</param>
-public sealed record QuorumStatistics(
+internal sealed record QuorumStatistics(
     int Requests, long Repairs, long HandedOff, long Exchanges, long Exchanged, bool IsTreeBuilt, bool IsExchanging);

@@ -4,7 +4,7 @@ namespace ActorDist.Core.Recipes;
 
 /// <summary>A recipe's state in its register, decoded for one change and encoded again.</summary>
 /// <typeparam name="TSelf">The state itself.</typeparam>
-public interface IRecipeState<TSelf>
+internal interface IRecipeState<TSelf>
     where TSelf : IRecipeState<TSelf>, new()
 {
     /// <summary>Whether the state is empty, which deletes the register. Tokens keep rising after a deletion.</summary>

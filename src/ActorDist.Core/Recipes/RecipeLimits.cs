@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Recipes;
 
 /// <summary>Limits of all recipes. They derive from a register's 64 KiB of content and 1 KiB per stored reply.</summary>
-public static class RecipeLimits
+internal static class RecipeLimits
 {
     /// <summary>Longest name of a contender, member or item, in bytes of UTF-8.</summary>
     public const int MaxNameBytes = 64;

@@ -11,7 +11,7 @@ namespace ActorDist.Core.Recipes;
 /// <param name="kind">The key prefix.</param>
 /// <param name="operations">The operations that it serves beside <see cref="RecipeOperation.Get"/>.</param>
 /// <typeparam name="TState">The state in the register.</typeparam>
-public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[] operations) : IStateMachine
+internal abstract class RecipeMachine<TState>(string kind, params RecipeOperation[] operations) : IStateMachine
     where TState : class, IRecipeState<TState>, new()
 {
     private const byte Format = 1;

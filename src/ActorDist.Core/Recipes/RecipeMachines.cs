@@ -11,7 +11,7 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Core.Recipes;
 
 /// <summary>All recipes; every node of a cluster must serve the same.</summary>
-public static class RecipeMachines
+internal static class RecipeMachines
 {
     private static readonly StateMachineSet Set = new(
         new LockMachine(), new ReadWriteLockMachine(), new SemaphoreMachine(), new ElectionMachine(), new GroupMachine(),

@@ -6,7 +6,7 @@ namespace ActorDist.Core.Recipes;
 /// <summary>The effect of a new register state on a waiting command.</summary>
 /// <param name="Reply">The final reply, or null to keep waiting.</param>
 /// <param name="IsWorthTrying">Whether a retry of the command may now succeed.</param>
-public readonly record struct RecipeWait(RecipeReply? Reply, bool IsWorthTrying = false)
+internal readonly record struct RecipeWait(RecipeReply? Reply, bool IsWorthTrying = false)
 {
     /// <summary>Whether the reply is one that the caller can wait on: a pending request, an empty queue or a raised barrier.</summary>
     public static bool CanEnd(string kind, RecipeCommand command, in RecipeReply reply) =>

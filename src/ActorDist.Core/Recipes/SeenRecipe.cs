@@ -7,7 +7,7 @@ namespace ActorDist.Core.Recipes;
 
 /// <summary>A recipe's state, decoded once and shared by all of its waiters. Thread-safe.</summary>
 /// <param name="snapshot">The register.</param>
-public sealed class SeenRecipe(Snapshot snapshot)
+internal sealed class SeenRecipe(Snapshot snapshot)
 {
     private object? _state;
     private HashSet<(string Session, string Name)>? _waiters;

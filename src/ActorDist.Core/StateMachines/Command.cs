@@ -5,7 +5,7 @@ namespace ActorDist.Core.StateMachines;
 /// <summary>A command for a register's state machine, with an ID that makes retries safe.</summary>
 /// <param name="Id">The operation ID. Only reads may use <see cref="OpId.None"/>.</param>
 /// <param name="Body">The command in the state machine's encoding.</param>
-public sealed record Command(OpId Id, ReadOnlyMemory<byte> Body)
+internal sealed record Command(OpId Id, ReadOnlyMemory<byte> Body)
 {
     /// <summary>
     /// All of the session's operations with a lower sequence number have finished. The register may drop their records, and rejects late

@@ -4,7 +4,7 @@ namespace ActorDist.Core.StateMachines;
 /// <param name="Kind">The kind of result.</param>
 /// <param name="Version">Version of the register right after the command took effect.</param>
 /// <param name="Reply">The state machine's answer; empty when settled or forgotten.</param>
-public readonly record struct Evaluated(Evaluation Kind, long Version, ReadOnlyMemory<byte> Reply)
+internal readonly record struct Evaluated(Evaluation Kind, long Version, ReadOnlyMemory<byte> Reply)
 {
     /// <inheritdoc cref="Transition.Sequels"/>
     internal int? Sequels { get; init; }

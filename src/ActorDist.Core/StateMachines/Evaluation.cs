@@ -1,7 +1,7 @@
 namespace ActorDist.Core.StateMachines;
 
 /// <summary>The result of evaluating a command against a register's state.</summary>
-public enum Evaluation
+internal enum Evaluation
 {
     /// <summary>Applied now; the state changed.</summary>
     Applied,

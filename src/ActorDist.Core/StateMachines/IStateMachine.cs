@@ -4,7 +4,7 @@ namespace ActorDist.Core.StateMachines;
 /// The deterministic machine behind every register of one kind. It sees the content only; versions, operation IDs and tombstones
 /// are the same for all kinds and are kept by <see cref="StateEvaluation"/>.
 /// </summary>
-public interface IStateMachine
+internal interface IStateMachine
 {
     /// <summary>The first part of the keys it serves, as in <c>kind/name</c>.</summary>
     string Kind { get; }

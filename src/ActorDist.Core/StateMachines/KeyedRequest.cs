@@ -7,7 +7,7 @@ namespace ActorDist.Core.StateMachines;
 /// The fingerprint of a request with an idempotency key, which detects reuse of the key for a different request. Such an operation has no
 /// node session, so the fingerprint is stored in <see cref="Command.Settled"/>. Its top bit distinguishes it from a sequence number.
 /// </summary>
-public static class KeyedRequest
+internal static class KeyedRequest
 {
     private const ulong Mark = 1UL << 63;
 

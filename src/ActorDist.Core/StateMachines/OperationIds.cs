@@ -5,7 +5,7 @@ namespace ActorDist.Core.StateMachines;
 /// (Lee et al., "Implementing Linearizability at Large Scale and Low Latency", SOSP 2015: completion records and their acknowledgement).
 /// </summary>
 /// <param name="session">Unique for each start of each node.</param>
-public sealed class OperationIds(ulong session)
+internal sealed class OperationIds(ulong session)
 {
     private readonly HashSet<ulong> _completedOutOfOrder = [];
     private ulong _last;

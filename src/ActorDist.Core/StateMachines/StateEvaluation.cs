@@ -8,7 +8,7 @@ namespace ActorDist.Core.StateMachines;
 /// Applies a batch of commands to one register's state: each sees the result of the one before. Keeps the version, the remembered
 /// operations and the tombstone, which are the same for all kinds. It has no effect until <see cref="Result"/> is chosen.
 /// </summary>
-public sealed class StateEvaluation
+internal sealed class StateEvaluation
 {
     private readonly RegisterState _base;
     private readonly IStateMachine _machine;

@@ -4,7 +4,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace ActorDist.Core.StateMachines;
 
 /// <summary>The state machines of a node by kind. Every node of a cluster must have the same ones.</summary>
-public sealed class StateMachineSet
+internal sealed class StateMachineSet
 {
     private readonly FrozenDictionary<string, IStateMachine> _machines;
 

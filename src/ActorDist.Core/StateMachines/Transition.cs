@@ -4,7 +4,7 @@ namespace ActorDist.Core.StateMachines;
 /// <param name="Kind">What happened to the content.</param>
 /// <param name="Content">New content when changed.</param>
 /// <param name="Reply">Answer to the client in the kind's own encoding; keep it short if it is stored with the operation ID.</param>
-public readonly record struct Transition(TransitionKind Kind, ReadOnlyMemory<byte> Content, ReadOnlyMemory<byte> Reply)
+internal readonly record struct Transition(TransitionKind Kind, ReadOnlyMemory<byte> Content, ReadOnlyMemory<byte> Reply)
 {
     /// <summary>
     /// The expected number of immediate follow-up commands. Null means one, the client's next. A busy register's next round waits briefly

@@ -1,7 +1,7 @@
 namespace ActorDist.Core.StateMachines;
 
 /// <summary>What a command did to the content.</summary>
-public enum TransitionKind
+internal enum TransitionKind
 {
     /// <summary>No change: a read, or a rejection.</summary>
     Unchanged,

@@ -6,7 +6,7 @@ namespace ActorDist.Core.Transactions;
 /// <summary>A transaction's read set and buffered writes. It has no effect until the transaction commits.</summary>
 /// <param name="read">The registers as read, by key.</param>
 /// <param name="isolation">The isolation level.</param>
-public sealed class TransactionDraft(IReadOnlyDictionary<string, RegisterState> read, Isolation isolation = default)
+internal sealed class TransactionDraft(IReadOnlyDictionary<string, RegisterState> read, Isolation isolation = default)
 {
     private static readonly RegisterStateMachine Machine = new();
     private readonly Dictionary<string, PlannedWrite> _writes = new(StringComparer.Ordinal);

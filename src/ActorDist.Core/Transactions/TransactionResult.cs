@@ -7,9 +7,9 @@ namespace ActorDist.Core.Transactions;
 /// The result of a transaction with an idempotency key. The transaction writes it, so it exists only if the transaction committed.
 /// </summary>
 /// <param name="Request">The request's fingerprint (<see cref="KeyedRequest"/>).</param>
-/// <param name="Period">When it was written (<see cref="StateMachines.Receipts.ReceiptLedger.Period"/>).</param>
+/// <param name="Period">When it was written (<see cref="ActorDist.Core.StateMachines.Idempotency.KeyLedger.Period"/>).</param>
 /// <param name="Answer">The encoded reply.</param>
-public sealed record TransactionResult(ulong Request, long Period, ReadOnlyMemory<byte> Answer)
+internal sealed record TransactionResult(ulong Request, long Period, ReadOnlyMemory<byte> Answer)
 {
     private const byte Format = 1;
 

@@ -7,7 +7,7 @@ namespace ActorDist.Core.Transactions;
 /// <summary>
 /// Kind <c>transaction</c>: a <see cref="TransactionResult"/> stored under its idempotency key. Only the transaction writes it.
 /// </summary>
-public sealed class TransactionResultStateMachine : IStateMachine
+internal sealed class TransactionResultStateMachine : IStateMachine
 {
     /// <summary>The key prefix: <c>transaction/NAME</c>.</summary>
     public const string KindName = "transaction";

@@ -11,7 +11,7 @@ namespace ActorDist.Core.Transactions;
 /// <param name="Kind">The step.</param>
 /// <param name="Lock">The transaction's lock for this register. Commit, abort and forget need only its ID.</param>
 /// <param name="Stamp">The register's stamp when the transaction read it.</param>
-public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp Stamp)
+internal sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp Stamp)
 {
     private const byte Mark = 0xFF;
 
@@ -70,7 +70,7 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
 }
 
 /// <summary>The steps of the commit protocol.</summary>
-public enum StepKind : byte
+internal enum StepKind : byte
 {
     /// <summary>Vote for the transaction and hold its lock until it commits or aborts.</summary>
     Lock,

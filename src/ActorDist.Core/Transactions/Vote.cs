@@ -5,7 +5,7 @@ namespace ActorDist.Core.Transactions;
 /// <summary>A register's reply to a transaction step.</summary>
 /// <param name="Kind">The result.</param>
 /// <param name="Holder">With <see cref="VoteKind.Busy"/>, the conflicting transaction to wait for or resolve, if there is one.</param>
-public sealed record Vote(VoteKind Kind, TransactionLock? Holder = null)
+internal sealed record Vote(VoteKind Kind, TransactionLock? Holder = null)
 {
     /// <summary>Reads the binary form.</summary>
     /// <exception cref="FormatException">The bytes are not a vote.</exception>

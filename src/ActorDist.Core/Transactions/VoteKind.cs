@@ -1,7 +1,7 @@
 namespace ActorDist.Core.Transactions;
 
 /// <summary>A register's answer to a step of a transaction.</summary>
-public enum VoteKind : byte
+internal enum VoteKind : byte
 {
     /// <summary>The register holds the transaction's lock or has committed it.</summary>
     Voted,

@@ -1,12 +1,12 @@
 using Akka.Configuration;
 
-namespace ActorDist.Cluster.Hocon;
+namespace ActorDist.Faults.Hocon;
 
 /// <summary>
 /// Reads typed settings. Unlike Akka's readers, these name the setting in their errors. When reading from a section, pass its path as
 /// <c>within</c>, so that errors show the full name.
 /// </summary>
-public static class TypedValues
+internal static class TypedValues
 {
     /// <summary>Reads an integer.</summary>
     /// <exception cref="ConfigurationException">The value is not an integer.</exception>

@@ -1,3 +1,5 @@
+using ActorDist.Faults;
+
 namespace ActorDist.Cluster.Faults.Links;
 
 /// <summary>A named pattern of network faults, such as a partition, that expands to rules for individual links.</summary>

@@ -1,4 +1,6 @@
-namespace ActorDist.Cluster.Faults.Links;
+using ActorDist.Cluster.Faults.Links;
+
+namespace ActorDist.Faults.Links;
 
 /// <summary>
 /// Computes arrival times on a slow link. Frames are transmitted in order at the link's rate, which all its connections share, and then
@@ -6,7 +8,7 @@ namespace ActorDist.Cluster.Faults.Links;
 /// </summary>
 /// <param name="rule">The delay, jitter, rate and loss.</param>
 /// <param name="random">Returns uniform random numbers in [0, 1).</param>
-public sealed class LinkPacer(LinkRule rule, Func<double> random)
+internal sealed class LinkPacer(LinkRule rule, Func<double> random)
 {
     /// <summary>The delay that a lost segment adds on an idle TCP connection: Linux's minimum retransmission timeout.</summary>
     public static readonly TimeSpan Retransmission = TimeSpan.FromMilliseconds(200);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Core;
+using ActorDist.Faults;
 
 namespace ActorDist.Cluster.Faults.Links;
 

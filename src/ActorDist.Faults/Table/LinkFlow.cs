@@ -1,6 +1,6 @@
-using ActorDist.Faults.Table;
+using ActorDist.Cluster.Faults.Table;
 
-namespace ActorDist.Cluster.Faults.Table;
+namespace ActorDist.Faults.Table;
 
 /// <summary>The rules and frame counters for one channel to one peer.</summary>
 internal sealed class LinkFlow(PeerLink peer, string channel)

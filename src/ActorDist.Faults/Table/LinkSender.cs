@@ -1,6 +1,7 @@
-using ActorDist.Cluster.Faults.Links;
+using ActorDist.Cluster.Faults.Table;
+using ActorDist.Faults.Links;
 
-namespace ActorDist.Cluster.Faults.Table;
+namespace ActorDist.Faults.Table;
 
 /// <summary>
 /// Applies a link's rule to one connection: sends, delays or drops its frames, keeping their order. If the delay queue reaches its byte

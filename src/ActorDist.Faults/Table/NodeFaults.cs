@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Faults;
 using ActorDist.Faults.Table;
 using Akka.Actor;
 

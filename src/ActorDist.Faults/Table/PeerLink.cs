@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Faults.Links;
 
 namespace ActorDist.Faults.Table;
 

@@ -2,7 +2,7 @@ using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Core;
 
-namespace ActorDist.Faults;
+namespace ActorDist.Faults.Tested;
 
 /// <summary>The first message from an application process on the test's control connection.</summary>
 internal sealed record LineHello(string Secret, string Node, int Pid);

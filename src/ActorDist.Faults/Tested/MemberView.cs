@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace ActorDist.Faults;
+namespace ActorDist.Faults.Tested;
 
 /// <summary>One node's view of its Akka cluster. The addresses include the UID, so a restarted node is a different member.</summary>
 /// <param name="Self">The node itself, or null if it does not use Akka.Cluster.</param>

@@ -1,3 +1,4 @@
+using ActorDist.Faults.Tested;
 using Akka.Actor;
 using Akka.Hosting;
 

@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
 using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Table;
-using ActorDist.Faults.Tested;
 using Akka.Actor;
 using Akka.Actor.Setup;
 
-namespace ActorDist.Faults;
+namespace ActorDist.Faults.Tested;
 
 /// <summary>Identifies the running code as one node of a test cluster.</summary>
 /// <param name="name">The node's name.</param>

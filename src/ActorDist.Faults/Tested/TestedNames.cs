@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using ActorDist.Cluster.Faults.Table;
 
-namespace ActorDist.Faults;
+namespace ActorDist.Faults.Tested;
 
 /// <summary>Which node of a test listens at which address. Thread-safe.</summary>
 internal sealed class TestedNames : INodeNames

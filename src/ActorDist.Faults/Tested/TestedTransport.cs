@@ -1,5 +1,6 @@
-using ActorDist.Cluster.Faults.Transport;
 using ActorDist.Faults.AkkaBindings;
+using ActorDist.Faults.Tested;
+using ActorDist.Faults.Transport;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote.Transport;

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Faults.Table;
+using ActorDist.Faults.Table;
 using Akka.Actor;
 using Akka.Event;
 using Akka.Remote.Transport;

@@ -4,10 +4,10 @@ using Akka.Actor.Setup;
 using Akka.Configuration;
 using AkkaTransport = Akka.Remote.Transport.Transport;
 
-namespace ActorDist.Cluster.Faults.Transport;
+namespace ActorDist.Faults.Transport;
 
 /// <summary>Passes the node's fault table to the transport, which Akka constructs.</summary>
-public sealed class FaultSetup(NodeFaults faults) : Setup
+internal sealed class FaultSetup(NodeFaults faults) : Setup
 {
     /// <summary>The node's fault table.</summary>
     public NodeFaults Faults => faults;

@@ -1,20 +1,19 @@
 using System.Collections.Concurrent;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Faults.AkkaBindings;
-using ActorDist.Faults.Transport;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;
 using Akka.Remote.Transport;
 using AkkaTransport = Akka.Remote.Transport.Transport;
 
-namespace ActorDist.Cluster.Faults.Transport;
+namespace ActorDist.Faults.Transport;
 
 /// <summary>
 /// Wraps a transport with the node's fault table. It replaces <c>akka.remote.dot-netty.tcp.transport-class</c>, because an adapter in
 /// <c>applied-adapters</c> would change the address scheme. Frames pass through no extra actor. Installed only if faults are enabled.
 /// </summary>
-public sealed class FaultTransport : AkkaTransport
+internal sealed class FaultTransport : AkkaTransport
 {
     private readonly ConcurrentDictionary<FaultHandle, byte> _handles = new(ReferenceEqualityComparer.Instance);
     private readonly AkkaTransport _tcp;

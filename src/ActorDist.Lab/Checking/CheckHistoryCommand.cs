@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorDist.Bench.Commands;
-using ActorDist.Testbed.Checking;
+using ActorDist.Harness.Checking;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Histories.Formats;
 using ActorDist.Verification.Judgements;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using ActorDist.Bench.Commands;
 using ActorDist.Core;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud.Servers;
 using ActorDist.Testbed.Processes;
 using Microsoft.Data.Sqlite;

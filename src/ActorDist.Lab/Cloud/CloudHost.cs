@@ -1,6 +1,6 @@
+using ActorDist.Harness.Cloud;
 using ActorDist.Lab.Cloud.Servers;
 using ActorDist.Lab.Web;
-using ActorDist.Testbed.Cloud;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;

@@ -1,5 +1,5 @@
+using ActorDist.Harness.Cloud;
 using ActorDist.Lab.Cloud.Servers;
-using ActorDist.Testbed.Cloud;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorDist.Lab.Cloud;

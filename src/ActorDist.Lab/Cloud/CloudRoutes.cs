@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Cloud;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 

@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Cloud;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorDist.Lab.Cloud;

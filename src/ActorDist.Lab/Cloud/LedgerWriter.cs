@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Cloud;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorDist.Lab.Cloud;

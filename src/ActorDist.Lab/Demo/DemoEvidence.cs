@@ -1,6 +1,6 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Workloads.Groups;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Demo;
 

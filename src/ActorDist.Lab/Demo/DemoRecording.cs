@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.LocalDashboard;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
@@ -7,8 +9,6 @@ using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Verdicts;
 using ActorDist.Management.Timelines;
 using ActorDist.Node.Page;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Demo;
 

@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Verdicts;
 using ActorDist.Lab.Workloads.Groups;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Demo;
 

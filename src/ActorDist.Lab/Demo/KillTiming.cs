@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 
 namespace ActorDist.Lab.Demo;
 

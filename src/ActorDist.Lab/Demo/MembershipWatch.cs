@@ -1,5 +1,6 @@
 using System.Diagnostics;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Demo;

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using ActorDist.Bench.Commands;
 using ActorDist.Core.Transactions;
+using ActorDist.Harness.Links;
 using ActorDist.Lab.Experiments.Clocks;
 using ActorDist.Lab.Experiments.Consensus;
 using ActorDist.Lab.Experiments.Crdts;
@@ -21,7 +22,6 @@ using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Verdicts;
 using ActorDist.Lab.Workloads.Streams;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments;

@@ -1,6 +1,6 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments;
 

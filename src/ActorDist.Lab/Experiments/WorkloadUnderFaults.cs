@@ -1,8 +1,10 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;
+using ActorDist.Verification.Verdicts;
 
 namespace ActorDist.Lab.Experiments;
 

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.KillMatrix.Replicas;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Verdicts;

@@ -1,6 +1,6 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Timelines;
 using ActorDist.Management.Timelines;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Launcher;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Encodings.Web;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Launcher;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorDist.Harness.Processes;
 using ActorDist.Pbm;
 using ActorDist.Testbed.Processes;
 

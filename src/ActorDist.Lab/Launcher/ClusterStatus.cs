@@ -1,6 +1,7 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Timelines;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Launcher;

@@ -1,7 +1,8 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Timelines;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Launcher;

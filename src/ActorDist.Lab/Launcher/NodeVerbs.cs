@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Timelines;
 using ActorDist.Testbed.Processes;
 

@@ -1,7 +1,8 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Timelines;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Launcher;
 

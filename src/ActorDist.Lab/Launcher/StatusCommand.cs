@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorDist.Bench.Commands;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using Spectre.Console;
 
 namespace ActorDist.Lab.Launcher;

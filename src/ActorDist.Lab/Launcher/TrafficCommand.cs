@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;

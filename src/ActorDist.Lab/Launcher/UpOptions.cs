@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Cloud.Servers;
 using ActorDist.Testbed.Processes;

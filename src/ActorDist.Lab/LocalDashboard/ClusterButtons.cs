@@ -1,8 +1,9 @@
 using System.Globalization;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Launcher;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.LocalDashboard;

@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 
 namespace ActorDist.Lab.LocalDashboard;
 

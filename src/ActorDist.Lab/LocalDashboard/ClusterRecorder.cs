@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using ActorDist.Client;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Stage;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
 using ActorDist.Management.Timelines;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.LocalDashboard;

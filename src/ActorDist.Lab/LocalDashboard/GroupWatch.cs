@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Stage;
 using ActorDist.Management.Timelines;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.LocalDashboard;
 

@@ -1,6 +1,6 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.LocalDashboard;
 

@@ -1,5 +1,6 @@
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.LocalDashboard;

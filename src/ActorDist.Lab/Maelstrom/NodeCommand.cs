@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Maelstrom.Network;
 using ActorDist.Lab.Maelstrom.Nodes;
 using ActorDist.Lab.Maelstrom.Workloads;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Transactions;
 
 namespace ActorDist.Lab.Maelstrom;

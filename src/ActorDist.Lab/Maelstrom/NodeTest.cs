@@ -5,7 +5,7 @@ using ActorDist.Lab.Maelstrom.Services;
 using ActorDist.Lab.Maelstrom.Workloads;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation;
-using ActorDist.Verification.Judgements;
+using ActorDist.Verification.Verdicts;
 
 namespace ActorDist.Lab.Maelstrom;
 

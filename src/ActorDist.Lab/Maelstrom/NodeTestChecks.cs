@@ -1,10 +1,11 @@
+using ActorDist.Harness.Checking;
 using ActorDist.Lab.Maelstrom.Nodes;
 using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Maelstrom.Workloads;
-using ActorDist.Testbed.Checking;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.CasRegister;
+using ActorDist.Verification.Verdicts;
 
 namespace ActorDist.Lab.Maelstrom;
 

@@ -1,12 +1,13 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses.Clocks;
 using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Nemeses.Nodes;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Workloads;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
-using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
+using RunCoverage = ActorDist.Verification.Verdicts.RunCoverage;
 
 namespace ActorDist.Lab.Nemeses;
 

@@ -1,10 +1,11 @@
 using System.Diagnostics;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses.Clocks;
 using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Nemeses.Machines;
 using ActorDist.Lab.Nemeses.Nodes;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Nemeses;

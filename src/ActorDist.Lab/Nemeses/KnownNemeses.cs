@@ -1,10 +1,10 @@
+using ActorDist.Harness.Links;
 using ActorDist.Lab.Nemeses.Clocks;
 using ActorDist.Lab.Nemeses.Disks;
 using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Nemeses.Machines;
 using ActorDist.Lab.Nemeses.Nodes;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Links;
 
 namespace ActorDist.Lab.Nemeses;
 

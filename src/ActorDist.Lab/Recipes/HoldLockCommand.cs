@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Net;
 using ActorDist.Bench.Commands;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Recipes;

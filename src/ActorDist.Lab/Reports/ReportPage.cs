@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Reports;

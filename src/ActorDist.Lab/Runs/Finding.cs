@@ -1,7 +1,7 @@
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Verdicts;
-using ActorDist.Testbed.Requests;
 using Checked = ActorDist.Verification.Judgements.Verdict;
-using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
+using RunCoverage = ActorDist.Verification.Verdicts.RunCoverage;
 
 namespace ActorDist.Lab.Runs;
 

@@ -1,8 +1,9 @@
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
-using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.VersionedRegister;
+using ActorDist.Verification.Verdicts;
 
 namespace ActorDist.Lab.Runs;
 

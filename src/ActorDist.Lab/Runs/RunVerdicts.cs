@@ -1,4 +1,5 @@
 using ActorDist.Verification.Judgements;
+using ActorDist.Verification.Verdicts;
 
 namespace ActorDist.Lab.Runs;
 

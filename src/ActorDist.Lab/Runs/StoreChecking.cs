@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Checking;
+using ActorDist.Harness.Checking;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.CasRegister;

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Diagnostics;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Simulation.World;
-using ActorDist.Testbed.Processes;
 using Spectre.Console;
 
 namespace ActorDist.Lab.Simulation;

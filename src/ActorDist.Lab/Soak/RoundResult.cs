@@ -1,7 +1,7 @@
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Verdicts;
 using Judged = ActorDist.Verification.Judgements.Verdict;
-using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
+using RunCoverage = ActorDist.Verification.Verdicts.RunCoverage;
 
 namespace ActorDist.Lab.Soak;
 

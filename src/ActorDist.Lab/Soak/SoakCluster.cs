@@ -1,8 +1,9 @@
 using System.Diagnostics;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Machines;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Soak;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;

@@ -1,6 +1,6 @@
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Verdicts;
-using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
+using RunCoverage = ActorDist.Verification.Verdicts.RunCoverage;
 
 namespace ActorDist.Lab.Soak;
 

@@ -1,7 +1,8 @@
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Stage;

@@ -1,11 +1,11 @@
 using System.Diagnostics;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Experiments.Stores;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using Verdict = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.Lab.Stage;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Net;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Yarp.ReverseProxy.Forwarder;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 
 namespace ActorDist.Lab.Stage;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Stage.Steps;
 using ActorDist.Testbed.Processes;

@@ -1,3 +1,4 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Reports;
 using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Http;

@@ -1,10 +1,10 @@
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Stage.Steps;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
-using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
+using RunCoverage = ActorDist.Verification.Verdicts.RunCoverage;
 
 namespace ActorDist.Lab.Stage;
 

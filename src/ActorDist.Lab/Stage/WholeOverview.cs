@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 
 namespace ActorDist.Lab.Stage;
 

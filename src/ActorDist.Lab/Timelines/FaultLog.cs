@@ -1,5 +1,5 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Management.Timelines;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Timelines;
 

@@ -1,3 +1,4 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Management.Timelines;
 using ActorDist.Testbed.Processes;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Traffic;

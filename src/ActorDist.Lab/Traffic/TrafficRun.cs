@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Traffic;
 

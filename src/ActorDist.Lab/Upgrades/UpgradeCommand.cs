@@ -1,8 +1,8 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Verdicts;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Upgrades;
 

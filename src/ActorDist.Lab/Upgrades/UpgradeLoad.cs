@@ -2,9 +2,10 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Upgrades;

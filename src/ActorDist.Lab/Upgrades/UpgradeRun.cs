@@ -1,7 +1,8 @@
 using ActorDist.Client;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Verdicts;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Checked = ActorDist.Verification.Judgements.Verdict;
 

@@ -39,7 +39,7 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
         {
             var name = $"{place.Prefix}-{barrier}";
             await Task.WhenAll(chances.Select((random, party) => PassAsync(party, name, random)));
-            await WaitAloneAsync(_sessions[0], chances[0].NextDoor(_doors));
+            await WaitAloneAsync(_sessions[0], chances[0].NextOf(_doors));
             await Task.Delay(Think, CancellationToken.None);
         }
     }

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Workloads;

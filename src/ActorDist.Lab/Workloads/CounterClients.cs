@@ -1,5 +1,5 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
@@ -36,7 +36,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
         Clients,
         Think,
         (client, random) => History.DoAsync(client, "add", key: null, 1L, async () =>
-            (await random.NextDoor(_doors).ChangeAsync(type, place.Prefix, new CrdtAct("inc"), Level, CancellationToken.None), 1L)),
+            (await random.NextOf(_doors).ChangeAsync(type, place.Prefix, new CrdtAct("inc"), Level, CancellationToken.None), 1L)),
         stop);
 
     /// <inheritdoc/>

@@ -38,7 +38,7 @@ internal sealed class LibraryRegisterClients(WorkloadPlace place) : RegisterClie
 
     protected override async Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientRandom random, string name, RegisterCommand command)
     {
-        var client = random.NextDoor(_clients);
+        var client = random.NextOf(_clients);
         var registers = client.Registers;
         try
         {

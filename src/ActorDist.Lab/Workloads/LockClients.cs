@@ -63,7 +63,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
 
     private async Task HoldAsync(int client, ClientRandom random)
     {
-        var (door, session) = (random.NextDoor(_doors), _sessions[client]);
+        var (door, session) = (random.NextOf(_doors), _sessions[client]);
         if (!await session.EnsureAsync(door))
             return;
         long? token = null;
@@ -107,7 +107,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
 
     private Task WriteAsync(int client, ClientRandom random, long token) => History.DoAsync(client, "put", $"fenced-{place.Prefix}", token, async () =>
     {
-        var (end, reply) = await random.NextDoor(_doors).DoAsync(
+        var (end, reply) = await random.NextOf(_doors).DoAsync(
             $"fenced/{place.Prefix}", "put", new { Token = token, Value = $"{client}" });
         return (end, reply is null ? null : reply.Code == HttpStatusCode.PreconditionFailed ? "stale" : reply.Outcome);
     });

@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Workloads.Partitions;

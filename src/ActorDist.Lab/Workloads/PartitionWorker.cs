@@ -1,6 +1,6 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Workloads.Partitions;
 
 namespace ActorDist.Lab.Workloads;

@@ -102,7 +102,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
 
     private async Task HoldAsync(int client, ClientRandom random)
     {
-        var (endpoint, session) = (random.NextDoor(_endpoints), _sessions[client]);
+        var (endpoint, session) = (random.NextOf(_endpoints), _sessions[client]);
         if (!await session.EnsureAsync(endpoint))
             return;
         var permits = kind switch

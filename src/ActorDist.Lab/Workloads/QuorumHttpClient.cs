@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 
 namespace ActorDist.Lab.Workloads;
 

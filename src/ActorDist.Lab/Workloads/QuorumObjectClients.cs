@@ -65,7 +65,7 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
         var number = Interlocked.Increment(ref _objects);
         return History.DoAsync(client, "add", key: null, number, async () =>
         {
-            var put = await random.NextDoor(_nodes)
+            var put = await random.NextOf(_nodes)
                 .PutAsync(Key(number), $"{number}", "sloppy=on&timeout=2s", context: null, CancellationToken.None);
             return (put.Outcome, (JsonNode)number);
         });

@@ -85,8 +85,8 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
         && (operation.Call >= _finalReads || (point.Missing.Count == 0 && place.Faults.IsStable(operation.Call, point.Ended)));
 
     private Task StepAsync(int client, ClientRandom random) => random.Next(3) == 0
-        ? WriteAsync(client, random.NextDoor(_doors))
-        : ReadAsync(client, random.Next(2) == 0 ? client : random.Next(History.Clients), random.NextDoor(_doors));
+        ? WriteAsync(client, random.NextOf(_doors))
+        : ReadAsync(client, random.Next(2) == 0 ? client : random.Next(History.Clients), random.NextOf(_doors));
 
     private Task WriteAsync(int client, QuorumHttpClient door)
     {

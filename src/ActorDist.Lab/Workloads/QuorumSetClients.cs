@@ -100,7 +100,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
 
     private async Task AddAsync(int client, ClientRandom random)
     {
-        var (key, door) = (Key(random.Next(Keys)), random.NextDoor(_doors));
+        var (key, door) = (Key(random.Next(Keys)), random.NextOf(_doors));
         var read = await door.GetAsync(key, "r=2&sloppy=on&timeout=2s", CancellationToken.None);
         if (!read.IsAnswered)
             return;

@@ -95,7 +95,7 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
     private Task StepAsync(int client, ClientRandom random)
     {
         var step = Interlocked.Increment(ref _steps);
-        var (key, node) = (Key(step / StepsPerKey), random.NextDoor(_nodes));
+        var (key, node) = (Key(step / StepsPerKey), random.NextOf(_nodes));
         if (random.Next(2) == 0)
             return GetAsync(client, "get", key, node);
         var seen = _lastReads[client] is { } last && string.Equals(last.Key, key, StringComparison.Ordinal) && random.Next(6) > 0 ? last.Read : null;

@@ -1,5 +1,5 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.VersionedRegister;
@@ -61,7 +61,7 @@ internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoak
     protected virtual Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientRandom random, string name, RegisterCommand command) =>
         AnyNode(random).DoAsync(name, command, CancellationToken.None);
 
-    protected RegisterHttpClient AnyNode(ClientRandom random) => random.NextDoor(_doors);
+    protected RegisterHttpClient AnyNode(ClientRandom random) => random.NextOf(_doors);
 
     private async Task StepAsync(int client, ClientRandom random)
     {

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Linearizability;
 using ActorDist.Verification.Models.VersionedRegister;

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Requests;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Requests;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
@@ -88,7 +88,7 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
         var element = (client * (long)ElementsOfAClient) + _added[client]++;
         var act = new CrdtAct("add", element.ToString(CultureInfo.InvariantCulture));
         return History.DoAsync(client, "add", key: null, element, async () =>
-            (await random.NextDoor(_doors).ChangeAsync(type, place.Prefix, act, Level, CancellationToken.None), element));
+            (await random.NextOf(_doors).ChangeAsync(type, place.Prefix, act, Level, CancellationToken.None), element));
     }
 
     private HashSet<string> Acknowledged() => Elements(operation => operation.Outcome == OperationOutcome.Ok);

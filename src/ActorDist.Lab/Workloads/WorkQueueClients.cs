@@ -84,14 +84,14 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
         var item = $"{client}-{_put[client]++}";
         return History.DoAsync(client, "put", key: null, item, async () =>
         {
-            var (outcome, reply) = await random.NextDoor(_doors).DoAsync(Queue, "put", new { Value = item, Limit = MostDeliveries });
+            var (outcome, reply) = await random.NextOf(_doors).DoAsync(Queue, "put", new { Value = item, Limit = MostDeliveries });
             return (outcome == OperationOutcome.Ok && !reply!.IsOk ? OperationOutcome.Failed : outcome, item);
         });
     }
 
     private async Task TakeAsync(int client, ClientRandom random)
     {
-        var (door, session) = (random.NextDoor(_doors), _sessions[client]);
+        var (door, session) = (random.NextOf(_doors), _sessions[client]);
         if (!await session.EnsureAsync(door))
             return;
         (string Item, long Token)? taken = null;
@@ -114,7 +114,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
         {
             isKnown = await History.DoAsync(client, "ack", key: null, delivery.Item, async () =>
             {
-                var (end, reply) = await random.NextDoor(_doors).DoAsync(Queue, "ack", new { delivery.Token });
+                var (end, reply) = await random.NextOf(_doors).DoAsync(Queue, "ack", new { delivery.Token });
                 return (end, reply is null ? null : reply.Code == HttpStatusCode.PreconditionFailed ? "stale" : reply.Outcome);
             }) == OperationOutcome.Ok;
             if (!isKnown)

@@ -1,3 +1,4 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;

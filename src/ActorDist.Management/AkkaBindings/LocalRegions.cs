@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
-namespace ActorDist.Cluster.Sharding;
+namespace ActorDist.Management.AkkaBindings;
 
 /// <summary>Describes the shard regions and proxies of one actor system.</summary>
 internal sealed class LocalRegions(ExtendedActorSystem system) : IExtension

@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text;
-using ActorDist.Cluster.Registers;
 using ActorDist.Core;
-using ActorDist.Terminal;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Commands;
 

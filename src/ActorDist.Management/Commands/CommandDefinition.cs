@@ -1,3 +1,5 @@
+using ActorDist.Management.Commands;
+
 namespace ActorDist.Cluster.Commands;
 
 /// <summary>One command of a palette, as shown in help and checked by <see cref="CommandParser"/>.</summary>

@@ -1,9 +1,9 @@
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Cluster.Commands;
+namespace ActorDist.Management.Commands;
 
 /// <summary>The category of a command's failure, so that scripts can handle each differently.</summary>
-public enum CommandFault
+internal enum CommandFault
 {
     /// <summary>The requested resource does not exist.</summary>
     Absent,
@@ -16,7 +16,7 @@ public enum CommandFault
 }
 
 /// <summary>Maps store outcomes to command faults.</summary>
-public static class CommandFaults
+internal static class CommandFaults
 {
     /// <summary>Returns the fault for an unsuccessful outcome.</summary>
     public static CommandFault Of(OutcomeKind outcome) => outcome == OutcomeKind.Unknown ? CommandFault.Unknown : CommandFault.Refused;

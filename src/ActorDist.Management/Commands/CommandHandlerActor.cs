@@ -1,3 +1,4 @@
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands;

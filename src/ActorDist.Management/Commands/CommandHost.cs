@@ -1,13 +1,14 @@
+using ActorDist.Cluster.Commands;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Commands;
+namespace ActorDist.Management.Commands;
 
 /// <summary>
 /// The actor at <c>/user/petabridge.cmd</c>, which creates one <see cref="CommandSession"/> per client. It is independent of the transport:
 /// a TCP listener or a test registers each client with <see cref="CommandHostProtocol.Connect"/>.
 /// </summary>
-public sealed class CommandHost : ReceiveActor
+internal sealed class CommandHost : ReceiveActor
 {
     /// <summary>The actor's name under <c>/user</c>, the same as in Petabridge.Cmd.</summary>
     public const string ActorName = "petabridge.cmd";

@@ -1,9 +1,10 @@
+using ActorDist.Cluster.Commands;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands;
+namespace ActorDist.Management.Commands;
 
 /// <summary>The local messages between a listener and the <see cref="CommandHost"/> and its sessions.</summary>
-public static class CommandHostProtocol
+internal static class CommandHostProtocol
 {
     /// <summary>Asks the host for a session; answered by <see cref="Connected"/>.</summary>
     /// <param name="Client">The remote endpoint; it becomes the session's actor name, URL-encoded.</param>

@@ -1,11 +1,12 @@
+using ActorDist.Cluster.Commands;
 using Akka.Actor;
 using Akka.DependencyInjection;
 using Akka.Hosting;
 
-namespace ActorDist.Cluster.Commands;
+namespace ActorDist.Management.Commands;
 
 /// <summary>Registration of the command host with Akka.Hosting.</summary>
-public static class CommandHosting
+internal static class CommandHosting
 {
     /// <summary>
     /// Starts the <see cref="CommandHost"/> and registers it, so that a listener can resolve it through

@@ -1,12 +1,13 @@
 using System.Diagnostics.CodeAnalysis;
+using ActorDist.Cluster.Commands;
 
-namespace ActorDist.Cluster.Commands;
+namespace ActorDist.Management.Commands;
 
 /// <summary>
 /// Checks the words of a command line against the palettes: <c>palette command (switch [value])*</c>, where a command is a word or two. The word after a switch is its
 /// value whatever it starts with, so <c>-c -5</c> is a negative number and needs no quoting.
 /// </summary>
-public sealed class CommandParser
+internal sealed class CommandParser
 {
     private readonly Dictionary<string, CommandPalette> _palettes;
 

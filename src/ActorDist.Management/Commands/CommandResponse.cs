@@ -1,3 +1,5 @@
+using ActorDist.Management.Commands;
+
 namespace ActorDist.Cluster.Commands;
 
 /// <summary>

@@ -1,13 +1,13 @@
-using ActorDist.Management.Commands;
+using ActorDist.Cluster.Commands;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands;
+namespace ActorDist.Management.Commands;
 
 /// <summary>
 /// Serves one client: parses its command lines, creates palette handlers on demand, and runs one command at a time. The session marks a
 /// command as finished before delivering its final response, so the client can send the next one immediately.
 /// </summary>
-public sealed class CommandSession : ReceiveActor
+internal sealed class CommandSession : ReceiveActor
 {
     private readonly Dictionary<string, CommandPaletteHandler> _handlers;
     private readonly CommandParser _parser;

@@ -1,7 +1,9 @@
-namespace ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands;
+
+namespace ActorDist.Management.Commands;
 
 /// <summary>The command failed or was refused; the client exits with 1.</summary>
-public sealed class ErroredCommandResponse(string msg, bool final = true, object? data = null) : CommandResponse(msg, final, data)
+internal sealed class ErroredCommandResponse(string msg, bool final = true, object? data = null) : CommandResponse(msg, final, data)
 {
     /// <inheritdoc/>
     public override bool IsError => true;

@@ -1,10 +1,12 @@
-namespace ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands;
+
+namespace ActorDist.Management.Commands;
 
 /// <summary>
 /// Receives the responses for one connection. Actors call it, so it must not block. An implementation should disconnect a slow client
 /// instead.
 /// </summary>
-public interface ICommandSink
+internal interface ICommandSink
 {
     /// <summary>Hands over one response.</summary>
     /// <param name="id">The client's own number of the command.</param>

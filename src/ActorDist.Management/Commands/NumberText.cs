@@ -1,9 +1,9 @@
 using System.Globalization;
 
-namespace ActorDist.Cluster.Registers;
+namespace ActorDist.Management.Commands;
 
 /// <summary>Explains parse errors caused by invisible characters, such as the line feed that <c>echo</c> appends to a number.</summary>
-public static class NumberText
+internal static class NumberText
 {
     /// <summary>Describes the first non-digit byte. Returns null if there is none or it is a visible ASCII character.</summary>
     public static string? Fault(ReadOnlySpan<byte> value)

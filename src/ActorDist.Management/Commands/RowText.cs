@@ -1,13 +1,12 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
-using ActorDist.Terminal;
 
-namespace ActorDist.Cluster.Commands;
+namespace ActorDist.Management.Commands;
 
 /// <summary>
 /// Formats an output row, as in <c>RowText.Of($"{name} | {value}")</c>. Interpolated values are escaped, so they cannot break the row.
 /// </summary>
-public static class RowText
+internal static class RowText
 {
     /// <summary>The row, in the invariant culture.</summary>
     public static string Of(Holes row) => row.ToString();

@@ -1,13 +1,13 @@
 using System.Globalization;
 using System.Text;
 
-namespace ActorDist.Terminal;
+namespace ActorDist.Management.Commands;
 
 /// <summary>
 /// Makes user data safe to print on a terminal. Control characters and bidirectional overrides can change the display, so they are escaped,
 /// as in <c>\r</c> or <c>\u001b</c>.
 /// </summary>
-public static class TerminalText
+internal static class TerminalText
 {
     /// <summary>Escapes text, including its line feeds.</summary>
     public static string Escape(string text) => Escape(text, keepsRows: false);

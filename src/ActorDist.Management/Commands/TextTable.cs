@@ -1,4 +1,6 @@
-namespace ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Commands;
+
+namespace ActorDist.Management.Commands;
 
 /// <summary>An aligned table with headers, for <see cref="CommandResponse.OnTerminal"/>.</summary>
 internal static class TextTable

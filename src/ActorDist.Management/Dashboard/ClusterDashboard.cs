@@ -3,15 +3,12 @@ using System.Net;
 using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
-using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
-using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Overview;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Membership;
 using ActorDist.Management.Overview;
 using ActorDist.Management.Palettes;
 using ActorDist.Management.Pbm;
 using ActorDist.Management.Problems;
-using ActorDist.Node.Commands;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
@@ -129,7 +126,7 @@ public sealed class ClusterDashboard : IExtension
             AcceptsToken = shown => token is null || CryptographicOperations.FixedTimeEquals(token, Encoding.UTF8.GetBytes(shown ?? "")),
         };
         var version = typeof(ClusterDashboard).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
-        var identity = new CommandDoorIdentity(NameOf(_cluster.SelfMember), version.Split('+')[0], PbmNodes);
+        var identity = new PbmListenerIdentity(NameOf(_cluster.SelfMember), version.Split('+')[0], PbmNodes);
         var listener = LoopbackListener.Bind(options.PbmPort);
         PbmEndPoint = (IPEndPoint)listener.LocalEndPoint!;
         _ = LoopbackListener.RunAsync(listener, new CommandServer(settings, identity, _ => Task.FromResult(host)), system);

@@ -1,13 +1,13 @@
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorDist.Cluster.Membership;
+namespace ActorDist.Management.Membership;
 
 /// <summary>
 /// Protects reachable members from being downed by mistake, over HTTP or pbm. A live member that is downed shuts down, and its shards may
 /// start elsewhere before it notices.
 /// </summary>
-public static class Downing
+internal static class Downing
 {
     /// <summary>Returns the reason to reject a down request, or null to allow it.</summary>
     /// <param name="state">This node's view of the cluster.</param>

@@ -1,10 +1,10 @@
 using System.Net;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Membership.Evidence;
+namespace ActorDist.Management.Membership;
 
 /// <summary>Exposes this node's crash evidence to pbm, HTTP and peers. Safe to read from any thread.</summary>
-public sealed class EvidenceBoard : IExtension
+internal sealed class EvidenceBoard : IExtension
 {
     private IReadOnlyList<EvidenceRow> _rows = [];
 

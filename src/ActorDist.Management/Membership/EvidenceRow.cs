@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using ActorDist.Core.Membership;
 
-namespace ActorDist.Cluster.Membership.Evidence;
+namespace ActorDist.Management.Membership;
 
 /// <summary>The investigation of a suspected crash. Members are identified by node name, such as n1.</summary>
 /// <param name="Address">The suspect's address.</param>
@@ -15,7 +15,7 @@ namespace ActorDist.Cluster.Membership.Evidence;
 /// <param name="VetoedBy">The members that found the suspect alive or its port open.</param>
 /// <param name="DecidedBy">The member that downed the suspect on this evidence, or null.</param>
 /// <param name="DecidedAfterMs">Milliseconds from the first sign to the decision, measured on this node.</param>
-public sealed record EvidenceRow(
+internal sealed record EvidenceRow(
     string Address,
     string Name,
     long Uid,

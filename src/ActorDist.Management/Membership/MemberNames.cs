@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorDist.Cluster.Membership;
+namespace ActorDist.Management.Membership;
 
 /// <summary>Names members in reports and messages.</summary>
 internal static class MemberNames

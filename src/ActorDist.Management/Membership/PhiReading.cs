@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace ActorDist.Cluster.Membership;
+namespace ActorDist.Management.Membership;
 
 /// <summary>A snapshot of this node's failure detector for one member.</summary>
 /// <param name="Address">The member.</param>
@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Membership;
 /// <param name="SinceLastHeartbeatMs">Milliseconds since the last heartbeat reply. Null whenever phi is.</param>
 /// <param name="IsAvailable">True if phi is below the threshold or the member is not monitored.</param>
 /// <param name="IsUnreachable">Whether any member has marked it unreachable in the gossip.</param>
-public sealed record PhiReading(
+internal sealed record PhiReading(
     string Address,
     bool IsMonitored,
     [property: JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)] double? Phi,

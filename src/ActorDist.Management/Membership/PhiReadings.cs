@@ -1,13 +1,12 @@
-using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 using Akka.Remote;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Membership;
+namespace ActorDist.Management.Membership;
 
 /// <summary>Reads Akka's cluster failure detector for each other member.</summary>
-public sealed class PhiReadings(ActorSystem system)
+internal sealed class PhiReadings(ActorSystem system)
 {
     /// <summary>Phi from which a member counts as unavailable: <c>akka.cluster.failure-detector.threshold</c>.</summary>
     public double Threshold { get; } = system.Settings.Config.GetDouble("akka.cluster.failure-detector.threshold");

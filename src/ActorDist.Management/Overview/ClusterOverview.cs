@@ -1,14 +1,13 @@
 using System.Collections.Immutable;
-using ActorDist.Management.Overview;
 using ActorDist.Management.Overview.Gossip;
 using ActorDist.Management.Problems;
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>Caches each node's latest report. The nodes are polled only while the overview has readers.</summary>
-public sealed class ClusterOverview(IReadOnlyDictionary<string, int> shardCounts, TimeProvider time)
+internal sealed class ClusterOverview(IReadOnlyDictionary<string, int> shardCounts, TimeProvider time)
 {
     /// <summary>Polling stops after this long without a read.</summary>
     private static readonly TimeSpan Attention = TimeSpan.FromSeconds(10);

@@ -1,5 +1,4 @@
-using ActorDist.Cluster.Overview;
-using ActorDist.Cluster.Sharding;
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster.Tools.Singleton;
 

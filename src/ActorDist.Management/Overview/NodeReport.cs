@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using ActorDist.Management.Problems;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>A snapshot of a node's state and its view of its peers.</summary>
 /// <param name="Node">The node's name.</param>
@@ -18,7 +18,7 @@ namespace ActorDist.Cluster.Overview;
 /// <param name="Replicas">The node names in that set.</param>
 /// <param name="Peers">Its view of each other member.</param>
 /// <param name="Shards">The shards that it hosts.</param>
-public sealed record NodeReport(
+internal sealed record NodeReport(
     string Node,
     string Address,
     string Status,
@@ -63,7 +63,7 @@ public sealed record NodeReport(
 /// <summary>A cluster singleton, as one member sees it.</summary>
 /// <param name="Path">The path of its manager, such as <c>/user/billing</c>.</param>
 /// <param name="IsRunning">True if the instance runs on this member.</param>
-public sealed record SingletonReport(string Path, bool IsRunning);
+internal sealed record SingletonReport(string Path, bool IsRunning);
 
 /// <summary>How a node sees another member.</summary>
 /// <param name="Node">The member's name.</param>
@@ -73,7 +73,7 @@ public sealed record SingletonReport(string Path, bool IsRunning);
 /// <param name="IsAvailable">The verdict of this node's own failure detector; true when it does not watch the member.</param>
 /// <param name="Phi">This node's suspicion; null when it does not watch the member.</param>
 /// <param name="SinceLastHeartbeatMs">Milliseconds since the last heartbeat; null when it does not watch the member.</param>
-public sealed record PeerReport(
+internal sealed record PeerReport(
     string Node,
     string Address,
     string Status,
@@ -86,4 +86,4 @@ public sealed record PeerReport(
 /// <param name="Type">The entity type.</param>
 /// <param name="Shard">The shard.</param>
 /// <param name="Entities">Entities in its memory.</param>
-public sealed record ShardReport(string Type, string Shard, int Entities);
+internal sealed record ShardReport(string Type, string Shard, int Entities);

@@ -1,6 +1,5 @@
-using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Overview;
 using ActorDist.Management.AkkaBindings;
+using ActorDist.Management.Membership;
 using ActorDist.Management.Problems;
 using Akka.Actor;
 using Akka.Cluster;

@@ -1,7 +1,7 @@
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>The messages that collect the nodes' reports.</summary>
-public static class OverviewProtocol
+internal static class OverviewProtocol
 {
     /// <summary>Marks the remote messages that <see cref="OverviewSerializer"/> handles.</summary>
     public interface IOverviewMessage;

@@ -1,13 +1,12 @@
-using ActorDist.Cluster.Overview.Gossip;
 using ActorDist.Cluster.Serialization;
 using ActorDist.Management.Overview.Gossip;
 using ActorDist.Management.Problems;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Overview;
+namespace ActorDist.Management.Overview;
 
 /// <summary>The overview's messages, as <c>overview.proto</c> describes them.</summary>
-public sealed class OverviewSerializer : ProtobufSerializer
+internal sealed class OverviewSerializer : ProtobufSerializer
 {
     /// <summary>Called by Akka.</summary>
     public OverviewSerializer(ExtendedActorSystem system)

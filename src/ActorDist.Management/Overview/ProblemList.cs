@@ -1,4 +1,3 @@
-using ActorDist.Cluster.Overview;
 using ActorDist.Management.Problems;
 
 namespace ActorDist.Management.Overview;

@@ -1,4 +1,3 @@
-using ActorDist.Cluster.Overview;
 using Akka.Actor;
 using Akka.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;

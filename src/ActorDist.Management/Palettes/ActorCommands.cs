@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Management.Palettes;

@@ -1,10 +1,10 @@
-using ActorDist.Management.Palettes;
+using ActorDist.Cluster.Commands;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>The palette <c>actor</c>: the actors of this node.</summary>
-public sealed class ActorPalette() : CommandPaletteHandler(Definition)
+internal sealed class ActorPalette() : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>actor</c>.</summary>
     public static CommandPalette Definition { get; } = new("actor", "the actors of this node",

@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Overview;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Membership;
 using ActorDist.Management.Overview;
 using ActorDist.Management.Problems;
 using Akka.Actor;

@@ -1,7 +1,7 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
-using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Membership;
+using ActorDist.Management.Overview.Gossip;
 using Akka.Actor;
 using AkkaCluster = Akka.Cluster.Cluster;
 

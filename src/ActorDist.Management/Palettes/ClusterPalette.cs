@@ -1,10 +1,10 @@
-using ActorDist.Management.Palettes;
+using ActorDist.Cluster.Commands;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>The palette <c>cluster</c>, which shows and changes the membership.</summary>
-public sealed class ClusterPalette() : CommandPaletteHandler(Definition)
+internal sealed class ClusterPalette() : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>cluster</c>.</summary>
     public static CommandPalette Definition { get; } = new("cluster", "members of the cluster as this node sees them",

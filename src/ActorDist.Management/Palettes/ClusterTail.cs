@@ -1,6 +1,5 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
-using ActorDist.Cluster.Membership;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;

@@ -1,14 +1,15 @@
 using System.Text.Json.Serialization;
+using ActorDist.Management.Commands;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>One log event.</summary>
 /// <param name="Time">When it was logged, UTC.</param>
 /// <param name="Level">info, warning or error.</param>
 /// <param name="Source">The actor or class that logged.</param>
 /// <param name="Message">The message, and the exception when there is one, on one line, cut at <see cref="MaxMessage"/> characters.</param>
-public sealed record LogRow(DateTime Time, string Level, string Source, string Message)
+internal sealed record LogRow(DateTime Time, string Level, string Source, string Message)
 {
     /// <summary>The maximum message length, which also bounds the memory used for recent events.</summary>
     public const int MaxMessage = 2000;

@@ -1,5 +1,4 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
 using Akka.Actor;
 using Akka.Event;
 

@@ -1,9 +1,10 @@
 using System.Text.Json.Serialization;
-using ActorDist.Cluster.Membership;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>One member as <c>cluster show</c> prints it.</summary>
 /// <param name="Address">Full address, for example <c>akka.tcp://actordist@127.0.0.1:4053</c>.</param>
@@ -11,7 +12,7 @@ namespace ActorDist.Cluster.Commands.Palettes;
 /// <param name="Status">Membership status in lower case: joining, weaklyup, up, leaving, exiting, down.</param>
 /// <param name="IsUnreachable">The gossip of this node marks it unreachable.</param>
 /// <param name="AppVersion">The version the member announced.</param>
-public sealed record MemberRow(string Address, IReadOnlyList<string> Roles, string Status, bool IsUnreachable, string AppVersion)
+internal sealed record MemberRow(string Address, IReadOnlyList<string> Roles, string Status, bool IsUnreachable, string AppVersion)
 {
     /// <summary>The row in the format of Petabridge.Cmd: address, [roles], status, reachability, version.</summary>
     [JsonIgnore]

@@ -1,7 +1,6 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
-using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Membership.Evidence;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 
 namespace ActorDist.Management.Palettes;

@@ -1,10 +1,10 @@
-using ActorDist.Management.Palettes;
+using ActorDist.Cluster.Commands;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>The palette <c>phi</c>, which shows this node's failure detector.</summary>
-public sealed class PhiPalette() : CommandPaletteHandler(Definition)
+internal sealed class PhiPalette() : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>phi</c>.</summary>
     public static CommandPalette Definition { get; } = new("phi", "this node's phi accrual failure detector",

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Membership;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 
 namespace ActorDist.Management.Palettes;

@@ -1,5 +1,7 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Sharding;
+using ActorDist.Management.AkkaBindings;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Sharding;
 using Akka.Actor;
 
 namespace ActorDist.Management.Palettes;

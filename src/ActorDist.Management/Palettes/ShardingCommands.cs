@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
-using ActorDist.Cluster.Sharding;
+using ActorDist.Management.AkkaBindings;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using AkkaCluster = Akka.Cluster.Cluster;

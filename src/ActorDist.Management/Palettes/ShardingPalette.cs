@@ -1,10 +1,10 @@
-using ActorDist.Management.Palettes;
+using ActorDist.Cluster.Commands;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Commands.Palettes;
+namespace ActorDist.Management.Palettes;
 
 /// <summary>The palette <c>cluster-sharding</c>, which locates shards and entities across the cluster.</summary>
-public sealed class ShardingPalette() : CommandPaletteHandler(Definition)
+internal sealed class ShardingPalette() : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>cluster-sharding</c>.</summary>
     public static CommandPalette Definition { get; } = new("cluster-sharding", "the locations of shards and entities",

@@ -1,8 +1,8 @@
 using System.Globalization;
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
-using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Sharding;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Membership;
+using ActorDist.Management.Sharding;
 
 namespace ActorDist.Management.Palettes;
 

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Runtime.InteropServices;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Commands.Palettes;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Management.Palettes;

@@ -1,14 +1,14 @@
 using System.Net.Sockets;
 using System.Text.Json;
 using ActorDist.Cluster.Commands;
-using ActorDist.Node.Commands;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 using static ActorDist.Management.Pbm.CommandFrames;
 
 namespace ActorDist.Management.Pbm;
 
 /// <summary>Handles one pbm connection, from handshake to disconnect.</summary>
-internal sealed class ClientConversation(ClientConnection connection, ListenerSettings options, CommandDoorIdentity identity)
+internal sealed class ClientConversation(ClientConnection connection, ListenerSettings options, PbmListenerIdentity identity)
 {
     private const string Revoked = "the token was revoked; reconnect with a current token";
     private const string Left = "the client left";

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Threading.Channels;
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 using static ActorDist.Management.Pbm.CommandFrames;
 
 namespace ActorDist.Management.Pbm;

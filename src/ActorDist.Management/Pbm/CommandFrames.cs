@@ -1,5 +1,4 @@
 using System.Text.Json;
-using ActorDist.Node.Commands;
 
 namespace ActorDist.Management.Pbm;
 

@@ -1,7 +1,7 @@
-namespace ActorDist.Node.Commands;
+namespace ActorDist.Management.Pbm;
 
 /// <summary>A node and its pbm endpoint. <c>pbm --all</c> connects to each.</summary>
 /// <param name="Name">The node's name, for example <c>n1</c>.</param>
 /// <param name="Address">Its Akka address.</param>
 /// <param name="Pbm">Its pbm endpoint, for example <c>127.0.0.1:9110</c>.</param>
-public sealed record CommandNode(string Name, string Address, string Pbm);
+internal sealed record CommandNode(string Name, string Address, string Pbm);

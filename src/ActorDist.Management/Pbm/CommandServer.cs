@@ -1,11 +1,10 @@
-using ActorDist.Cluster.Commands;
-using ActorDist.Node.Commands;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Management.Pbm;
 
 /// <summary>Gives each pbm client a session of the <see cref="CommandHost"/>. Bad input or slow reading affects only that client.</summary>
-internal sealed class CommandServer(ListenerSettings options, CommandDoorIdentity identity, Func<CancellationToken, Task<IActorRef>> host)
+internal sealed class CommandServer(ListenerSettings options, PbmListenerIdentity identity, Func<CancellationToken, Task<IActorRef>> host)
 {
     private int _clients;
 

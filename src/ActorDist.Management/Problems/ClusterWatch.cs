@@ -1,4 +1,3 @@
-using ActorDist.Cluster.Membership;
 using ActorDist.Management.AkkaBindings;
 using ActorDist.Management.Membership;
 using Akka.Actor;

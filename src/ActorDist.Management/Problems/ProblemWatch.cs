@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorDist.Cluster.Sharding;
 using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 using Akka.Event;

@@ -1,15 +1,17 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Membership;
+using ActorDist.Management.AkkaBindings;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
-namespace ActorDist.Cluster.Sharding;
+namespace ActorDist.Management.Sharding;
 
 /// <summary>
 /// Serves <c>find-entity</c> without starting the entity. It gets the shard ID from the local region, asks every region for that shard, and
 /// sends Identify to the entity's path. The local region alone knows only the shard locations that it has used.
 /// </summary>
-public sealed class EntitySearch : ReceiveActor, IWithTimers
+internal sealed class EntitySearch : ReceiveActor, IWithTimers
 {
     private const string DeadlineKey = "deadline";
     private readonly IActorRef _client;

@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 using Akka.Actor;
 using Akka.Event;
 
-namespace ActorDist.Cluster.Sharding;
+namespace ActorDist.Management.Sharding;
 
 /// <summary>
 /// Queries each member's shard region separately, sends one <see cref="Result"/> to its parent and stops. Akka's cluster-wide query returns
 /// nothing if one region is slow. This one returns the other replies and names the slow region.
 /// </summary>
-public sealed class RegionSurvey : ReceiveActor, IWithTimers
+internal sealed class RegionSurvey : ReceiveActor, IWithTimers
 {
     /// <summary>
     /// The timeout per node. It exceeds <c>shard-region-query-timeout</c> (3 s), so that a region can report a slow shard.
@@ -40,10 +40,6 @@ public sealed class RegionSurvey : ReceiveActor, IWithTimers
     /// <summary>The actor's props.</summary>
     /// <param name="region">The region type.</param>
     public static Props Props(string region) => Akka.Actor.Props.Create(() => new RegionSurvey(region)).WithDeploy(Deploy.Local);
-
-    /// <summary>Path of a region on a node, if <c>guardian-name</c> has its default.</summary>
-    public static string RegionPath(Address address, string region) =>
-        $"{address}{LocalRegions.DefaultGuardianPath}/{Uri.EscapeDataString(region)}";
 
     /// <inheritdoc />
     protected override void PreStart() => _ = Context.System.SurveyRegionsAsync(_region).PipeTo(Self);

@@ -1,16 +1,17 @@
 using System.Collections.Immutable;
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 
-namespace ActorDist.Cluster.Sharding;
+namespace ActorDist.Management.Sharding;
 
 /// <summary>Runs the queries of a <see cref="RegionSurvey"/>, also from outside an actor.</summary>
 /// <remarks>
 /// Replies go to the temporary references of <c>Ask</c>. Akka.Remote caches every other recipient, up to 1,024 per thread, so an actor per
 /// query would stay in memory after it stops, with its parents and their props.
 /// </remarks>
-public static class RegionSurveyTask
+internal static class RegionSurveyTask
 {
     /// <summary>Queries every member's region of one type for its shards. Completes within <see cref="RegionSurvey.Patience"/>.</summary>
     public static async Task<RegionSurvey.Result> SurveyRegionsAsync(this ActorSystem system, string region)

@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Proposing;
 
 namespace ActorDist.Mutants.Registers;
 

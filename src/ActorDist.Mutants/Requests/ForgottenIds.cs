@@ -1,4 +1,5 @@
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 
 namespace ActorDist.Mutants.Requests;
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Security;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Tls;
+using ActorDist.Faults.Hocon;
 using ActorDist.Node.Configuration;
 
 namespace ActorDist.Node.Access;

@@ -9,7 +9,7 @@ namespace ActorDist.Node.Capabilities;
 /// A feature module of the node, with its services, actors, commands and routes. The host assembles a node from the list in
 /// <see cref="NodeCapabilities"/>. Each capability validates its settings in its constructor, before anything runs.
 /// </summary>
-public abstract class Capability
+internal abstract class Capability
 {
     /// <summary>The state machines for this capability's register kinds. They must be the same on every node.</summary>
     public virtual IEnumerable<IStateMachine> StateMachines => [];

@@ -5,7 +5,7 @@ using ActorDist.Node.Configuration;
 namespace ActorDist.Node.Capabilities;
 
 /// <summary>The settings and resources that all capabilities share.</summary>
-public sealed class NodeFoundation
+internal sealed class NodeFoundation
 {
     /// <summary>The node's settings.</summary>
     public required NodeSettings Settings { get; init; }

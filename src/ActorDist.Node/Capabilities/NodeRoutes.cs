@@ -1,13 +1,13 @@
 using System.Collections;
-using ActorDist.Node.Capabilities;
+using ActorDist.Node.Capabilities.Overview;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Http.Description;
 using ActorDist.Node.Page;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities;
 
 /// <summary>Maps all HTTP routes of a node except the metrics.</summary>
-public static class NodeRoutes
+internal static class NodeRoutes
 {
     /// <summary>Maps the routes of a node with default settings.</summary>
     /// <param name="routes">The route builder.</param>

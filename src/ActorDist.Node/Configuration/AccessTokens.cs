@@ -2,15 +2,14 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using ActorDist.Cluster.Tls;
 using ActorDist.Core;
-using ActorDist.Node.Configuration;
 
-namespace ActorDist.Node.Access;
+namespace ActorDist.Node.Configuration;
 
 /// <summary>
 /// The tokens that a node accepts: a fixed one from the settings, and those in a token file. The file is reloaded at run time, so tokens
 /// can be rotated without downtime.
 /// </summary>
-public sealed class AccessTokens
+internal sealed class AccessTokens
 {
     internal static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 

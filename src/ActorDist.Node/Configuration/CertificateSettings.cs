@@ -1,6 +1,6 @@
 using System.Net;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Tls;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Node.Configuration;
@@ -46,7 +46,7 @@ internal static class CertificateSettings
 
     /// <summary>The certificate for an HTTP or <c>pbm</c> listener, or null without TLS.</summary>
     /// <exception cref="SettingException">The certificate is unusable.</exception>
-    public static NodeCertificate? OfDoor(Config config, IPAddress address)
+    public static NodeCertificate? OfListener(Config config, IPAddress address)
     {
         var certificate = Text(config, "actordist.http.certificate");
         var files = certificate.Length > 0

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Node.Configuration;

@@ -1,15 +1,14 @@
 using System.Text.Json;
 using ActorDist.Management.Files;
-using ActorDist.Node.Configuration;
 
-namespace ActorDist.Node.Hosting;
+namespace ActorDist.Node.Configuration;
 
 /// <summary>
 /// The file endpoints.json, which lists the ports that a node has bound, for scripts that configure port 0. It exists from the time all
 /// listeners are open until shutdown.
 /// </summary>
 /// <param name="directory">The data directory.</param>
-public sealed class EndpointsFile(string directory)
+internal sealed class EndpointsFile(string directory)
 {
     private readonly string _path = Path.Combine(directory, "endpoints.json");
 
@@ -33,4 +32,4 @@ public sealed class EndpointsFile(string directory)
 /// <param name="Pbm">The command host, as host:port.</param>
 /// <param name="Pid">The process.</param>
 /// <param name="Incarnation">How many times the node was started on its data directory.</param>
-public sealed record Endpoints(string Name, string Address, string Http, string Http2, string Pbm, int Pid, long Incarnation);
+internal sealed record Endpoints(string Name, string Address, string Http, string Http2, string Pbm, int Pid, long Incarnation);

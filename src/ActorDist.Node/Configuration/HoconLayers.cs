@@ -10,7 +10,7 @@ namespace ActorDist.Node.Configuration;
 /// Layers the settings in rising priority: actordist.conf, a profile, the node's file, the environment, the command line. Files that use
 /// HOCON includes or substitutions are rejected: in this library version, includes throw and substitutions overflow the stack.
 /// </summary>
-public static class HoconLayers
+internal static class HoconLayers
 {
     /// <summary>The profiles that ship beside actordist.conf.</summary>
     public static readonly IReadOnlyList<string> Profiles = ["demo", "production", "lab", Stage, Debug];

@@ -13,7 +13,7 @@ namespace ActorDist.Node.Configuration;
 /// Detects misspelt settings. A setting is known if it is in actordist.conf, in one of Akka's reference files, or in a section with
 /// user-defined keys.
 /// </summary>
-public sealed class KnownSettings
+internal sealed class KnownSettings
 {
     /// <summary>Sections with user-defined keys.</summary>
     private static readonly string[] FreeSections =

@@ -1,7 +1,7 @@
 namespace ActorDist.Node.Configuration;
 
 /// <summary>The command-line options. An omitted option is null, which leaves the configured value in effect.</summary>
-public sealed record NodeOptions
+internal sealed record NodeOptions
 {
     /// <summary>The node's name: n1, n2 ...</summary>
     public string? Name { get; init; }

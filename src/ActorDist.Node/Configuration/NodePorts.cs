@@ -1,8 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership;
-using ActorDist.Node.Hosting;
+using ActorDist.Faults.Hocon;
 
 namespace ActorDist.Node.Configuration;
 

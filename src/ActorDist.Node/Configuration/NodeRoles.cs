@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Management.Membership;
 using Akka.Configuration;
 
 namespace ActorDist.Node.Configuration;

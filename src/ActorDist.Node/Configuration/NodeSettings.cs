@@ -2,17 +2,15 @@ using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
 using ActorDist.Cluster.Clocks;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Tls;
-using ActorDist.Node.Access;
-using ActorDist.Node.Commands;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Node.Configuration;
 
 /// <summary>The validated settings of the node process.</summary>
-public sealed partial record NodeSettings
+internal sealed partial record NodeSettings
 {
     /// <summary>The full configuration, from which components read their own sections.</summary>
     public required Config Config { get; init; }
@@ -54,7 +52,7 @@ public sealed partial record NodeSettings
     internal bool AuthenticatesReads => Config.Switch("actordist.http.authenticate-reads");
 
     /// <summary>Where the command host listens, and its limits.</summary>
-    public required CommandDoorOptions Pbm { get; init; }
+    public required PbmListenerOptions Pbm { get; init; }
 
     /// <summary>The TLS certificates, by listener name.</summary>
     internal IReadOnlyDictionary<string, NodeCertificate> Certificates =>
@@ -92,7 +90,7 @@ public sealed partial record NodeSettings
             Http2 = HttpEndPoint(config, "actordist.http.http2-port"),
             PublicUrl = GuardedPublicUrl(config),
             Stage = new StageSettings(config.Switch("actordist.stage.enabled"), Url(config, "actordist.stage.url")),
-            HttpTls = CertificateSettings.OfDoor(config, http.Address),
+            HttpTls = CertificateSettings.OfListener(config, http.Address),
             HttpToken = config.GetString("actordist.http.token"),
             HttpTokens = Tokens(config, "actordist.http.token"),
             Pbm = Commands(config),
@@ -158,9 +156,9 @@ public sealed partial record NodeSettings
                 : throw new SettingException($"{setting} must be a URL without a path, such as https://scaling.example; it is '{text}'.");
     }
 
-    private static CommandDoorOptions Commands(Config config)
+    private static PbmListenerOptions Commands(Config config)
     {
-        var options = CommandDoorOptions.FromConfig(config) with { Tokens = Tokens(config, "petabridge.cmd.token") };
+        var options = PbmListenerOptions.FromConfig(config) with { Tokens = Tokens(config, "petabridge.cmd.token") };
         if (options.Validate() is { } error)
         {
             throw new SettingException(error + ".");
@@ -169,7 +167,7 @@ public sealed partial record NodeSettings
         var address = options.EndPoint.Address;
         return options with
         {
-            Certificate = CertificateSettings.OfDoor(config, address) ?? (IPAddress.IsLoopback(address)
+            Certificate = CertificateSettings.OfListener(config, address) ?? (IPAddress.IsLoopback(address)
                 ? null
                 : throw new SettingException(
                     $"petabridge.cmd.host is {address}, which is not loopback: the token would be sent unencrypted. "

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Tls;
+using ActorDist.Faults.Hocon;
 using Akka.Actor;
 using Akka.Configuration;
 
@@ -14,7 +14,7 @@ namespace ActorDist.Node.Configuration;
 /// <param name="Self">The address advertised to peers.</param>
 /// <param name="Seeds">The seed nodes. Defaults to this node.</param>
 /// <param name="Tls">The TLS setup, or null for plain TCP on loopback.</param>
-public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList<Address> Seeds, TlsSetup? Tls)
+internal sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList<Address> Seeds, TlsSetup? Tls)
 {
     /// <summary>The actor system's name, the same on every node of a cluster.</summary>
     public const string SystemName = "actordist";

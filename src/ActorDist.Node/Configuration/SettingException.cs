@@ -1,4 +1,4 @@
 namespace ActorDist.Node.Configuration;
 
 /// <summary>An invalid setting that prevents start-up. The operator sees only the one-line message.</summary>
-public sealed class SettingException(string message) : Exception(message);
+internal sealed class SettingException(string message) : Exception(message);

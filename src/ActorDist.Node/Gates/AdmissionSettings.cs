@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Hocon;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Node.Gates;

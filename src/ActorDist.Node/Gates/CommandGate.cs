@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Registers;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Node.Gates;

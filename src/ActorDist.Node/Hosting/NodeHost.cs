@@ -1,19 +1,19 @@
 using System.Reflection;
-using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tls;
 using ActorDist.Core.StateMachines;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Membership;
+using ActorDist.Management.Pbm;
 using ActorDist.Node.Access;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Capabilities.Cluster;
-using ActorDist.Node.Commands;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Gates;
 using ActorDist.Node.Http;
@@ -60,7 +60,7 @@ internal static class NodeHost
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
         {
             kestrel.ListenHttp(settings.Http, settings.Http2, settings.HttpTls);
-            kestrel.ListenCommandDoor(settings.Pbm);
+            kestrel.ListenPbm(settings.Pbm);
         });
         builder.Services.AddRoutingCore();
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = ShutdownTimeout);
@@ -71,7 +71,7 @@ internal static class NodeHost
             capability.AddServices(builder.Services, node);
         }
 
-        builder.Services.AddCommandDoor(settings.Pbm, services => new CommandDoorIdentity(
+        builder.Services.AddPbmListener(settings.Pbm, services => new PbmListenerIdentity(
             settings.Name, Version, () => CommandNodes(services.GetRequiredService<NodeDirectory>()))
         {
             Outage = () => services.GetRequiredService<ClusterDoctor>().Outage(),

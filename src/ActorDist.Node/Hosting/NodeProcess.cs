@@ -10,7 +10,7 @@ using Serilog.Core;
 namespace ActorDist.Node.Hosting;
 
 /// <summary>Runs a node from start-up to shutdown. Settings, data directory and ports are checked first.</summary>
-public static class NodeProcess
+internal static class NodeProcess
 {
     /// <summary>The exit code if the settings or the machine prevent start-up.</summary>
     internal const int ExitCannotStart = 2;

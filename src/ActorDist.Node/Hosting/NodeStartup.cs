@@ -1,5 +1,5 @@
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Storage;
+using ActorDist.Faults.Hocon;
 using ActorDist.Node.Access;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using ActorDist.Node.Http.Bodies;
 
 namespace ActorDist.Node.Http;
 

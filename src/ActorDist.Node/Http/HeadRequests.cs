@@ -1,7 +1,7 @@
 namespace ActorDist.Node.Http;
 
 /// <summary>Serves HEAD with the GET handlers (RFC 9110, section 9.3.2). The server discards the body.</summary>
-public static class HeadRequests
+internal static class HeadRequests
 {
     private static readonly object Mark = new();
 

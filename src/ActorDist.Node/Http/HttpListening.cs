@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 namespace ActorDist.Node.Http;
 
 /// <summary>Configures Kestrel's HTTP listeners.</summary>
-public static class HttpListening
+internal static class HttpListening
 {
     /// <summary>The maximum concurrent requests per HTTP/2 connection. Kestrel's default of 100 would make a busy client queue.</summary>
     public const int MaxStreamsPerConnection = 1000;

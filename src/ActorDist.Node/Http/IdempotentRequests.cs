@@ -5,6 +5,7 @@ using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
+using ActorDist.Node.Http.Bodies;
 using Microsoft.Extensions.Primitives;
 
 namespace ActorDist.Node.Http;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.Receipts;
 
 namespace ActorDist.Node.Http;
 

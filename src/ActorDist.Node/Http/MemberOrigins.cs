@@ -7,7 +7,7 @@ namespace ActorDist.Node.Http;
 /// <summary>
 /// Lets a dashboard served by another member read from this node (CORS), so that it can fail over when its own node dies.
 /// </summary>
-public static class MemberOrigins
+internal static class MemberOrigins
 {
     private static readonly object Mark = new();
 

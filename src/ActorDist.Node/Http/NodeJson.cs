@@ -7,15 +7,14 @@ using System.Text.Json.Serialization.Metadata;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Health;
-using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Membership.Evidence;
-using ActorDist.Cluster.Overview;
+using ActorDist.Management.Membership;
+using ActorDist.Management.Overview;
 using ActorDist.Node.Http.Bodies;
 
 namespace ActorDist.Node.Http;
 
 /// <summary>The node's common JSON bodies, and helpers that write them.</summary>
-public static class NodeJson
+internal static class NodeJson
 {
     /// <summary>A human-readable error.</summary>
     public sealed record ErrorBody(string Error);
@@ -71,7 +70,7 @@ public static class NodeJson
         IReadOnlyList<string> Features,
         IReadOnlyDictionary<string, int> ShardCounts,
         IReadOnlyList<OverviewNodeBody> Nodes,
-        IReadOnlyList<DoorBody> Doors)
+        IReadOnlyList<EndpointBody> Doors)
     {
         /// <summary>The URL of the guided tour.</summary>
         public Uri? Tour { get; init; }
@@ -81,7 +80,7 @@ public static class NodeJson
     public sealed record OverviewNodeBody(double AgeMs, NodeReport Report);
 
     /// <summary>Where a node's HTTP listens, as host:port.</summary>
-    public sealed record DoorBody(string Node, string Http);
+    public sealed record EndpointBody(string Node, string Http);
 
     /// <summary>A node's minimum log level.</summary>
     public sealed record LogLevelBody(string Level);
@@ -97,9 +96,6 @@ public static class NodeJson
             : this(Lost, Gaps: null)
         {
         }
-
-        /// <summary>Deconstructs without <see cref="Gaps"/>.</summary>
-        public void Deconstruct(out long Lost) => Lost = this.Lost;
     }
 
     /// <summary>A gap in one node's events.</summary>

@@ -3,7 +3,7 @@ using ActorDist.Cluster.Crdts;
 namespace ActorDist.Node.Http;
 
 /// <summary>Rejects an HTTP request with a status code and an error message for the client.</summary>
-public sealed class RefusedRequestException(int status, string message) : Exception(message)
+internal sealed class RefusedRequestException(int status, string message) : Exception(message)
 {
     /// <summary>The status code.</summary>
     public int Status => status;

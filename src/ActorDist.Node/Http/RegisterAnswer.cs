@@ -6,6 +6,7 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Node.Http.Bodies;
 
 namespace ActorDist.Node.Http;
 

@@ -6,7 +6,7 @@ namespace ActorDist.Node.Http;
 /// Aborts HTTP requests when the actor system terminates. A downed member stops its actors first, so pending requests would never complete.
 /// Waiting for their timeouts would keep the process alive after its shards have moved.
 /// </summary>
-public static class RequestsOfEndedNode
+internal static class RequestsOfEndedNode
 {
     /// <summary>How long to wait for aborted handlers before abandoning them. Kestrel would wait 30 s.</summary>
     private static readonly TimeSpan AbortGrace = TimeSpan.FromSeconds(1);

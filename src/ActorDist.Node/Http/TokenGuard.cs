@@ -1,5 +1,6 @@
 using ActorDist.Dashboard.Page;
 using ActorDist.Node.Access;
+using ActorDist.Node.Configuration;
 using ActorDist.Node.Page;
 
 namespace ActorDist.Node.Http;

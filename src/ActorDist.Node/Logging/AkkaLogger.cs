@@ -12,7 +12,7 @@ namespace ActorDist.Node.Logging;
 /// Forwards Akka's log events to the node's log. Akka.Hosting's bridge is not used, because it fills positional placeholders in order of
 /// appearance and so swaps the values in "{1} {0}".
 /// </summary>
-public sealed class AkkaLogger : ReceiveActor, IRequiresMessageQueue<ILoggerMessageQueueSemantics>
+internal sealed class AkkaLogger : ReceiveActor, IRequiresMessageQueue<ILoggerMessageQueueSemantics>
 {
     private readonly Serilog.ILogger _log;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using ActorDist.Cluster.Events;
-using ActorDist.Cluster.Hocon;
+using ActorDist.Faults.Hocon;
 using ActorDist.Node.Http;
 using Akka.Configuration;
 using Serilog;
@@ -10,7 +10,7 @@ using Serilog.Formatting.Display;
 namespace ActorDist.Node.Logging;
 
 /// <summary>Writes a node's own events to a rolling JSON Lines file.</summary>
-public sealed class EventFile : BackgroundService
+internal sealed class EventFile : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 

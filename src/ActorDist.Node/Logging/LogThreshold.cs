@@ -11,7 +11,7 @@ namespace ActorDist.Node.Logging;
 /// <summary>Controls the node's minimum log level. Akka emits debug events only if the level is debug.</summary>
 /// <param name="level">The log's level switch.</param>
 /// <param name="system">Resolves the actor system, which starts later.</param>
-public sealed class LogThreshold(LoggingLevelSwitch level, Func<ActorSystem> system) : ILogThreshold
+internal sealed class LogThreshold(LoggingLevelSwitch level, Func<ActorSystem> system) : ILogThreshold
 {
     private static readonly LogEventLevel[] Levels = [LogEventLevel.Debug, LogEventLevel.Information, LogEventLevel.Warning, LogEventLevel.Error];
 

@@ -1,5 +1,4 @@
-using ActorDist.Cluster.Hocon;
-using ActorDist.Node.Configuration;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 using Serilog;
 using Serilog.Core;
@@ -9,14 +8,10 @@ using Serilog.Formatting.Compact;
 namespace ActorDist.Node.Logging;
 
 /// <summary>The node's log: one line of text per event on the console, and JSON in a rolling file.</summary>
-public static class NodeLog
+internal static class NodeLog
 {
     /// <summary>Lets the simulator see the errors of the logs that are opened afterwards.</summary>
     internal static ILogEventSink? ErrorSink { get; set; }
-
-    /// <summary>Opens the log in a folder, with the settings of <c>actordist.log</c>.</summary>
-    /// <exception cref="SettingException">The level is invalid.</exception>
-    public static Logger Open(Config config, string folder) => Open(config, folder, LogThreshold.Read(config));
 
     /// <summary>Opens the log with a minimum level that can change at run time.</summary>
     public static Logger Open(Config config, string folder, LoggingLevelSwitch level)

@@ -6,7 +6,7 @@ using Serilog.Parsing;
 namespace ActorDist.Node.Logging;
 
 /// <summary>Formats an event as one line: time, level, message and any exception.</summary>
-public sealed class OneLineFormatter : ITextFormatter
+internal sealed class OneLineFormatter : ITextFormatter
 {
     /// <inheritdoc />
     public void Format(LogEvent logEvent, TextWriter output)

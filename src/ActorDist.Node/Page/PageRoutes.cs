@@ -4,7 +4,7 @@ using ActorDist.Dashboard.Page;
 namespace ActorDist.Node.Page;
 
 /// <summary>Serves the dashboard, the document editor and the API page from embedded resources. They use no external services.</summary>
-public static class PageRoutes
+internal static class PageRoutes
 {
     private const string Start = "index.html";
     private const string Document = "document.html";

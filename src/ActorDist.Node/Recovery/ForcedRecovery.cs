@@ -2,9 +2,9 @@ using System.Net;
 using System.Net.Sockets;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Storage;
+using ActorDist.Node.Capabilities.Cluster;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Hosting;
-using ActorDist.Node.Http;
 
 namespace ActorDist.Node.Recovery;
 

@@ -5,13 +5,14 @@ using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 
 namespace ActorDist.Node.Telemetry;
 
 /// <summary>Cluster metrics. They are computed on each scrape and cost nothing in between.</summary>
-public sealed class ClusterMetrics : IDisposable
+internal sealed class ClusterMetrics : IDisposable
 {
     private readonly Meter _meter = new("ActorDist.Cluster");
 

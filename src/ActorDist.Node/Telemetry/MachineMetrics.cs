@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Node.Telemetry;
 
 /// <summary>Disk usage and build version metrics.</summary>
-public sealed class MachineMetrics : IDisposable
+internal sealed class MachineMetrics : IDisposable
 {
     private readonly Meter _meter = new("ActorDist.Machine");
 

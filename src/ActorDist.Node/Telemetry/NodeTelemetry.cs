@@ -1,7 +1,7 @@
 using System.Collections;
 using System.Diagnostics;
-using ActorDist.Autoscale.Requests;
-using ActorDist.Cluster.Hocon;
+using ActorDist.Autoscale.Requests.Reporting;
+using ActorDist.Faults.Hocon;
 using ActorDist.Node.Configuration;
 using Akka.Configuration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -16,7 +16,7 @@ namespace ActorDist.Node.Telemetry;
 /// Configures OpenTelemetry. Prometheus metrics are served at /metrics. Metrics and traces are also exported over OTLP if the standard
 /// environment variables set an endpoint. Names follow the semantic conventions, and our own start with actordist.
 /// </summary>
-public static class NodeTelemetry
+internal static class NodeTelemetry
 {
     private const string Endpoint = "OTEL_EXPORTER_OTLP_ENDPOINT";
     private const string MetricsEndpoint = "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT";

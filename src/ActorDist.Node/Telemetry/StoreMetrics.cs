@@ -5,7 +5,7 @@ using ActorDist.Cluster.Quorum;
 namespace ActorDist.Node.Telemetry;
 
 /// <summary>This node's quorum store and CRDT metrics.</summary>
-public sealed class StoreMetrics : IDisposable
+internal sealed class StoreMetrics : IDisposable
 {
     private readonly Meter _meter = new("ActorDist.Stores");
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
+using ActorDist.Management.Commands;
 using ActorDist.Pbm.Protocol;
-using ActorDist.Terminal;
 
 namespace ActorDist.Pbm.Output;
 

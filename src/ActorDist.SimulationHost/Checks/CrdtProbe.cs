@@ -1,5 +1,5 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Workloads.Crdts;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost.Checks;

@@ -1,7 +1,8 @@
 using System.Text;
 using ActorDist.Client;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Workloads;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
@@ -47,7 +48,7 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
     private ModelFindings Findings => field ??= new ModelFindings(History);
 
     public Task RunAsync(CancellationToken stop) => place.EachAsync(
-        History.Clients, Think, (client, random) => WriteAsync(random.NextDoor(nodes), (Store)random.Next(4), random.Next(4) == 0, client), stop);
+        History.Clients, Think, (client, random) => WriteAsync(random.NextOf(nodes), (Store)random.Next(4), random.Next(4) == 0, client), stop);
 
     public async Task FinishAsync(CancellationToken cancellation)
     {

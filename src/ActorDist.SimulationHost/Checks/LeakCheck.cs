@@ -1,10 +1,10 @@
-using ActorDist.Autoscale.Requests.Compatibility;
+using ActorDist.Autoscale.Requests.Keyed;
 using ActorDist.Cluster.Quorum.Storing;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes.Sessions;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using ActorDist.Core.Transactions;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.SimulationHost.Faults;
@@ -43,13 +43,13 @@ internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, FaultInjecto
     }
 
     private static string? Expiring(RegisterKey key, RegisterState state) =>
-        state.Exists && key.Kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName && !IsUptimeNote(key) ? "the idempotency record" : null;
+        state.Exists && key.Kind is KeyRecordStateMachine.KindName or TransactionResultStateMachine.KindName && !IsUptimeNote(key) ? "the idempotency record" : null;
 
     /// <summary>
     /// Whether the key is an uptime note. Those are not leaks: there is at most one per period, and they must last as long as the scaling
     /// requests.
     /// </summary>
-    private static bool IsUptimeNote(RegisterKey key) => key.Text.StartsWith($"{ReceiptStateMachine.KindName}/{KeyLifetime.Notes:x16}", StringComparison.Ordinal);
+    private static bool IsUptimeNote(RegisterKey key) => key.Text.StartsWith($"{KeyRecordStateMachine.KindName}/{KeyLifetime.Notes:x16}", StringComparison.Ordinal);
 
     private static string? Garbage(RegisterKey key, RegisterState state) =>
         !state.Exists ? "the tombstone"

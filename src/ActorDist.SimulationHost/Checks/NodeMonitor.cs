@@ -1,9 +1,9 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Workloads;
 using ActorDist.Node.Logging;
 using ActorDist.Simulation;
 using ActorDist.SimulationHost.Checks.Failover;
-using ActorDist.Testbed.Processes;
 using Serilog.Core;
 using Serilog.Events;
 

@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Lab.Workloads;
 using ActorDist.SimulationHost.Faults;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost.Checks;

@@ -2,6 +2,9 @@ using ActorDist.Cluster.Quorum.Storing;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Core.Quorum.Storing;
 using ActorDist.Lab.Workloads;
 
 namespace ActorDist.SimulationHost.Checks;

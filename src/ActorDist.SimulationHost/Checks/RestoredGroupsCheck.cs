@@ -1,9 +1,9 @@
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Harness.Cloud;
 using ActorDist.Lab.Workloads;
-using ActorDist.Testbed.Cloud;
 
 namespace ActorDist.SimulationHost.Checks;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Nodes;
 
 /// <summary>The faults of a tested cluster, their effects, and the times after which clients must get answers again. Thread-safe.</summary>
 internal sealed class FaultLog

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Faults.Links;
-using ActorDist.Faults;
+using ActorDist.Faults.Tested;
 using ActorDist.Management.Problems;
 using ActorDist.Testbed.AkkaBindings;
 using Akka.Actor;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 
-namespace ActorDist.Testbed;
+namespace ActorDist.Testbed.Nodes;
 
 /// <summary>What the testbed does differently in a simulation.</summary>
 internal interface ISimulator

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using ActorDist.Cluster.Faults.Links;
-using ActorDist.Faults;
 using ActorDist.Faults.Tested;
 using ActorDist.Management.Problems;
 using ActorDist.Testbed.Nodes;

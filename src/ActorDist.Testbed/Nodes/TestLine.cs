@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.Json;
 using ActorDist.Cluster.Faults.Links;
-using ActorDist.Faults;
+using ActorDist.Faults.Tested;
 
 namespace ActorDist.Testbed.Nodes;
 

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults;
+using ActorDist.Faults.Tested;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed;

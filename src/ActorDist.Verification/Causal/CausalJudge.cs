@@ -17,7 +17,7 @@ namespace ActorDist.Verification.Causal;
 /// <param name="model">Which causal model.</param>
 /// <param name="initial">The initial value, null for none.</param>
 /// <param name="budget">Bounds the memory; <see cref="SearchBudget.Default"/> if null.</param>
-public sealed class CausalJudge(CausalModel model, long? initial = null, SearchBudget? budget = null)
+internal sealed class CausalJudge(CausalModel model, long? initial = null, SearchBudget? budget = null)
 {
     private const int ProgramOrder = 1;
     private const int ReadsFrom = 2;

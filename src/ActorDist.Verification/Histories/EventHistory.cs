@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Verification.Histories;
 
 /// <summary>Converts between events and operations. Nemesis events are skipped.</summary>
-public static class EventHistory
+internal static class EventHistory
 {
     private const string OnlyKey = "";
 

@@ -5,7 +5,7 @@ namespace ActorDist.Verification.Histories;
 /// <summary>Converts between history events and a model's requests and replies.</summary>
 /// <typeparam name="TInput">The model's requests.</typeparam>
 /// <typeparam name="TOutput">The model's replies.</typeparam>
-public interface IOperationCodec<TInput, TOutput>
+internal interface IOperationCodec<TInput, TOutput>
 {
     /// <summary>Parses the request of an invocation.</summary>
     /// <exception cref="FormatException">The event is invalid for this model.</exception>

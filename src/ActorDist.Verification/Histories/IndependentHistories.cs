@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Histories;
 /// <summary>
 /// Supports histories from <c>jepsen.independent</c>, in which every value is <c>[key value]</c> and each key is checked separately.
 /// </summary>
-public static class IndependentHistories
+internal static class IndependentHistories
 {
     /// <summary>
     /// Moves each key from the value to <see cref="HistoryEvent.Key"/> and drops nemesis events. Returns null if the history is not in this

@@ -19,7 +19,7 @@ namespace ActorDist.Verification.Linearizability;
 /// <typeparam name="TState">The model's state.</typeparam>
 /// <typeparam name="TInput">The model's requests.</typeparam>
 /// <typeparam name="TOutput">The model's replies.</typeparam>
-public sealed class LinearizabilitySearch<TState, TInput, TOutput>
+internal sealed class LinearizabilitySearch<TState, TInput, TOutput>
 {
     private const int StepsBetweenClockReads = 256;
     private const int MostReportedStates = 5;

@@ -12,7 +12,7 @@ namespace ActorDist.Verification.Linearizability;
 /// <typeparam name="TState">The model's state.</typeparam>
 /// <typeparam name="TInput">The model's requests.</typeparam>
 /// <typeparam name="TOutput">The model's replies.</typeparam>
-public sealed class PartitionedSearch<TState, TInput, TOutput>(ISequentialModel<TState, TInput, TOutput> model, SearchBudget budget)
+internal sealed class PartitionedSearch<TState, TInput, TOutput>(ISequentialModel<TState, TInput, TOutput> model, SearchBudget budget)
 {
     private readonly LinearizabilitySearch<TState, TInput, TOutput> _search = new(model);
     private readonly KeyPartitions<TInput, TOutput> _partitions = new();

@@ -1,6 +1,7 @@
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Linearizability.Zones;
 using ActorDist.Verification.Models.CasRegister;
+using ActorDist.Verification.Verdicts;
 using Operation = ActorDist.Verification.Histories.Operation<
     ActorDist.Verification.Models.CasRegister.CasRegisterInput,
     ActorDist.Verification.Models.CasRegister.CasRegisterOutput>;

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Verification.Models;
 
 /// <summary>Parses event values for codecs, with user-facing error messages.</summary>
-public static class EventValues
+internal static class EventValues
 {
     /// <summary>From this magnitude on, a double cannot represent every integer.</summary>
     private const double MostExact = 1L << 53;

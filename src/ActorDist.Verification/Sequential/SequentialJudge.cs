@@ -16,7 +16,7 @@ namespace ActorDist.Verification.Sequential;
 /// <typeparam name="TState">The model's state.</typeparam>
 /// <typeparam name="TInput">The model's requests.</typeparam>
 /// <typeparam name="TOutput">The model's replies.</typeparam>
-public sealed class SequentialJudge<TState, TInput, TOutput>(
+internal sealed class SequentialJudge<TState, TInput, TOutput>(
     ISequentialModel<TState, TInput, TOutput> model, SearchBudget? budget = null)
 {
     private const string Property = "sequential";

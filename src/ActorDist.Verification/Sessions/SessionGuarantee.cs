@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Sessions;
 
 /// <summary>The four guarantees of a session (Terry et al., "Session guarantees for weakly consistent replicated data", PDIS 1994).</summary>
-public enum SessionGuarantee
+internal enum SessionGuarantee
 {
     /// <summary>A session's read never sees something older than the session's own writes before it.</summary>
     ReadYourWrites,

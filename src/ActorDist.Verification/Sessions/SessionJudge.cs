@@ -16,7 +16,7 @@ namespace ActorDist.Verification.Sessions;
 /// </remarks>
 /// <param name="guarantee">The guarantee to check.</param>
 /// <param name="initial">The initial value of every key, or null for none.</param>
-public sealed class SessionJudge(SessionGuarantee guarantee, long? initial = null)
+internal sealed class SessionJudge(SessionGuarantee guarantee, long? initial = null)
 {
     private const int MostEdges = 5_000_000;
 

@@ -13,7 +13,7 @@ namespace ActorDist.Verification.Staleness;
 /// (Golab, Li and Shah, PODC 2011). Both are lower bounds, because the order of concurrent writes is unknown.
 /// </summary>
 /// <param name="initial">The initial value, null for none.</param>
-public sealed class StalenessMeter(long? initial = null)
+internal sealed class StalenessMeter(long? initial = null)
 {
     private const string Property = "fresh-reads";
 
@@ -137,12 +137,12 @@ public sealed class StalenessMeter(long? initial = null)
 /// <param name="Versions">Writes that started after the returned value was written and completed before the read started.</param>
 /// <param name="Age">Time from the first such completion to the read's call, in the history's unit. 0 for a fresh read.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct ReadStaleness(int Process, long Call, int Versions, long Age);
+internal readonly record struct ReadStaleness(int Process, long Call, int Versions, long Age);
 
 /// <summary>The staleness of a history's reads.</summary>
 /// <param name="Judgement">Held if no read was stale.</param>
 /// <param name="Reads">The staleness of each read, in call order.</param>
-public sealed record StalenessResult(Judgement Judgement, IReadOnlyList<ReadStaleness> Reads)
+internal sealed record StalenessResult(Judgement Judgement, IReadOnlyList<ReadStaleness> Reads)
 {
     /// <summary>Reads that were stale.</summary>
     public int Stale => Reads.Count(read => read.Versions > 0);

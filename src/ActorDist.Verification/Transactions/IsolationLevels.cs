@@ -4,7 +4,7 @@ namespace ActorDist.Verification.Transactions;
 /// Consistency models of transactions: which is stronger than which, and which anomaly rules out which. After Adya ("Weak consistency",
 /// 1999), Cerone, Bernardi and Gotsman (CONCUR 2015), and Crooks and Elle for the names.
 /// </summary>
-public static class IsolationLevels
+internal static class IsolationLevels
 {
     /// <summary>The anomaly name prefix used if no order of the writes satisfies a model. The model's name follows it.</summary>
     internal const string NoOrderPrefix = "not-";

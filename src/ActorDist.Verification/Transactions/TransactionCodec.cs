@@ -8,7 +8,7 @@ namespace ActorDist.Verification.Transactions;
 /// Events whose value is a list of steps, <c>[["r" key value] ["w" key value] ["append" key value]]</c>; the function is <c>txn</c>. The
 /// form of Jepsen's append and multi-register workloads and of Elle. A fourth field is the version of a register, if the reply has it.
 /// </summary>
-public sealed class TransactionCodec : IOperationCodec<Transaction, Transaction>
+internal sealed class TransactionCodec : IOperationCodec<Transaction, Transaction>
 {
     private const int StepFields = 3;
     private const int StepFieldsWithVersion = 4;

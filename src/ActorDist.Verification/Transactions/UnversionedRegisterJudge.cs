@@ -10,7 +10,7 @@ namespace ActorDist.Verification.Transactions;
 /// </summary>
 /// <param name="model">The model asked for, one of <see cref="IsolationLevels.All"/>.</param>
 /// <param name="steps">Steps that each search may take before it answers unknown.</param>
-public sealed class UnversionedRegisterJudge(string model = "strict-serializable", long steps = 100_000_000)
+internal sealed class UnversionedRegisterJudge(string model = "strict-serializable", long steps = 100_000_000)
 {
     /// <summary>Whether no reply of a history carries a version.</summary>
     public static bool Fits(IReadOnlyList<Operation> operations) =>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using ActorDist.Verification.Judgements;
 
-namespace ActorDist.Verification.Judgements;
+namespace ActorDist.Verification.Verdicts;
 
 /// <summary>
 /// The rule for the verdict of a whole run. A checker sees only a history, so it cannot know that a node was never read or that a
@@ -17,7 +18,7 @@ namespace ActorDist.Verification.Judgements;
 ///     .Apply(judgement);
 /// </code>
 /// </example>
-public sealed class RunCoverage
+internal sealed class RunCoverage
 {
     /// <summary>The property that is reported if no checker ran.</summary>
     public const string Property = "coverage";

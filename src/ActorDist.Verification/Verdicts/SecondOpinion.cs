@@ -1,9 +1,11 @@
-namespace ActorDist.Verification.Judgements;
+using ActorDist.Verification.Judgements;
+
+namespace ActorDist.Verification.Verdicts;
 
 /// <summary>
 /// Cross-checks two checkers of the same property. Checker bugs can go unnoticed for years, so a disagreement is reported as an error.
 /// </summary>
-public static class SecondOpinion
+internal static class SecondOpinion
 {
     /// <summary>
     /// Combines two results. Returns the first if they agree, and the decided one if the other is unknown. If they contradict each other,

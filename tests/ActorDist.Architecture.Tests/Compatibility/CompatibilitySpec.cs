@@ -1,5 +1,5 @@
 using ActorDist.Lab;
-using ActorDist.Node.Configuration;
+using ActorDist.Node;
 using ActorDist.Testing.Release;
 using Mono.Cecil;
 using Xunit;
@@ -40,6 +40,18 @@ public sealed class CompatibilitySpec
         Compare($"api-{assembly}.txt", api);
         if (IsRecording)
             Record($"api-{assembly}.txt", api.Only(DocumentedToday()));
+    }
+
+    [Theory]
+    [MemberData(nameof(Assemblies))]
+    public void A_type_is_public_only_if_it_is_documented_or_released(string assembly)
+    {
+        using var module = Read(assembly);
+        var released = File.ReadLines(Path.Combine(Released, $"api-{assembly}.txt"));
+
+        var exposed = module.Types.Where(type => type.IsPublic).Select(type => type.FullName);
+
+        Assert.Empty(exposed.Except(released.Concat(DocumentedToday()), StringComparer.Ordinal));
     }
 
     [Fact]

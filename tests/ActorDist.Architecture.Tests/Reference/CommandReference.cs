@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Completions;
 using System.Globalization;
-using ActorDist.Autoscale.Doors.Palettes;
+using ActorDist.Autoscale.Palettes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Names;
 using Command = System.CommandLine.Command;

@@ -1,5 +1,5 @@
 using ActorDist.Lab;
-using ActorDist.Node.Configuration;
+using ActorDist.Node;
 using Xunit;
 
 namespace ActorDist.Architecture.Tests.Reference;

@@ -143,7 +143,7 @@ public sealed class ConvergerCloudTests
     [Theory]
     [InlineData(false, ConvergerPhase.Idle)]
     [InlineData(true, ConvergerPhase.Settling)]
-    public void A_converged_empty_group_is_written_only_to_clear_an_error(bool hasErrors, ConvergerPhase expected)
+    internal void A_converged_empty_group_is_written_only_to_clear_an_error(bool hasErrors, ConvergerPhase expected)
     {
         _goal = _goal with { Desired = 0, IsDirty = false, HasErrors = hasErrors };
         Begin(Start);

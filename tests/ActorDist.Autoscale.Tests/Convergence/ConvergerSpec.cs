@@ -6,8 +6,8 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;
+using ActorDist.Harness.Cloud;
 using ActorDist.Lab.Cloud;
-using ActorDist.Testbed.Cloud;
 using Akka.Actor;
 using Xunit;
 

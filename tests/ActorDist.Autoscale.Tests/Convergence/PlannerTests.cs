@@ -37,7 +37,7 @@ public sealed class PlannerTests
     [InlineData("", ServerDestiny.Ignore)]
     [InlineData("1", ServerDestiny.Ignore)]
     [InlineData("ACTIVE, BUILD", ServerDestiny.Ignore)]
-    public void Each_server_status_maps_to_a_planner_action(string status, ServerDestiny destiny) =>
+    internal void Each_server_status_maps_to_a_planner_action(string status, ServerDestiny destiny) =>
         Assert.Equal(destiny, ServerDestinies.Of(ServerStatuses.Parse(status)));
 
     /// <summary>A rebooting, paused or shelved server is not lost. A replacement would be surplus once it returns.</summary>

@@ -1,4 +1,4 @@
-using ActorDist.Autoscale.Convergence.Schedules;
+using ActorDist.Autoscale.Groups.Schedules;
 using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Convergence;

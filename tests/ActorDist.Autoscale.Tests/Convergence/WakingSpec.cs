@@ -4,7 +4,7 @@ using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Converging;
 using ActorDist.Autoscale.Convergence.Planning;
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;

@@ -1,9 +1,8 @@
 using ActorDist.Autoscale.Convergence.Converging;
 using ActorDist.Autoscale.Convergence.Planning;
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Convergence.Schedules;
 using ActorDist.Autoscale.Groups;
-using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Groups.Schedules;
 using ActorDist.Autoscale.Requests.Expiry;
 using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Tests.Requests;

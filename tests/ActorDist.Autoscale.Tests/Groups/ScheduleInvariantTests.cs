@@ -1,5 +1,5 @@
-using ActorDist.Autoscale.Convergence.Schedules;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Groups.Schedules;
 using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Groups;

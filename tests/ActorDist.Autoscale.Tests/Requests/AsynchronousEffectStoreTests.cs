@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Requests;

@@ -1,4 +1,3 @@
-using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Requests.Expiry;
 using ActorDist.Autoscale.Requests.Records;
 using Xunit;

@@ -1,5 +1,4 @@
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
@@ -9,7 +8,7 @@ using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Requests;
@@ -24,7 +23,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
     private static readonly StateMachineSet Machines = new(
         new ScalingGroupStateMachine(), new TenantStateMachine(), new EffectStateMachine(), new RequestTargetStateMachine(),
         new RenameMarkStateMachine(),
-        new ReceiptStateMachine(), new ReceiptLedgerStateMachine());
+        new KeyRecordStateMachine(), new KeyLedgerStateMachine());
 
     private readonly PriorityQueue<Action, (long Time, long Order)> _events = new();
     private readonly Dictionary<Guid, string> _idOfStamp = [];
@@ -97,7 +96,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
     public void ExpireKeys()
     {
         for (var period = 0; period < 26; period++)
-            Apply(ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Advance(period, count: 0), default);
+            Apply(KeyLedgerStateMachine.Key, KeyLedgerStateMachine.Advance(period, count: 0), default);
         _keyed.Clear();
     }
 
@@ -163,7 +162,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
         public ScalingGroups Groups { get; }
 
-        public GroupEffectStore Store => field ??= new(_groups, this, Settings, this);
+        public RequestExecutor Store => field ??= new(_groups, this, Settings, this);
 
         /// <summary>
         /// Acts as 7260e2fc does by default: it records an applied request in <c>request/ID</c>, and leaves the claim as it is.

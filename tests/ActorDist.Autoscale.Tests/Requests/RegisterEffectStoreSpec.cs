@@ -1,4 +1,6 @@
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;

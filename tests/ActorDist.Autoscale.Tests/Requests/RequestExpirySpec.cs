@@ -3,7 +3,7 @@ using ActorDist.Autoscale.Requests.Expiry;
 using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using Akka.Actor;
 using Xunit;
 
@@ -30,7 +30,7 @@ public sealed class RequestExpirySpec
         await Eventually.HoldsAsync(async () => (await new RequestRegisters(consensus).ReadAsync("old-249")).Target?.AtMs == 0);
         Assert.Equal(151, (await store.ListAsync("", 1000)).Effects.Count);
         for (var period = 0; period < 2; period++)
-            await consensus.ExecuteAsync(ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Advance(period, 0), default);
+            await consensus.ExecuteAsync(KeyLedgerStateMachine.Key, KeyLedgerStateMachine.Advance(period, 0), default);
 
         await Eventually.HoldsAsync(async () => (await store.ListAsync("", 1000)).Effects is [{ RequestId: "fresh" }]);
         await Eventually.HoldsAsync(async () => (await consensus.ExecuteAsync(

@@ -1,6 +1,7 @@
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using Xunit;
 using ModelNode = ActorDist.Autoscale.Tests.Requests.ModelCluster.Node;
 

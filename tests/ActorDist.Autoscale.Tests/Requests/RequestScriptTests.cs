@@ -114,7 +114,7 @@ public sealed class RequestScriptTests
     [Theory]
     [InlineData(true, EffectWriteStatus.Unknown)]
     [InlineData(false, EffectWriteStatus.Written)]
-    public void An_applied_request_does_not_move_to_the_next_group_of_its_name(bool deletes, EffectWriteStatus expected)
+    internal void An_applied_request_does_not_move_to_the_next_group_of_its_name(bool deletes, EffectWriteStatus expected)
     {
         InterruptAfterDecision("order");
         var successor = Replace(deletes);

@@ -1,4 +1,5 @@
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Events;
 using Akka.Actor;
 using Akka.Actor.Dsl;
@@ -22,7 +23,7 @@ public sealed class ScalingRequestClientSpec : IAsyncLifetime
     [InlineData(1, Outcome.Failed, FailureCause.Unavailable, Outcome.Unknown)]
     [InlineData(1, Outcome.Failed, FailureCause.Conflict, Outcome.Failed)]
     [InlineData(2, Outcome.Executed, FailureCause.None, Outcome.Executed)]
-    public async Task A_request_that_may_have_run_is_not_reported_as_failed(int unanswered, Outcome then, FailureCause cause, Outcome told)
+    internal async Task A_request_that_may_have_run_is_not_reported_as_failed(int unanswered, Outcome then, FailureCause cause, Outcome told)
     {
         var copies = 0;
         var region = _system.ActorOf(actor => actor.Receive<Submit>((submit, context) =>

@@ -1,4 +1,5 @@
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using CsCheck;
 using Xunit;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;

@@ -1,4 +1,5 @@
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.TestKit.Xunit;

@@ -1,5 +1,5 @@
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Tests.Registers;

@@ -1,6 +1,8 @@
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Monitoring;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
 using Akka.Actor;

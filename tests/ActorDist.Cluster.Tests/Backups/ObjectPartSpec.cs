@@ -6,6 +6,7 @@ using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 

@@ -31,7 +31,7 @@ public sealed class RegisterPartSpec
 
         var book = found["n1"].Part<IdempotencyStore>();
         Assert.Equal(foundPeriods, await book.LearnAsync());
-        Assert.Equal(foundPeriods, (await book.FindAsync(IdempotentOperations.Identity("shop", "order-1"))).Receipt?.Period);
+        Assert.Equal(foundPeriods, (await book.FindAsync(IdempotentOperations.Identity("shop", "order-1"))).KeyRecord?.Period);
 
         static async Task PassAsync(RegisterNode node, int periods)
         {

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
+using ActorDist.Cluster.Monitoring;
+using ActorDist.Management.Commands;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Commands;

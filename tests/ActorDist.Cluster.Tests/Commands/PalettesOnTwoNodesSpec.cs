@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
-using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Monitoring;
+using ActorDist.Management.Commands;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Xunit;

@@ -4,6 +4,7 @@ using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Monitoring;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tracing;
 using Akka.Actor;

@@ -18,7 +18,7 @@ public sealed class CrdtNodes : IAsyncLifetime
 
     public ICrdts this[string name] => Node(name).Crdts;
 
-    public IDocuments DocumentsOf(string name) => Node(name).Documents;
+    internal IDocuments DocumentsOf(string name) => Node(name).Documents;
 
     public Akka.Actor.IInternalActorRef ReplicatorOf(string name) => Node(name).Replicator;
 
@@ -40,9 +40,9 @@ public sealed class CrdtNodes : IAsyncLifetime
 
     public IReadOnlyList<string> EventsOf(string node, string subject) => Node(node).EventsOf(subject);
 
-    public NodeClock ClockOf(string node) => Node(node).Clock;
+    internal NodeClock ClockOf(string node) => Node(node).Clock;
 
-    public NodeEventLog LogOf(string node) => Node(node).Log;
+    internal NodeEventLog LogOf(string node) => Node(node).Log;
 
     /// <summary>Starts a node on its existing data directory.</summary>
     /// <param name="name">The node's name.</param>

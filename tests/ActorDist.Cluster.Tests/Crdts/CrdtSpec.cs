@@ -117,7 +117,7 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
     public async Task A_malformed_name_is_refused(string name, string why) =>
         await RefusedAsync(CrdtRefusal.Malformed, why, () => nodes["n1"].FindAsync(name, "gset", Cancel));
 
-    public static TheoryData<string, CrdtChange, CrdtRefusal, string> Bad => new()
+    public static IEnumerable<ITheoryDataRow> Bad => new TheoryData<string, CrdtChange, CrdtRefusal, string>
     {
         { "pncounter", Add("x"), CrdtRefusal.Malformed, "type pncounter does not support 'add'; its operations: inc, dec" },
         { "gcounter", Inc(-1), CrdtRefusal.Malformed, "must not be negative" },
@@ -141,7 +141,7 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
 
     [Theory]
     [MemberData(nameof(Bad))]
-    public async Task An_invalid_update_is_rejected_and_changes_nothing(string type, CrdtChange change, CrdtRefusal reason, string why)
+    internal async Task An_invalid_update_is_rejected_and_changes_nothing(string type, CrdtChange change, CrdtRefusal reason, string why)
     {
         var name = NewName(type);
         await nodes["n1"].CreateAsync(name, CrdtLevel.Local, Cancel);

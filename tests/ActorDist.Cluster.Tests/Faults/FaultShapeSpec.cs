@@ -1,5 +1,5 @@
-using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Faults;
 using CsCheck;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Table;
-using ActorDist.Cluster.Faults.Transport;
+using ActorDist.Faults.Transport;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote.Transport;

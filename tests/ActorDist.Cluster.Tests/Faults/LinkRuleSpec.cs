@@ -1,5 +1,6 @@
-using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Faults;
+using ActorDist.Faults.Links;
 using CsCheck;
 using Xunit;
 

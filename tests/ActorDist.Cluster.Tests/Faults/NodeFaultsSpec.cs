@@ -4,6 +4,8 @@ using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Cluster.Membership;
+using ActorDist.Faults;
+using ActorDist.Faults.Table;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Faults;

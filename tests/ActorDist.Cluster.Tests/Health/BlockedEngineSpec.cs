@@ -1,7 +1,7 @@
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Registers.Replication;
-using ActorDist.Cluster.Registers.RollbackCheck;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tests.Registers;
 using Akka.Actor;

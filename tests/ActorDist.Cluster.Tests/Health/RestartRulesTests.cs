@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Health;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Repair;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Health;

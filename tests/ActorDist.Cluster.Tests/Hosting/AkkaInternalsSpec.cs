@@ -53,7 +53,7 @@ public sealed class AkkaInternalsSpec
         ShardAllocator.Props("type", ["0"]);
         StrayShardStopper.Props("type");
         new AkkaConfigurationBuilder(new ServiceCollection(), "system").AddNodeStorage(storage: null!).AddCrdts();
-        return MembershipRegistration.CanHurry(NoLogger.Instance);
+        return MembershipRegistration.CanAccelerate(NoLogger.Instance);
     }
 
     private sealed class RenamedAkka(string member) : AssemblyLoadContext

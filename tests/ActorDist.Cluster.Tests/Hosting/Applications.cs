@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
 using ActorDist.Cluster.Hosting;
 using Akka.Actor;
 using Akka.Cluster.Hosting;

@@ -25,7 +25,7 @@ public sealed class EmbeddedSettingsSpec
 
         var registers = host.Services.GetRequiredService<RegisterSettings>();
         Assert.Equal(RecipeSettings.Default with { MaxWaits = 7 }, host.Services.GetRequiredService<RecipeSettings>());
-        Assert.Equal((20, 99, null), (registers.OperationTimeout.TotalSeconds, registers.Idempotency.MaxReceipts, registers.StreamEndPoint));
+        Assert.Equal((20, 99, null), (registers.OperationTimeout.TotalSeconds, registers.Idempotency.MaxKeyRecords, registers.StreamEndPoint));
         Assert.Equal(32, host.Services.GetRequiredService<EventSettings>().Kept);
         var answer = await host.Services.GetRequiredService<ITransactions>()
             .ExecuteAsync(new TransactionRequest([], TransactionText.Steps("put a 1; put b 2"), []));

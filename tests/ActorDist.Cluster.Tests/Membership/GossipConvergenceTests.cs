@@ -1,4 +1,3 @@
-using ActorDist.Cluster.Overview.Gossip;
 using ActorDist.Management.Overview.Gossip;
 using Xunit;
 

@@ -1,6 +1,8 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
+using ActorDist.Core.Consensus.Returning;
 using Akka.Actor;
 using Xunit;
 using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;

@@ -1,4 +1,3 @@
-using System.Net;
 using ActorDist.Cluster.Membership.Joining;
 using Akka.Actor;
 using Akka.Hosting;

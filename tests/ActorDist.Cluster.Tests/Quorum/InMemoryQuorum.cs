@@ -1,12 +1,13 @@
 using ActorDist.Cluster.Quorum;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 using ActorDist.Core.Tests.Quorum;
 
 namespace ActorDist.Cluster.Tests.Quorum;
 
 /// <summary>The real replicas n1 to n3 without disks or a network, for tests of the store's APIs. n1 coordinates all requests.</summary>
-public sealed class InMemoryQuorum : IQuorum, IQuorumReplicas
+internal sealed class InMemoryQuorum : IQuorum, IQuorumReplicas
 {
     private static readonly Member[] Members = [.. Enumerable.Range(1, 3).Select(i => new Member(new ReplicaId(0, (ulong)i), $"n{i}"))];
 

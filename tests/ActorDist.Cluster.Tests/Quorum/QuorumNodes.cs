@@ -14,7 +14,7 @@ public sealed class QuorumNodes : IAsyncLifetime
     /// Anti-entropy runs only on demand, so that a test can observe it, and hints are handed off at once. The replica timeout is long.
     /// Otherwise a busy machine could make the coordinator skip a replica, and store one write twice.
     /// </summary>
-    public static QuorumSettings Settings { get; } = new(
+    internal static QuorumSettings Settings { get; } = new(
         new BucketSet(
             new BucketOptions { Timeout = 30_000 },
             [

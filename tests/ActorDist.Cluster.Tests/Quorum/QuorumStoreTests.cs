@@ -3,6 +3,9 @@ using ActorDist.Cluster.Storage;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Core.Quorum.Storing;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Quorum;

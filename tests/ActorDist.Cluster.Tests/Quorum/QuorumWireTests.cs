@@ -6,6 +6,7 @@ using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using Google.Protobuf;
 using Xunit;
 using static ActorDist.Core.Quorum.QuorumProtocol;

@@ -2,6 +2,7 @@ using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;

@@ -5,7 +5,7 @@ using ActorDist.Cluster.Transactions;
 using ActorDist.Cluster.Transactions.Refs;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using ActorDist.Core.Transactions;
 using Xunit;
 
@@ -82,7 +82,7 @@ public sealed class IdempotencySpec
         const string Key = "actordist-auto.0.first";
 
         // Ticks are frequent, but only the test ends epochs.
-        var settings = RegisterNodes.Settings with { Idempotency = new ReceiptSettings(TimeSpan.FromMinutes(2), MaxReceipts: 1) };
+        var settings = RegisterNodes.Settings with { Idempotency = new IdempotencySettings(TimeSpan.FromMinutes(2), MaxKeyRecords: 1) };
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel, settings);
         var (node, book, effects) = (nodes["n1"], nodes["n1"].Part<IdempotencyStore>(), nodes["n1"].Part<NamedEffects>());
         await node.Transactions.ExecuteAsync(Named("fills-the-limit", "incr other 1"));
@@ -135,7 +135,7 @@ public sealed class IdempotencySpec
     [FullTier]
     public async Task Keys_expire_while_the_first_replica_is_down()
     {
-        var settings = RegisterNodes.Settings with { Idempotency = new ReceiptSettings(TimeSpan.FromSeconds(2), MaxReceipts: 1) };
+        var settings = RegisterNodes.Settings with { Idempotency = new IdempotencySettings(TimeSpan.FromSeconds(2), MaxKeyRecords: 1) };
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel, settings);
         await nodes.StopAsync(FirstReplica(nodes));
         var transactions = nodes.Running.First().Transactions;
@@ -149,16 +149,16 @@ public sealed class IdempotencySpec
     public async Task Short_lived_records_expire_by_themselves_and_permanent_ones_stay()
     {
         const string Key = "actordist-auto.0.only";
-        var settings = RegisterNodes.Settings with { Idempotency = ReceiptSettings.Usual with { Epoch = TimeSpan.FromMilliseconds(50) } };
+        var settings = RegisterNodes.Settings with { Idempotency = IdempotencySettings.Usual with { Epoch = TimeSpan.FromMilliseconds(50) } };
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel, settings);
         var permanent = new OpId(1, 1);
         await nodes["n1"].Consensus.ExecuteAsync(
-            ReceiptStateMachine.KeyOf(permanent), ReceiptStateMachine.Write(new Receipt(0, 0, default, long.MaxValue)), default);
+            KeyRecordStateMachine.KeyOf(permanent), KeyRecordStateMachine.Write(new KeyRecord(0, 0, default, long.MaxValue)), default);
         Assert.Equal(OutcomeKind.Done, (await nodes["n1"].Transactions.ExecuteAsync(Named(Key, "incr a 1"))).Outcome);
 
         await Eventually.HoldsAsync(async () => await nodes["n1"].Transactions.FindAsync(Key) is null);
         await Eventually.HoldsAsync(() => nodes["n1"].Part<IdempotencyStore>().ShortLivedKeys.Count == 0);
-        Assert.NotNull((await nodes["n1"].Part<IdempotencyStore>().FindAsync(permanent)).Receipt);
+        Assert.NotNull((await nodes["n1"].Part<IdempotencyStore>().FindAsync(permanent)).KeyRecord);
     }
 
     [Fact]

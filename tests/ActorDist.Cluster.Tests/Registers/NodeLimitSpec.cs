@@ -1,11 +1,12 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Registers.Collection;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Tests.Recipes;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Collection;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.StateMachines;
 using ActorDist.Management.Palettes;

@@ -3,6 +3,7 @@ using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Joining;
+using ActorDist.Cluster.Monitoring;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;

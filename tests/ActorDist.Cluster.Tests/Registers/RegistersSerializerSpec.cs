@@ -1,5 +1,7 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
+using ActorDist.Core.Consensus.Returning;
 using Akka.Actor;
 using Akka.TestKit.Xunit;
 using Xunit;

@@ -3,6 +3,7 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.StateMachines.Registers;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;

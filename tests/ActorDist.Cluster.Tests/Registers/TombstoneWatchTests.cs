@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Registers.Collection;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Collection;
 using ActorDist.Core.StateMachines;
 using Xunit;
 

@@ -1,6 +1,8 @@
 using ActorDist.Cluster.Sharding;
 using ActorDist.Cluster.Tests.Commands;
+using ActorDist.Management.AkkaBindings;
 using ActorDist.Management.Palettes;
+using ActorDist.Management.Sharding;
 using Akka.Cluster;
 using Xunit;
 

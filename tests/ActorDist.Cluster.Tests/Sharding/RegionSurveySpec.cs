@@ -1,5 +1,5 @@
-using ActorDist.Cluster.Sharding;
 using ActorDist.Cluster.Tests.Commands;
+using ActorDist.Management.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Xunit;

@@ -1,5 +1,6 @@
 using System.Numerics;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using CsCheck;
 using Xunit;
 

@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Granting;
 using ActorDist.Core.StateMachines;

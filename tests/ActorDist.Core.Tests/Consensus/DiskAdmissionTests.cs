@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.Consensus.RollbackCheck;
+using ActorDist.Core.Consensus.OldCopies;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
 using static ActorDist.Core.Tests.Consensus.TestCluster;

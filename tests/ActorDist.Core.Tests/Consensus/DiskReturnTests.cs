@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.OldCopies;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
 using static ActorDist.Core.Tests.Consensus.TestCluster;

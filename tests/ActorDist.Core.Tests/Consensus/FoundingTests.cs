@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
 using Xunit;
 
 namespace ActorDist.Core.Tests.Consensus;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Collection;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
 using static ActorDist.Core.Consensus.RegisterProtocol;

@@ -1,4 +1,6 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
+using ActorDist.Core.Consensus.Returning;
 using Xunit;
 
 namespace ActorDist.Core.Tests.Consensus;

@@ -1,11 +1,12 @@
 using System.Text;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.Consensus.Repair;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
 using static ActorDist.Core.Consensus.RegisterProtocol;
-using static ActorDist.Core.Consensus.RepairProtocol;
+using static ActorDist.Core.Consensus.Repair.RepairProtocol;
 using static ActorDist.Core.Tests.Consensus.TestCluster;
 
 namespace ActorDist.Core.Tests.Consensus;

@@ -1,5 +1,7 @@
 using System.Globalization;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Proposing;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;

@@ -1,6 +1,8 @@
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
 using CsCheck;
 using Xunit;
 using static ActorDist.Core.Quorum.QuorumProtocol;

@@ -1,5 +1,6 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using Xunit;
 
 namespace ActorDist.Core.Tests.Quorum;

@@ -2,6 +2,7 @@ using System.Globalization;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 using CsCheck;
 using Xunit;
 using static ActorDist.Core.Quorum.QuorumProtocol;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 using Xunit;
 
 namespace ActorDist.Core.Tests.Quorum;

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 using Xunit;
 
 namespace ActorDist.Core.Tests.Quorum;

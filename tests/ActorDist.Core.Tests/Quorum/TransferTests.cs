@@ -1,5 +1,7 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
 using Xunit;
 
 namespace ActorDist.Core.Tests.Quorum;

@@ -1,5 +1,7 @@
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Storing;
 using ActorDist.Core.Tests.Clocks;
 using CsCheck;
 using Xunit;

@@ -56,7 +56,7 @@ public sealed class TransactionTests
     [InlineData(StepKind.Commit, true, 1)]
     [InlineData(StepKind.Commit, false, 1)]
     [InlineData(StepKind.Abort, true, 1)]
-    public void Denying_another_transaction_keeps_the_version_until_the_lock_is_released(StepKind end, bool isWritten, long version)
+    internal void Denying_another_transaction_keeps_the_version_until_the_lock_is_released(StepKind end, bool isWritten, long version)
     {
         var (holder, denied) = (Of(7, isWritten), Of(8, isWritten: true));
         var register = Step(RegisterState.Absent(0), StepKind.Lock, holder, VoteKind.Voted);

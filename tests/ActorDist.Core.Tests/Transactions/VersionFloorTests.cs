@@ -27,7 +27,7 @@ public sealed class VersionFloorTests
     [Theory]
     [InlineData(StepKind.Deny)]
     [InlineData(StepKind.Lock)]
-    public void A_transaction_refused_at_the_higher_version_floor_can_never_lock_the_key(StepKind step)
+    internal void A_transaction_refused_at_the_higher_version_floor_can_never_lock_the_key(StepKind step)
     {
         var stamp = Read(3);
         Assert.True(Step(1, step, stamp) is VoteKind.Never or VoteKind.Forgotten);

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Client;
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Workloads;
-using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.VersionedRegister;
 using Xunit;

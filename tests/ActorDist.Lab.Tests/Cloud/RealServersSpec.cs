@@ -2,9 +2,10 @@ using System.CommandLine;
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud.Servers;
 using ActorDist.Lab.Experiments.Scaling;
-using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Bench.Commands;
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Cloud;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Cloud;

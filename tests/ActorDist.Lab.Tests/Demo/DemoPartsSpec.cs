@@ -1,8 +1,8 @@
 using System.Text.Json;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Verdicts;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Requests;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Demo;

@@ -1,7 +1,7 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Workloads.Groups;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Requests;
 using ActorDist.Verification.Judgements;
 using Xunit;
 using Verdict = ActorDist.Lab.Verdicts.Verdict;

@@ -1,6 +1,6 @@
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
-using ActorDist.Testbed.Requests;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Requests;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using Xunit;

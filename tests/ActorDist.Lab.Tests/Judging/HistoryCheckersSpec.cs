@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Checking;
+using ActorDist.Harness.Checking;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Histories.Formats;
 using ActorDist.Verification.Judgements;

@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Links;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Links;

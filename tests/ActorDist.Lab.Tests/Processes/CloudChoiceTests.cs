@@ -1,3 +1,4 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Launcher;
 using ActorDist.Testbed.Processes;
 using Xunit;

@@ -1,6 +1,6 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.LocalDashboard;
 using ActorDist.Management.Timelines;
-using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;

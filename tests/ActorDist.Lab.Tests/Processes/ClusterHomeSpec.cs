@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

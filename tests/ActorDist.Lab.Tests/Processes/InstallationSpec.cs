@@ -1,5 +1,5 @@
 using System.CommandLine;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;

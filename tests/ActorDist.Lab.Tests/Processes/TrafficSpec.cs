@@ -1,7 +1,7 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Traffic;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using Xunit;

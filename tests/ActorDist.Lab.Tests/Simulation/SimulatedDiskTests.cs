@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Lab.Simulation;
 using ActorDist.Lab.Simulation.World;
 using Xunit;

@@ -3,6 +3,7 @@ using ActorDist.Lab.Soak;
 using ActorDist.Lab.Workloads;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
+using ActorDist.Verification.Verdicts;
 using Xunit;
 using Verdict = ActorDist.Lab.Verdicts.Verdict;
 

@@ -1,4 +1,3 @@
-using ActorDist.Node.Access;
 using ActorDist.Node.Configuration;
 using Xunit;
 

@@ -6,6 +6,7 @@ using ActorDist.Cluster.Names;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Management.Commands;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;

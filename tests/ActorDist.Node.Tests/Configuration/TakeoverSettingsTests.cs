@@ -18,7 +18,7 @@ public sealed class TakeoverSettingsTests
         var settings = TakeoverSettings.From(config);
 
         Assert.Equal(0, settings.Hello!.Port);
-        Assert.True(settings.Hurries);
+        Assert.True(settings.IsAccelerated);
         var stable = config.GetTimeSpan("akka.cluster.split-brain-resolver.stable-after");
         Assert.True(stable - settings.EarlyMinorityAfter >= settings.EarlyMinorityAfter, $"{stable} leaves too short a margin");
         // A removal margin would delay the failover after every proven crash.
@@ -30,7 +30,7 @@ public sealed class TakeoverSettingsTests
     {
         Assert.Null(TakeoverSettings.From(Load("demo", "actordist.takeover.evidence=off")).Hello);
         Assert.Null(TakeoverSettings.From(Load("demo", "actordist.takeover.early-minority.enabled=off")).EarlyMinorityAfter);
-        Assert.False(TakeoverSettings.From(Load("demo", "actordist.takeover.hurry=off")).Hurries);
+        Assert.False(TakeoverSettings.From(Load("demo", "actordist.takeover.hurry=off")).IsAccelerated);
     }
 
     [Theory]

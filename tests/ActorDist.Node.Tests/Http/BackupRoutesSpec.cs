@@ -1,5 +1,6 @@
 using System.Net;
 using ActorDist.Cluster.Backups;
+using ActorDist.Node.Capabilities.Backups;
 using ActorDist.Node.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;

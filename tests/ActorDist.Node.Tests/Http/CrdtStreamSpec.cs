@@ -1,5 +1,6 @@
 using System.Net.ServerSentEvents;
 using ActorDist.Cluster.Crdts;
+using ActorDist.Node.Capabilities.Crdts;
 using ActorDist.Node.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ActorDist.Node.Http;
+using ActorDist.Node.Capabilities;
 using ActorDist.Node.Http.Description;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;

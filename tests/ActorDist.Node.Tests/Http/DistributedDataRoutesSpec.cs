@@ -1,6 +1,6 @@
 using System.Net;
 using ActorDist.Core.StateMachines;
-using ActorDist.Node.Http;
+using ActorDist.Node.Capabilities.DistributedData;
 using Akka.Actor;
 using Akka.Cluster.Hosting;
 using Akka.DistributedData;

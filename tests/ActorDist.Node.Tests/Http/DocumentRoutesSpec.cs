@@ -30,7 +30,7 @@ public sealed class DocumentRoutesSpec : IAsyncLifetime
     [InlineData(DocumentOutcomeKind.Stale, HttpStatusCode.Conflict, "stale")]
     [InlineData(DocumentOutcomeKind.Unknown, HttpStatusCode.ServiceUnavailable, "unknown")]
     [InlineData(DocumentOutcomeKind.Failed, HttpStatusCode.ServiceUnavailable, "failed")]
-    public async Task The_response_reports_the_outcome_of_an_edit(DocumentOutcomeKind kind, HttpStatusCode status, string outcome)
+    internal async Task The_response_reports_the_outcome_of_an_edit(DocumentOutcomeKind kind, HttpStatusCode status, string outcome)
     {
         _host.Documents.Next = kind;
         using var response = await PostAsync("edits", Edit);

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
+using ActorDist.Node.Capabilities.Events;
 using ActorDist.Node.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;

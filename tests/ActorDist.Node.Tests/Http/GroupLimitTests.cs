@@ -1,7 +1,7 @@
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Converging;
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using Xunit;
 

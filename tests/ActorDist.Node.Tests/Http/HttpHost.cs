@@ -1,6 +1,6 @@
 using System.Net;
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Events;
@@ -11,9 +11,13 @@ using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Quorum;
 using ActorDist.Cluster.Tests.Registers.Palettes;
-using ActorDist.Node.Access;
+using ActorDist.Node.Capabilities.Autoscale;
+using ActorDist.Node.Capabilities.Crdts;
+using ActorDist.Node.Capabilities.Faults;
+using ActorDist.Node.Capabilities.Quorum;
+using ActorDist.Node.Capabilities.Registers;
+using ActorDist.Node.Configuration;
 using ActorDist.Node.Http;
-using ActorDist.Node.Http.Autoscale;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -33,16 +37,16 @@ public sealed class HttpHost : IAsyncDisposable
 
     public InMemoryReplicas Replicas => (InMemoryReplicas)_app.Services.GetRequiredService<IReplicas>();
 
-    public InMemoryQuorum Quorum => (InMemoryQuorum)_app.Services.GetRequiredService<IQuorum>();
+    internal InMemoryQuorum Quorum => (InMemoryQuorum)_app.Services.GetRequiredService<IQuorum>();
 
     public InMemoryGroups Groups => (InMemoryGroups)_app.Services.GetRequiredService<IConsensus>();
 
-    public RecordedDocuments Documents => (RecordedDocuments)_app.Services.GetRequiredService<IDocuments>();
+    internal RecordedDocuments Documents => (RecordedDocuments)_app.Services.GetRequiredService<IDocuments>();
 
-    public ScalingGroups ScalingGroups => _app.Services.GetRequiredService<ScalingGroups>();
+    internal ScalingGroups ScalingGroups => _app.Services.GetRequiredService<ScalingGroups>();
 
     /// <summary>The node's events, in their order.</summary>
-    public IReadOnlyList<EventRow> Events()
+    internal IReadOnlyList<EventRow> Events()
     {
         var events = new NodeEvent[100];
         return [.. events.Take(_app.Services.GetRequiredService<NodeEventLog>().Read(after: 0, events)).Select(one => EventRow.Of(one))];

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using ActorDist.Node.Access;
+using ActorDist.Node.Configuration;
 using ActorDist.Node.Http;
 using ActorDist.Node.Tests.Configuration;
 using Microsoft.AspNetCore.Builder;

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
-using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Autoscale.Webhooks;
 using ActorDist.Cluster.Registers;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
-using ActorDist.Node.Http;
+using ActorDist.Node.Capabilities;
 using Microsoft.AspNetCore.Builder;
 using Xunit;
 

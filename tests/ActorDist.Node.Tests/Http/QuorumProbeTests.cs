@@ -1,7 +1,7 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers.Palettes;
 using ActorDist.Core.Consensus;
-using ActorDist.Node.Http;
+using ActorDist.Node.Capabilities.Cluster;
 using Xunit;
 
 namespace ActorDist.Node.Tests.Http;

@@ -4,7 +4,7 @@ using ActorDist.Core.Crdts.Documents;
 namespace ActorDist.Node.Tests.Http;
 
 /// <summary>Accepts every edit and keeps it.</summary>
-public sealed class RecordedDocuments : IDocuments
+internal sealed class RecordedDocuments : IDocuments
 {
     private readonly List<DocumentEdit> _edits = [];
 

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Registers;
-using ActorDist.Node.Http;
+using ActorDist.Node.Capabilities.Cluster;
 using Xunit;
 
 namespace ActorDist.Node.Tests.Http;

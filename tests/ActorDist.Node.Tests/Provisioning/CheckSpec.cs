@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Cluster.Storage;
-using ActorDist.Node.Hosting;
+using ActorDist.Node.Configuration;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 using Xunit;

@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

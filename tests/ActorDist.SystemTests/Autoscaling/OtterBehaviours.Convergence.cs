@@ -1,5 +1,5 @@
 using System.Net;
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Cloud;
 using Xunit;
 
 namespace ActorDist.SystemTests.Autoscaling;

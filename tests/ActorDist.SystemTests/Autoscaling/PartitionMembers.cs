@@ -1,6 +1,6 @@
 using System.Text.Json;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Autoscaling;

@@ -178,5 +178,5 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
         Assert.True(successor.Token > leader.Token);
     }
 
-    private static ClusterClient Connect(IEnumerable<Testbed.Processes.NodeProcess> nodes) => new(new ClientOptions([.. nodes.Select(node => node.Spec.Http)]));
+    private static ClusterClient Connect(IEnumerable<ActorDist.Harness.Processes.NodeProcess> nodes) => new(new ClientOptions([.. nodes.Select(node => node.Spec.Http)]));
 }

@@ -1,8 +1,8 @@
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
+using ActorDist.Harness.Clients;
 using ActorDist.SystemTests.MainJob;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

@@ -1,6 +1,7 @@
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

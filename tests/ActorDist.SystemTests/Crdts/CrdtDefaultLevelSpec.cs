@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Links;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Links;
 using Xunit;
 
 namespace ActorDist.SystemTests.Crdts;

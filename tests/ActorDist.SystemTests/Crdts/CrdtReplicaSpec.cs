@@ -1,5 +1,5 @@
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
 using ActorDist.Verification.Histories;
 using Xunit;
 

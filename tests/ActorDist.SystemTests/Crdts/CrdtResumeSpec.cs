@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
 using System.Net.ServerSentEvents;
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
 using Xunit;
 
 namespace ActorDist.SystemTests.Crdts;

@@ -46,7 +46,7 @@ public sealed class AlertsSpec
     {
         var promtool = $"{Environment.GetEnvironmentVariable("PATH")}".Split(Path.PathSeparator).Append($"{Script.Root}/artifacts/tools")
             .Select(path => Path.Combine(path, "promtool")).FirstOrDefault(File.Exists);
-        Assert.SkipWhen(promtool is null, "promtool is missing. Run ./scripts/install-test-tools.sh.");
+        Assert.SkipWhen(promtool is null, "promtool is missing. Run ./scripts/dev/install-test-tools.sh.");
         object[] tests =
         [
             Case(i => Series[i].Healthy),

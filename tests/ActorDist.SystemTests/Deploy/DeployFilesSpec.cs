@@ -1,7 +1,7 @@
 using System.Text.Json;
+using ActorDist.Harness.Clients;
 using ActorDist.SystemTests.Machines;
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.Deploy;
@@ -24,7 +24,7 @@ public sealed class DeployFilesSpec : IAsyncLifetime
     public ValueTask InitializeAsync()
     {
         Assert.SkipUnless(
-            Directory.Exists(Path.Combine(Folder, "node_modules")), "What checks the files is missing. Run ./scripts/install-test-tools.sh.");
+            Directory.Exists(Path.Combine(Folder, "node_modules")), "What checks the files is missing. Run ./scripts/dev/install-test-tools.sh.");
         return ValueTask.CompletedTask;
     }
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -23,7 +23,7 @@ public sealed class NginxSpec
     [Fact]
     public async Task A_client_behind_the_proxy_can_follow_every_link()
     {
-        Assert.SkipUnless(File.Exists(Nginx), "nginx is missing. Run ./scripts/install-test-tools.sh.");
+        Assert.SkipUnless(File.Exists(Nginx), "nginx is missing. Run ./scripts/dev/install-test-tools.sh.");
         using var folder = new TemporaryDirectory();
         var (url, files) = (new Uri($"https://127.0.0.1:{FreePorts.Next()}"), LabCredentials.Write(folder.Path, "proxy", "127.0.0.1"));
         var settings = Block("hocon").Replace("https://scaling.example", url.OriginalString, StringComparison.Ordinal)

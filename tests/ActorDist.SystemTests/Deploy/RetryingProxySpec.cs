@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -37,7 +37,7 @@ public sealed class RetryingProxySpec() : ClusterTest(RealCluster.Of(1, Downing.
 
     public override async ValueTask InitializeAsync()
     {
-        Assert.SkipUnless(File.Exists(Nginx), "nginx is missing. Run ./scripts/install-test-tools.sh.");
+        Assert.SkipUnless(File.Exists(Nginx), "nginx is missing. Run ./scripts/dev/install-test-tools.sh.");
         await base.InitializeAsync();
         _relay = LoopbackServer.Create().Build();
         _relay.Run(RelayAsync);

@@ -1,9 +1,9 @@
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Cloud;
-using ActorDist.Testbed.Processes;
 using Microsoft.Data.Sqlite;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Machines;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;

@@ -1,5 +1,5 @@
+using ActorDist.Harness.Clients;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;

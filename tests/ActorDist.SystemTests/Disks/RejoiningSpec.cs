@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;

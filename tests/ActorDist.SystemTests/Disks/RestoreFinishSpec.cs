@@ -1,7 +1,7 @@
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Cloud;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;

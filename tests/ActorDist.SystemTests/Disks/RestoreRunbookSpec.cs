@@ -1,6 +1,7 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

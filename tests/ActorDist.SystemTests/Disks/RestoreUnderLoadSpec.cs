@@ -1,9 +1,9 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;

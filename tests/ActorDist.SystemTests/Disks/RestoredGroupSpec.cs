@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Machines;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Page;
 using ActorDist.Testbed.Processes;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Processes;
 using Microsoft.Playwright;
 using Xunit;
 

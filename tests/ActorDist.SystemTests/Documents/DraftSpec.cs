@@ -14,7 +14,7 @@ public sealed class DraftSpec
         var result = await Script.RunAsync(
             "/usr/bin/env", Path.GetTempPath(), "node", Path.Combine(Script.Root, "tests/ActorDist.SystemTests/Documents/draft.test.mjs"));
 
-        Assert.SkipWhen(result.ExitCode == CommandNotFound, "Node.js is missing. Run ./scripts/install-test-tools.sh.");
+        Assert.SkipWhen(result.ExitCode == CommandNotFound, "Node.js is missing. Run ./scripts/dev/install-test-tools.sh.");
         Assert.True(result.ExitCode == 0, $"{result}");
     }
 }

@@ -1,6 +1,6 @@
 using ActorDist.Client;
+using ActorDist.Harness.Clients;
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.Doors;

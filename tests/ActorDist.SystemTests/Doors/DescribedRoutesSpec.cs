@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Clients;
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.Doors;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Doors;

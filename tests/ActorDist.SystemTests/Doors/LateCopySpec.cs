@@ -1,5 +1,6 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.MainJob;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
 using ActorDist.Client;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

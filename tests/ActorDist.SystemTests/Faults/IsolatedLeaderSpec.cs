@@ -1,6 +1,6 @@
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SystemTests.Faults;
 

@@ -16,7 +16,7 @@ public sealed class NamespaceSpec : IDisposable
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "network namespaces take root");
         foreach (var tool in (string[])["/usr/sbin/ip", "/usr/sbin/iptables", "/usr/bin/unshare"])
-            Assert.SkipUnless(File.Exists(tool), $"{tool} is missing. Run ./scripts/install-test-tools.sh.");
+            Assert.SkipUnless(File.Exists(tool), $"{tool} is missing. Run ./scripts/dev/install-test-tools.sh.");
 
         var probe = await Script.RunAsync("/usr/bin/unshare", _home, "--net", "--mount", "/usr/sbin/iptables", "--list");
         Assert.SkipUnless(probe.ExitCode == 0, $"This machine does not allow network namespaces with iptables: {probe.Error}");

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Faults;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Health;

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Health;

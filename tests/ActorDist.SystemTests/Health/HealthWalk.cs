@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using ActorDist.Client;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Launcher;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

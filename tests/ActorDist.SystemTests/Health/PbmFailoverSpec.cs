@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using ActorDist.Client;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Health;

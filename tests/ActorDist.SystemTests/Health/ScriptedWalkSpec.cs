@@ -1,7 +1,7 @@
 using System.Text.Json;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Launcher;
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Processes;
 using Microsoft.Playwright;
 using Xunit;
 

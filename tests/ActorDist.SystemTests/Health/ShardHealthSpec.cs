@@ -1,5 +1,5 @@
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Health;

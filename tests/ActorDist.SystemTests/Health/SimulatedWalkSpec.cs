@@ -1,8 +1,8 @@
 using System.CommandLine;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Launcher;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Health;

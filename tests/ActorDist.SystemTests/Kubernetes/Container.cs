@@ -1,7 +1,7 @@
 using System.Collections;
 using System.Runtime.InteropServices;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Machines;
-using ActorDist.Testbed.Processes;
 using k8s.Models;
 
 namespace ActorDist.SystemTests.Kubernetes;

@@ -1,3 +1,4 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testing.Release;
 using Xunit;
@@ -34,7 +35,7 @@ public abstract class KubernetesTest : IAsyncLifetime
         }
         catch (ClusterException e)
         {
-            Assert.Skip($"Network namespaces are not available. Run ./scripts/install-test-tools.sh. {e.Message}");
+            Assert.Skip($"Network namespaces are not available. Run ./scripts/dev/install-test-tools.sh. {e.Message}");
         }
 
         Kubelet = Own(new Kubelet(Home, Network));

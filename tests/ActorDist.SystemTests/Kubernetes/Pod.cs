@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using k8s.Models;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Traffic;
-using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.Launcher;

@@ -1,6 +1,7 @@
 using System.Globalization;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud.Servers;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using ActorDist.Bench.Failover.ClientWait;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Clients;
 using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Http;

@@ -35,7 +35,7 @@ public abstract class MachinesTest : IAsyncLifetime
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "network namespaces take root");
         foreach (var tool in (string[])["/usr/sbin/ip", "/usr/sbin/iptables", "/usr/bin/curl"])
-            Assert.SkipUnless(File.Exists(tool), $"{tool} is missing. Run ./scripts/install-test-tools.sh.");
+            Assert.SkipUnless(File.Exists(tool), $"{tool} is missing. Run ./scripts/dev/install-test-tools.sh.");
         try
         {
             _network = await MachineNetwork.CreateAsync(Cancel);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using Xunit;
 using static ActorDist.SystemTests.Machines.MachineNetwork;

@@ -1,5 +1,5 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Management.Files;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Machines;

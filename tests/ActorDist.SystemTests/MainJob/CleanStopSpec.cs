@@ -1,6 +1,6 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

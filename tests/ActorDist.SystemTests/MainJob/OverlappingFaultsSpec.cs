@@ -1,6 +1,6 @@
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Timelines;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

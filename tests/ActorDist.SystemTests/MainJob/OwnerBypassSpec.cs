@@ -1,6 +1,6 @@
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Doors;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

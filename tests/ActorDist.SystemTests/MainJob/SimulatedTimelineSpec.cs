@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Launcher;
 using ActorDist.Lab.Traffic;
-using ActorDist.Testbed.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

@@ -1,8 +1,8 @@
 using System.Globalization;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Timelines;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

@@ -1,7 +1,8 @@
 using System.Text.Json;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Traffic;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

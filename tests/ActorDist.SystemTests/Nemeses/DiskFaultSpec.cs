@@ -1,8 +1,8 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Disks;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.VersionedRegister;
 using Xunit;

@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -19,7 +20,7 @@ public sealed class SecuredHttpSpec() : ClusterTest(
     [Fact]
     public async Task Should_match_its_OpenAPI_document_and_serve_a_generated_client()
     {
-        Assert.SkipUnless(Directory.Exists(Path.Combine(Folder, "node_modules")), "The OpenAPI validator is missing. Run ./scripts/install-test-tools.sh.");
+        Assert.SkipUnless(Directory.Exists(Path.Combine(Folder, "node_modules")), "The OpenAPI validator is missing. Run ./scripts/dev/install-test-tools.sh.");
         var environment = new Dictionary<string, string?>
         {
             ["NODE_EXTRA_CA_CERTS"] = Path.Combine(Home.Folder, "n1/tls/authority.pem"),

@@ -41,7 +41,7 @@ public sealed class OpenStackGuideSpec : IAsyncDisposable
     {
         Assert.SkipUnless(
             Environment.GetEnvironmentVariable("ACTORDIST_TEST_OPENSTACK") is "1",
-            "Run ./scripts/install-test-tools.sh --openstack, and set ACTORDIST_TEST_OPENSTACK=1.");
+            "Run ./scripts/dev/install-test-tools.sh --openstack, and set ACTORDIST_TEST_OPENSTACK=1.");
         await _cloud.StartAsync();
         var credential = await _cloud.CreateCredentialAsync();
         _shell.Variables["OS_CLIENT_CONFIG_FILE"] = Write("clouds.yaml", Block("yaml")

@@ -34,7 +34,7 @@ internal sealed class RealOpenStack : IDisposable
 
     public async Task StartAsync()
     {
-        Assert.True(Directory.Exists(Packages), "Keystone and Nova are missing. Run ./scripts/install-test-tools.sh --openstack.");
+        Assert.True(Directory.Exists(Packages), "Keystone and Nova are missing. Run ./scripts/dev/install-test-tools.sh --openstack.");
         var libraries = string.Join(':', Directory.GetDirectories($"{Packages}/usr/lib", "*-linux-gnu")
             .SelectMany(folder => (string[])[folder, $"{folder}/blas", $"{folder}/lapack"]));
         foreach (var name in (string[])["keystone", "nova"])

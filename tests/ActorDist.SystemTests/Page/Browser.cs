@@ -32,8 +32,8 @@ internal sealed class Browser : IAsyncDisposable
     /// <summary>Starts the browser, or skips the test if a required tool is missing.</summary>
     public static async Task<Browser> StartAsync()
     {
-        Assert.SkipUnless(File.Exists(Chromium), $"{Chromium} is missing. Run ./scripts/install-test-tools.sh.");
-        Assert.SkipUnless(File.Exists(Axe), "axe-core is missing. Run ./scripts/install-test-tools.sh.");
+        Assert.SkipUnless(File.Exists(Chromium), $"{Chromium} is missing. Run ./scripts/dev/install-test-tools.sh.");
+        Assert.SkipUnless(File.Exists(Axe), "axe-core is missing. Run ./scripts/dev/install-test-tools.sh.");
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
         {

@@ -15,7 +15,7 @@ public sealed class CaptionSpec
 
         var result = await Script.RunAsync("/usr/bin/env", Path.GetTempPath(), "node", tests);
 
-        Assert.SkipWhen(result.ExitCode == CommandNotFound, "Node.js is missing. Run ./scripts/install-test-tools.sh.");
+        Assert.SkipWhen(result.ExitCode == CommandNotFound, "Node.js is missing. Run ./scripts/dev/install-test-tools.sh.");
         Assert.True(result.ExitCode == 0, $"{result}");
     }
 }

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SystemTests.Page;

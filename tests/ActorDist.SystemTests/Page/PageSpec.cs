@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using Microsoft.Playwright;
 using Xunit;
 

@@ -1,5 +1,5 @@
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Launcher;
-using ActorDist.Testbed.Processes;
 using Microsoft.Playwright;
 using Xunit;
 

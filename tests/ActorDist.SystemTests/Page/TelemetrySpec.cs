@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
-using ActorDist.Testbed.Requests;
+using ActorDist.Harness.Requests;
 using Xunit;
 
 namespace ActorDist.SystemTests.Page;

@@ -44,7 +44,7 @@ public sealed class PowerShellSpec
 
     private static async Task<Script.Result> RunAsync(string script, string body, string commands)
     {
-        Assert.SkipWhen(PowerShell is null, "PowerShell is missing. Run ./scripts/install-test-tools.sh.");
+        Assert.SkipWhen(PowerShell is null, "PowerShell is missing. Run ./scripts/dev/install-test-tools.sh.");
         using var home = new TemporaryDirectory();
         var folder = Directory.CreateDirectory(home["my scripts"]).FullName;
         foreach (var file in Directory.GetFiles(Path.Combine(Script.Root, "scripts"), "*.ps1"))

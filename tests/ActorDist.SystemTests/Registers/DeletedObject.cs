@@ -1,5 +1,5 @@
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Verification.Histories;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Registers;

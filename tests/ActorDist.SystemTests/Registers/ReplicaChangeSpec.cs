@@ -1,6 +1,6 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Workloads;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using Xunit;
 

@@ -1,6 +1,7 @@
 using System.CommandLine.Parsing;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

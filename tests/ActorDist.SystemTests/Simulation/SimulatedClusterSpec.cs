@@ -57,7 +57,7 @@ public sealed class SimulatedClusterSpec : ClusterSimulationTest
     [FullTier]
     public async Task The_seeded_bugs_still_apply()
     {
-        var result = await Script.RunAsync("scripts/seeded-bugs.sh", Folder.Path, "--check");
+        var result = await Script.RunAsync("scripts/dev/seeded-bugs.sh", Folder.Path, "--check");
 
         Assert.True(result.ExitCode == 0, result.Error);
     }

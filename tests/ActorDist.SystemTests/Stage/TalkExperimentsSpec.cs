@@ -1,8 +1,8 @@
+using ActorDist.Harness.Links;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Verdicts;
-using ActorDist.Testbed.Links;
 using Xunit;
 
 namespace ActorDist.SystemTests.Stage;

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Telemetry.Otlp;
-using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Xunit;

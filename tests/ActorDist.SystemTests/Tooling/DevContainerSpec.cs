@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Documentation;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Tooling;

@@ -15,12 +15,12 @@ public sealed class LintScriptSpec
     public async Task A_new_file_is_checked(string extension, string text, int exitCode, string output)
     {
         Assert.SkipUnless(
-            Directory.Exists(Path.Combine(Script.Root, "tests/lint/node_modules")), "ESLint is missing. Run ./scripts/install-test-tools.sh.");
+            Directory.Exists(Path.Combine(Script.Root, "tests/lint/node_modules")), "ESLint is missing. Run ./scripts/dev/install-test-tools.sh.");
         using var home = new TemporaryDirectory();
         var file = $"artifacts/lint-sample.{extension}";
         await File.WriteAllTextAsync(Path.Combine(Script.Root, file), text, TestContext.Current.CancellationToken);
 
-        var result = await Script.RunAsync("scripts/lint.sh", home.Path, file);
+        var result = await Script.RunAsync("scripts/dev/lint.sh", home.Path, file);
 
         Assert.True(result.ExitCode == exitCode, $"{result}");
         Assert.Contains(output, result.Output, StringComparison.Ordinal);

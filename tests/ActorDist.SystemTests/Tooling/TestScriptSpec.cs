@@ -27,7 +27,7 @@ public sealed class TestScriptSpec : IDisposable
         await File.WriteAllTextAsync(_results["ActorDist.A.xml"], $"<assembly errors=\"0\">{tests}</assembly>", cancellation);
         await File.WriteAllTextAsync(_results["ActorDist.A.status"], $"{runnerExitCode}\n", cancellation);
 
-        var result = await Script.RunAsync("scripts/test-report.sh", _results.Path, _results.Path);
+        var result = await Script.RunAsync("scripts/dev/test-report.sh", _results.Path, _results.Path);
 
         Assert.Equal((exitCode, totals), (result.ExitCode, result.LastLine));
         Assert.Contains(explanation, result.Output, StringComparison.Ordinal);
@@ -39,7 +39,7 @@ public sealed class TestScriptSpec : IDisposable
         await File.WriteAllTextAsync(_results["ActorDist.A.log"], "", TestContext.Current.CancellationToken);
         await File.WriteAllTextAsync(_results["ActorDist.A.status"], "0\n", TestContext.Current.CancellationToken);
 
-        var result = await Script.RunAsync("scripts/test-report.sh", _results.Path, _results.Path);
+        var result = await Script.RunAsync("scripts/dev/test-report.sh", _results.Path, _results.Path);
 
         Assert.Equal((1, "0 passed, 1 failed, 0 skipped"), (result.ExitCode, result.LastLine));
     }

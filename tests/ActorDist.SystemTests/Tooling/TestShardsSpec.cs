@@ -11,11 +11,11 @@ public sealed class TestShardsSpec : IDisposable
     {
         Directory.CreateDirectory(_checkout["scripts"]);
         Directory.CreateDirectory(_checkout["tests"]);
-        File.Copy(Path.Combine(Script.Root, "scripts/test-shards.sh"), Shards);
+        File.Copy(Path.Combine(Script.Root, "scripts/dev/test-shards.sh"), Shards);
         File.WriteAllText(Times, "# Seconds\nA.Long\t100\nA.Medium\t60\nA.Removed\t500\nA.Short\t35\n");
     }
 
-    private string Shards => _checkout["scripts/test-shards.sh"];
+    private string Shards => _checkout["scripts/dev/test-shards.sh"];
 
     private string Times => _checkout["tests/full-tier-times.tsv"];
 

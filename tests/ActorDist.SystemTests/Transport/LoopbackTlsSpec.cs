@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
 using ActorDist.Verification.Histories;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Links;
 using Xunit;
 
 namespace ActorDist.SystemTests.WholeApi;

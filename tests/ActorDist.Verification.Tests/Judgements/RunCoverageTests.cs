@@ -1,4 +1,5 @@
 using ActorDist.Verification.Judgements;
+using ActorDist.Verification.Verdicts;
 using Xunit;
 
 namespace ActorDist.Verification.Tests.Judgements;

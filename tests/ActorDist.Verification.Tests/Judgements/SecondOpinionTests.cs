@@ -2,6 +2,7 @@ using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Linearizability;
 using ActorDist.Verification.Models.CasRegister;
+using ActorDist.Verification.Verdicts;
 using Xunit;
 
 namespace ActorDist.Verification.Tests.Judgements;

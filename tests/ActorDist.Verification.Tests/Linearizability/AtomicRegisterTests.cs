@@ -15,7 +15,7 @@ public sealed class AtomicRegisterTests
     [InlineData(VersionRule.Consecutive, 30, 0.1)]
     [InlineData(VersionRule.ConsecutiveWhilePresent, 30, 0.1)]
     [InlineData(VersionRule.Consecutive, 200, 0.03)]
-    public void Every_run_of_an_atomic_register_holds(VersionRule rule, int operations, double lossRate)
+    internal void Every_run_of_an_atomic_register_holds(VersionRule rule, int operations, double lossRate)
     {
         var search = new PartitionedSearch<RegisterState, RegisterCommand, RegisterReply>(new VersionedRegisterModel(rule), Budget);
         for (var seed = 0; seed < 2_000; seed++)

@@ -24,7 +24,7 @@ public sealed class BruteForceAgreementTests
     [FullTier]
     [InlineData(VersionRule.Consecutive)]
     [InlineData(VersionRule.ConsecutiveWhilePresent)]
-    public void Checkers_agree_with_brute_force_on_the_versioned_register(VersionRule rule) =>
+    internal void Checkers_agree_with_brute_force_on_the_versioned_register(VersionRule rule) =>
         Agree(new VersionedRegisterModel(rule, valueLimit: 2), SmallHistories.Register);
 
     private static void Agree<TState, TInput, TOutput>(

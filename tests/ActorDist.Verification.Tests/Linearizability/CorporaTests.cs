@@ -17,7 +17,7 @@ public sealed class CorporaTests(ITestOutputHelper output)
     [Theory]
     [InlineData(FailedCas.Observation)]
     [InlineData(FailedCas.NeverHappened)]
-    public void Porcupines_etcd_logs_get_their_known_verdicts_with_either_meaning_of_a_failed_cas(FailedCas failedCas)
+    internal void Porcupines_etcd_logs_get_their_known_verdicts_with_either_meaning_of_a_failed_cas(FailedCas failedCas)
     {
         var folder = CorpusFolder.Find("porcupine", "jepsen");
         var judge = new LinearizabilityJudge<long?, CasRegisterInput, CasRegisterOutput>(new CasRegisterModel());

@@ -118,7 +118,7 @@ public sealed class KnownHistoriesTests
     [InlineData(VersionRule.Consecutive, 4, Verdict.Violated)]
     [InlineData(VersionRule.ConsecutiveWhilePresent, 4, Verdict.Held)]
     [InlineData(VersionRule.ConsecutiveWhilePresent, 2, Verdict.Violated)]
-    public void A_recreated_key_may_skip_versions_only_if_the_version_rule_allows_it(VersionRule rule, long version, Verdict expected) =>
+    internal void A_recreated_key_may_skip_versions_only_if_the_version_rule_allows_it(VersionRule rule, long version, Verdict expected) =>
         Assert.Equal(expected, Judge(
             new VersionedRegisterModel(rule),
             Ok(0, 1, 2, RegisterCommand.Put("a"), new RegisterReply(RegisterStatus.Ok, Version: 1)),

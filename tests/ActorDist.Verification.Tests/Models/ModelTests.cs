@@ -48,7 +48,7 @@ public sealed class ModelTests
     [InlineData(QueueOrder.Unordered, "0 enqueue 1, 0 enqueue 2, 1 dequeue?, 2 dequeue = 2, 2 dequeue = null", null)]
     [InlineData(QueueOrder.Unordered, "0 enqueue 1, 0 enqueue 2, 1 dequeue?, 2 dequeue = null", "dequeue found the queue empty")]
     [InlineData(QueueOrder.Unordered, "1 dequeue?, 0 enqueue 1, 0 enqueue 2, 2 dequeue = 2, 2 dequeue = 1, 2 dequeue = 1", "dequeue returned 1")]
-    public void A_queue_gives_each_value_once(QueueOrder order, string history, string? impossible) =>
+    internal void A_queue_gives_each_value_once(QueueOrder order, string history, string? impossible) =>
         Check(new QueueModel(order), new QueueCodec(), history, impossible);
 
     [Theory]

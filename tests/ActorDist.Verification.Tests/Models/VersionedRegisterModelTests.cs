@@ -67,7 +67,7 @@ public sealed class VersionedRegisterModelTests
     [InlineData(long.MaxValue, -1, RegisterStatus.Ok)]
     [InlineData(-1, long.MinValue, RegisterStatus.Overflow)]
     [InlineData(0, long.MinValue, RegisterStatus.Ok)]
-    public void Increments_stay_in_64_bits(long start, long amount, RegisterStatus expected)
+    internal void Increments_stay_in_64_bits(long start, long amount, RegisterStatus expected)
     {
         var model = new VersionedRegisterModel();
         var state = new RegisterState(start.ToString(), Version: 1, IsExact: true);

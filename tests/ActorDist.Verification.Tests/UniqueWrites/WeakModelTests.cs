@@ -27,7 +27,7 @@ public sealed class WeakModelTests
     [Theory]
     [InlineData(CausalModel.CausalConsistency)]
     [InlineData(CausalModel.CausalConvergence)]
-    public void The_causal_checker_agrees_with_the_definition(CausalModel model) => Agree(
+    internal void The_causal_checker_agrees_with_the_definition(CausalModel model) => Agree(
         history => Definitions.IsCausal(history, model == CausalModel.CausalConvergence),
         history => new CausalJudge(model).Judge(history).Verdict);
 
@@ -36,7 +36,7 @@ public sealed class WeakModelTests
     [InlineData(SessionGuarantee.MonotonicReads)]
     [InlineData(SessionGuarantee.MonotonicWrites)]
     [InlineData(SessionGuarantee.WritesFollowReads)]
-    public void The_session_checker_agrees_with_the_definition(SessionGuarantee guarantee) => Agree(
+    internal void The_session_checker_agrees_with_the_definition(SessionGuarantee guarantee) => Agree(
         history => Definitions.IsGuaranteed(history, guarantee),
         history =>
         {
@@ -98,7 +98,7 @@ public sealed class WeakModelTests
     [InlineData(SessionGuarantee.MonotonicReads)]
     [InlineData(SessionGuarantee.MonotonicWrites)]
     [InlineData(SessionGuarantee.WritesFollowReads)]
-    public void Each_guarantee_is_broken_by_a_history_that_keeps_the_others(SessionGuarantee broken)
+    internal void Each_guarantee_is_broken_by_a_history_that_keeps_the_others(SessionGuarantee broken)
     {
         Operation[] history = broken switch
         {

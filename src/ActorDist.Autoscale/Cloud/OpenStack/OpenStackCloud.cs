@@ -11,7 +11,7 @@ namespace ActorDist.Autoscale.Cloud.OpenStack;
 /// a create call with an unknown outcome, and it rejects stale epochs locally. A late call from another node can still create an extra
 /// server, which convergence later deletes as surplus.
 /// </remarks>
-public sealed class OpenStackCloud : ICloud, IDisposable
+internal sealed class OpenStackCloud : ICloud, IDisposable
 {
     private const string NothingToMark =
         "Nova cannot mark any of its servers in their current status. Wait until one is ACTIVE, or delete them in Nova.";

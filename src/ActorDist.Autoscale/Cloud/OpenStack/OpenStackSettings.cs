@@ -9,7 +9,7 @@ namespace ActorDist.Autoscale.Cloud.OpenStack;
 /// The settings under <c>actordist.autoscale.cloud.openstack</c>. This is not a record, because the generated ToString could print a
 /// secret.
 /// </summary>
-public sealed class OpenStackSettings
+internal sealed class OpenStackSettings
 {
     private const string Section = "actordist.autoscale.cloud.openstack";
 

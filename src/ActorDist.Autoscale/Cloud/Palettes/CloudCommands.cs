@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Autoscale.Cloud.Palettes;

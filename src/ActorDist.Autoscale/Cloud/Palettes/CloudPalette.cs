@@ -7,16 +7,10 @@ namespace ActorDist.Autoscale.Cloud.Palettes;
 /// <param name="console">The simulated cloud's admin client.</param>
 /// <param name="find">Resolves a group name to <c>TENANT/ID</c>, or to null if it is unknown. If omitted, groups must be given by
 /// ID.</param>
-public sealed class CloudPalette(CloudConsole console, Func<string, Task<string?>>? find = null) : CommandPaletteHandler(Definition)
+internal sealed class CloudPalette(CloudConsole console, Func<string, Task<string?>>? find = null) : CommandPaletteHandler(Definition)
 {
     /// <summary>The maximum number of ledger entries that one command shows.</summary>
     public const int MaxEntries = 10_000;
-
-    /// <summary>A palette that identifies groups by ID only.</summary>
-    public CloudPalette(CloudConsole console)
-        : this(console, find: null)
-    {
-    }
 
     /// <summary>The commands of <c>cloud</c>.</summary>
     public static CommandPalette Definition { get; } = new("cloud", "inspect the simulated cloud and inject faults",

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Autoscale.Cloud.Palettes;
 

@@ -14,7 +14,7 @@ namespace ActorDist.Autoscale.Convergence.Converging;
 /// concurrent owners safe: the register and the cloud accept only the latest claim.</para> <para>The class uses no clock, randomness or
 /// I/O, and is not thread-safe. Each method returns the actions that the caller must perform.</para>
 /// </remarks>
-public sealed class Converger(ConvergerLimits limits)
+internal sealed class Converger(ConvergerLimits limits)
 {
     /// <summary>Caps the cloud's Retry-After, so that a bad value cannot stall a group indefinitely.</summary>
     private static readonly TimeSpan LongestHold = TimeSpan.FromMinutes(10);

@@ -10,7 +10,7 @@ namespace ActorDist.Autoscale.Convergence.Converging;
 /// <param name="LastRetry">The maximum retry delay. It also applies after a permanent rejection.</param>
 /// <param name="MaxRetries">The number of consecutive failures that puts the group into the error state. Retries continue after
 /// that.</param>
-public sealed record ConvergerLimits(
+internal sealed record ConvergerLimits(
     PlanLimits Plan, int MaxParallel, TimeSpan Poll, TimeSpan FirstRetry, TimeSpan LastRetry, int MaxRetries)
 {
     /// <summary>How long a change may take to appear in the cloud's listings.</summary>

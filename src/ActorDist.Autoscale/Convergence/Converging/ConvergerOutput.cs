@@ -7,7 +7,7 @@ namespace ActorDist.Autoscale.Convergence.Converging;
 /// An action that a <see cref="Converger"/> asks its host to perform. The host reports the result of each register or cloud call exactly
 /// once.
 /// </summary>
-public abstract record ConvergerOutput
+internal abstract record ConvergerOutput
 {
     private ConvergerOutput()
     {

@@ -1,7 +1,7 @@
 namespace ActorDist.Autoscale.Convergence.Converging;
 
 /// <summary>The phase of a converger.</summary>
-public enum ConvergerPhase
+internal enum ConvergerPhase
 {
     /// <summary>No work is pending: the group has converged or is paused.</summary>
     Idle,

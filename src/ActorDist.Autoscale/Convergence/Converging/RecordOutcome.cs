@@ -1,7 +1,7 @@
 namespace ActorDist.Autoscale.Convergence.Converging;
 
 /// <summary>The outcome of a command on a group's register.</summary>
-public enum RecordOutcome
+internal enum RecordOutcome
 {
     /// <summary>The command is durable on a majority of replicas.</summary>
     Done,

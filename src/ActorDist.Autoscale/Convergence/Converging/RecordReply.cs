@@ -7,7 +7,7 @@ namespace ActorDist.Autoscale.Convergence.Converging;
 /// <param name="Epoch">The group's epoch, on success.</param>
 /// <param name="Goal">The group's desired state, on success.</param>
 /// <param name="Error">The reason for a failure.</param>
-public sealed record RecordReply(RecordOutcome Outcome, long Epoch = 0, ConvergenceGoal? Goal = null, string Error = "")
+internal sealed record RecordReply(RecordOutcome Outcome, long Epoch = 0, ConvergenceGoal? Goal = null, string Error = "")
 {
     /// <summary>The version of the group's register, after a read.</summary>
     internal long RegisterVersion { get; init; }

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using ActorDist.Autoscale.Cloud;
-using ActorDist.Autoscale.Convergence.Schedules;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Groups.Schedules;
 
 namespace ActorDist.Autoscale.Convergence.Planning;
 
@@ -9,7 +9,7 @@ namespace ActorDist.Autoscale.Convergence.Planning;
 /// <param name="Desired">The desired number of servers. It is 0 while the group is being deleted.</param>
 /// <param name="Version">Increases each time the group is marked dirty. Client tokens are derived from it.</param>
 /// <param name="IsDirty">Whether the servers may differ from the desired state.</param>
-public sealed record ConvergenceGoal(int Desired, long Version, bool IsDirty)
+internal sealed record ConvergenceGoal(int Desired, long Version, bool IsDirty)
 {
     /// <summary>Whether convergence is suspended until the group is resumed.</summary>
     public bool IsPaused { get; init; }

@@ -7,7 +7,7 @@ namespace ActorDist.Autoscale.Convergence.Planning;
 /// visible.</param>
 /// <param name="Postponed">The number of steps left for later rounds.</param>
 /// <param name="Short">The number of surplus servers that cannot be deleted because they are protected.</param>
-public sealed record ConvergencePlan(
+internal sealed record ConvergencePlan(
     IReadOnlyList<string> NewVictims, IReadOnlyList<PlanStep> Steps, int Waiting, int Postponed, int Short)
 {
     /// <summary>Whether there is nothing left to do or wait for.</summary>
@@ -22,4 +22,4 @@ public sealed record ConvergencePlan(
 /// <param name="MaxDeletes">The maximum number of delete, disown, drain and detach calls. The same limit applies separately to attach
 /// calls.</param>
 /// <param name="BuildTimeout">How long a server may build before it is deleted and replaced.</param>
-public sealed record PlanLimits(int MaxCreates, int MaxDeletes, TimeSpan BuildTimeout);
+internal sealed record PlanLimits(int MaxCreates, int MaxDeletes, TimeSpan BuildTimeout);

@@ -5,7 +5,7 @@ namespace ActorDist.Autoscale.Convergence.Planning;
 /// <param name="Deleted">The deleted servers that are still listed.</param>
 /// <param name="Lingering">The deleted servers that are still listed after the listing lag. They are deleted again and do not block
 /// replacements.</param>
-public sealed record ListingGap(IReadOnlySet<string> Created, IReadOnlySet<string> Deleted, IReadOnlySet<string> Lingering)
+internal sealed record ListingGap(IReadOnlySet<string> Created, IReadOnlySet<string> Deleted, IReadOnlySet<string> Lingering)
 {
     private static readonly HashSet<string> Nothing = new(StringComparer.Ordinal);
 

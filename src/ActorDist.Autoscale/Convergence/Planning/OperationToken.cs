@@ -6,7 +6,7 @@ namespace ActorDist.Autoscale.Convergence.Planning;
 /// Builds the client tokens of create calls. A token does not depend on the owner, so two owners that act on the same group version request
 /// the same servers.
 /// </summary>
-public static class OperationToken
+internal static class OperationToken
 {
     /// <summary>Builds a client token.</summary>
     /// <param name="version">The group's version.</param>

@@ -3,7 +3,7 @@ using ActorDist.Autoscale.Cloud;
 namespace ActorDist.Autoscale.Convergence.Planning;
 
 /// <summary>One call to the cloud.</summary>
-public abstract record PlanStep
+internal abstract record PlanStep
 {
     private PlanStep()
     {

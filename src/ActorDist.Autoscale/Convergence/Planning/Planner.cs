@@ -8,7 +8,7 @@ namespace ActorDist.Autoscale.Convergence.Planning;
 /// A converged group has an empty plan, and applying plans repeatedly reaches that state (invariant I10). To stay within the desired size,
 /// a server is deleted before its replacement is created. Servers that are draining or cannot be deleted do not delay their replacements.
 /// </remarks>
-public static class Planner
+internal static class Planner
 {
     /// <summary>Plans one round, assuming that the listing is up to date.</summary>
     /// <param name="goal">The desired state. It must be read before the servers are listed.</param>

@@ -3,7 +3,7 @@ using ActorDist.Autoscale.Cloud;
 namespace ActorDist.Autoscale.Convergence.Planning;
 
 /// <summary>How the planner treats a server in a given status. The rules follow Otter, Rackspace's autoscaler.</summary>
-public enum ServerDestiny
+internal enum ServerDestiny
 {
     /// <summary>The server is running and counts toward the desired size.</summary>
     Available,
@@ -33,7 +33,7 @@ public enum ServerDestiny
 }
 
 /// <summary>Maps server statuses to planning rules.</summary>
-public static class ServerDestinies
+internal static class ServerDestinies
 {
     /// <summary>Whether a server counts as active: it runs, and all of its load balancers send it connections.</summary>
     internal static bool IsInService(CloudServer server) =>

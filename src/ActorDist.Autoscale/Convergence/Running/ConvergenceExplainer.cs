@@ -8,7 +8,7 @@ namespace ActorDist.Autoscale.Convergence.Running;
 /// <param name="settings">The convergence settings.</param>
 /// <param name="time">The clock.</param>
 /// <param name="cloud">The cloud, or null if none is configured.</param>
-public sealed class ConvergenceExplainer(ConvergenceSettings settings, TimeProvider time, ICloud? cloud = null)
+internal sealed class ConvergenceExplainer(ConvergenceSettings settings, TimeProvider time, ICloud? cloud = null)
 {
     /// <summary>Lists the group's servers and plans a round without executing it.</summary>
     /// <param name="name">The group, as <c>TENANT/ID</c>.</param>
@@ -64,4 +64,4 @@ public sealed class ConvergenceExplainer(ConvergenceSettings settings, TimeProvi
 /// <param name="Waiting">The number of servers that the planner is waiting for.</param>
 /// <param name="Postponed">The number of steps left for later rounds.</param>
 /// <param name="Note">Additional status, such as the reason that the group makes no progress.</param>
-public sealed record ConvergenceExplanation(int? Servers, IReadOnlyList<string> Steps, int Waiting, int Postponed, string Note);
+internal sealed record ConvergenceExplanation(int? Servers, IReadOnlyList<string> Steps, int Waiting, int Postponed, string Note);

@@ -1,7 +1,7 @@
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>The messages to the entity that owns a group.</summary>
-public static class ConvergenceProtocol
+internal static class ConvergenceProtocol
 {
     /// <summary>Marks the remote messages that <see cref="ConvergenceSerializer"/> handles.</summary>
     public interface IConvergenceMessage;

@@ -5,7 +5,7 @@ using static ActorDist.Autoscale.Convergence.Running.ConvergenceProtocol;
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>Serializes the messages defined in <c>convergence.proto</c>.</summary>
-public sealed class ConvergenceSerializer : ProtobufSerializer
+internal sealed class ConvergenceSerializer : ProtobufSerializer
 {
     /// <summary>Creates the serializer. Called by Akka.</summary>
     public ConvergenceSerializer(ExtendedActorSystem system)

@@ -1,6 +1,6 @@
 using ActorDist.Autoscale.Convergence.Converging;
 using ActorDist.Autoscale.Convergence.Planning;
-using ActorDist.Cluster.Hocon;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Autoscale.Convergence.Running;
@@ -11,7 +11,7 @@ namespace ActorDist.Autoscale.Convergence.Running;
 /// <param name="SweepInterval">How often to check for dirty groups whose owner needs waking.</param>
 /// <param name="HealInterval">How often a converged group is reconciled with the cloud.</param>
 /// <param name="MisfireWindow">How late a scheduled run may still fire.</param>
-public sealed record ConvergenceSettings(
+internal sealed record ConvergenceSettings(
     int Shards, ConvergerLimits Converger, TimeSpan SweepInterval, TimeSpan HealInterval, TimeSpan MisfireWindow)
 {
     private const string Section = "actordist.autoscale.convergence";

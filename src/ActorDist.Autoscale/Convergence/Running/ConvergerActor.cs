@@ -1,7 +1,7 @@
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Converging;
 using ActorDist.Autoscale.Convergence.Planning;
-using ActorDist.Autoscale.Convergence.Schedules;
+using ActorDist.Autoscale.Groups.Schedules;
 using Akka.Actor;
 using Akka.Event;
 using static ActorDist.Autoscale.Convergence.Running.ConvergenceProtocol;
@@ -12,7 +12,7 @@ namespace ActorDist.Autoscale.Convergence.Running;
 /// The sharded entity that owns a group. It runs a <see cref="Converger"/> against the group's register and the cloud, and fires the
 /// group's schedules. A handoff waits for the converger's in-flight calls.
 /// </summary>
-public sealed class ConvergerActor : UntypedActor, IWithTimers
+internal sealed class ConvergerActor : UntypedActor, IWithTimers
 {
     /// <summary>The pause between attempts to mark servers. A locked one refuses every attempt.</summary>
     private static readonly TimeSpan MarkInterval = TimeSpan.FromMinutes(10);
@@ -285,7 +285,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
 }
 
 /// <summary>The dependencies that all group owners on a node share.</summary>
-public sealed record ConvergenceParts(IGroupRecords Records, ICloud Cloud, ConvergenceSettings Settings, TimeProvider Time)
+internal sealed record ConvergenceParts(IGroupRecords Records, ICloud Cloud, ConvergenceSettings Settings, TimeProvider Time)
 {
     /// <summary>The groups that this node's sweep must check.</summary>
     internal FollowUps FollowUps { get; init; } = new();

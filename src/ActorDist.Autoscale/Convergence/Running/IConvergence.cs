@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>Notifies a group's owner that the group has changed.</summary>
-public interface IConvergence
+internal interface IConvergence
 {
     /// <summary>
     /// Asks a group's owner to run a round. Call this after a write that succeeded or has an unknown outcome. If the message is lost, the

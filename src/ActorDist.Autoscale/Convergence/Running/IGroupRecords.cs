@@ -1,11 +1,11 @@
 using ActorDist.Autoscale.Convergence.Converging;
-using ActorDist.Autoscale.Convergence.Schedules;
+using ActorDist.Autoscale.Groups.Schedules;
 using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>The register operations that a group's owner needs. Groups are identified as <c>TENANT/ID</c>.</summary>
-public interface IGroupRecords
+internal interface IGroupRecords
 {
     /// <summary>Increments the group's epoch, which fences out earlier owners, and reads the group.</summary>
     Task<RecordReply> ClaimAsync(string group);
@@ -39,7 +39,7 @@ public interface IGroupRecords
 }
 
 /// <summary>The work that a group has for its owner.</summary>
-public enum GroupNeeds
+internal enum GroupNeeds
 {
     /// <summary>The group needs only periodic reconciliation.</summary>
     Nothing,

@@ -2,8 +2,8 @@ using System.Text;
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Converging;
 using ActorDist.Autoscale.Convergence.Planning;
-using ActorDist.Autoscale.Convergence.Schedules;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Groups.Schedules;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
@@ -11,7 +11,7 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>Implements the owner's register operations as commands to <see cref="ScalingGroupStateMachine"/>.</summary>
-public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time) : IGroupRecords
+internal sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time) : IGroupRecords
 {
     private const int ClaimTries = 3;
     private const int MaxNameLetters = 40;

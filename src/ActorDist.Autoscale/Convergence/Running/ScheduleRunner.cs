@@ -1,5 +1,5 @@
 using ActorDist.Autoscale.Convergence.Converging;
-using ActorDist.Autoscale.Convergence.Schedules;
+using ActorDist.Autoscale.Groups.Schedules;
 using Akka.Event;
 
 namespace ActorDist.Autoscale.Convergence.Running;

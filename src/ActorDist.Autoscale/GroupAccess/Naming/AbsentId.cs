@@ -12,7 +12,7 @@ internal static class AbsentId
     public static string GroupFor(string reference)
     {
         var slash = reference.IndexOf('/', StringComparison.Ordinal);
-        var tenant = slash > 0 ? reference[..slash] : Doors.GroupNames.UsualTenant;
+        var tenant = slash > 0 ? reference[..slash] : ActorDist.Autoscale.GroupAccess.Naming.GroupNames.UsualTenant;
         return $"{tenant}/{Value}";
     }
 

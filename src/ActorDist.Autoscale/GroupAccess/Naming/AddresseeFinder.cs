@@ -1,5 +1,4 @@
 using System.Text;
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;

@@ -1,7 +1,7 @@
-namespace ActorDist.Autoscale.Doors;
+namespace ActorDist.Autoscale.GroupAccess.Naming;
 
 /// <summary>Looks up groups, policies and webhooks by ID or name. Names need not be unique, and an ambiguous name is an error.</summary>
-public static class Called
+internal static class Called
 {
     /// <summary>Finds an item by ID, or else by name. Returns null if none matches.</summary>
     /// <param name="all">The items to search.</param>
@@ -31,4 +31,4 @@ public static class Called
 }
 
 /// <summary>Thrown if a name matches several items. The message lists their IDs.</summary>
-public sealed class AmbiguousNameException(string message) : Exception(message);
+internal sealed class AmbiguousNameException(string message) : Exception(message);

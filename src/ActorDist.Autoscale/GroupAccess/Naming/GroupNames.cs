@@ -1,14 +1,12 @@
 using System.Collections.Concurrent;
-using ActorDist.Autoscale.GroupAccess;
-using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Autoscale.Doors;
+namespace ActorDist.Autoscale.GroupAccess.Naming;
 
 /// <summary>Resolves and caches the group names in scaling requests, and creates missing groups on demand.</summary>
-public sealed class GroupNames
+internal sealed class GroupNames
 {
     /// <summary>The tenant of automatically created groups, unless the request specifies one.</summary>
     public const string UsualTenant = "default";
@@ -20,14 +18,6 @@ public sealed class GroupNames
     private readonly GroupFinder _finder;
     private readonly GroupCreator _creator;
     private readonly TimeProvider _time;
-
-    /// <summary>Creates a resolver with its own cache.</summary>
-    /// <param name="groups">The groups.</param>
-    /// <param name="time">Expires cached names.</param>
-    public GroupNames(ScalingGroups groups, TimeProvider time)
-        : this(groups.Store.Finder, groups.Store.Creator, time)
-    {
-    }
 
     internal GroupNames(GroupFinder finder, GroupCreator creator, TimeProvider time) =>
         (_finder, _creator, _time) = (finder, creator, time);

@@ -1,6 +1,4 @@
-using ActorDist.Autoscale.Groups;
-
-namespace ActorDist.Autoscale.Convergence.Schedules;
+namespace ActorDist.Autoscale.Groups.Schedules;
 
 /// <summary>The schedule of one policy, with its progress.</summary>
 /// <param name="PolicyId">The policy.</param>
@@ -8,7 +6,7 @@ namespace ActorDist.Autoscale.Convergence.Schedules;
 /// <param name="AtMs">The time of a one-time run, in Unix milliseconds.</param>
 /// <param name="Cron">A five-field cron expression in UTC, for recurring runs.</param>
 /// <param name="AfterMs">Only runs after this time are still pending. In Unix milliseconds.</param>
-public sealed record GroupSchedule(Guid PolicyId, long Version, long? AtMs, string? Cron, long AfterMs)
+internal sealed record GroupSchedule(Guid PolicyId, long Version, long? AtMs, string? Cron, long AfterMs)
 {
     /// <summary>Set if this stands for a range of <see cref="SkippedRuns"/>, which come due only if the clock goes back.</summary>
     internal long? SkippedUntilMs { get; init; }
@@ -36,7 +34,7 @@ public sealed record GroupSchedule(Guid PolicyId, long Version, long? AtMs, stri
 /// <summary>An occurrence of a schedule.</summary>
 /// <param name="Schedule">The schedule.</param>
 /// <param name="AtMs">When it is due, Unix time in milliseconds.</param>
-public sealed record Occurrence(GroupSchedule Schedule, long AtMs)
+internal sealed record Occurrence(GroupSchedule Schedule, long AtMs)
 {
     /// <summary>If set, the occurrences up to <see cref="AtMs"/> are skipped, and this note says which.</summary>
     internal string? SkipNote { get; init; }

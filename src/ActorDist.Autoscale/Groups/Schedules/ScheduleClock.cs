@@ -1,13 +1,13 @@
 using System.Globalization;
 using Cronos;
 
-namespace ActorDist.Autoscale.Convergence.Schedules;
+namespace ActorDist.Autoscale.Groups.Schedules;
 
 /// <summary>
 /// Computes the due and upcoming runs of a group's schedules. Progress is stored in the group's register, so a run fires only once even if
 /// the owner changes. A run that is overdue by more than the misfire window is skipped.
 /// </summary>
-public static class ScheduleClock
+internal static class ScheduleClock
 {
     /// <summary><see cref="Due"/> returns this many occurrences per schedule. Later ones follow once these have fired.</summary>
     public const int MaxMissed = 100;

@@ -1,12 +1,11 @@
-using ActorDist.Autoscale.Requests.Expiry;
 using ActorDist.Cluster.Registers;
 using Akka.Actor;
 using Akka.Hosting;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Expiry;
 
 /// <summary>Registers the expiry of scaling requests.</summary>
-public static class RequestExpiryRegistration
+internal static class RequestExpiryRegistration
 {
     /// <summary>Removes requests after <see cref="ScalingRequestSettings.Retention"/>. Does nothing if that is zero.</summary>
     public static AkkaConfigurationBuilder AddRequestExpiry(this AkkaConfigurationBuilder builder, ScalingRequestSettings settings) =>

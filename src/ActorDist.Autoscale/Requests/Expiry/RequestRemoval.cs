@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Autoscale.Requests.Expiry;

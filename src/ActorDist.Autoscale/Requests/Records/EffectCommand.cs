@@ -1,9 +1,7 @@
-using ActorDist.Autoscale.Requests.Records;
-
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>Encodes the commands of kind <c>request</c>: one format byte, one operation byte, then the effect to record.</summary>
-public static class EffectCommand
+internal static class EffectCommand
 {
     internal const byte Format = 1;
 

@@ -1,12 +1,12 @@
 using System.Text;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>
 /// Encodes an effect as a format byte, the group and the change. The request ID is omitted, because it is part of the register key.
 /// </summary>
-public static class EffectEncoding
+internal static class EffectEncoding
 {
     private const byte Format = 1;
 

@@ -1,16 +1,15 @@
 using ActorDist.Autoscale.Requests.Expiry;
-using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>
 /// Stores at most one effect per request ID until it expires (register kind <c>request</c>). A write returns the stored effect, so a caller
 /// with a different body can detect the conflict.
 /// </summary>
-public sealed class EffectStateMachine : IStateMachine
+internal sealed class EffectStateMachine : IStateMachine
 {
     /// <summary>The key prefix, as in <c>request/ID</c>.</summary>
     public const string KindName = "request";

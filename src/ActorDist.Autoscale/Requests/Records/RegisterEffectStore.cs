@@ -1,12 +1,12 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>
 /// Stores each request's effect in its own register. An effect is written once, and is durable on a majority before it is acknowledged.
 /// </summary>
-public sealed class RegisterEffectStore(IConsensus consensus) : IEffectStore
+internal sealed class RegisterEffectStore(IConsensus consensus) : IEffectStore
 {
     private static readonly byte[] Get = EffectCommand.Get();
 

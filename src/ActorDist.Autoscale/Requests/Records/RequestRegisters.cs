@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 
 namespace ActorDist.Autoscale.Requests.Records;
 
@@ -63,8 +63,8 @@ internal sealed class RequestRegisters(IConsensus consensus)
     /// <summary>The cluster's uptime in periods of the idempotency ledger.</summary>
     public async Task<long> ReadPeriodAsync()
     {
-        var ledger = await ExecuteAsync(ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Get(), ReadMode.Linearizable);
-        return ReceiptLedger.Decode(ledger.Span).Period;
+        var ledger = await ExecuteAsync(KeyLedgerStateMachine.Key, KeyLedgerStateMachine.Get(), ReadMode.Linearizable);
+        return KeyLedger.Decode(ledger.Span).Period;
     }
 
     /// <summary>Stores a target unless the ID is bound. The result does not include <c>request/ID</c>.</summary>

@@ -1,10 +1,9 @@
 using System.Text;
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
-using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>
 /// Binds a request to a group before it is executed. A retry then reaches the same group even if the name has been reassigned.
@@ -12,7 +11,7 @@ namespace ActorDist.Autoscale.Requests;
 /// <param name="Effect">The requested change.</param>
 /// <param name="Group">The resolved group, as <c>TENANT/ID</c>.</param>
 /// <param name="AtMs">The time of the binding, in Unix milliseconds.</param>
-public sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs)
+internal sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs)
 {
     private const byte Format = 1;
 

@@ -1,17 +1,16 @@
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests.Expiry;
-using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>
 /// Stores the target that each request ID is bound to (register kind <c>request-target</c>). The first binding wins. Reads and writes both
 /// return the stored target.
 /// </summary>
-public sealed class RequestTargetStateMachine : IStateMachine
+internal sealed class RequestTargetStateMachine : IStateMachine
 {
     /// <summary>The key prefix, as in <c>request-target/ID</c>.</summary>
     public const string KindName = "request-target";

@@ -1,4 +1,4 @@
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Records;
 
 /// <summary>
 /// The recorded change of an executed request. It omits the executing node and the time, so that an old and a new owner record identical
@@ -7,7 +7,7 @@ namespace ActorDist.Autoscale.Requests;
 /// <param name="RequestId">The request ID.</param>
 /// <param name="GroupId">The group, as given in the request.</param>
 /// <param name="Change">The number of servers to add, or to remove if negative.</param>
-public sealed record ScalingEffect(string RequestId, string GroupId, int Change)
+internal sealed record ScalingEffect(string RequestId, string GroupId, int Change)
 {
     /// <summary>The error for another request with this ID.</summary>
     internal string ConflictMessage =>

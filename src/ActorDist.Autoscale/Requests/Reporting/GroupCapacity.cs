@@ -1,12 +1,12 @@
 using ActorDist.Cluster.Registers;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Reporting;
 
 /// <summary>The totals of a group's executed requests.</summary>
 /// <param name="GroupId">The group.</param>
 /// <param name="Capacity">The sum of its requests' changes, in servers.</param>
 /// <param name="Requests">How many requests changed it.</param>
-public sealed record GroupCapacity(string GroupId, long Capacity, int Requests)
+internal sealed record GroupCapacity(string GroupId, long Capacity, int Requests)
 {
     private const int Page = 1000;
 

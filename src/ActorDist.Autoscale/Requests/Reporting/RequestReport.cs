@@ -1,4 +1,4 @@
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 
 namespace ActorDist.Autoscale.Requests.Reporting;

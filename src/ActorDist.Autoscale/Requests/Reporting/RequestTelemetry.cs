@@ -4,13 +4,13 @@ using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Tracing;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
-namespace ActorDist.Autoscale.Requests;
+namespace ActorDist.Autoscale.Requests.Reporting;
 
 /// <summary>
 /// Instruments scaling requests on the receiving node: a duration histogram by outcome, an in-flight count, spans and sampled events.
 /// Without listeners, the cost is only timestamps and counter updates.
 /// </summary>
-public sealed class RequestTelemetry : IDisposable
+internal sealed class RequestTelemetry : IDisposable
 {
     /// <summary>The name of the meter and the activity source.</summary>
     public const string SourceName = "ActorDist.Requests";

@@ -1,4 +1,5 @@
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;

@@ -7,6 +7,7 @@ using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Bench.Registers.Output;
 using ActorDist.Client;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using static ActorDist.Bench.Commands.BoundedOption;
 

@@ -1,9 +1,9 @@
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Memory;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Requests;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 

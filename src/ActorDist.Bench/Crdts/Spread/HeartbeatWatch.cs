@@ -1,5 +1,5 @@
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 
 namespace ActorDist.Bench.Crdts.Spread;
 

@@ -1,7 +1,7 @@
 using ActorDist.Bench.Registers.Etcd;
 using ActorDist.Bench.Registers.Output;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 
 namespace ActorDist.Bench.Failover.ClientWait;
 

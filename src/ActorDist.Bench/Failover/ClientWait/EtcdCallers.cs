@@ -1,5 +1,6 @@
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Etcd;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Failover.ClientWait;

@@ -1,5 +1,6 @@
 using System.Text;
 using ActorDist.Client;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Failover.ClientWait;

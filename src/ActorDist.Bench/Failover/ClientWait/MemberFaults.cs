@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Links;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Failover.ClientWait;

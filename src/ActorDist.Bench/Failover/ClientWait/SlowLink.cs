@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Threading.Channels;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Links;
 using ActorDist.Testbed.Processes;
 using Microsoft.Win32.SafeHandles;
 

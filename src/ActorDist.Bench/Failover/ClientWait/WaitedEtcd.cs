@@ -1,4 +1,5 @@
 using ActorDist.Bench.Registers.Etcd;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Failover.ClientWait;

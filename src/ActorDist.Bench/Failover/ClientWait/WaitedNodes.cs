@@ -1,4 +1,5 @@
 using ActorDist.Client;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Failover.ClientWait;

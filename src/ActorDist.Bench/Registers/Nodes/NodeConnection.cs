@@ -1,5 +1,5 @@
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Nodes;

@@ -1,4 +1,5 @@
 using System.Net;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Nodes;

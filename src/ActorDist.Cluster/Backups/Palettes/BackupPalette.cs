@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Backups.Palettes;
 
 /// <summary>The <c>backup</c> palette, which saves all cluster data to one file and restores it.</summary>
-public sealed class BackupPalette(IBackups backups, BackupFolder folder) : CommandPaletteHandler(Definition)
+internal sealed class BackupPalette(IBackups backups, BackupFolder folder) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>backup</c>.</summary>
     public static CommandPalette Definition { get; } = new("backup", "back up and restore the cluster; files are on the node's machine",

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Backups.Palettes;

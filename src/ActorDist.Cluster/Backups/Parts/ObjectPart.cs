@@ -7,6 +7,7 @@ using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using Akka.Actor;
 using Google.Protobuf;
 

@@ -4,6 +4,7 @@ using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
 
 namespace ActorDist.Cluster.Backups.Parts;

@@ -5,10 +5,11 @@ using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.Recipes.Sessions;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using ActorDist.Core.Transactions;
 using Google.Protobuf;
 using static ActorDist.Cluster.Backups.Parts.RegisterConflicts;
@@ -19,7 +20,7 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// Backs up and restores registers of every kind: user values, recipes, scaling groups and idempotency records. Each register is read as
 /// one state chosen by consensus.
 /// </summary>
-internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options, IdempotencyStore book, TimeProvider time) : IBackupPart
+internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options, IdempotencyStore keyStore, TimeProvider time) : IBackupPart
 {
     private const int Page = 1000;
     private const int AtOnce = 64;
@@ -87,7 +88,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
             // Write the idempotency records even though the value matches, because an interrupted overwrite may have written only the
             // value.
             if (mayReplace && plan is { Origin: BackupOrigin.OtherCluster, Options.DryRun: false })
-                await WriteReceiptsAsync(key, state);
+                await WriteKeyRecordsAsync(key, state);
             return change;
         }
 
@@ -169,11 +170,11 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
             },
             async (lease, _) => await RestoredLeases.EvictIfOrphanedAsync(Ungated ?? consensus, _states, lease.Recipe, lease.Session));
 
-    private static bool HasPeriod(ReadOnlySpan<char> kind) => kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName;
+    private static bool HasPeriod(ReadOnlySpan<char> kind) => kind is KeyRecordStateMachine.KindName or TransactionResultStateMachine.KindName;
 
     /// <summary>Whether the kind is cluster metadata, which backups omit: the replica set, or a clock of idempotency keys.</summary>
     private static bool IsOwnToCluster(ReadOnlySpan<char> kind) =>
-        kind.SequenceEqual(ClusterKind) || kind is ReceiptLedgerStateMachine.KindName or KeyHorizonStateMachine.KindName;
+        kind.SequenceEqual(ClusterKind) || kind is KeyLedgerStateMachine.KindName or KeyHorizonStateMachine.KindName;
 
     private static (RegisterKey Key, RegisterState State) Decode(Schema.Entry entry) => RegisterKey.TryParse(entry.Register.Key, out var key, out var error)
         ? (key, RegisterState.Decode(entry.Register.State.Memory))
@@ -189,7 +190,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     private RegisterState InThisCluster(IStateMachine machine, RegisterState state, long period) => !state.Exists ? state : state.With(
         machine.Kind switch
         {
-            ReceiptStateMachine.KindName => (Receipt.Decode(state.Content) with { Period = period }).Encode(),
+            KeyRecordStateMachine.KindName => (KeyRecord.Decode(state.Content) with { Period = period }).Encode(),
             TransactionResultStateMachine.KindName => (TransactionResult.Decode(state.Content) with { Period = period }).Encode(),
             _ => machine.InAnotherCluster(state.Content, time.GetUtcNow().ToUnixTimeMilliseconds()),
         });
@@ -199,13 +200,13 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     {
         if (plan.Origin is BackupOrigin.OtherCluster && state.Exists)
         {
-            var period = await book.PeriodAsync();
+            var period = await keyStore.PeriodAsync();
             if (period < 0)
                 throw new BackupException($"Register {key} cannot be written. Try again when a majority of the replicas answers.");
-            if (key.Kind is ReceiptStateMachine.KindName)
-                book.Count(Receipt.Decode(state.Content).Request);
+            if (key.Kind is KeyRecordStateMachine.KindName)
+                keyStore.Count(KeyRecord.Decode(state.Content).Request);
             else if (key.Kind is TransactionResultStateMachine.KindName)
-                book.Count(TransactionResult.Decode(state.Content).Request);
+                keyStore.Count(TransactionResult.Decode(state.Content).Request);
             state = InThisCluster(MachineOf(key), state, period);
         }
 
@@ -219,14 +220,14 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         await UpdateAsync(key, async current => !plan.Options.Replaces(current.Exists)
             || (isWritten = HasSameValue(await _states.ReplaceAsync(key, state, current.Version, version), state)));
         if (isWritten && plan.Origin is not BackupOrigin.ThisCluster)
-            await WriteReceiptsAsync(key, state);
+            await WriteKeyRecordsAsync(key, state);
         return isWritten;
     }
 
     /// <summary>Stores the backup's idempotency records as receipts, because an overwritten register keeps its own records.</summary>
-    private async Task WriteReceiptsAsync(RegisterKey key, RegisterState state)
+    private async Task WriteKeyRecordsAsync(RegisterKey key, RegisterState state)
     {
-        if ((await book.WriteAsync([.. state.Keyed])).Length < state.Keyed.Count())
+        if ((await keyStore.WriteAsync([.. state.Keyed])).Length < state.Keyed.Count())
             throw new BackupException($"The idempotency records of {key} cannot be written. Check the majority and actordist.idempotency.max-keys.");
     }
 

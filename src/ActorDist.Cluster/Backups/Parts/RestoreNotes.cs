@@ -2,7 +2,7 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
@@ -48,22 +48,22 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
 
     /// <summary>Returns the note's number, or null if there is no such note.</summary>
     public async Task<long?> ReadAsync(OpId note) =>
-        await AskAsync(note, ReceiptStateMachine.Get()) is { IsEmpty: false } reply ? Receipt.Decode(reply).Version : null;
+        await AskAsync(note, KeyRecordStateMachine.Get()) is { IsEmpty: false } reply ? KeyRecord.Decode(reply).Version : null;
 
     /// <summary>Sets a note.</summary>
     /// <exception cref="BackupException">No majority answers.</exception>
-    public Task AddAsync(OpId note) => AskAsync(note, ReceiptStateMachine.Write(With(0)));
+    public Task AddAsync(OpId note) => AskAsync(note, KeyRecordStateMachine.Write(With(0)));
 
     /// <summary>Compares and swaps the note's number. Returns whether the note now holds the new number.</summary>
     public async Task<bool> SwapAsync(OpId note, long? expected, long number)
     {
-        await AskAsync(note, expected is { } old ? ReceiptStateMachine.Replace(With(old), With(number)) : ReceiptStateMachine.Write(With(number)));
+        await AskAsync(note, expected is { } old ? KeyRecordStateMachine.Replace(With(old), With(number)) : KeyRecordStateMachine.Write(With(number)));
         return await ReadAsync(note) == number;
     }
 
-    public Task RemoveAsync(OpId note) => AskAsync(note, ReceiptStateMachine.Withdraw(With(0)));
+    public Task RemoveAsync(OpId note) => AskAsync(note, KeyRecordStateMachine.Withdraw(With(0)));
 
-    private static Receipt With(long number) => new(Request: 0, number, Reply: default, Period: long.MaxValue);
+    private static KeyRecord With(long number) => new(Request: 0, number, Reply: default, Period: long.MaxValue);
 
     private OpId Named(string name) => engine.Cluster is { } cluster
         ? IdempotentOperations.Identity($"restore in {cluster}", name)
@@ -71,5 +71,5 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
 
     /// <summary>Runs a command on a note, with retries. This is safe because the commands are idempotent.</summary>
     private async Task<ReadOnlyMemory<byte>> AskAsync(OpId note, byte[] command) => (await Majority.AskAsync(
-        async () => (await consensus.ExecuteAsync(ReceiptStateMachine.KeyOf(note), command, default)).Outcome, "The state of the restore is unavailable")).Reply;
+        async () => (await consensus.ExecuteAsync(KeyRecordStateMachine.KeyOf(note), command, default)).Outcome, "The state of the restore is unavailable")).Reply;
 }

@@ -1,7 +1,8 @@
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Collection;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
@@ -18,8 +19,8 @@ internal sealed class VersionFloor(ReplicaEngine engine, TimeSpan timeout)
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
 
     // A register that is never written, because no idempotency key hashes to its ID. Reading its version gives the floor.
-    private static readonly RegisterKey NeverWritten = ReceiptStateMachine.KeyOf(new OpId(0, 0));
-    private static readonly RegisterKey Carrier = ReceiptStateMachine.KeyOf(new OpId(0, 1));
+    private static readonly RegisterKey NeverWritten = KeyRecordStateMachine.KeyOf(new OpId(0, 0));
+    private static readonly RegisterKey Carrier = KeyRecordStateMachine.KeyOf(new OpId(0, 1));
     private readonly RegisterStates _states = new(engine, timeout);
 
     /// <summary>Reads the floor from a majority.</summary>

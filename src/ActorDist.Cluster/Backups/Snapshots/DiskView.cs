@@ -2,7 +2,7 @@ using System.Text;
 using System.Threading.Channels;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
-using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups.Snapshots;

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
 

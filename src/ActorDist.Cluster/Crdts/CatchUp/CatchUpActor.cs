@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Storage;
-using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using Akka.Actor;
 using Akka.Cluster;
 using static ActorDist.Cluster.Crdts.CatchUp.CatchUpProtocol;

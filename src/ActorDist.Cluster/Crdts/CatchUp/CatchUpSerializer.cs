@@ -6,7 +6,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Crdts.CatchUp;
 
 /// <summary>Serializes the <see cref="CatchUpProtocol"/> messages defined in <c>catch_up.proto</c>.</summary>
-public sealed class CatchUpSerializer : ProtobufSerializer
+internal sealed class CatchUpSerializer : ProtobufSerializer
 {
     /// <summary>Created by Akka.</summary>
     public CatchUpSerializer(ExtendedActorSystem system)

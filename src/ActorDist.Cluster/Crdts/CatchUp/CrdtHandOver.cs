@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.CatchUp;

@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Crdts.Documents;
 /// <param name="Insert">The text to insert.</param>
 /// <param name="Session">The editing session.</param>
 /// <param name="Cursor">The new cursor position, or null if it has not moved.</param>
-public sealed record DocumentEdit(DocumentRevision Revision, int Index, int Delete, string Insert, string Session, int? Cursor)
+internal sealed record DocumentEdit(DocumentRevision Revision, int Index, int Delete, string Insert, string Session, int? Cursor)
 {
     /// <summary>The replicas that must store the edit before it is accepted.</summary>
     public CrdtLevel Level { get; init; } = CrdtLevel.Majority;

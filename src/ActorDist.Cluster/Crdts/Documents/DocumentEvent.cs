@@ -4,10 +4,10 @@ using ActorDist.Core.Crdts.Text;
 namespace ActorDist.Cluster.Crdts.Documents;
 
 /// <summary>An event for a client that has a document open.</summary>
-public abstract record DocumentEvent;
+internal abstract record DocumentEvent;
 
 /// <summary>The full text, sent to a reader that is new or has missed too many changes.</summary>
-public sealed record DocumentOpened(DocumentRevision Revision, string Text) : DocumentEvent
+internal sealed record DocumentOpened(DocumentRevision Revision, string Text) : DocumentEvent
 {
     internal IReadOnlyList<TextSpan> Spans { get; init; } = [];
 
@@ -15,13 +15,13 @@ public sealed record DocumentOpened(DocumentRevision Revision, string Text) : Do
 }
 
 /// <summary>The text changed. A reader also receives its own edits.</summary>
-public sealed record DocumentChanged(DocumentChange Change) : DocumentEvent
+internal sealed record DocumentChanged(DocumentChange Change) : DocumentEvent
 {
     internal string[] FormatIds() => CharacterIds.Format(Change.Inserted);
 }
 
 /// <summary>The sessions that have the document open, including the reader's own.</summary>
-public sealed record DocumentPresent(IReadOnlyList<DocumentWriter> Writers) : DocumentEvent;
+internal sealed record DocumentPresent(IReadOnlyList<DocumentWriter> Writers) : DocumentEvent;
 
 /// <summary>The document was deleted. This is the last event.</summary>
-public sealed record DocumentDeleted : DocumentEvent;
+internal sealed record DocumentDeleted : DocumentEvent;

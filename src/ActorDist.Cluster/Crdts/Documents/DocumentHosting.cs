@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorDist.Cluster.Crdts.Documents;
 
 /// <summary>Adds shared documents to a node that has CRDTs.</summary>
-public static class DocumentHosting
+internal static class DocumentHosting
 {
     /// <summary>Registers the client.</summary>
     /// <param name="services">The node's services.</param>

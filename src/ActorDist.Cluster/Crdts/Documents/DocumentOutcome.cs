@@ -6,10 +6,10 @@ namespace ActorDist.Cluster.Crdts.Documents;
 /// <param name="Kind">Whether the edit was applied.</param>
 /// <param name="Revision">The document's revision on this node afterwards.</param>
 /// <param name="Error">The reason, unless the edit was accepted.</param>
-public sealed record DocumentOutcome(DocumentOutcomeKind Kind, DocumentRevision Revision, string? Error);
+internal sealed record DocumentOutcome(DocumentOutcomeKind Kind, DocumentRevision Revision, string? Error);
 
 /// <summary>How an edit ended.</summary>
-public enum DocumentOutcomeKind
+internal enum DocumentOutcomeKind
 {
     /// <summary>The edit was applied and is on the disks of its level.</summary>
     Accepted,

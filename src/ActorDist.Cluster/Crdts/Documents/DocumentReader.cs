@@ -5,7 +5,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Crdts.Documents;
 
 /// <summary>A subscription to an open document. Dispose it to close the document.</summary>
-public sealed class DocumentReader : IDisposable
+internal sealed class DocumentReader : IDisposable
 {
     /// <summary>The maximum number of unread events. A reader that exceeds it is disconnected.</summary>
     internal const int MaxWaiting = 1024;

@@ -5,7 +5,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Crdts.Documents;
 
 /// <summary>Serializes the presence messages defined in <c>documents.proto</c>.</summary>
-public sealed class DocumentSerializer : ProtobufSerializer
+internal sealed class DocumentSerializer : ProtobufSerializer
 {
     /// <summary>Created by Akka.</summary>
     public DocumentSerializer(ExtendedActorSystem system)

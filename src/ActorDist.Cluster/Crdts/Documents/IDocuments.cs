@@ -5,7 +5,7 @@ namespace ActorDist.Cluster.Crdts.Documents;
 /// <summary>
 /// Collaborative text editing across nodes. A document is the CRDT <c>text/NAME</c> in <see cref="ICrdts"/>. The first edit creates it.
 /// </summary>
-public interface IDocuments
+internal interface IDocuments
 {
     /// <summary>Opens a document. The session counts as present until the reader is disposed.</summary>
     /// <param name="name">The document.</param>

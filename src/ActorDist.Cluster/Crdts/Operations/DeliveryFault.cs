@@ -3,7 +3,7 @@ namespace ActorDist.Cluster.Crdts.Operations;
 /// <summary>A test fault that drops or duplicates remote operations after deduplication.</summary>
 /// <param name="Times">How many times an affected operation is delivered: 0 or 2.</param>
 /// <param name="Every">One operation in this many is affected.</param>
-public sealed record DeliveryFault(int Times, int Every)
+internal sealed record DeliveryFault(int Times, int Every)
 {
     /// <summary>By default, one operation in this many is affected.</summary>
     private const int UsualEvery = 5;

@@ -8,6 +8,7 @@ using ActorDist.Cluster.Tracing;
 using ActorDist.Core.Broadcast;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using Akka.Actor;
 using Akka.Event;
 using static ActorDist.Cluster.Crdts.Operations.OperationProtocol;

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Operations;

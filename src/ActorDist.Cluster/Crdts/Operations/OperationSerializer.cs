@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Crdts.Operations;
 
 /// <summary>Serializes the frames of operation-based CRDTs, defined in <c>operations.proto</c>.</summary>
-public sealed class OperationSerializer : ProtobufSerializer
+internal sealed class OperationSerializer : ProtobufSerializer
 {
     /// <summary>Created by Akka.</summary>
     public OperationSerializer(ExtendedActorSystem system)

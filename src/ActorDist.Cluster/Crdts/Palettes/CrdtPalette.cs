@@ -5,7 +5,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Crdts.Palettes;
 
 /// <summary>The <c>crdt</c> palette, which reads and updates CRDTs from the command line.</summary>
-public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition)
+internal sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>crdt</c>.</summary>
     public static CommandPalette Definition { get; } = new("crdt", "CRDTs: values that any node can update and that merge automatically",

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Crdts.Palettes;
 

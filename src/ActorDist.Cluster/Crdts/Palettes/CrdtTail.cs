@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Watching;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Palettes;

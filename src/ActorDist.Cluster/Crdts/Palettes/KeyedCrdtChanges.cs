@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 

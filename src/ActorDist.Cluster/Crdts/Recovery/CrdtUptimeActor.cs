@@ -3,7 +3,7 @@ using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.Crdts.Returning;
+using ActorDist.Core.Crdts.Recovery;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;

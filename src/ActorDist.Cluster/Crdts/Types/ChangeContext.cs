@@ -8,4 +8,4 @@ namespace ActorDist.Cluster.Crdts.Types;
 /// <param name="Clock">Returns the node's wall-clock time, for last-write-wins types. It can go back.</param>
 /// <param name="Find">Returns the unique address of a named member, or null.</param>
 /// <param name="MaxBytes">The maximum state size in bytes.</param>
-public sealed record ChangeContext(UniqueAddress Node, Func<HybridTimestamp> Clock, Func<string, UniqueAddress?> Find, int MaxBytes);
+internal sealed record ChangeContext(UniqueAddress Node, Func<HybridTimestamp> Clock, Func<string, UniqueAddress?> Find, int MaxBytes);

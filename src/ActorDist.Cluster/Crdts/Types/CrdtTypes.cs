@@ -1,7 +1,7 @@
 namespace ActorDist.Cluster.Crdts.Types;
 
 /// <summary>The registry of CRDT types.</summary>
-public static class CrdtTypes
+internal static class CrdtTypes
 {
     private static readonly Dictionary<string, CrdtType> ByName =
         AkkaTypes.All.Concat(OwnTypes.All).Concat(OperationTypes.All).ToDictionary(type => type.Name, StringComparer.Ordinal);

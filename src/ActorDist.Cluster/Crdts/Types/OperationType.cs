@@ -5,7 +5,7 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Cluster.Crdts.Types;
 
 /// <summary>An operation-based CRDT type, replicated by causal broadcast.</summary>
-public abstract class OperationType(string name, string description, IReadOnlyList<string> acts) : CrdtType(name, description, acts)
+internal abstract class OperationType(string name, string description, IReadOnlyList<string> acts) : CrdtType(name, description, acts)
 {
     /// <inheritdoc />
     public override CrdtFamily Family => CrdtFamily.Operation;

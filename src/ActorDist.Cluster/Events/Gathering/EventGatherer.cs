@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Events.Gathering;
 /// Polls all members for events while this node has readers. Each member has one outstanding request, so higher load means larger batches,
 /// and a slow or dead member does not delay the others.
 /// </summary>
-public sealed class EventGatherer : ReceiveActor, IWithTimers
+internal sealed class EventGatherer : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user.</summary>
     public const string Name = "event-gatherer";

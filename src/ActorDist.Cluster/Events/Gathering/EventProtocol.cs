@@ -3,7 +3,7 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Cluster.Events.Gathering;
 
 /// <summary>The messages between a node that gathers events and one that has recorded some.</summary>
-public static class EventProtocol
+internal static class EventProtocol
 {
     /// <summary>The maximum number of events per batch. Texts are truncated, so a batch fits easily in a frame.</summary>
     public const int MaxBatch = 256;

@@ -1,7 +1,7 @@
 namespace ActorDist.Cluster.Events.Gathering;
 
 /// <summary>Reads the gathered events at its own pace. Not thread-safe.</summary>
-public sealed class EventReader : IDisposable
+internal sealed class EventReader : IDisposable
 {
     private readonly GatheredEvents _events;
     private readonly NodeEvent[] _buffer = new NodeEvent[64];
@@ -108,7 +108,7 @@ public sealed class EventReader : IDisposable
 /// <summary>The result of one read.</summary>
 /// <param name="Events">The events, in order for each node.</param>
 /// <param name="Lost">The number of events missed before or between them.</param>
-public sealed record EventsRead(IReadOnlyList<NodeEvent> Events, long Lost)
+internal sealed record EventsRead(IReadOnlyList<NodeEvent> Events, long Lost)
 {
     /// <summary>The ranges in which events are or may be missing.</summary>
     public IReadOnlyList<EventGap> Gaps { get; init; } = [];
@@ -124,4 +124,4 @@ public sealed record EventsRead(IReadOnlyList<NodeEvent> Events, long Lost)
 /// <param name="After">The last event before the gap. Empty if the reader has no event from the node.</param>
 /// <param name="Before">The first event after the gap. Empty if the node was removed.</param>
 /// <param name="Lost">The number of events known to be missing.</param>
-public sealed record EventGap(EventId After, EventId Before, long Lost);
+internal sealed record EventGap(EventId After, EventId Before, long Lost);

@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Events.Gathering;
 /// Serves this node's events to other nodes. Each request carries its position. An <see cref="EventGatherer"/> that is up to date gets a
 /// long poll: the reply waits for the next event.
 /// </summary>
-public sealed class EventSource : ReceiveActor
+internal sealed class EventSource : ReceiveActor
 {
     /// <summary>The actor's name under /user, the same on every node.</summary>
     public const string Name = "event-source";

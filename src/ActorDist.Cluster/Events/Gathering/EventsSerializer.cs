@@ -6,7 +6,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Events.Gathering;
 
 /// <summary>Serializes the messages defined in <c>events.proto</c>.</summary>
-public sealed class EventsSerializer : ProtobufSerializer
+internal sealed class EventsSerializer : ProtobufSerializer
 {
     /// <summary>Created by Akka.</summary>
     public EventsSerializer(ExtendedActorSystem system)

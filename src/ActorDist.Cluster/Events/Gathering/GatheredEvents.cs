@@ -4,7 +4,7 @@ namespace ActorDist.Cluster.Events.Gathering;
 /// A ring buffer of all nodes' events in arrival order, filled only while there are readers. A slow reader misses overwritten events, so it
 /// neither holds memory nor delays others.
 /// </summary>
-public class GatheredEvents(EventSettings settings)
+internal class GatheredEvents(EventSettings settings)
 {
     private readonly Lock _gate = new();
     private NodeEvent[]? _ring;

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Events.Gathering;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Events.Palettes;
 

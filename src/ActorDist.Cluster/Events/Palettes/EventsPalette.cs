@@ -5,7 +5,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Events.Palettes;
 
 /// <summary>The <c>events</c> palette, which streams the events of the whole cluster.</summary>
-public sealed class EventsPalette(GatheredEvents gathered) : CommandPaletteHandler(Definition)
+internal sealed class EventsPalette(GatheredEvents gathered) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>events</c>.</summary>
     public static CommandPalette Definition { get; } = new("events", "the event stream of the whole cluster",

@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Tracing;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Events.Tracing;

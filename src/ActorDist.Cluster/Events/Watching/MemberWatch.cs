@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Events.Gathering;
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Membership.Evidence;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;

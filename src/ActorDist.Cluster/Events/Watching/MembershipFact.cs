@@ -1,5 +1,5 @@
-using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Core.Membership;
+using ActorDist.Management.Membership;
 
 namespace ActorDist.Cluster.Events.Watching;
 

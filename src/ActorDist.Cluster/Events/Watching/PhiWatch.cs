@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Cluster.Membership;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using AkkaCluster = Akka.Cluster.Cluster;
 

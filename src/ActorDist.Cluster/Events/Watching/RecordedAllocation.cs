@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Events.Watching;
 /// live nodes, so it reports a dead node's shards as allocated instead of recovered. A rebalance moves only the shards that an even spread
 /// requires.
 /// </summary>
-public sealed class RecordedAllocation(string type, NodeEventLog log) : IActorSystemDependentAllocationStrategy
+internal sealed class RecordedAllocation(string type, NodeEventLog log) : IActorSystemDependentAllocationStrategy
 {
     /// <summary>A region ends soon after its last hand-off. One that is still listed later was only missing for a moment.</summary>
     private const int LeavingRounds = 3;

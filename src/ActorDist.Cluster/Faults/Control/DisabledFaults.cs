@@ -1,10 +1,11 @@
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Processes;
+using ActorDist.Faults;
 
 namespace ActorDist.Cluster.Faults.Control;
 
 /// <summary>Rejects every request, because fault injection is disabled on this node.</summary>
-public sealed class DisabledFaults : IFaults
+internal sealed class DisabledFaults : IFaults
 {
     private DisabledFaults()
     {

@@ -2,11 +2,12 @@ using System.Collections.Concurrent;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Processes;
 using ActorDist.Cluster.Membership;
+using ActorDist.Faults;
 
 namespace ActorDist.Cluster.Faults.Control;
 
 /// <summary>Injects faults across the cluster: directly on this node, and over HTTP on the others.</summary>
-public sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirectory directory) : IFaults
+internal sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirectory directory) : IFaults
 {
     /// <summary>The last known description of each node. Downed nodes stay listed, because they may still be running.</summary>
     private readonly ConcurrentDictionary<string, NodeDescription> _known = new(StringComparer.Ordinal);

@@ -4,12 +4,13 @@ using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Processes;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Core;
+using ActorDist.Faults;
 using Microsoft.Extensions.Logging;
 
 namespace ActorDist.Cluster.Faults.Control;
 
 /// <summary>Applies faults to this node's links, clock and process, and logs each change.</summary>
-public sealed partial class FaultSwitch(
+internal sealed partial class FaultSwitch(
     NodeFaults links, NodeClock clock, OwnProcess process, NodeEventLog events, ILogger<FaultSwitch> log)
 {
     /// <summary>This node's name.</summary>

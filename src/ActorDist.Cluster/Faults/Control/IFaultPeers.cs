@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Processes;
 using ActorDist.Cluster.Membership;
+using ActorDist.Faults;
 
 namespace ActorDist.Cluster.Faults.Control;
 
@@ -8,7 +9,7 @@ namespace ActorDist.Cluster.Faults.Control;
 /// Controls faults on other nodes, over a channel that link faults do not affect. A call throws <see cref="FaultRefusedException"/> if the
 /// node rejects it, and <see cref="HttpRequestException"/> if the request or its reply is lost.
 /// </summary>
-public interface IFaultPeers
+internal interface IFaultPeers
 {
     /// <summary>Applies link rules on a node.</summary>
     Task ApplyAsync(NodeDescription node, IReadOnlyList<LinkFault> faults, CancellationToken cancellation);

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Processes;
+using ActorDist.Faults;
 
 namespace ActorDist.Cluster.Faults.Control;
 

@@ -3,6 +3,8 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Processes;
+using ActorDist.Faults;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Faults.Palettes;

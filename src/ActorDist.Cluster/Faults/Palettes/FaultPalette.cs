@@ -8,7 +8,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Faults.Palettes;
 
 /// <summary>The <c>fault</c> palette, which injects and removes faults across the cluster.</summary>
-public sealed class FaultPalette(IFaults faults) : CommandPaletteHandler(Definition)
+internal sealed class FaultPalette(IFaults faults) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>fault</c>.</summary>
     public static CommandPalette Definition { get; } = new("fault", "injects network, clock and process faults",

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Faults.Table;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Faults.Palettes;
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using ActorDist.Faults;
 
 namespace ActorDist.Cluster.Faults.Processes;
 
@@ -7,13 +8,9 @@ namespace ActorDist.Cluster.Faults.Processes;
 /// Kills or pauses this process after a short delay, so that the reply is sent first. A child shell sends the signals, because a stopped
 /// process cannot resume itself.
 /// </summary>
-public sealed class OwnProcess
+internal sealed class OwnProcess
 {
     private const string Delay = "0.1";
-
-    /// <summary>Schedules the fault and returns.</summary>
-    /// <exception cref="FaultRefusedException">A pause was requested on Windows.</exception>
-    public void Begin(ProcessFault fault) => Begin(fault, onResumed: () => { });
 
     /// <summary>Schedules the fault, and calls back when this process runs again after a pause.</summary>
     internal void Begin(ProcessFault fault, Action onResumed)

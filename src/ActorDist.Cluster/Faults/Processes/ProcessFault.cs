@@ -1,4 +1,5 @@
 using ActorDist.Core;
+using ActorDist.Faults;
 
 namespace ActorDist.Cluster.Faults.Processes;
 

@@ -1,9 +1,9 @@
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Membership.Hurry;
+namespace ActorDist.Cluster.Membership.Acceleration;
 
 /// <summary>Signals member removals to callers that await an entity's reply, so that they can resend lost requests immediately.</summary>
-public sealed class Removals : IExtension
+internal sealed class Removals : IExtension
 {
     private TaskCompletionSource _next = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

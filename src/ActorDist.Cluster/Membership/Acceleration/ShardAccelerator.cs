@@ -1,5 +1,4 @@
 using ActorDist.Cluster.AkkaBindings;
-using ActorDist.Cluster.Membership.Hurry;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;

@@ -5,7 +5,7 @@ using Akka.Hosting;
 namespace ActorDist.Cluster.Membership.Discovery;
 
 /// <summary>Lets a node join a cluster whose members it has to look up.</summary>
-public static class DiscoveryRegistration
+internal static class DiscoveryRegistration
 {
     /// <summary>Runs peer discovery until this node is a member.</summary>
     /// <param name="builder">The actor system's builder.</param>

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace ActorDist.Cluster.Membership.Discovery;
 
 /// <summary>Discovers peers from a DNS name that resolves to all machines, such as a Kubernetes headless service.</summary>
-public sealed class DnsPeers(string name) : IPeerList
+internal sealed class DnsPeers(string name) : IPeerList
 {
     /// <inheritdoc/>
     public async Task<IReadOnlyList<IPAddress>> ReadAsync(CancellationToken cancellation)

@@ -3,7 +3,7 @@ using System.Net;
 namespace ActorDist.Cluster.Membership.Discovery;
 
 /// <summary>A discovery source for the addresses of a cluster's machines.</summary>
-public interface IPeerList
+internal interface IPeerList
 {
     /// <summary>The addresses that are listed now, this machine's among them.</summary>
     /// <exception cref="PeerListException">The list cannot be read.</exception>
@@ -11,4 +11,4 @@ public interface IPeerList
 }
 
 /// <summary>A discovery source could not be read. The message is suitable for operators.</summary>
-public sealed class PeerListException(string message) : Exception(message);
+internal sealed class PeerListException(string message) : Exception(message);

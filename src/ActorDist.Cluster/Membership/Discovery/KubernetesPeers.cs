@@ -13,7 +13,7 @@ namespace ActorDist.Cluster.Membership.Discovery;
 /// <param name="api">The API's address.</param>
 /// <param name="service">The service's name.</param>
 /// <param name="account">The folder of the service account: <c>token</c>, <c>ca.crt</c> and <c>namespace</c>.</param>
-public sealed class KubernetesPeers(Uri api, string service, string account) : IPeerList
+internal sealed class KubernetesPeers(Uri api, string service, string account) : IPeerList
 {
     /// <summary>The default mount path of a pod's service account.</summary>
     public const string UsualAccount = "/var/run/secrets/kubernetes.io/serviceaccount";

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using ActorDist.Cluster.Membership.Acceleration;
 using ActorDist.Core.Membership;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorDist.Core.Membership;
+using ActorDist.Management.Membership;
 using Akka.Event;
 
 namespace ActorDist.Cluster.Membership.Evidence;

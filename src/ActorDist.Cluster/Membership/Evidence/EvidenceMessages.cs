@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Membership.Evidence;
 
 /// <summary>The messages of the crash detection protocol.</summary>
-public static class EvidenceMessages
+internal static class EvidenceMessages
 {
     /// <summary>A remote message, serialized by <see cref="MembershipSerializer"/>.</summary>
     public interface IMessage;

@@ -1,5 +1,5 @@
 using System.Net;
-using ActorDist.Cluster.Hocon;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Cluster.Membership.Evidence;
@@ -7,15 +7,15 @@ namespace ActorDist.Cluster.Membership.Evidence;
 /// <summary>The failover settings in <c>actordist.takeover</c>.</summary>
 /// <param name="Hello">The hello listener's address, or null if crash detection is off. Port 0 selects a free port.</param>
 /// <param name="EarlyMinorityAfter">How long a node stays in a minority before it stops itself, or null if disabled.</param>
-public sealed record TakeoverSettings(IPEndPoint? Hello, TimeSpan? EarlyMinorityAfter)
+internal sealed record TakeoverSettings(IPEndPoint? Hello, TimeSpan? EarlyMinorityAfter)
 {
     /// <summary>Whether to trigger Akka's periodic tasks early after a proven crash and after a removal.</summary>
-    public bool Hurries { get; init; }
+    public bool IsAccelerated { get; init; }
 
     /// <summary>Reads the settings.</summary>
     /// <exception cref="ConfigurationException">A setting has an invalid value.</exception>
     public static TakeoverSettings From(Config root) =>
-        new(HelloFrom(root), MinorityFrom(root)) { Hurries = IsOn(root, "actordist.takeover.hurry") };
+        new(HelloFrom(root), MinorityFrom(root)) { IsAccelerated = IsOn(root, "actordist.takeover.hurry") };
 
     private static IPEndPoint? HelloFrom(Config root)
     {

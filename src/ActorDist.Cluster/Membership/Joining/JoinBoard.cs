@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Membership.Joining;
 
 /// <summary>Records why this node has not joined yet, for readiness messages.</summary>
-public sealed class JoinBoard : IExtension
+internal sealed class JoinBoard : IExtension
 {
     private readonly ConcurrentDictionary<Address, string> _faults = new();
 

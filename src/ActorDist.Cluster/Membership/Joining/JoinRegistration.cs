@@ -7,7 +7,7 @@ using Akka.Hosting;
 namespace ActorDist.Cluster.Membership.Joining;
 
 /// <summary>Lets a node join a cluster.</summary>
-public static class JoinRegistration
+internal static class JoinRegistration
 {
     /// <summary>Joins through seed nodes, retrying until it succeeds.</summary>
     /// <param name="builder">The actor system's builder.</param>

@@ -1,4 +1,4 @@
 namespace ActorDist.Cluster.Membership.Joining;
 
 /// <summary>Requests that the node leave and restart within the same process. The message gives the reason.</summary>
-public sealed class StartAgainException(string message) : Exception(message);
+internal sealed class StartAgainException(string message) : Exception(message);

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Terminal;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Names.Palettes;

@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Names.Palettes;
 
 /// <summary>The <c>names</c> palette, which lists existing objects by name.</summary>
-public sealed class NamesPalette(ExistingNames names) : CommandPaletteHandler(Definition)
+internal sealed class NamesPalette(ExistingNames names) : CommandPaletteHandler(Definition)
 {
     /// <summary>The maximum page size.</summary>
     public const int MaxNames = 1000;

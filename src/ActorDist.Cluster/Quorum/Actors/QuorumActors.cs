@@ -3,6 +3,8 @@ using ActorDist.Cluster.Quorum.Channel;
 using ActorDist.Cluster.Quorum.Storing;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Coordinating;
+using ActorDist.Core.Quorum.Placing;
 using Akka.Actor;
 using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 

@@ -1,7 +1,11 @@
 using System.Collections.Immutable;
 using ActorDist.Cluster.Quorum.Replication;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Core.Quorum.Storing;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Quorum.Actors;

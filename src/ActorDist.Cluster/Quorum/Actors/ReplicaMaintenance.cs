@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using ActorDist.Cluster.Quorum.Replication;
 using ActorDist.Cluster.Quorum.Storing;
-using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Storing;
 using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 
 namespace ActorDist.Cluster.Quorum.Actors;

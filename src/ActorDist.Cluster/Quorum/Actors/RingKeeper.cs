@@ -3,7 +3,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 using Akka.Actor;
 using Akka.Event;
 using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;

@@ -2,6 +2,7 @@ using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using ActorDist.Core.StateMachines.Encoding;
 using Google.Protobuf;
 using Google.Protobuf.Collections;

@@ -2,6 +2,8 @@ using System.Text;
 using ActorDist.Cluster.Commands;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Quorum.Palettes;

@@ -5,7 +5,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Quorum.Palettes;
 
 /// <summary>The <c>quorum</c> palette, which accesses the quorum store from the command line.</summary>
-public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : CommandPaletteHandler(Definition)
+internal sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>quorum</c>.</summary>
     public static CommandPalette Definition { get; } = new("quorum", "the quorum store: tunable n, r, w; concurrent writes are kept as siblings",

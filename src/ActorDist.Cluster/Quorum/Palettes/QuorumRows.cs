@@ -6,6 +6,8 @@ using ActorDist.Cluster.Registers.Palettes;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Quorum.Palettes;
 

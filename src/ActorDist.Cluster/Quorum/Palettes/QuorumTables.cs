@@ -1,6 +1,7 @@
-using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Registers.Palettes;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Quorum.Palettes;
 

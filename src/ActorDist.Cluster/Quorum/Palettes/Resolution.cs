@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Text;
 using ActorDist.Cluster.Commands;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Quorum.Palettes;
 

@@ -7,4 +7,4 @@ namespace ActorDist.Cluster.Quorum.Replication;
 /// <param name="HandOff">Hints delivered to their primaries.</param>
 /// <param name="AntiEntropy">Hash comparisons and object exchanges.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct QuorumTraffic(long Requests, long HandOff, long AntiEntropy);
+internal readonly record struct QuorumTraffic(long Requests, long HandOff, long AntiEntropy);

@@ -2,6 +2,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 using Akka.Actor;
 using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
 

@@ -2,6 +2,8 @@ using System.Globalization;
 using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
 using Akka.Actor;
 using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Core.Quorum.Storing;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Quorum.Storing;

@@ -1,5 +1,5 @@
 using ActorDist.Core.Clocks;
-using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Storing;
 using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Cluster.Quorum.Storing;

@@ -3,6 +3,7 @@ using ActorDist.Cluster.Storage;
 using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Storing;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Quorum.Storing;

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Recipes.Partitioning;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Palettes;

@@ -10,6 +10,7 @@ using ActorDist.Core.Recipes.Granting;
 using ActorDist.Core.Recipes.Partitioning;
 using ActorDist.Core.Recipes.Queueing;
 using ActorDist.Core.Recipes.Sessions;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Palettes;

@@ -1,11 +1,11 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Palettes;
 
 /// <summary>The <c>recipe</c> palette, which uses locks, queues and the other recipes from the command line.</summary>
-public sealed class RecipePalette(IRecipes recipes, RecipeSettings settings) : CommandPaletteHandler(Definition)
+internal sealed class RecipePalette(IRecipes recipes, RecipeSettings settings) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>recipe</c>.</summary>
     public static CommandPalette Definition { get; } = new(
@@ -162,7 +162,7 @@ public sealed class RecipePalette(IRecipes recipes, RecipeSettings settings) : C
         b.WithName("number").WithDescription("the item's id").WithSwitch("-i").WithSwitch("--item").IsMandatory(true).WithDefaultValue("1");
 
     private static void Id(ArgumentDefinitionBuilder b) => b.WithName("id")
-        .WithDescription($"an idempotency key: {ReceiptSettings.Promise}").WithSwitch("-i").WithSwitch("--id");
+        .WithDescription($"an idempotency key: {IdempotencySettings.Promise}").WithSwitch("-i").WithSwitch("--id");
 
     private static void GeneratedId(ArgumentDefinitionBuilder argument)
     {

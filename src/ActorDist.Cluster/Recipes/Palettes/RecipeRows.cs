@@ -3,6 +3,7 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Registers.Palettes;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Recipes.Palettes;
 

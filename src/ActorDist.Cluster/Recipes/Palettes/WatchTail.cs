@@ -3,6 +3,7 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Registers.Palettes;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Palettes;

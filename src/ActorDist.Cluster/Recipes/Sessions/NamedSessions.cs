@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Recipes.Sessions;
 /// <summary>
 /// Opens sessions with idempotency keys. The key needs a separate record, because each node opens sessions in its own registers.
 /// </summary>
-public static class NamedSessions
+internal static class NamedSessions
 {
     /// <summary>
     /// Opens a session, or returns the one already opened with this key. If two nodes race, the losing session expires unused.

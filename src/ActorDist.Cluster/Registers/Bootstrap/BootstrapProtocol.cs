@@ -1,4 +1,4 @@
-using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
 
 namespace ActorDist.Cluster.Registers.Bootstrap;
 

@@ -1,5 +1,7 @@
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Reconfiguring;
 using Google.Protobuf;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 

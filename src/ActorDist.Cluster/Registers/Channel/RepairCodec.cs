@@ -1,4 +1,4 @@
-using static ActorDist.Core.Consensus.RepairProtocol;
+using static ActorDist.Core.Consensus.Repair.RepairProtocol;
 
 namespace ActorDist.Cluster.Registers.Channel;
 

@@ -2,6 +2,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Collection;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.Transactions;
 using Akka.Actor;

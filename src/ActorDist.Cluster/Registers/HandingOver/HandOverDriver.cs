@@ -3,6 +3,7 @@ using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Reports;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using Akka.Actor;
 using Akka.Event;
 using static ActorDist.Cluster.Registers.HandingOver.HandOverProtocol;

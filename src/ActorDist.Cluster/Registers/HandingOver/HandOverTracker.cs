@@ -1,4 +1,4 @@
-using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 
 namespace ActorDist.Cluster.Registers.HandingOver;
 

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using Akka.Actor;
 using static ActorDist.Cluster.Registers.HandingOver.HandOverProtocol;
 

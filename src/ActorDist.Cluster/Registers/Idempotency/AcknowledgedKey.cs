@@ -1,5 +1,4 @@
 using System.Globalization;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.StateMachines.Acknowledgements;
 
 namespace ActorDist.Cluster.Registers.Idempotency;

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Collection;
 using ActorDist.Core.StateMachines.Acknowledgements;
 
 namespace ActorDist.Cluster.Registers.Idempotency;

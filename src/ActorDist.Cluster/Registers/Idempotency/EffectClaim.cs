@@ -1,6 +1,6 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
@@ -20,7 +20,7 @@ public sealed record EffectClaim(ClaimStanding Standing)
     /// <summary>The reason that the original request was rejected, or null. Such a claim is answered, with an empty answer.</summary>
     internal string? Rejection { get; init; }
 
-    internal (OpId Id, Receipt Begun)? Claimed { get; init; }
+    internal (OpId Id, KeyRecord Begun)? Claimed { get; init; }
 }
 
 /// <summary>The status of a claimed idempotency key.</summary>

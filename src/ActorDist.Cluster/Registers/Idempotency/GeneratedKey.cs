@@ -2,7 +2,7 @@ using System.Globalization;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>
 /// Idempotency keys that a client library generates for the retries of one call: <c>actordist-auto.EPOCH.RANDOM</c>. A key with an

@@ -13,14 +13,14 @@ internal sealed class IdempotencyArchiver : ReceiveActor
 
     private readonly HashSet<RegisterKey> _underWay = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly IdempotencyStore _book;
+    private readonly IdempotencyStore _keyStore;
     private readonly ReplicaEngine _engine;
     private readonly EngineOptions _options;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
-    public IdempotencyArchiver(IdempotencyStore book, ReplicaEngine engine, EngineOptions options)
+    public IdempotencyArchiver(IdempotencyStore keyStore, ReplicaEngine engine, EngineOptions options)
     {
-        (_book, _engine, _options) = (book, engine, options);
+        (_keyStore, _engine, _options) = (keyStore, engine, options);
         Receive<Offer>(offer =>
         {
             if (_underWay.Add(offer.Key))
@@ -36,19 +36,19 @@ internal sealed class IdempotencyArchiver : ReceiveActor
     }
 
     /// <summary>The actor's props.</summary>
-    public static Props Props(IdempotencyStore book, ReplicaEngine engine, EngineOptions options) =>
-        Akka.Actor.Props.Create(() => new IdempotencyArchiver(book, engine, options));
+    public static Props Props(IdempotencyStore keyStore, ReplicaEngine engine, EngineOptions options) =>
+        Akka.Actor.Props.Create(() => new IdempotencyArchiver(keyStore, engine, options));
 
     private async Task MoveAsync(Offer offer)
     {
-        if (await _book.WriteAsync(offer.Operations) is not { Length: > 0 } receipted)
+        if (await _keyStore.WriteAsync(offer.Operations) is not { Length: > 0 } receipted)
             return;
         var deadline = (long)_options.Settings.OperationTimeout.TotalMilliseconds;
         await _engine.CallAsync((engine, now) => engine.Replica!.Submit(
             now,
             new RegisterRequest(offer.Key, RequestPurpose.Release, Command: null, now + deadline, Tag: null)
             {
-                Receipted = receipted,
+                Archived = receipted,
             },
             engine.Outbox));
     }

@@ -1,9 +1,8 @@
 using System.Diagnostics.Metrics;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using ActorDist.Core.Transactions;
 using Akka.Actor;
 using Akka.Event;
@@ -28,7 +27,7 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Meter _meter = new("ActorDist.Idempotency");
-    private readonly IdempotencyStore _book;
+    private readonly IdempotencyStore _keyStore;
     private readonly ReplicaEngine _engine;
     private readonly AcceptorStore _store;
     private readonly EngineOptions _options;
@@ -36,20 +35,20 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
     private Sweep? _sweep;
 
     /// <summary>Created through <see cref="Props"/>.</summary>
-    public IdempotencyExpiry(IdempotencyStore book, ReplicaEngine engine, AcceptorStore store, EngineOptions options)
+    public IdempotencyExpiry(IdempotencyStore keyStore, ReplicaEngine engine, AcceptorStore store, EngineOptions options)
     {
-        (_book, _engine, _store, _options) = (book, engine, store, options);
+        (_keyStore, _engine, _store, _options) = (keyStore, engine, store, options);
         var settings = options.Settings.Idempotency;
         _interval = new[] { LongestInterval, settings.Period / 4, settings.Epoch / 4 }.Min();
         _meter.CreateObservableGauge(
-            "actordist.idempotency.keys", () => book.Keys.Count, description: "Idempotency records that count against max-keys");
+            "actordist.idempotency.keys", () => keyStore.Keys.Count, description: "Idempotency records that count against max-keys");
         _meter.CreateObservableGauge(
-            "actordist.idempotency.max_keys", () => settings.MaxReceipts, description: "The setting actordist.idempotency.max-keys");
+            "actordist.idempotency.max_keys", () => settings.MaxKeyRecords, description: "The setting actordist.idempotency.max-keys");
         _meter.CreateObservableGauge(
-            "actordist.idempotency.short_lived_keys", () => book.ShortLivedKeys.Count, description: "Records of keys that clients generated");
+            "actordist.idempotency.short_lived_keys", () => keyStore.ShortLivedKeys.Count, description: "Records of keys that clients generated");
         _meter.CreateObservableGauge(
             "actordist.idempotency.expiry_delay",
-            () => Math.Max(0, (book.Keys.PeriodAge - settings.Period).TotalSeconds),
+            () => Math.Max(0, (keyStore.Keys.PeriodAge - settings.Period).TotalSeconds),
             "s",
             "How long the expiry of idempotency records is overdue");
         ReceiveAsync<Tick>(async tick => Timers.StartSingleTimer(nameof(Tick), tick, await TickAsync() ? _interval : RetryInterval));
@@ -62,8 +61,8 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
     public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>The actor's props.</summary>
-    public static Props Props(IdempotencyStore book, ReplicaEngine engine, AcceptorStore store, EngineOptions options) =>
-        Akka.Actor.Props.Create(() => new IdempotencyExpiry(book, engine, store, options));
+    public static Props Props(IdempotencyStore keyStore, ReplicaEngine engine, AcceptorStore store, EngineOptions options) =>
+        Akka.Actor.Props.Create(() => new IdempotencyExpiry(keyStore, engine, store, options));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), new Tick(), RetryInterval);
@@ -74,7 +73,7 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
     /// <returns>Whether a quorum answered.</returns>
     private async Task<bool> TickAsync()
     {
-        var (keys, shortLived) = (_book.Keys, _book.ShortLivedKeys);
+        var (keys, shortLived) = (_keyStore.Keys, _keyStore.ShortLivedKeys);
         if (_engine.WaitingFor is not null || await keys.LearnAsync() < 0 || await shortLived.LearnAsync() < 0)
             return false;
         var configuration = _engine.Replica!.Configuration;
@@ -94,45 +93,45 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
         return true;
     }
 
-    private static Task AdvanceAsync(LedgerClient ledger, ReceiptLedger atSweep, long left) => ledger.IsPeriodOver
+    private static Task AdvanceAsync(LedgerClient ledger, KeyLedger atSweep, long left) => ledger.IsPeriodOver
         ? ledger.AdvanceAsync(atSweep.Period, left + Math.Max(0, ledger.Known.Count - atSweep.Count))
         : Task.CompletedTask;
 
     private async Task SweepPageAsync(Sweep sweep)
     {
-        var isReceipt = sweep.Kind is ReceiptStateMachine.KindName;
+        var isKeyRecord = sweep.Kind is KeyRecordStateMachine.KindName;
         (var page, sweep.After) = _store.List(sweep.Kind + "/", sweep.After, Page, static (key, state) => (Key: key, State: state));
         List<Task> removals = [];
         foreach (var (key, state) in page.Where(record => record.State.Exists))
         {
-            var (request, period) = isReceipt ? Of(Receipt.Decode(state.Content)) : Of(TransactionResult.Decode(state.Content));
+            var (request, period) = isKeyRecord ? Of(KeyRecord.Decode(state.Content)) : Of(TransactionResult.Decode(state.Content));
             if (sweep.Keeps(KeyedRequest.EpochOf(request), period))
                 continue;
-            var remove = isReceipt ? ReceiptStateMachine.Remove(period) : TransactionResultStateMachine.Remove(period);
-            removals.Add(_book.RemoveAsync(key, remove));
+            var remove = isKeyRecord ? KeyRecordStateMachine.Remove(period) : TransactionResultStateMachine.Remove(period);
+            removals.Add(_keyStore.RemoveAsync(key, remove));
         }
 
         await Task.WhenAll(removals);
         if (sweep.After is null)
-            (sweep.Kind, sweep.IsDone) = (TransactionResultStateMachine.KindName, !isReceipt);
+            (sweep.Kind, sweep.IsDone) = (TransactionResultStateMachine.KindName, !isKeyRecord);
         if (sweep.IsDone)
             _log.Debug("{Keys} idempotency records and {ShortLived} short-lived ones are left", sweep.KeysLeft, sweep.ShortLivedLeft);
         else
             Self.Tell(sweep);
     }
 
-    private static (ulong Request, long Period) Of(Receipt receipt) => (receipt.Request, receipt.Period);
+    private static (ulong Request, long Period) Of(KeyRecord receipt) => (receipt.Request, receipt.Period);
 
     private static (ulong Request, long Period) Of(TransactionResult result) => (result.Request, result.Period);
 
     /// <summary>One pass over this replica's records, with both ledgers as they were at its start.</summary>
-    private sealed class Sweep(ReceiptLedger keys, ReceiptLedger shortLived, int rank) : INoSerializationVerificationNeeded
+    private sealed class Sweep(KeyLedger keys, KeyLedger shortLived, int rank) : INoSerializationVerificationNeeded
     {
-        public ReceiptLedger Keys => keys;
+        public KeyLedger Keys => keys;
 
-        public ReceiptLedger ShortLived => shortLived;
+        public KeyLedger ShortLived => shortLived;
 
-        public string Kind { get; set; } = ReceiptStateMachine.KindName;
+        public string Kind { get; set; } = KeyRecordStateMachine.KindName;
 
         public RegisterKey? After { get; set; }
 
@@ -147,7 +146,7 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
         public bool Keeps(int? epoch, long period)
         {
             // A permanent record has the period long.MaxValue.
-            var expiresAt = Math.Min(period, long.MaxValue / 2) + ReceiptSettings.Periods + Slack;
+            var expiresAt = Math.Min(period, long.MaxValue / 2) + IdempotencySettings.Periods + Slack;
             if (keys.Period - rank >= expiresAt || shortLived.Period - rank > epoch + GeneratedKey.Epochs)
                 return false;
             if (epoch is not null)

@@ -1,8 +1,7 @@
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 
 namespace ActorDist.Cluster.Registers.Idempotency;
 
@@ -12,11 +11,11 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
     public AcknowledgedKeys Acknowledged => acknowledged;
 
     /// <summary>Tracks the age and count of user-supplied keys.</summary>
-    public LedgerClient Keys { get; } = new(registers, ReceiptLedgerStateMachine.Key, settings.Idempotency.Period);
+    public LedgerClient Keys { get; } = new(registers, KeyLedgerStateMachine.Key, settings.Idempotency.Period);
 
     /// <summary>Tracks the age and count of short-lived keys. Its period is their epoch.</summary>
     public LedgerClient ShortLivedKeys { get; } =
-        new(registers, new RegisterKey(ReceiptLedgerStateMachine.KindName, "short-lived"), settings.Idempotency.Epoch);
+        new(registers, new RegisterKey(KeyLedgerStateMachine.KindName, "short-lived"), settings.Idempotency.Epoch);
 
     /// <summary>The epoch for new short-lived keys, or null if it is not known.</summary>
     public long? Epoch => ShortLivedKeys.RecentPeriod;
@@ -26,9 +25,9 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
         $"could not check whether an earlier attempt succeeded ({reason}); retry with the same idempotency key";
 
     /// <summary>Why a request with this fingerprint cannot get a record, or null if it can.</summary>
-    public string? NoRoomFor(ulong request) => KeyedRequest.EpochOf(request) is not null || Keys.Count < settings.Idempotency.MaxReceipts
+    public string? NoRoomFor(ulong request) => KeyedRequest.EpochOf(request) is not null || Keys.Count < settings.Idempotency.MaxKeyRecords
         ? null
-        : $"the cluster has reached its limit of {settings.Idempotency.MaxReceipts} idempotency keys, so nothing was done. Keys expire "
+        : $"the cluster has reached its limit of {settings.Idempotency.MaxKeyRecords} idempotency keys, so nothing was done. Keys expire "
             + $"after {settings.Idempotency.Remember.TotalHours:0.##} h. Wait, or raise actordist.idempotency.max-keys";
 
     /// <summary>Why a request whose record was not found must still not run, or null if it may. Call it after the lookup.</summary>
@@ -46,16 +45,16 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
     public async ValueTask<string?> RefusalAsync(ulong request) => NoRoomFor(request) ?? await ExpiredAsync(request);
 
     /// <summary>Looks up a receipt with a linearizable read.</summary>
-    public async Task<(Receipt? Receipt, Outcome Outcome)> FindAsync(OpId operation)
+    public async Task<(KeyRecord? KeyRecord, Outcome Outcome)> FindAsync(OpId operation)
     {
         var outcome = (await registers.ExecuteAsync(
-            ReceiptStateMachine.KeyOf(operation), ReceiptStateMachine.Get(), new OperationOptions(ReadMode.Linearizable))).Outcome;
-        return (outcome.Kind != OutcomeKind.Done || outcome.Reply.IsEmpty ? null : Receipt.Decode(outcome.Reply), outcome);
+            KeyRecordStateMachine.KeyOf(operation), KeyRecordStateMachine.Get(), new OperationOptions(ReadMode.Linearizable))).Outcome;
+        return (outcome.Kind != OutcomeKind.Done || outcome.Reply.IsEmpty ? null : KeyRecord.Decode(outcome.Reply), outcome);
     }
 
     /// <summary>Reads all that a register needs to know about a key whose record it may have lost.</summary>
     /// <returns>The receipt, or else an error, or else the attempt of an acknowledged key with the collected horizon.</returns>
-    public async Task<(Receipt? Receipt, string? Error, CallAttempt? Attempt)> LookUpAsync(OpId operation, CallAttempt? attempt)
+    public async Task<(KeyRecord? KeyRecord, string? Error, CallAttempt? Attempt)> LookUpAsync(OpId operation, CallAttempt? attempt)
     {
         var finding = FindAsync(operation);
         var withHorizon = attempt is null ? null : await acknowledged.WithCollectedHorizonAsync(attempt);
@@ -75,8 +74,8 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
         if (await PeriodAsync() is var period && period < 0)
             return [];
         var answers = await Task.WhenAll(admitted.Select(operation => registers.ExecuteAsync(
-            ReceiptStateMachine.KeyOf(operation.Id),
-            ReceiptStateMachine.Write(new Receipt(operation.Settled, operation.Version, operation.Reply, period)),
+            KeyRecordStateMachine.KeyOf(operation.Id),
+            KeyRecordStateMachine.Write(new KeyRecord(operation.Settled, operation.Version, operation.Reply, period)),
             new OperationOptions(ProposeHere: true))));
         admitted.ForEach(operation => Count(operation.Settled));
         return [.. admitted.Where((_, i) => answers[i].Outcome.Kind == OutcomeKind.Done).Select(operation => operation.Id)];
@@ -84,9 +83,6 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
 
     /// <summary>Counts a record that was written for a request with this fingerprint.</summary>
     public void Count(ulong request) => (KeyedRequest.EpochOf(request) is null ? Keys : ShortLivedKeys).Wrote(1);
-
-    /// <summary>Counts records against the limit.</summary>
-    public void Wrote(int receipts) => Keys.Wrote(receipts);
 
     /// <inheritdoc cref="LedgerClient.PeriodAsync"/>
     public Task<long> PeriodAsync() => Keys.PeriodAsync();

@@ -19,6 +19,6 @@ internal readonly record struct IdempotentOperation(OpId Id, ulong Request, long
     public CallAttempt? Attempt { get; init; }
 
     /// <summary>Builds the next attempt after the register required a receipt lookup that found nothing.</summary>
-    public IdempotentOperation WithoutReceipt(in Outcome lookAgain) =>
+    public IdempotentOperation WithoutKeyRecord(in Outcome lookAgain) =>
         this with { Releases = lookAgain.Releases, MinVersion = lookAgain.RetryFrom ?? 0 };
 }

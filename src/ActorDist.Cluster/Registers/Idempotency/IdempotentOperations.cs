@@ -1,23 +1,22 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 
 namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>
-/// Implements idempotency keys for register commands. For at least <see cref="ReceiptSettings.Remember"/>, a retry on any node gets the
+/// Implements idempotency keys for register commands. For at least <see cref="IdempotencySettings.Remember"/>, a retry on any node gets the
 /// original reply and changes nothing, regardless of other writes.
 /// </summary>
 /// <remarks>
 /// A register stores its recent idempotency records inline. Before it runs out of space, they move to separate registers called receipts. A
 /// retry checks the receipts if its record may have moved.
 /// </remarks>
-internal sealed class IdempotentOperations(ConsensusClient registers, IdempotencyStore book, RegisterSettings settings) : IConsensus
+internal sealed class IdempotentOperations(ConsensusClient registers, IdempotencyStore keyStore, RegisterSettings settings) : IConsensus
 {
     /// <summary>
     /// The maximum key length in characters. It is twice the limit for clients, because features add their own prefixes and suffixes.
@@ -51,7 +50,7 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
                 return KeyedRequest.IsSame(record.Settled, fingerprint) ? record.Reply.ToArray() : null;
         }
 
-        return await book.FindAsync(id) switch
+        return await keyStore.FindAsync(id) switch
         {
             ({ } receipt, _) => KeyedRequest.IsSame(receipt.Request, fingerprint) ? receipt.Reply.ToArray() : null,
             (_, { Kind: OutcomeKind.Done }) => null,
@@ -60,7 +59,7 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
     }
 
     /// <summary>The prefix of plain step keys, which generated keys and old records have.</summary>
-    internal static string OldStepKeyPrefix(string name) => $"{name}#";
+    internal static string PlainStepKeyPrefix(string name) => $"{name}#";
 
     /// <summary>
     /// Runs the first step of a keyed request, and finds out which form of step keys the request uses. A generated key K has the step
@@ -78,13 +77,13 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
         async Task<ConsensusAnswer> TryAsync(bool isReserved)
         {
             var marked = isReserved ? options with { Request = (byte[])[.. "steps"u8, .. (options.Request ?? body).Span] } : options;
-            return await ExecuteAsync(key, body, marked, name) with { StepKeyPrefix = isReserved ? $"{name}\0step " : OldStepKeyPrefix(name) };
+            return await ExecuteAsync(key, body, marked, name) with { StepKeyPrefix = isReserved ? $"{name}\0step " : PlainStepKeyPrefix(name) };
         }
     }
 
     private async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
     {
-        var attempt = book.Acknowledged.AttemptOf(name);
+        var attempt = keyStore.Acknowledged.AttemptOf(name);
         var fingerprint = GeneratedKey.Fingerprint(name, (options.Request ?? body).Span);
         var named = new IdempotentOperation(Identity(key.Text, name), fingerprint, Releases: null) { Attempt = attempt };
         var (began, pause, isInDoubt) = (Stopwatch.GetTimestamp(), ShortestPause, false);
@@ -96,16 +95,16 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
             switch (answer.Outcome.Name)
             {
                 case NameVerdict.LookAgain:
-                    var lookup = await book.LookUpAsync(named.Id, attempt);
-                    if (lookup.Receipt is { } found)
+                    var lookup = await keyStore.LookUpAsync(named.Id, attempt);
+                    if (lookup.KeyRecord is { } found)
                         return Answered(found, named);
                     if (lookup.Error is { } error)
                         return GiveUp(OutcomeKind.Unknown, error);
-                    if (await book.ExpiredAsync(named.Request) is { } expired)
+                    if (await keyStore.ExpiredAsync(named.Request) is { } expired)
                         return GiveUp(OutcomeKind.Failed, expired);
-                    named = named.WithoutReceipt(answer.Outcome) with { Attempt = lookup.Attempt };
+                    named = named.WithoutKeyRecord(answer.Outcome) with { Attempt = lookup.Attempt };
                     break;
-                case NameVerdict.NoRoom when book.NoRoomFor(named.Request) is { } refusal:
+                case NameVerdict.NoRoom when keyStore.NoRoomFor(named.Request) is { } refusal:
                     return GiveUp(OutcomeKind.Failed, refusal);
                 case NameVerdict.Locked when isInDoubt:
                     return GiveUp(OutcomeKind.Unknown, answer.Outcome.Reason);
@@ -133,7 +132,7 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
         }
     }
 
-    private static ConsensusAnswer Answered(in Receipt receipt, in IdempotentOperation named) => new(
+    private static ConsensusAnswer Answered(in KeyRecord receipt, in IdempotentOperation named) => new(
         KeyedRequest.IsSame(receipt.Request, named.Request)
             ? new Outcome(OutcomeKind.Done, receipt.Version, receipt.Reply, Reason: null)
             : Outcome.NameReused,

@@ -1,18 +1,18 @@
 using System.Diagnostics;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 
 namespace ActorDist.Cluster.Registers.Idempotency;
 
-/// <summary>This node's view of one <see cref="ReceiptLedger"/>: the current period and the number of records.</summary>
+/// <summary>This node's view of one <see cref="KeyLedger"/>: the current period and the number of records.</summary>
 internal sealed class LedgerClient(ConsensusClient registers, RegisterKey key, TimeSpan periodLength)
 {
     private readonly Lock _lock = new();
-    private volatile View _view = new(new ReceiptLedger(-1, 0), 0, Stopwatch.GetTimestamp());
+    private volatile View _view = new(new KeyLedger(-1, 0), 0, Stopwatch.GetTimestamp());
     private long _unreported;
 
     /// <summary>The ledger as it was read last. Its period is -1 before the first read.</summary>
-    public ReceiptLedger Known => _view.Ledger;
+    public KeyLedger Known => _view.Ledger;
 
     /// <summary>The approximate number of records in the cluster.</summary>
     public long Count => Known.Count + Interlocked.Read(ref _unreported);
@@ -37,15 +37,15 @@ internal sealed class LedgerClient(ConsensusClient registers, RegisterKey key, T
     {
         var written = Interlocked.Exchange(ref _unreported, 0);
         var period = await (written == 0
-            ? ExecuteAsync(ReceiptLedgerStateMachine.Get(), new OperationOptions(ReadMode.Linearizable))
-            : ExecuteAsync(ReceiptLedgerStateMachine.Add(written), default));
+            ? ExecuteAsync(KeyLedgerStateMachine.Get(), new OperationOptions(ReadMode.Linearizable))
+            : ExecuteAsync(KeyLedgerStateMachine.Add(written), default));
         if (period < 0)
             Interlocked.Add(ref _unreported, written);
         return period;
     }
 
     /// <summary>Ends a period and sets the count, unless another node has ended it.</summary>
-    public Task AdvanceAsync(long from, long count) => ExecuteAsync(ReceiptLedgerStateMachine.Advance(from, count), default);
+    public Task AdvanceAsync(long from, long count) => ExecuteAsync(KeyLedgerStateMachine.Advance(from, count), default);
 
     private async Task<long> ExecuteAsync(byte[] command, OperationOptions options)
     {
@@ -53,7 +53,7 @@ internal sealed class LedgerClient(ConsensusClient registers, RegisterKey key, T
         var outcome = (await registers.ExecuteAsync(key, command, options)).Outcome;
         if (outcome.Kind != OutcomeKind.Done)
             return -1;
-        var ledger = ReceiptLedger.Decode(outcome.Reply.Span);
+        var ledger = KeyLedger.Decode(outcome.Reply.Span);
         lock (_lock)
         {
             if (ledger.Period >= Known.Period)
@@ -62,5 +62,5 @@ internal sealed class LedgerClient(ConsensusClient registers, RegisterKey key, T
         }
     }
 
-    private sealed record View(ReceiptLedger Ledger, long AskedAt, long PeriodSeenAt);
+    private sealed record View(KeyLedger Ledger, long AskedAt, long PeriodSeenAt);
 }

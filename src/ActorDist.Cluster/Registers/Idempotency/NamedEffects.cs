@@ -2,7 +2,7 @@ using System.Text;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
@@ -26,12 +26,12 @@ public sealed class NamedEffects
     private const int MaxReasonLength = MaxAnswer / 3;
 
     private readonly ConsensusClient _registers;
-    private readonly IdempotencyStore _book;
+    private readonly IdempotencyStore _keyStore;
 
-    internal NamedEffects(ConsensusClient registers, IdempotencyStore book) => (_registers, _book) = (registers, book);
+    internal NamedEffects(ConsensusClient registers, IdempotencyStore keyStore) => (_registers, _keyStore) = (registers, keyStore);
 
     /// <summary>The epoch to send to the client that generated this key, for its next keys. Null if there is none to send.</summary>
-    public long? EpochFor(string key) => GeneratedKey.Is(key) ? _book.Epoch : null;
+    public long? EpochFor(string key) => GeneratedKey.Is(key) ? _keyStore.Epoch : null;
 
     /// <summary>Claims an idempotency key.</summary>
     /// <param name="scope">The key's namespace, such as the object being changed.</param>
@@ -77,14 +77,14 @@ public sealed class NamedEffects
     {
         var (id, begun) = claim.Claimed!.Value;
         var ended = begun with { Reply = (byte[])[Ended, .. answer.Span] };
-        return (await ExecuteAsync(id, ReceiptStateMachine.Replace(begun, ended))).Kind == OutcomeKind.Done;
+        return (await ExecuteAsync(id, KeyRecordStateMachine.Replace(begun, ended))).Kind == OutcomeKind.Done;
     }
 
     /// <summary>Releases the key of an operation that had no effect.</summary>
     public async Task WithdrawAsync(EffectClaim claim)
     {
         if (claim.Claimed is ({ } id, { } begun))
-            await ExecuteAsync(id, ReceiptStateMachine.Withdraw(begun));
+            await ExecuteAsync(id, KeyRecordStateMachine.Withdraw(begun));
     }
 
     /// <summary>
@@ -102,14 +102,14 @@ public sealed class NamedEffects
         await FindAsync(new Attempt(scope, name, request.Span)) ?? new EffectClaim(ClaimStanding.Answered);
 
     /// <summary>True for every record of a completed quorum store or CRDT request, whose answers are kept as JSON.</summary>
-    internal static bool HasJsonAnswer(in Receipt receipt) => receipt.Reply.Span is [Ended, (byte)'{', ..];
+    internal static bool HasJsonAnswer(in KeyRecord receipt) => receipt.Reply.Span is [Ended, (byte)'{', ..];
 
     private static EffectClaim Refused(string reason) => new(ClaimStanding.Refused) { Reason = reason };
 
     private static EffectClaim NotLookedUp(Attempt attempt, string? reason) =>
         Refused(IdempotencyStore.NotLookedUp(reason)) with { RefusedAs = attempt.OutcomeWithoutLookup };
 
-    private static EffectClaim Of(in Receipt standing, Attempt attempt)
+    private static EffectClaim Of(in KeyRecord standing, Attempt attempt)
     {
         if (!attempt.IsRetryOf(standing))
             return new EffectClaim(ClaimStanding.Reused);
@@ -124,11 +124,11 @@ public sealed class NamedEffects
     }
 
     /// <summary>Looks up a key. Returns null if it is new and may be admitted.</summary>
-    private async Task<EffectClaim?> FindAsync(Attempt attempt) => await _book.FindAsync(attempt.Id) switch
+    private async Task<EffectClaim?> FindAsync(Attempt attempt) => await _keyStore.FindAsync(attempt.Id) switch
     {
         ({ } standing, _) => Of(standing, attempt),
         (_, { Kind: not OutcomeKind.Done } outcome) => NotLookedUp(attempt, outcome.Reason),
-        _ => await _book.RefusalAsync(attempt.Request) is { } refusal ? Refused(refusal) : null,
+        _ => await _keyStore.RefusalAsync(attempt.Request) is { } refusal ? Refused(refusal) : null,
     };
 
     private Task<EffectClaim> BeginAsync(Attempt attempt) => WriteAsync(attempt, [Begun, .. Guid.NewGuid().ToByteArray()]);
@@ -136,29 +136,29 @@ public sealed class NamedEffects
     private async Task<EffectClaim> WriteAsync(Attempt attempt, byte[] reply)
     {
         // At the key limit, look the key up first, because retries of existing keys must still be answered.
-        if (_book.NoRoomFor(attempt.Request) is not null && await FindAsync(attempt) is { } known)
+        if (_keyStore.NoRoomFor(attempt.Request) is not null && await FindAsync(attempt) is { } known)
             return known;
-        var period = await _book.PeriodAsync();
+        var period = await _keyStore.PeriodAsync();
         if (period < 0)
             return NotLookedUp(attempt, "no majority of the replicas answered");
-        var claim = new Receipt(attempt.Request, attempt.Canonical, reply, period);
-        var outcome = await ExecuteAsync(attempt.Id, ReceiptStateMachine.Claim(claim));
+        var claim = new KeyRecord(attempt.Request, attempt.Canonical, reply, period);
+        var outcome = await ExecuteAsync(attempt.Id, KeyRecordStateMachine.Claim(claim));
 
         // Return a claim that may have been written, so that the caller can withdraw it. Otherwise a retry would see it as begun.
         if (outcome.Kind != OutcomeKind.Done)
             return NotLookedUp(attempt, outcome.Reason) with { Claimed = outcome.Kind == OutcomeKind.Unknown ? (attempt.Id, claim) : null };
-        var standing = Receipt.Decode(outcome.Reply);
+        var standing = KeyRecord.Decode(outcome.Reply);
         if (!standing.Reply.Span.SequenceEqual(reply))
             return Of(standing, attempt);
-        _book.Count(attempt.Request);
+        _keyStore.Count(attempt.Request);
         if (reply[0] != Begun)
             return Of(standing, attempt);
-        var expired = await _book.ExpiredAsync(attempt.Request);
+        var expired = await _keyStore.ExpiredAsync(attempt.Request);
         return (expired is null ? new EffectClaim(ClaimStanding.Mine) : Refused(expired)) with { Claimed = (attempt.Id, claim) };
     }
 
     private async Task<Outcome> ExecuteAsync(OpId id, byte[] command) => (await _registers.ExecuteAsync(
-        ReceiptStateMachine.KeyOf(id), command, new OperationOptions(ProposeHere: true))).Outcome;
+        KeyRecordStateMachine.KeyOf(id), command, new OperationOptions(ProposeHere: true))).Outcome;
 
     private sealed class Attempt(string scope, string name, ReadOnlySpan<byte> request)
     {
@@ -168,10 +168,10 @@ public sealed class NamedEffects
 
         public OutcomeKind OutcomeWithoutLookup { get; } = GeneratedKey.OutcomeWithoutLookup(name);
 
-        /// <summary>Hash of the canonical form, or 0. It is stored as <see cref="Receipt.Version"/>, which claims do not use otherwise.</summary>
+        /// <summary>Hash of the canonical form, or 0. It is stored as <see cref="KeyRecord.Version"/>, which claims do not use otherwise.</summary>
         public long Canonical { get; init; }
 
-        public bool IsRetryOf(in Receipt receipt) =>
+        public bool IsRetryOf(in KeyRecord receipt) =>
             Canonical != 0 && receipt.Version != 0 ? Canonical == receipt.Version : KeyedRequest.IsSame(receipt.Request, Request);
     }
 }

@@ -3,6 +3,7 @@ using System.Text;
 using ActorDist.Cluster.Commands;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;

@@ -1,12 +1,12 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Events.Tracing;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 
 /// <summary>The <c>register</c> palette, which accesses linearizable registers from the command line.</summary>
-public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : CommandPaletteHandler(Definition)
+internal sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>register</c>.</summary>
     public static CommandPalette Definition { get; } = new("register", "reads, writes, lists and watches linearizable keys",
@@ -67,7 +67,7 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
         argument.WithName("version").WithDescription("requires this version; 0 requires an absent register").WithSwitch("--if-version");
 
     private static void Id(ArgumentDefinitionBuilder argument) =>
-        argument.WithName("id").WithDescription($"the idempotency key: {ReceiptSettings.Promise}")
+        argument.WithName("id").WithDescription($"the idempotency key: {IdempotencySettings.Promise}")
             .WithSwitch("-i").WithSwitch("-I").WithSwitch("--id");
 
     private static void GeneratedId(ArgumentDefinitionBuilder argument)

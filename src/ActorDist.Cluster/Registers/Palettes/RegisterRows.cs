@@ -4,6 +4,7 @@ using System.Text.Unicode;
 using ActorDist.Cluster.Commands;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 

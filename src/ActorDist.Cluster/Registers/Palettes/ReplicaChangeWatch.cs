@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Core.Consensus;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;

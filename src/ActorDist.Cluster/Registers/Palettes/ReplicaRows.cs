@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ActorDist.Cluster.Commands;
 using ActorDist.Core.Consensus;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;

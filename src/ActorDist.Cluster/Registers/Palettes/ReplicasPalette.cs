@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Registers.Palettes;
 
 /// <summary>The <c>replicas</c> palette, which shows and changes the replica set.</summary>
-public sealed class ReplicasPalette(IReplicas replicas) : CommandPaletteHandler(Definition)
+internal sealed class ReplicasPalette(IReplicas replicas) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>replicas</c>.</summary>
     public static CommandPalette Definition { get; } = new("replicas", "the replica set, which changes only by operator command",

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Unicode;
-using ActorDist.Terminal;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 

@@ -31,7 +31,7 @@ internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory direc
             .Where(member => cluster.FailureDetector.IsAvailable(member.Address))
             .Where(member => cluster.IsParticipant(member, directory)).Select(member => member.UniqueAddress).ToList();
         // A node that has just joined cannot count the replicas yet, so it relies on the members that let it in.
-        var isServing = replicas.Current?.IsMajority(heard) == true || now - _servingHeardAt <= Core.Consensus.Rejoining.Fresh;
+        var isServing = replicas.Current?.IsMajority(heard) == true || now - _servingHeardAt <= ActorDist.Core.Consensus.Returning.Rejoining.Fresh;
         return replicas.ResolvesPartitions && isServing
             ? here with { MustReach = heard.ConvertAll(member => member.Address) }
             : here;

@@ -1,11 +1,12 @@
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
 using Akka.Event;
 
 namespace ActorDist.Cluster.Registers.Rejoining;
 
 /// <summary>Reports why this node has not joined, and which other clusters it has found, in the log and on the board.</summary>
-internal sealed class JoinStatus(JoinBoard board, Core.Consensus.Rejoining rejoining, ILoggingAdapter log)
+internal sealed class JoinStatus(JoinBoard board, ActorDist.Core.Consensus.Returning.Rejoining rejoining, ILoggingAdapter log)
 {
     private string? _loggedWait;
 

@@ -16,9 +16,6 @@ internal sealed class PeersFile(string directory)
     private SortedDictionary<ReplicaId, (string Host, int Port)> _peers = [];
     private bool _isSaved = true;
 
-    /// <summary>The replica IDs that have a known address.</summary>
-    public IReadOnlyCollection<ReplicaId> Disks => _peers.Keys;
-
     /// <summary>Reads the file.</summary>
     public static PeersFile Load(string directory)
     {

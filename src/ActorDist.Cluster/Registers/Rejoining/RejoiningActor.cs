@@ -4,6 +4,8 @@ using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
+using ActorDist.Core.Consensus.Returning;
 using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.Cluster;
@@ -13,7 +15,7 @@ using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;
 
 namespace ActorDist.Cluster.Registers.Rejoining;
 
-/// <summary>Runs the <see cref="Core.Consensus.Rejoining"/> protocol, and persists the peers' addresses.</summary>
+/// <summary>Runs the <see cref="ActorDist.Core.Consensus.Returning.Rejoining"/> protocol, and persists the peers' addresses.</summary>
 internal sealed class RejoiningActor : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user. Peers address it by this name.</summary>
@@ -41,7 +43,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private readonly Dictionary<Address, ReplicaId> _lastDiskAt = [];
     private readonly HashSet<Address> _reachable = [];
     private readonly HashSet<ReplicaId> _withMajority = [];
-    private readonly Core.Consensus.Rejoining _rejoining = new();
+    private readonly ActorDist.Core.Consensus.Returning.Rejoining _rejoining = new();
     private readonly Parts _parts;
     private readonly JoinGate _gate;
     private readonly JoinRepeater _repeater;
@@ -177,7 +179,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
 
         // Poll quickly during bootstrap, so that the peers' addresses are saved even if the node is killed right afterwards.
         var isFounding = IsMember && step.Says.Standing.Configuration.Epoch == 0;
-        var hasHeardLately = Environment.TickCount64 - _lastHeard < Core.Consensus.Rejoining.Fresh;
+        var hasHeardLately = Environment.TickCount64 - _lastHeard < ActorDist.Core.Consensus.Returning.Rejoining.Fresh;
         if (isSettled)
             _pause = missing.Count == 0 || !isKnown ? SettledPause : DoubledPause(LongestPause);
         else
@@ -269,7 +271,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private void ActOnQuarantine(Address peer, bool isOutside)
     {
         var isUp = _cluster.SelfMember.Status is MemberStatus.Up;
-        Do(Core.Consensus.Rejoining.AfterQuarantine(Look(Together()).Says, isUp, $"{peer.Host}:{peer.Port}", isOutside));
+        Do(ActorDist.Core.Consensus.Returning.Rejoining.AfterQuarantine(Look(Together()).Says, isUp, $"{peer.Host}:{peer.Port}", isOutside));
     }
 
     private void Do(RejoiningStep step)
@@ -292,7 +294,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         {
             _status.ReportWait(waited);
             if (now - _began > StartupGrace)
-                AskAsBefore(now);
+                JoinThroughSilentPeers(now);
         }
         else if (step.Join is { } member && _gate.Waits(_heard[member], now) is { } connection)
         {
@@ -330,7 +332,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     /// Falls back to Akka's seed joining for reachable peers that do not answer this protocol. Akka would keep
     /// retrying an unreachable peer, and bypass the <see cref="JoinGate"/> when that link heals.
     /// </summary>
-    private void AskAsBefore(long now)
+    private void JoinThroughSilentPeers(long now)
     {
         var silent = _reachable.Where(peer => !_heard.ContainsValue(peer)).ToList();
         if (silent.Count > 0)

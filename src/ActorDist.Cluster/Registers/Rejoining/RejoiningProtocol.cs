@@ -1,4 +1,4 @@
-using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Returning;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Rejoining;

@@ -1,5 +1,7 @@
 using System.Text;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Encoding;
 

@@ -2,6 +2,7 @@ using System.Text;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Registers.Replication;

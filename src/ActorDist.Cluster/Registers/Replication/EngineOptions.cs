@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Proposing;
 using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Registers.Replication;

@@ -3,6 +3,7 @@ using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers.Channel;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Repair;
 
 namespace ActorDist.Cluster.Registers.Replication;
 

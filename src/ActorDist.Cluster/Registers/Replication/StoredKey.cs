@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Collection;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.Transactions;
 
@@ -18,7 +19,7 @@ internal readonly record struct StoredKey(RegisterKey Key, Tombstone? Tombstone,
         : [];
 
     public static StoredKey From(RegisterKey key, RegisterState state) =>
-        new(key, Core.Consensus.Tombstone.OfUnused(key, state), state.IsTombstone ? [.. state.Keyed] : [])
+        new(key, ActorDist.Core.Consensus.Collection.Tombstone.OfUnused(key, state), state.IsTombstone ? [.. state.Keyed] : [])
         {
             Holders = [.. HoldersOf(state).Select(holder => holder.Transaction)],
         };

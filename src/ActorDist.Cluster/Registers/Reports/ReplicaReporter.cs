@@ -1,5 +1,7 @@
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Proposing;
 using ActorDist.Core.StateMachines;
 using Akka.Actor;
 using static ActorDist.Cluster.Registers.Reports.ReplicaProtocol;

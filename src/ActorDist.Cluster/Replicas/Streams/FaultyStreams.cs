@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Core.Consensus;
+using ActorDist.Faults.Table;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Replicas.Streams;

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Cluster.Membership;
 using ActorDist.Core.Consensus;
+using ActorDist.Faults.Table;
 
 namespace ActorDist.Cluster.Replicas.Streams;
 

@@ -7,6 +7,7 @@ using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Core.Transactions;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Transactions.Palettes;

@@ -1,13 +1,13 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Transactions;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Transactions.Palettes;
 
 /// <summary>The <c>txn</c> palette, which runs transactions from the command line.</summary>
-public sealed class TransactionPalette(ITransactions transactions, IConsensus consensus) : CommandPaletteHandler(Definition)
+internal sealed class TransactionPalette(ITransactions transactions, IConsensus consensus) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>txn</c>.</summary>
     public static CommandPalette Definition { get; } = new("txn", "reads and writes several registers atomically",
@@ -23,7 +23,7 @@ public sealed class TransactionPalette(ITransactions transactions, IConsensus co
                 .WithSwitch("-t").WithSwitch("-T").WithSwitch("--then"))
             .WithArgument(b => b.WithName("else").WithDescription("steps if a condition is false")
                 .WithSwitch("-e").WithSwitch("-E").WithSwitch("--else"))
-            .WithArgument(b => b.WithName("id").WithDescription($"the idempotency key: {ReceiptSettings.Promise}")
+            .WithArgument(b => b.WithName("id").WithDescription($"the idempotency key: {IdempotencySettings.Promise}")
                 .WithSwitch("-i").WithSwitch("-I").WithSwitch("--id").IsGeneratedKey())
             .WithArgument(b => b.WithName("isolation").WithDescription($"the isolation level: {string.Join(", ", IsolationLevels.Names)}")
                 .WithSwitch("-l").WithSwitch("-L").WithSwitch("--isolation"))

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
-namespace ActorDist.Core.Consensus;
+
+namespace ActorDist.Core.Consensus.Accepting;
 
 /// <summary>
 /// A lower bound left by garbage collection. For a register without a record, the acceptor accepts only higher ballots and starts above
@@ -8,7 +9,7 @@ namespace ActorDist.Core.Consensus;
 /// <param name="Ballot">Above every ballot used on a collected tombstone.</param>
 /// <param name="Version">Not below the version of any collected tombstone.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct Floor(Ballot Ballot, long Version)
+internal readonly record struct Floor(Ballot Ballot, long Version)
 {
     /// <summary>The component-wise maximum of two floors.</summary>
     public static Floor Max(Floor left, Floor right) =>

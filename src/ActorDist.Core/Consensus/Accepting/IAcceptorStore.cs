@@ -1,11 +1,11 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Accepting;
 
 /// <summary>
 /// A replica's storage. Reads return the last saved value, even if it is not durable yet. Writes return the number of their group commit.
 /// Commits are numbered from 1 and become durable in order. The store's owner syncs them and then calls <see cref="Replica.Durable"/>. If a
 /// commit fails, the node must stop, because the disk's state is unknown.
 /// </summary>
-public interface IAcceptorStore
+internal interface IAcceptorStore
 {
     /// <summary>Number of the last commit that is durable.</summary>
     long DurableCommit { get; }

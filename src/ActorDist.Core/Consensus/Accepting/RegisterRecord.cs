@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Accepting;
 
 /// <summary>An acceptor's stored record of one register. Immutable.</summary>
 /// <param name="Promised">Lower ballots are refused.</param>
@@ -6,7 +6,7 @@ namespace ActorDist.Core.Consensus;
 /// <param name="State">The accepted <see cref="StateMachines.RegisterState"/>, encoded.</param>
 /// <param name="Chosen">The highest ballot that this replica knows to be chosen.</param>
 /// <param name="ChosenState">The chosen state, encoded. Empty if it is the accepted state.</param>
-public sealed record RegisterRecord(
+internal sealed record RegisterRecord(
     Ballot Promised, Ballot Accepted, ReadOnlyMemory<byte> State, Ballot Chosen, ReadOnlyMemory<byte> ChosenState)
 {
     /// <summary>A register that this acceptor has never heard of.</summary>

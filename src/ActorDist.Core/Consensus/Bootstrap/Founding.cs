@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Bootstrap;
 
 /// <summary>
 /// Bootstraps a cluster's first configuration exactly once. The first seed waits until every member reports that it has no configuration.
@@ -11,7 +11,7 @@ namespace ActorDist.Core.Consensus;
 /// </summary>
 /// <param name="isFounder">Whether this node is the first seed.</param>
 /// <param name="replicas">The planned number of replicas.</param>
-public sealed class Founding(bool isFounder, int replicas)
+internal sealed class Founding(bool isFounder, int replicas)
 {
     private readonly Dictionary<ReplicaId, Standing> _heard = [];
 

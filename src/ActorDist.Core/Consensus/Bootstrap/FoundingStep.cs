@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Bootstrap;
 
 /// <summary>A node's next bootstrap actions. Perform them in the order of the properties.</summary>
-public sealed record FoundingStep
+internal sealed record FoundingStep
 {
     /// <summary>Nothing is left to do.</summary>
     public static FoundingStep Nothing { get; } = new();

@@ -1,7 +1,7 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Collection;
 
 /// <summary>The phase of a tombstone collection.</summary>
-public enum CollectionPhase
+internal enum CollectionPhase
 {
     /// <summary>No collection has been requested on this replica.</summary>
     Idle,

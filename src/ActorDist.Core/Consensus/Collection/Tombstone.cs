@@ -1,12 +1,12 @@
 using ActorDist.Core.StateMachines;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Collection;
 
 /// <summary>Identifies an observed tombstone. It no longer matches once the register changes or records another operation.</summary>
 /// <param name="Key">The register.</param>
 /// <param name="Version">Its version.</param>
 /// <param name="Last">The last operation that the register recorded.</param>
-public readonly record struct Tombstone(RegisterKey Key, long Version, OpId Last)
+internal readonly record struct Tombstone(RegisterKey Key, long Version, OpId Last)
 {
     /// <summary>The horizon of its acknowledged keys, which must be stored before it is collected. 0 if it has none.</summary>
     internal long CallHorizon { get; init; }

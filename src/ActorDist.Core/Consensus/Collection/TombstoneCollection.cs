@@ -1,3 +1,4 @@
+using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.Consensus.Proposing;
 using ActorDist.Core.StateMachines;
 using static ActorDist.Core.Consensus.RegisterProtocol;

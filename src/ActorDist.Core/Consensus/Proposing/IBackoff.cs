@@ -1,7 +1,7 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>The delay after a conflict with another proposer.</summary>
-public interface IBackoff
+internal interface IBackoff
 {
     /// <summary>Milliseconds before the next attempt.</summary>
     /// <param name="attempt">1 after the first conflict, and so on.</param>

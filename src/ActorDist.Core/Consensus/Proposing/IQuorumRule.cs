@@ -1,7 +1,7 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>Decides whether votes form a quorum.</summary>
-public interface IQuorumRule
+internal interface IQuorumRule
 {
     /// <summary>Whether these votes make a quorum of the configuration.</summary>
     /// <param name="configuration">The configuration in force.</param>

@@ -1,7 +1,7 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>Decides whether a quorum read can return without a write-back.</summary>
-public interface IReadRule
+internal interface IReadRule
 {
     /// <summary>Whether the value with the highest accepted ballot is known to be chosen.</summary>
     /// <param name="configuration">The current configuration.</param>

@@ -1,4 +1,4 @@
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>
 /// Exponential with full jitter, without which duelling proposers stay in step. The randomness is the caller's, so that a simulation
@@ -7,7 +7,7 @@ namespace ActorDist.Core.Consensus;
 /// <param name="shortest">Upper bound of the first delay, in milliseconds.</param>
 /// <param name="longest">Upper bound of all delays, in milliseconds.</param>
 /// <param name="unit">Uniform in [0, 1).</param>
-public sealed class JitteredBackoff(long shortest, long longest, Func<double> unit) : IBackoff
+internal sealed class JitteredBackoff(long shortest, long longest, Func<double> unit) : IBackoff
 {
     private const int MaxDoublings = 16;
 

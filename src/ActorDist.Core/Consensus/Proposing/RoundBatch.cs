@@ -165,7 +165,7 @@ internal sealed class RoundBatch(ReplicaOptions options)
         else if (item.Request.Restored is { } restored)
             evaluation.Restore(restored, item.Request.IsOfThisCluster);
         else
-            evaluation.Release(item.Request.Receipted);
+            evaluation.Release(item.Request.Archived);
     }
 
     private static Outcome OutcomeOf(Pending item, RegisterState state)

@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Proposing;
 
 /// <summary>Diagnostics for a register's current round.</summary>
 /// <param name="Key">The register's key.</param>
@@ -11,7 +11,7 @@ namespace ActorDist.Core.Consensus;
 /// <param name="Requests">Requests in the round.</param>
 /// <param name="Waiting">Requests waiting for the next one.</param>
 /// <param name="Conflicts">Attempts lost to other proposers.</param>
-public readonly record struct RoundStatus(
+internal readonly record struct RoundStatus(
     RegisterKey Key, string Phase, Ballot Ballot, uint Heard, uint Refused, int Requests, int Waiting, int Conflicts)
 {
     /// <summary>A one-line summary.</summary>

@@ -1,10 +1,10 @@
 using System.Text;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Reconfiguring;
 
 /// <summary>The binary form of a <see cref="Configuration"/>: format, epoch, then each member with the sets it is in.</summary>
-public static class ConfigurationEncoding
+internal static class ConfigurationEncoding
 {
     private const byte Format = 1;
     private const byte InOld = 1;

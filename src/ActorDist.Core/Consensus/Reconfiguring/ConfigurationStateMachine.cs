@@ -1,13 +1,13 @@
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Reconfiguring;
 
 /// <summary>
 /// Kind <c>replicas</c>: the one register that holds the configuration. It goes from stable to joint and from joint to stable, one
 /// epoch at a time, so at most one configuration exists per epoch.
 /// </summary>
-public sealed class ConfigurationStateMachine : IStateMachine
+internal sealed class ConfigurationStateMachine : IStateMachine
 {
     private const byte Format = 1;
     private const byte GetOperation = 0;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Reconfiguring;
 
 /// <summary>
 /// Decides when the stores other than the registers are ready for the old replicas to leave. First, every reachable node adopts the joint
@@ -11,7 +11,7 @@ namespace ActorDist.Core.Consensus;
 /// </summary>
 /// <param name="joint">The joint configuration.</param>
 /// <param name="patience">The timeout for unreachable replicas, in milliseconds.</param>
-public sealed class StoreHandOver(Configuration joint, long patience)
+internal sealed class StoreHandOver(Configuration joint, long patience)
 {
     private readonly Dictionary<ReplicaId, StoreReport> _reports = [];
     private readonly HashSet<ReplicaId> _participants = [];
@@ -80,10 +80,10 @@ public sealed class StoreHandOver(Configuration joint, long patience)
 /// <param name="FollowedEpoch">All of the node's stores use this epoch or a later one.</param>
 /// <param name="Round">The last handover round started in that epoch, or 0.</param>
 /// <param name="Owed">A description of the outstanding transfers, or null.</param>
-public sealed record StoreReport(long FollowedEpoch, long Round, string? Owed);
+internal sealed record StoreReport(long FollowedEpoch, long Round, string? Owed);
 
 /// <summary>The coordinator's next step in the store handover.</summary>
-public sealed record HandOverStep
+internal sealed record HandOverStep
 {
     /// <summary>The handover round that every node must start, or 0 for none.</summary>
     public long Round { get; init; }

@@ -1,3 +1,5 @@
+using ActorDist.Core.Consensus.Accepting;
+
 namespace ActorDist.Core.Consensus.Repair;
 
 /// <summary>

@@ -1,6 +1,6 @@
 using ActorDist.Core.Consensus.Accepting;
 using static ActorDist.Core.Consensus.RegisterProtocol;
-using static ActorDist.Core.Consensus.RepairProtocol;
+using static ActorDist.Core.Consensus.Repair.RepairProtocol;
 
 namespace ActorDist.Core.Consensus.Repair;
 

@@ -1,8 +1,7 @@
 using System.Runtime.InteropServices;
-using ActorDist.Core.Consensus.Repair;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Repair;
 
 /// <summary>The messages of <see cref="ReplicaRepair"/>.</summary>
 internal static class RepairProtocol

@@ -1,7 +1,7 @@
 using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.Consensus.Reconfiguring;
 using static ActorDist.Core.Consensus.RegisterProtocol;
-using static ActorDist.Core.Consensus.RepairProtocol;
+using static ActorDist.Core.Consensus.Repair.RepairProtocol;
 
 namespace ActorDist.Core.Consensus.Repair;
 

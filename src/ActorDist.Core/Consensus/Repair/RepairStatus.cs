@@ -1,6 +1,4 @@
-using ActorDist.Core.Consensus.Repair;
-
-namespace ActorDist.Core.Consensus;
+namespace ActorDist.Core.Consensus.Repair;
 
 /// <summary>How a replica compares with its peers. Times are milliseconds on the replica's clock.</summary>
 /// <param name="Peers">Empty outside the replica set and while that set changes.</param>

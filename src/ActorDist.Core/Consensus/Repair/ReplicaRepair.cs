@@ -1,6 +1,6 @@
 using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.Consensus.Reconfiguring;
-using static ActorDist.Core.Consensus.RepairProtocol;
+using static ActorDist.Core.Consensus.Repair.RepairProtocol;
 
 namespace ActorDist.Core.Consensus.Repair;
 

@@ -4,7 +4,7 @@ namespace ActorDist.Core.Crdts.Causal;
 
 /// <summary>A dot store and its causal context (Almeida, Shoker and Baquero 2018, section 7.3).</summary>
 /// <typeparam name="TStore">The store.</typeparam>
-public sealed class CausalState<TStore>
+internal sealed class CausalState<TStore>
     where TStore : class, IDotStore<TStore>
 {
     private CausalState(TStore store, CausalContext context) => (Store, Context) = (store, context);

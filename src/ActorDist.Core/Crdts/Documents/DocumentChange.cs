@@ -8,7 +8,7 @@ namespace ActorDist.Core.Crdts.Documents;
 /// <param name="Splices">The edits in order. Each position refers to the text after the previous edit.</param>
 /// <param name="Session">The author's session, or null if the change came from another node.</param>
 /// <param name="By">The nodes on which it was written.</param>
-public sealed record DocumentChange(DocumentRevision Revision, IReadOnlyList<TextSplice> Splices, string? Session, IReadOnlyList<string> By)
+internal sealed record DocumentChange(DocumentRevision Revision, IReadOnlyList<TextSplice> Splices, string? Session, IReadOnlyList<string> By)
 {
     /// <summary>The IDs of the inserted characters that no later splice deletes, in text order.</summary>
     internal IReadOnlyList<(Dot First, int Length)> Inserted { get; init; } = [];

@@ -4,7 +4,7 @@ namespace ActorDist.Core.Crdts.Documents;
 /// Tracks the users who have a document open, on this node and as reported by others. Kept in memory only. Reports expire.
 /// </summary>
 /// <param name="node">The node.</param>
-public sealed class DocumentPresence(string node)
+internal sealed class DocumentPresence(string node)
 {
     /// <summary>How long another node's report stays valid.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);

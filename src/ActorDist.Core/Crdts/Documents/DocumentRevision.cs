@@ -7,7 +7,7 @@ namespace ActorDist.Core.Crdts.Documents;
 /// <param name="Epoch">A cluster-wide unique ID, assigned when the node opens the document.</param>
 /// <param name="Number">The number of changes since then.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct DocumentRevision(ulong Epoch, long Number)
+internal readonly record struct DocumentRevision(ulong Epoch, long Number)
 {
     /// <summary>The next revision.</summary>
     public DocumentRevision Next => this with { Number = Number + 1 };

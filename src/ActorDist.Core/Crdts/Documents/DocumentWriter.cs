@@ -5,4 +5,4 @@ namespace ActorDist.Core.Crdts.Documents;
 /// <param name="Name">The user's display name.</param>
 /// <param name="Node">The node that serves the page.</param>
 /// <param name="Index">The cursor position, in UTF-16 units.</param>
-public sealed record DocumentWriter(string Session, string Name, string Node, int Index);
+internal sealed record DocumentWriter(string Session, string Name, string Node, int Index);

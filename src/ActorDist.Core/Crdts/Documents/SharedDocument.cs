@@ -1,4 +1,3 @@
-using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Text;
 
 namespace ActorDist.Core.Crdts.Documents;
@@ -8,7 +7,7 @@ namespace ActorDist.Core.Crdts.Documents;
 /// its revision. It must have the latest revision to edit, because edits use positions.
 /// </summary>
 /// <param name="epoch">A unique ID for this opening of the document.</param>
-public sealed class SharedDocument(ulong epoch)
+internal sealed class SharedDocument(ulong epoch)
 {
     /// <summary>Maximum number of changes kept for reconnecting clients.</summary>
     public const int MaxKept = 256;
@@ -25,9 +24,6 @@ public sealed class SharedDocument(ulong epoch)
 
     /// <summary>The text now.</summary>
     public string Text => State.IsFrozen ? State.Value : _document.ToString();
-
-    /// <summary>The operations that the text is made of.</summary>
-    public VectorClock Version => _document.Version;
 
     /// <summary>The newest state that was taken.</summary>
     internal ReplicatedText State { get; private set; } = ReplicatedText.Empty;

@@ -8,7 +8,7 @@ namespace ActorDist.Core.Crdts.Operations;
 /// converge. It is encoded as an empty payload or state, which no CRDT produces otherwise.
 /// </summary>
 /// <param name="create">Creates the CRDT's initial state.</param>
-public sealed class DeletableObject(Func<IDelivery> create) : IDelivery
+internal sealed class DeletableObject(Func<IDelivery> create) : IDelivery
 {
     /// <summary>The object; empty once it is deleted.</summary>
     public IDelivery Object { get; private set; } = create();

@@ -9,7 +9,7 @@ namespace ActorDist.Core.Crdts.Operations;
 /// Elements keyed by the dots of the operations that added them. An operation removes the dots that its origin observed and may add one
 /// element. Causal delivery puts each add before its removal, so no tombstones or causal context are needed.
 /// </summary>
-public abstract class DottedElements : IDelivery
+internal abstract class DottedElements : IDelivery
 {
     private protected DottedElements()
     {

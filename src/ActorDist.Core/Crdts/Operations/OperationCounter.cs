@@ -7,7 +7,7 @@ namespace ActorDist.Core.Crdts.Operations;
 /// An operation-based counter (Shapiro et al. 2011, specification 5). It cannot detect duplicates, so it requires exactly-once delivery.
 /// Its state-based counterpart is <see cref="Counters.ResettableCounter"/> without resets.
 /// </summary>
-public sealed class OperationCounter : IDelivery
+internal sealed class OperationCounter : IDelivery
 {
     /// <summary>The value.</summary>
     public Int128 Value { get; private set; }

@@ -4,7 +4,7 @@ namespace ActorDist.Core.Crdts.Operations;
 /// An operation-based multi-value register. A write replaces the values that its origin observed. Its state-based counterpart is
 /// <see cref="Registers.MultiValueRegister"/>.
 /// </summary>
-public sealed class OperationRegister : DottedElements
+internal sealed class OperationRegister : DottedElements
 {
     /// <summary>The sorted, distinct values. Concurrent writes leave several.</summary>
     public IReadOnlyList<string> Values => [.. Entries.Values.Distinct().Order().Select(value => value.Text)];

@@ -4,7 +4,7 @@ namespace ActorDist.Core.Crdts.Operations;
 /// An operation-based observed-remove set (Shapiro et al. 2011, specification 15). An add wins over a concurrent remove. Its state-based
 /// counterpart is <see cref="Sets.AddWinsSet"/>.
 /// </summary>
-public sealed class OperationSet : DottedElements
+internal sealed class OperationSet : DottedElements
 {
     /// <summary>The sorted elements.</summary>
     public IEnumerable<string> Elements => Entries.Values.Distinct().Order().Select(element => element.Text);

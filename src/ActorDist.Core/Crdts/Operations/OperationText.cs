@@ -9,7 +9,7 @@ namespace ActorDist.Core.Crdts.Operations;
 /// <see cref="TextState"/>. Building an operation also applies it, so the caller must broadcast it or recreate the replica.
 /// </summary>
 /// <param name="origin">The origin of local edits. See <see cref="TextDocument(Origin)"/>.</param>
-public sealed class OperationText(Origin origin) : IDelivery
+internal sealed class OperationText(Origin origin) : IDelivery
 {
     /// <summary>Maximum number of UTF-16 units that one operation inserts or deletes, so that its payload stays below a frame.</summary>
     public const int MaxEdit = 8 * 1024;

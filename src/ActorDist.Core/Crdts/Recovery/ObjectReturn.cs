@@ -1,6 +1,6 @@
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Core.Crdts.Returning;
+namespace ActorDist.Core.Crdts.Recovery;
 
 /// <summary>
 /// Decides whether a returning node may merge its CRDTs with the cluster's. Updates from an ended incarnation are eventually reassigned to
@@ -9,7 +9,7 @@ namespace ActorDist.Core.Crdts.Returning;
 /// </summary>
 /// <param name="used">The cluster uptime when this node left, in milliseconds.</param>
 /// <param name="marksLast">The guaranteed lifetime of a pruning marker, in milliseconds.</param>
-public sealed class ObjectReturn(long used, long marksLast)
+internal sealed class ObjectReturn(long used, long marksLast)
 {
     private readonly Dictionary<ReplicaId, long> _heard = [];
 

@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Placing;
 
 namespace ActorDist.Core.Quorum.Coordinating;
 

@@ -1,8 +1,8 @@
 using ActorDist.Core.Consensus;
-using ActorDist.Core.Quorum.Coordinating;
+using ActorDist.Core.Quorum.Placing;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Coordinating;
 
 /// <summary>
 /// The coordinator role without a replica around it. It has no store, so messages to this node's own replica go into the outbox like any

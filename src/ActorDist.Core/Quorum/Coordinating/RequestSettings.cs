@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Core.Quorum.Placing;
 
 namespace ActorDist.Core.Quorum.Coordinating;
 

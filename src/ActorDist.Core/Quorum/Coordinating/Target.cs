@@ -1,4 +1,6 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Placing;
 
 namespace ActorDist.Core.Quorum.Coordinating;
 

@@ -1,5 +1,6 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum.Repairing;
+using ActorDist.Core.Quorum.Storing;
 
 namespace ActorDist.Core.Quorum.HandingOff;
 

@@ -1,10 +1,10 @@
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Objects;
 
 /// <summary>Concurrent values with a dot each.</summary>
-public sealed class DottedObject : VersionedObject
+internal sealed class DottedObject : VersionedObject
 {
     private Sibling[]? _siblings;
 

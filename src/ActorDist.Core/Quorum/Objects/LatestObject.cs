@@ -1,12 +1,12 @@
 using ActorDist.Core.Clocks;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Objects;
 
 /// <summary>A last-write-wins object, which keeps only the write with the highest timestamp.</summary>
 /// <param name="writtenAt">The write's timestamp.</param>
 /// <param name="origin">The replica that stamped the write. It breaks ties.</param>
 /// <param name="content">The value or tombstone.</param>
-public sealed class LatestObject(HybridTimestamp writtenAt, Origin origin, Content content) : VersionedObject
+internal sealed class LatestObject(HybridTimestamp writtenAt, Origin origin, Content content) : VersionedObject
 {
     /// <summary>The write's timestamp.</summary>
     public HybridTimestamp WrittenAt { get; } = writtenAt;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using ActorDist.Core.Clocks;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Objects;
 
 /// <summary>
 /// Siblings that share one vector clock keyed by server, as in Riak before dotted version vectors. The clock cannot tell which siblings a
@@ -10,7 +10,7 @@ namespace ActorDist.Core.Quorum;
 /// </summary>
 /// <param name="clock">The history of all values together.</param>
 /// <param name="contents">The values, each once.</param>
-public sealed class PlainObject(VectorClock clock, IEnumerable<Content> contents) : VersionedObject
+internal sealed class PlainObject(VectorClock clock, IEnumerable<Content> contents) : VersionedObject
 {
     /// <summary>The history of all values together.</summary>
     public VectorClock Clock { get; } = clock;

@@ -1,12 +1,12 @@
 using ActorDist.Core.Clocks;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Objects;
 
 /// <summary>
 /// What a replica holds for a key: the concurrent values and the history they have. Merging is commutative, idempotent and, but for
 /// <see cref="PlainObject"/>, associative, so replicas may exchange states in any order and any number of times. Immutable.
 /// </summary>
-public abstract class VersionedObject
+internal abstract class VersionedObject
 {
     private ulong? _digest;
 

@@ -1,10 +1,10 @@
 using ActorDist.Core.Clocks;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Objects;
 
 /// <summary>Binary form of an object, on disk and on the wire: version, mode, then what the mode keeps.</summary>
-public static class VersionedObjectEncoding
+internal static class VersionedObjectEncoding
 {
     /// <summary>Maximum number of values accepted when decoding.</summary>
     public const int MaxValues = 64 * 1024;

@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Objects;
 using ActorDist.Core.Quorum.Storing;
 
 namespace ActorDist.Core.Quorum.Repairing;

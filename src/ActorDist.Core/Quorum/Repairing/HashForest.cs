@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Placing;
 
 namespace ActorDist.Core.Quorum.Repairing;
 

@@ -1,6 +1,7 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum.Placing;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Storing;
 
 /// <summary>The inputs that determine the primaries of every key.</summary>
 /// <param name="Ring">The replicas.</param>

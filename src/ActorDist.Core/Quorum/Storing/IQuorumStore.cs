@@ -1,13 +1,13 @@
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Storing;
 
 /// <summary>
 /// A quorum replica's storage. Reads return the last saved value, even if it is not durable yet. Writes return the number of their group
 /// commit. Commits are atomic, numbered from 1 and become durable in order. All writes of one step share a commit. The store's owner syncs
 /// it and then calls <see cref="QuorumReplica.Durable"/>. If a commit fails, the node must stop, because the disk's state is unknown.
 /// </summary>
-public interface IQuorumStore
+internal interface IQuorumStore
 {
     /// <summary>Number of the last commit that is durable.</summary>
     long DurableCommit { get; }

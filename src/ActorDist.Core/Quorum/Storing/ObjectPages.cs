@@ -1,9 +1,9 @@
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Storing;
 
 /// <summary>Reads a quorum store a page at a time.</summary>
-public static class ObjectPages
+internal static class ObjectPages
 {
     /// <summary>Creates an empty page, limited by object count and value bytes.</summary>
     public static RecordPage<QuorumKey, QuorumRecord> Of(int objects, long bytes) => new(objects, bytes, static record => record.Object.ValueBytes);

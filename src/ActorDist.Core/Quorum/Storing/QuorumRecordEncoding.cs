@@ -1,9 +1,10 @@
+using ActorDist.Core.Quorum.Objects;
 using ActorDist.Core.StateMachines.Encoding;
 
-namespace ActorDist.Core.Quorum;
+namespace ActorDist.Core.Quorum.Storing;
 
 /// <summary>Binary form of a <see cref="QuorumRecord"/>: the epoch, then the object.</summary>
-public static class QuorumRecordEncoding
+internal static class QuorumRecordEncoding
 {
     /// <summary>Encodes.</summary>
     public static byte[] Encode(QuorumRecord record)

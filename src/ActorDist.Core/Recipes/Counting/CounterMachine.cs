@@ -4,7 +4,7 @@ namespace ActorDist.Core.Recipes.Counting;
 /// Kind <c>counter</c>: a 64-bit integer. An addition is applied at most once, even if it is retried with the same operation ID. An
 /// addition that would overflow is rejected. Callers hold no lock, so a paused caller blocks no others.
 /// </summary>
-public sealed class CounterMachine() : RecipeMachine<CounterState>(KindName, RecipeOperation.Add, RecipeOperation.Set)
+internal sealed class CounterMachine() : RecipeMachine<CounterState>(KindName, RecipeOperation.Add, RecipeOperation.Set)
 {
     /// <summary>The key prefix: <c>counter/name</c>.</summary>
     public const string KindName = "counter";

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Counting;
 
 /// <summary>A number; a counter that was never used is 0.</summary>
-public sealed class CounterState : IRecipeState<CounterState>
+internal sealed class CounterState : IRecipeState<CounterState>
 {
     /// <summary>The number.</summary>
     public long Value { get; set; }

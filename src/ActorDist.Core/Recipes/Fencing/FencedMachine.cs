@@ -4,7 +4,7 @@ namespace ActorDist.Core.Recipes.Fencing;
 /// A value protected by fencing tokens (kind <c>fenced</c>). A write is rejected if an earlier write had a higher token, so a paused client
 /// that has lost its lock cannot overwrite its successor's data.
 /// </summary>
-public sealed class FencedMachine() : RecipeMachine<FencedState>(KindName, RecipeOperation.Put)
+internal sealed class FencedMachine() : RecipeMachine<FencedState>(KindName, RecipeOperation.Put)
 {
     /// <summary>The key prefix: <c>fenced/name</c>.</summary>
     public const string KindName = "fenced";

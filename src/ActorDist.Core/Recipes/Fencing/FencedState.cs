@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Fencing;
 
 /// <summary>A value and the highest fencing token that wrote it.</summary>
-public sealed class FencedState : IRecipeState<FencedState>
+internal sealed class FencedState : IRecipeState<FencedState>
 {
     /// <summary>The highest token seen; 0 before the first write.</summary>
     public long Token { get; set; }

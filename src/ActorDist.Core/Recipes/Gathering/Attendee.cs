@@ -5,4 +5,4 @@ namespace ActorDist.Core.Recipes.Gathering;
 /// <param name="Name">A unique name.</param>
 /// <param name="Token">The register's version when the member joined.</param>
 /// <param name="Data">Application data supplied by the member.</param>
-public sealed record Attendee(string Session, string Name, long Token, ReadOnlyMemory<byte> Data);
+internal sealed record Attendee(string Session, string Name, long Token, ReadOnlyMemory<byte> Data);

@@ -4,7 +4,7 @@ namespace ActorDist.Core.Recipes.Gathering;
 /// Kind <c>barrier</c>: blocks waiters while it is raised. It has no owner, so it stays raised until a client lifts it, even if the process
 /// that raised it dies. Waiters hold no lease that a pause could lose.
 /// </summary>
-public sealed class BarrierMachine() : RecipeMachine<BarrierState>(KindName, RecipeOperation.Set, RecipeOperation.Lift)
+internal sealed class BarrierMachine() : RecipeMachine<BarrierState>(KindName, RecipeOperation.Set, RecipeOperation.Lift)
 {
     /// <summary>The key prefix: <c>barrier/name</c>.</summary>
     public const string KindName = "barrier";

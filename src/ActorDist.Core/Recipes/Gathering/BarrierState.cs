@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Gathering;
 
 /// <summary>The state of a barrier.</summary>
-public sealed class BarrierState : IRecipeState<BarrierState>
+internal sealed class BarrierState : IRecipeState<BarrierState>
 {
     /// <summary>Version at which it was raised; 0 when it is not up.</summary>
     public long RaisedAt { get; set; }

@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Gathering;
 /// is removed, so the others do not wait for it. A member paused beyond its lease may therefore still be working when the others proceed.
 /// Fence its effects (see <see cref="Granting.GrantMachine"/>), for example with the token that it received on entry.
 /// </summary>
-public sealed class DoubleBarrierMachine() : RosterMachine(KindName)
+internal sealed class DoubleBarrierMachine() : RosterMachine(KindName)
 {
     /// <summary>The key prefix: <c>double-barrier/name</c>.</summary>
     public const string KindName = "double-barrier";

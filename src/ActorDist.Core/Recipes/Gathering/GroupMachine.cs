@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Gathering;
 /// its lease is removed but may still act as a member, and even a linearizable read can be outdated at once. Fence a member's actions with
 /// its token, which rises with each join.
 /// </summary>
-public sealed class GroupMachine() : RosterMachine(KindName)
+internal sealed class GroupMachine() : RosterMachine(KindName)
 {
     /// <summary>The key prefix: <c>group/name</c>.</summary>
     public const string KindName = "group";

@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Gathering;
 /// name. A member's token is the register's version when it joined.
 /// </summary>
 /// <param name="kind">The key prefix.</param>
-public abstract class RosterMachine(string kind)
+internal abstract class RosterMachine(string kind)
     : RecipeMachine<RosterState>(kind, RecipeOperation.Join, RecipeOperation.Leave, RecipeOperation.Evict)
 {
     /// <inheritdoc/>

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Gathering;
 
 /// <summary>The state of a group or a double barrier.</summary>
-public sealed class RosterState : IRecipeState<RosterState>
+internal sealed class RosterState : IRecipeState<RosterState>
 {
     /// <summary>The number of members required to open a double barrier.</summary>
     public int Count { get; set; }

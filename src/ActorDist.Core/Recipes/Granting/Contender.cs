@@ -7,7 +7,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// <param name="Token">The grant's fencing token, or 0 while waiting.</param>
 /// <param name="Depth">The re-entry count of a holder.</param>
 /// <param name="Data">Application data supplied by the contender.</param>
-public sealed record Contender(string Session, string Name, int Permits, long Token, int Depth, ReadOnlyMemory<byte> Data)
+internal sealed record Contender(string Session, string Name, int Permits, long Token, int Depth, ReadOnlyMemory<byte> Data)
 {
     /// <summary>
     /// The ticket of the call that gets the grant, or 0 if the grant must be claimed. It equals <see cref="Token"/> if a reply has

@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// address. Its fencing token is the term. A paused leader may not know that it was replaced, so its requests must carry the term and
 /// recipients must reject older terms (see <see cref="GrantMachine"/>).
 /// </summary>
-public sealed class ElectionMachine() : GrantMachine(KindName, RecipeOperation.Proclaim)
+internal sealed class ElectionMachine() : GrantMachine(KindName, RecipeOperation.Proclaim)
 {
     /// <summary>The key prefix: <c>election/name</c>.</summary>
     public const string KindName = "election";

@@ -10,7 +10,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// </summary>
 /// <param name="kind">The key prefix.</param>
 /// <param name="operations">Operations beside acquire, release and evict.</param>
-public abstract class GrantMachine(string kind, params RecipeOperation[] operations) : RecipeMachine<GrantState>(
+internal abstract class GrantMachine(string kind, params RecipeOperation[] operations) : RecipeMachine<GrantState>(
     kind, [RecipeOperation.Acquire, RecipeOperation.Release, RecipeOperation.Evict, .. operations])
 {
     /// <summary>Only while the recipe is free, because a waiter's ticket must stay close to the version of its grant.</summary>

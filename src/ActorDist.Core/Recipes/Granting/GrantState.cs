@@ -6,7 +6,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// The holders and waiters of a set of permits. A lock has one permit, and a semaphore has its limit. A read-write lock has one per
 /// possible contender: a reader takes one and a writer takes all.
 /// </summary>
-public sealed class GrantState : IRecipeState<GrantState>
+internal sealed class GrantState : IRecipeState<GrantState>
 {
     /// <summary>The total number of permits.</summary>
     public int Limit { get; set; }

@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// draws a ticket, which is a version of the register. The grant belongs to the contender's latest ticket. A grant without a ticket
 /// belongs to the first call that claims it. Nodes send these requests as a negative <see cref="RecipeCommand.Token"/>.
 /// </summary>
-public static class GrantTicket
+internal static class GrantTicket
 {
     /// <summary>The token of an acquire that draws a ticket. A <see cref="RecipeStatus.Waiting"/> reply has it as its token.</summary>
     public const long Draw = long.MinValue;

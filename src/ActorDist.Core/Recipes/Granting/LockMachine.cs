@@ -3,7 +3,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// <summary>
 /// Kind <c>lock</c>: a fair mutex, re-entrant if the command requests it. See <see cref="GrantMachine"/> for paused holders.
 /// </summary>
-public sealed class LockMachine() : GrantMachine(KindName)
+internal sealed class LockMachine() : GrantMachine(KindName)
 {
     /// <summary>The key prefix: <c>lock/name</c>.</summary>
     public const string KindName = "lock";

@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// together share a token, which is below every later writer's. The command's number is 1 to write and 0 to read. A paused reader may
 /// overlap with a writer (see <see cref="GrantMachine"/>).
 /// </summary>
-public sealed class ReadWriteLockMachine() : GrantMachine(KindName)
+internal sealed class ReadWriteLockMachine() : GrantMachine(KindName)
 {
     /// <summary>The key prefix: <c>rwlock/name</c>.</summary>
     public const string KindName = "rwlock";

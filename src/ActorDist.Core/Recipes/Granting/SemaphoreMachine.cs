@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// paused holder's permits can be reassigned, so the limit can be exceeded unless the resource checks tokens (see
 /// <see cref="GrantMachine"/>).
 /// </summary>
-public sealed class SemaphoreMachine() : GrantMachine(KindName)
+internal sealed class SemaphoreMachine() : GrantMachine(KindName)
 {
     /// <summary>The key prefix: <c>semaphore/name</c>.</summary>
     public const string KindName = "semaphore";

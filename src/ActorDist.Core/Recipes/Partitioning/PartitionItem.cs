@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Partitioning;
 /// <param name="Owner">The member that may work on it.</param>
 /// <param name="Epoch">Version of the register when the owner got it: its fencing token.</param>
 /// <param name="Next">The member that gets it once the owner has released it; empty when it stays.</param>
-public sealed record PartitionItem(string Name, string Owner, long Epoch, string Next)
+internal sealed record PartitionItem(string Name, string Owner, long Epoch, string Next)
 {
     /// <summary>Whether its owner must drain and release it.</summary>
     public bool IsMoving => Next.Length > 0;

@@ -11,7 +11,7 @@ namespace ActorDist.Core.Recipes.Partitioning;
 /// paused owner may keep working on an item that has moved. Resources must therefore check the item's epoch
 /// (<see cref="Fencing.Fence"/>).</para>
 /// </summary>
-public sealed class PartitionMachine() : RecipeMachine<PartitionState>(
+internal sealed class PartitionMachine() : RecipeMachine<PartitionState>(
     KindName, RecipeOperation.Join, RecipeOperation.Leave, RecipeOperation.Release, RecipeOperation.Revoke, RecipeOperation.Evict)
 {
     /// <summary>The key prefix: <c>partition/name</c>.</summary>

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Partitioning;
 
 /// <summary>The members and the items divided among them.</summary>
-public sealed class PartitionState : IRecipeState<PartitionState>
+internal sealed class PartitionState : IRecipeState<PartitionState>
 {
     /// <summary>The members in the order in which they joined.</summary>
     public IReadOnlyList<PartitionMember> Members => MemberList;

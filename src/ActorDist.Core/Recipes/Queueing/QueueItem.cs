@@ -10,7 +10,7 @@ namespace ActorDist.Core.Recipes.Queueing;
 /// <param name="Session">The session that it is delivered to; empty while it waits.</param>
 /// <param name="Token">The delivery's fencing token; 0 while it waits.</param>
 /// <param name="IsDead">Whether it is a dead letter.</param>
-public sealed record QueueItem(
+internal sealed record QueueItem(
     long Id, ReadOnlyMemory<byte> Data, int Limit = 0, int Deliveries = 0, string Session = "", long Token = 0, bool IsDead = false)
 {
     /// <summary>Whether it can be taken.</summary>

@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Queueing;
 /// finishing it. Retrying a take with the same operation ID returns the same item. Use <see cref="WorkQueueMachine"/> if items must not be
 /// lost.
 /// </summary>
-public sealed class QueueMachine() : RecipeMachine<QueueState>(KindName, RecipeOperation.Put, RecipeOperation.Take)
+internal sealed class QueueMachine() : RecipeMachine<QueueState>(KindName, RecipeOperation.Put, RecipeOperation.Take)
 {
     /// <summary>The key prefix: <c>queue/name</c>.</summary>
     public const string KindName = "queue";

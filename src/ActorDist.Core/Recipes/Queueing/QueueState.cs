@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Queueing;
 
 /// <summary>The items of a queue in their order: those that wait, those that are delivered, and dead letters.</summary>
-public sealed class QueueState : IRecipeState<QueueState>
+internal sealed class QueueState : IRecipeState<QueueState>
 {
     /// <summary>The items, the oldest first.</summary>
     public IReadOnlyList<QueueItem> Items => ItemList;

@@ -9,7 +9,7 @@ namespace ActorDist.Core.Recipes.Queueing;
 /// item. Its acknowledgement is rejected because its token is stale. Other side effects must check that token (<see cref="Fencing.Fence"/>)
 /// or be idempotent.</para>
 /// </summary>
-public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
+internal sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
     KindName, RecipeOperation.Put, RecipeOperation.Take, RecipeOperation.Acknowledge, RecipeOperation.Reject, RecipeOperation.Evict,
     RecipeOperation.Requeue, RecipeOperation.Drop)
 {

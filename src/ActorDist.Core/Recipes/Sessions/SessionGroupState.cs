@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Sessions;
 
 /// <summary>The sessions of one group, in the order in which they were opened.</summary>
-public sealed class SessionGroupState : IRecipeState<SessionGroupState>
+internal sealed class SessionGroupState : IRecipeState<SessionGroupState>
 {
     /// <summary>The sessions.</summary>
     public IReadOnlyList<Session> Sessions => SessionList;

@@ -13,7 +13,7 @@ namespace ActorDist.Core.Recipes.Sessions;
 /// use. Its record is removed once its commands have timed out. A client paused beyond its lease may act before it notices, so its actions
 /// must be fenced (<see cref="Fencing.Fence"/>).</para>
 /// </summary>
-public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
+internal sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
     KindName, RecipeOperation.Open, RecipeOperation.Renew, RecipeOperation.Close, RecipeOperation.Expire, RecipeOperation.Attach,
     RecipeOperation.Forget), IStateMachine
 {

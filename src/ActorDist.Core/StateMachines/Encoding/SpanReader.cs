@@ -6,7 +6,7 @@ namespace ActorDist.Core.StateMachines.Encoding;
 /// Reads what <see cref="SpanWriter"/> wrote. Every read checks the bound; malformed input throws <see cref="FormatException"/>
 /// with the name of the field, never reads past the end and never allocates by a length that the input does not hold.
 /// </summary>
-public ref struct SpanReader(ReadOnlySpan<byte> buffer)
+internal ref struct SpanReader(ReadOnlySpan<byte> buffer)
 {
     private readonly ReadOnlySpan<byte> _buffer = buffer;
 

@@ -6,7 +6,7 @@ namespace ActorDist.Core.StateMachines.Encoding;
 /// Writes the binary forms of commands, replies and states into a buffer of exactly the right size: unsigned LEB128 integers,
 /// zig-zag signed integers, fixed little-endian words and length-prefixed bytes. The same input always gives the same bytes.
 /// </summary>
-public ref struct SpanWriter(Span<byte> buffer)
+internal ref struct SpanWriter(Span<byte> buffer)
 {
     private readonly Span<byte> _buffer = buffer;
 

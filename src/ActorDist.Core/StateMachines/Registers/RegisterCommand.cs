@@ -6,7 +6,7 @@ namespace ActorDist.Core.StateMachines.Registers;
 /// Encodes the commands of kind <c>register</c>: one format byte, one operation byte, then the fields. A condition on the version
 /// names the version the register must have; 0 means that it must not exist.
 /// </summary>
-public static class RegisterCommand
+internal static class RegisterCommand
 {
     internal const byte Format = 1;
 

@@ -6,7 +6,7 @@ namespace ActorDist.Core.StateMachines.Registers;
 /// <param name="Status">Done, or why not.</param>
 /// <param name="Value">Content, for a get that found some.</param>
 /// <param name="Number">Result of an increment, or length in bytes after an append.</param>
-public readonly record struct RegisterReply(RegisterStatus Status, ReadOnlyMemory<byte> Value, long Number)
+internal readonly record struct RegisterReply(RegisterStatus Status, ReadOnlyMemory<byte> Value, long Number)
 {
     private const byte Format = 1;
 

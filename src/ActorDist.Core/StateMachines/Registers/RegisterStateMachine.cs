@@ -4,7 +4,7 @@ using System.Globalization;
 namespace ActorDist.Core.StateMachines.Registers;
 
 /// <summary>Kind <c>register</c>: bytes with get, put, compare-and-swap, increment, append and delete.</summary>
-public sealed class RegisterStateMachine : IStateMachine
+internal sealed class RegisterStateMachine : IStateMachine
 {
     /// <summary>The key prefix: <c>register/name</c>.</summary>
     public const string KindName = "register";

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Cloud.Servers;

@@ -1,6 +1,7 @@
 using System.CommandLine.Parsing;
 using System.Diagnostics;
 using System.Globalization;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Cloud.Servers;

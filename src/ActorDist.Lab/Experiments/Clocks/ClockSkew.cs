@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Experiments.Stores;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;

@@ -1,4 +1,4 @@
-using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Proposing;
 
 namespace ActorDist.Lab.Experiments.Consensus;
 

@@ -1,4 +1,4 @@
-using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Proposing;
 using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.Experiments.Consensus;

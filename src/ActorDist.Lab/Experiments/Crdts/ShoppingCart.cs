@@ -1,7 +1,8 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using ActorDist.Bench.Failover;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;
 

@@ -1,8 +1,8 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Nemeses;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Experiments.Membership;
 

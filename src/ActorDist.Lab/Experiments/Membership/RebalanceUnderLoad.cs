@@ -1,9 +1,9 @@
 using System.Diagnostics;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using Judged = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.Lab.Experiments.Membership;

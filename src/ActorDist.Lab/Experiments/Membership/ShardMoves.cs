@@ -1,6 +1,6 @@
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Experiments.Membership;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;
 

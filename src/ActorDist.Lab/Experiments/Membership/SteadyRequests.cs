@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Requests;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Requests;
 
 namespace ActorDist.Lab.Experiments.Membership;
 

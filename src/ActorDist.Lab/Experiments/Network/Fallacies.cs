@@ -1,8 +1,8 @@
 using System.Globalization;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Network;
 

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Nemeses;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Experiments.Overload;

@@ -1,9 +1,10 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
+using ActorDist.Harness.Requests;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
-using ActorDist.Testbed.Requests;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Workloads.Effects;
 using Judged = ActorDist.Verification.Judgements.Verdict;

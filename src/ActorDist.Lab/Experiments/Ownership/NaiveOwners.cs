@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Workloads.Effects;
 
 namespace ActorDist.Lab.Experiments.Ownership;

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Net;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Workloads;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Workloads.Partitions;
 

@@ -1,8 +1,9 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud.Servers;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Scaling;

@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Disks;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.CasRegister;

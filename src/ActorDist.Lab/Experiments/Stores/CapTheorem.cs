@@ -1,6 +1,6 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Experiments.Stores;

@@ -1,6 +1,6 @@
 using System.Globalization;
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Nemeses;
-using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.CasRegister;
 using ActorDist.Verification.Models.VersionedRegister;

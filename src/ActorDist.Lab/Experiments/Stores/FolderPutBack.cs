@@ -1,3 +1,4 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;

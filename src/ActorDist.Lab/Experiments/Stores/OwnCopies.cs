@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Nemeses;
-using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.CasRegister;
 

@@ -1,5 +1,5 @@
 using ActorDist.Core.Transactions;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Experiments.Transactions;

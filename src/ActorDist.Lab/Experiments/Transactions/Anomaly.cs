@@ -1,7 +1,7 @@
 using ActorDist.Core.Transactions;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Transactions;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using ActorDist.Core.Transactions;
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 

@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Lab.Simulation.World;
 
 namespace ActorDist.Lab.KillMatrix.Replicas;

@@ -1,4 +1,6 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Proposing;
 using ActorDist.Core.StateMachines;
 using ActorDist.Lab.Simulation.World;
 

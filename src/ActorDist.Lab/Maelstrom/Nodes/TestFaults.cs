@@ -1,8 +1,8 @@
 using System.Globalization;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Processes;
-using ActorDist.Verification.Judgements;
+using ActorDist.Verification.Verdicts;
 
 namespace ActorDist.Lab.Maelstrom.Nodes;
 

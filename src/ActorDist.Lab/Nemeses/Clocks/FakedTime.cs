@@ -1,6 +1,7 @@
 using System.Globalization;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 using ActorDist.Management.Files;
-using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Nemeses.Clocks;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Links;
 
 namespace ActorDist.Lab.Nemeses.Clocks;
 

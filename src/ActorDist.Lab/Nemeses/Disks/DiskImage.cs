@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Globalization;
 using System.Runtime.InteropServices;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using Microsoft.Win32.SafeHandles;
 

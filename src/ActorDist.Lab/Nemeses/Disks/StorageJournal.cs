@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 
 namespace ActorDist.Lab.Nemeses.Disks;
 

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Globalization;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Nemeses.Disks;

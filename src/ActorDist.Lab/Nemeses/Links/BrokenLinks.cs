@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Links;
 
 namespace ActorDist.Lab.Nemeses.Links;
 

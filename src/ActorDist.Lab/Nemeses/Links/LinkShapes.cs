@@ -1,5 +1,5 @@
-using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 
 namespace ActorDist.Lab.Nemeses.Links;
 

@@ -1,4 +1,5 @@
-using ActorDist.Testbed.Links;
+using ActorDist.Harness.Links;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Nemeses.Machines;

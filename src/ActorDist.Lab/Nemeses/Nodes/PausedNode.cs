@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Processes;
 
 namespace ActorDist.Lab.Nemeses.Nodes;
 

@@ -79,7 +79,7 @@ internal sealed record ClusterPlan(
     /// <summary>Counts the messages of scaling requests before the workloads start.</summary>
     public bool CountsMessages { get; init; }
 
-    /// <summary>The seeded bug to switch on. Only the build of <c>scripts/seeded-bugs.sh</c> has any.</summary>
+    /// <summary>The seeded bug to switch on. Only the build of <c>scripts/dev/seeded-bugs.sh</c> has any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Bug { get; init; }
 

@@ -1,9 +1,9 @@
 using System.Net;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Links;
 using ActorDist.Lab.Experiments.Stores;
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;

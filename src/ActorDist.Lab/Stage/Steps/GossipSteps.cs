@@ -1,5 +1,5 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Lab.Stage.Steps;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
+using ActorDist.Harness.Links;
 using ActorDist.Lab.Nemeses.Nodes;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Links;
 
 namespace ActorDist.Lab.Stage.Steps;
 

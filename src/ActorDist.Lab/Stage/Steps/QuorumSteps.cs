@@ -1,6 +1,6 @@
+using ActorDist.Harness.Links;
 using ActorDist.Lab.Nemeses.Clocks;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Links;
 using static ActorDist.Lab.Stage.Steps.StepCluster;
 
 namespace ActorDist.Lab.Stage.Steps;

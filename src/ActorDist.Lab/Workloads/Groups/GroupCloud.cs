@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Cloud;
 
 namespace ActorDist.Lab.Workloads.Groups;
 

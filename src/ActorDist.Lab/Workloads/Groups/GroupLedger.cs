@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Cloud;
 
 namespace ActorDist.Lab.Workloads.Groups;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using ActorDist.Testbed.Cloud;
+using ActorDist.Harness.Cloud;
 
 namespace ActorDist.Lab.Workloads.Groups;
 

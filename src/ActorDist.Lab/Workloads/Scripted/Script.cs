@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Processes;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Workloads.Scripted;
@@ -126,7 +126,7 @@ internal sealed class Script(
             if (decided is not null && key is null)
                 return OperationOutcome.Ok;
             var reply = await NodeHttp.SendAsync(
-                method, new Uri(random.NextDoor(place.Nodes).Spec.Http, path), json is null ? null : NodeHttp.Json(json), Timeout, CancellationToken.None,
+                method, new Uri(random.NextOf(place.Nodes).Spec.Http, path), json is null ? null : NodeHttp.Json(json), Timeout, CancellationToken.None,
                 ("Idempotency-Key", key));
             if (reply.Outcome != Outcome.Decided)
                 return reply.Known();
@@ -137,7 +137,7 @@ internal sealed class Script(
 
     /// <summary>Sends one attempt to a random node, and returns its reply even if that decides nothing.</summary>
     public Task<Reply> AttemptAsync(HttpMethod method, string path, object? body = null, string? key = null, TimeSpan? timeout = null) =>
-        RecordAsync(method, new Uri(random.NextDoor(place.Nodes).Spec.Http, path), body, timeout ?? Timeout, ("Idempotency-Key", key));
+        RecordAsync(method, new Uri(random.NextOf(place.Nodes).Spec.Http, path), body, timeout ?? Timeout, ("Idempotency-Key", key));
 
     /// <summary>Sends one attempt to one node, for the stores in which a resend could apply again.</summary>
     /// <exception cref="ScriptEndedException">The request stayed undecided, or a disk may have been lost since the script began.</exception>

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Client;
-using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
 
 namespace ActorDist.Lab.Workloads.Scripted;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
+using ActorDist.Harness.Processes;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Workloads.Streams;
 
 namespace ActorDist.Lab.Workloads.Streams;

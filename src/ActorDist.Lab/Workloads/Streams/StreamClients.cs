@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
@@ -184,13 +184,13 @@ internal sealed class StreamClients : ISoakWorkload
         await History.DoAsync(client, Set, _place.Prefix, number, async () =>
         {
             var act = new CrdtAct(Set, Value: number.ToString(CultureInfo.InvariantCulture));
-            var outcome = await random.NextDoor(_objects).ChangeAsync(Type, _place.Prefix, act, Level, CancellationToken.None);
+            var outcome = await random.NextOf(_objects).ChangeAsync(Type, _place.Prefix, act, Level, CancellationToken.None);
             Acknowledge(_set, outcome, number);
             return (outcome, number);
         });
         await History.DoAsync(client, Add, Recipe, 1L, async () =>
         {
-            var (outcome, reply) = await random.NextDoor(_recipes).DoAsync(Recipe, Add, new { Number = 1 });
+            var (outcome, reply) = await random.NextOf(_recipes).DoAsync(Recipe, Add, new { Number = 1 });
             Acknowledge(_added, outcome, reply?.Version ?? 0);
             return (outcome, reply?.Version);
         });

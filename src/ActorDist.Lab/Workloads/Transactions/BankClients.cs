@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Workloads.Bank;
@@ -118,7 +118,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     }
 
     private Task<OperationOutcome> SendAsync(TransactionAsk transfer, ClientRandom random) =>
-        place.RetryAsync(random, async () => (await random.NextDoor(_doors).SendAsync(transfer, CancellationToken.None)).Outcome);
+        place.RetryAsync(random, async () => (await random.NextOf(_doors).SendAsync(transfer, CancellationToken.None)).Outcome);
 
     /// <summary>The balances, followed by the number of transfers.</summary>
     private async Task<long[]> TotalsAsync(CancellationToken cancellation)
@@ -131,7 +131,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
 
     private Task ReadAsync(int client, ClientRandom random) => History.DoAsync(client, "read", key: null, input: null, async () =>
     {
-        var reply = await random.NextDoor(_doors).SendAsync(new TransactionAsk([.. _accounts.Select(AskedStep.Read)]), CancellationToken.None);
+        var reply = await random.NextOf(_doors).SendAsync(new TransactionAsk([.. _accounts.Select(AskedStep.Read)]), CancellationToken.None);
         return (reply.Outcome, reply.Outcome != OperationOutcome.Ok ? null : Codec.WriteOutput(
             BankInput.Read,
             reply.Responses.ToDictionary(found => found.Key, found => found.Exists ? long.Parse(found.Value!, CultureInfo.InvariantCulture) : (long?)null, StringComparer.Ordinal)).Value);

@@ -1,4 +1,4 @@
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 
@@ -89,7 +89,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         var what = isLeaving ? "leaves" : "comes";
         await History.DoAsync(client, Change, $"pair {pair}", what, async () =>
         {
-            var reply = await random.NextDoor(_doors).SendAsync(
+            var reply = await random.NextOf(_doors).SendAsync(
                 new TransactionAsk(AskedStep.Write(self.Key, isLeaving ? "0" : On)) { Read = [.. seen.Responses.Select(each => new AskedRead(each.Key, each.Version))] },
                 CancellationToken.None);
             return (reply.Outcome, what);
@@ -97,7 +97,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
     }
 
     private Task<TransactionReply> LookAsync(ClientRandom random, int pair) =>
-        random.NextDoor(_doors).SendAsync(new TransactionAsk([.. Pair(pair).Select(AskedStep.Read)]), CancellationToken.None);
+        random.NextOf(_doors).SendAsync(new TransactionAsk([.. Pair(pair).Select(AskedStep.Read)]), CancellationToken.None);
 
     private static bool IsOn(FoundRegister person) => string.Equals(person.Value, On, StringComparison.Ordinal);
 }

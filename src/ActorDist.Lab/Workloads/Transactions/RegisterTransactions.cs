@@ -1,5 +1,5 @@
 using System.Globalization;
-using ActorDist.Testbed.Clients;
+using ActorDist.Harness.Clients;
 using ActorDist.Verification.Models.VersionedRegister;
 using ActorDist.Verification.Transactions;
 

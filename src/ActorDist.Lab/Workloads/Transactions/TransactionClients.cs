@@ -1,5 +1,5 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
-using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.VersionedRegister;

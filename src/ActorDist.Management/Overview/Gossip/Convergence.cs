@@ -1,5 +1,3 @@
-using ActorDist.Cluster.Overview.Gossip;
-
 namespace ActorDist.Management.Overview.Gossip;
 
 /// <summary>Applies Akka's convergence rule to the public cluster state. Akka's own result is internal.</summary>

@@ -1,6 +1,3 @@
-using ActorDist.Cluster.Overview.Gossip;
-using Schema = ActorDist.Cluster.Overview.Schema;
-
 namespace ActorDist.Management.Overview.Gossip;
 
 /// <summary>Converts a <see cref="GossipReport"/> to and from Protobuf.</summary>

@@ -1,5 +1,3 @@
-using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Overview.Gossip;
 using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;

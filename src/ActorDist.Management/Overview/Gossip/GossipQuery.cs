@@ -1,5 +1,3 @@
-using ActorDist.Cluster.Overview;
-
 namespace ActorDist.Management.Overview.Gossip;
 
 /// <summary>Asks a <see cref="GossipLog"/> for its current view and for those after a time, in Unix milliseconds.</summary>

@@ -1,4 +1,4 @@
-namespace ActorDist.Cluster.Overview.Gossip;
+namespace ActorDist.Management.Overview.Gossip;
 
 /// <summary>One node's own views of the membership, and its failure detector.</summary>
 /// <param name="Node">The node's name.</param>

@@ -1,10 +1,9 @@
-using ActorDist.Cluster.Membership;
-using ActorDist.Management.Overview.Gossip;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace ActorDist.Cluster.Overview.Gossip;
+namespace ActorDist.Management.Overview.Gossip;
 
 /// <summary>Reads the <see cref="GossipLog"/> of this node or of another member.</summary>
 internal sealed class GossipSurvey(ActorSystem system)

@@ -1,6 +1,4 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Overview;
-using ActorDist.Cluster.Overview.Palettes;
 
 namespace ActorDist.Management.Overview.Palettes;
 

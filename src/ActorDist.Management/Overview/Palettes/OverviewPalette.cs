@@ -1,12 +1,11 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Management.Overview.Palettes;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Overview.Palettes;
+namespace ActorDist.Management.Overview.Palettes;
 
 /// <summary>The palette <c>overview</c>: every node at a glance.</summary>
 /// <param name="overview">The reports of all nodes.</param>
-public sealed class OverviewPalette(ClusterOverview overview) : CommandPaletteHandler(Definition)
+internal sealed class OverviewPalette(ClusterOverview overview) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>overview</c>.</summary>
     public static CommandPalette Definition { get; } = new("overview", "every node at a glance; `pbm top` draws it",

@@ -1,7 +1,6 @@
 using System.Globalization;
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Overview;
+using ActorDist.Management.Membership;
 using Akka.Actor;
 
 namespace ActorDist.Management.Overview.Palettes;

@@ -1,21 +1,23 @@
+using ActorDist.Autoscale;
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Cloud.Palettes;
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
-using ActorDist.Autoscale.Doors.Palettes;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Palettes;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Expiry;
+using ActorDist.Autoscale.Requests.Records;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Autoscale.Webhooks;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Monitoring;
 using ActorDist.Cluster.Names;
-using ActorDist.Cluster.Overview;
 using ActorDist.Core.StateMachines;
 using ActorDist.Node.Gates;
-using ActorDist.Node.Http;
-using ActorDist.Node.Http.Autoscale;
 using Akka.Configuration;
 using Akka.Hosting;
 
@@ -61,7 +63,7 @@ internal sealed class AutoscaleCapability(Config config) : Capability
         [
             new AutoscalePalette(
                 groups, services.GetRequiredService<ConvergenceExplainer>(), _requests, services.GetRequiredService<RequestTelemetry>(),
-                services.GetRequiredService<GroupEffectStore>())
+                services.GetRequiredService<RequestExecutor>())
             {
                 Admit = async cancellation => await services.GetRequiredService<AdmissionControl>().EnterAsync("autoscale", cancellation),
                 Launches = services.GetRequiredService<LaunchReader>(),

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using ActorDist.Autoscale.Cloud;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Monitoring;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Registers;

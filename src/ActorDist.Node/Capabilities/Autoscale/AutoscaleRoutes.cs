@@ -1,19 +1,19 @@
 using System.Text.Json.Nodes;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Core.Consensus;
 using ActorDist.Node.Access;
-using ActorDist.Node.Capabilities.Autoscale;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>
 /// The HTTP API for scaling groups, with the paths, status codes and errors of Otter's API. A change is durable on a majority before the
 /// response is sent. A retry with the same <c>Idempotency-Key</c> gets the same response.
 /// </summary>
-public static class AutoscaleRoutes
+internal static class AutoscaleRoutes
 {
     /// <summary>A tenant's groups.</summary>
     internal const string Groups = "/v1.0/{tenant}/groups";

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using ActorDist.Autoscale.Cloud;
-using ActorDist.Autoscale.Convergence.Schedules;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Groups.Schedules;
 using ActorDist.Node.Http;
 
 namespace ActorDist.Node.Capabilities.Autoscale;

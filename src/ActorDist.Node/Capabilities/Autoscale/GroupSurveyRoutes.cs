@@ -1,13 +1,14 @@
 using System.Text.Json.Nodes;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http.Autoscale;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>A summary of all tenants' groups, for the dashboard.</summary>
-public static class GroupSurveyRoutes
+internal static class GroupSurveyRoutes
 {
     private const int Most = 200;
 

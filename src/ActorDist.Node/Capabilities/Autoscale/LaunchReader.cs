@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Cloud.OpenStack;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Palettes;
 using ActorDist.Node.Http;
 

@@ -1,16 +1,18 @@
 using System.Globalization;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Events;
-using ActorDist.Cluster.Overview;
 using ActorDist.Cluster.Registers;
+using ActorDist.Management.Overview;
 using ActorDist.Node.Capabilities.Registers;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>Scaling requests over HTTP.</summary>
-public static class RequestRoutes
+internal static class RequestRoutes
 {
     /// <summary>The maximum number of executed requests per page.</summary>
     public const int MaxPage = 1000;

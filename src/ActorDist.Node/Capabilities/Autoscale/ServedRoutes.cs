@@ -1,10 +1,10 @@
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Node.Http;
-using ActorDist.Node.Http.Autoscale;
 using ActorDist.Node.Http.Bodies;
 
 namespace ActorDist.Node.Capabilities.Autoscale;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Node.Http;
-using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
+using static ActorDist.Node.Capabilities.Autoscale.AutoscaleRoutes;
 
 namespace ActorDist.Node.Capabilities.Autoscale;
 

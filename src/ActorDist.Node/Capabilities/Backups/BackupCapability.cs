@@ -1,11 +1,10 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Groups;
-using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Palettes;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Commands;
-using ActorDist.Node.Http;
 using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities.Backups;

@@ -1,13 +1,15 @@
 using System.Text.RegularExpressions;
 using ActorDist.Cluster.Backups;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>
 /// The HTTP routes that start a backup, report its status and download it. Backups are stored by name on the serving node.
 /// </summary>
-public static partial class BackupRoutes
+internal static partial class BackupRoutes
 {
     private const string Route = "/v1/backups/{name}";
     private const string AllowPartial = "allow-partial";

@@ -1,6 +1,6 @@
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Converging;
-using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Parts;

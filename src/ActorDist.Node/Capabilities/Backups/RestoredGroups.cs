@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using ActorDist.Autoscale.Convergence.Converging;
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Convergence.Schedules;
+using ActorDist.Autoscale.Groups.Schedules;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Health;

@@ -1,14 +1,16 @@
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Sharding;
+using ActorDist.Management.Membership;
+using ActorDist.Management.Sharding;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>The node's view of the cluster, on routes modelled on Akka.Management.</summary>
-public static class ClusterRoutes
+internal static class ClusterRoutes
 {
     /// <summary>Maps /cluster/members, /cluster/phi, /cluster/shards and /cluster/shards/{name}.</summary>
     public static void MapClusterRoutes(this IEndpointRouteBuilder routes)

@@ -4,15 +4,15 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
 using ActorDist.Node.Capabilities.Autoscale;
 using ActorDist.Node.Capabilities.Backups;
-using ActorDist.Node.Capabilities.Cluster;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>The liveness, readiness and diagnosis routes.</summary>
-public static class HealthRoutes
+internal static class HealthRoutes
 {
     /// <summary>Maps /alive, /ready, /v1/health and /v1/doctor.</summary>
     public static void MapHealthRoutes(this IEndpointRouteBuilder routes)

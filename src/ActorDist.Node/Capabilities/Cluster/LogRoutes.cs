@@ -1,10 +1,11 @@
 using ActorDist.Cluster.Commands.Palettes;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>The routes that get and set this node's log level.</summary>
-public static class LogRoutes
+internal static class LogRoutes
 {
     private const int MaxBody = 256;
     private const string Example = """{"level": "debug"}""";

@@ -1,12 +1,14 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Management.Membership;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 using Akka.Actor;
 using Akka.Cluster;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>The routes that show, remove or down one member, modelled on Akka.Management.</summary>
-public static class MemberRoutes
+internal static class MemberRoutes
 {
     /// <summary>Maps /cluster/members/{address}. The parameter is a URL-encoded Akka address or a node name.</summary>
     public static void MapMemberRoutes(this IEndpointRouteBuilder routes)

@@ -1,5 +1,4 @@
 using ActorDist.Cluster.Membership.Latency;
-using ActorDist.Node.Http;
 using Akka.Actor;
 
 namespace ActorDist.Node.Capabilities.Cluster;

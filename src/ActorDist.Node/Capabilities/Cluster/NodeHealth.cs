@@ -3,7 +3,7 @@ using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.RollbackCheck;
+using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
 using Akka.Actor;
@@ -59,7 +59,7 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
         NodeChecks.Budget(
             "idempotency keys",
             services.GetRequiredService<IdempotencyStore>().Keys.Count,
-            services.GetRequiredService<RegisterSettings>().Idempotency.MaxReceipts,
+            services.GetRequiredService<RegisterSettings>().Idempotency.MaxKeyRecords,
             "Wait for keys to expire, or raise actordist.idempotency.max-keys."),
         NodeChecks.Budget(
             "CRDT keys",

@@ -1,13 +1,13 @@
-using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>
 /// Checks that this node can read from a quorum, which every scaling request needs. Callers share a read and its result.
 /// </summary>
-public sealed class QuorumProbe(IConsensus consensus, IReplicas replicas, TimeProvider time)
+internal sealed class QuorumProbe(IConsensus consensus, IReplicas replicas, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
     private static readonly byte[] Get = EffectCommand.Get();

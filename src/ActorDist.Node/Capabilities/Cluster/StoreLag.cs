@@ -1,12 +1,12 @@
 using ActorDist.Cluster.Registers;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Cluster;
 
 /// <summary>
 /// The quorum store learns of replica set and reachability changes slightly after the registers, and rejects requests until then. The
 /// readiness check waits out this lag. Otherwise a node would drop out of service whenever a peer returns.
 /// </summary>
-public static class StoreLag
+internal static class StoreLag
 {
     private const int Looks = 15;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);

@@ -1,5 +1,5 @@
-using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Health;
+using ActorDist.Management.Commands;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 

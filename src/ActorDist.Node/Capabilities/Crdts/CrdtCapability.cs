@@ -4,7 +4,6 @@ using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Crdts.Palettes;
 using ActorDist.Cluster.Registers.Receipts;
-using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 

@@ -3,14 +3,15 @@ using ActorDist.Cluster.Crdts.Palettes;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Core.Consensus;
-using ActorDist.Node.Capabilities.Crdts;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 using Microsoft.Extensions.Primitives;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Crdts;
 
 /// <summary>The HTTP API for CRDTs.</summary>
-public static class CrdtRoutes
+internal static class CrdtRoutes
 {
     private const int MaxBody = 1024 * 1024;
     private const string Prefix = "/v1/crdts";

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 
 namespace ActorDist.Node.Capabilities.Crdts;
 

@@ -3,13 +3,14 @@ using System.Text;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Crdts.Documents;
-using ActorDist.Node.Capabilities.Crdts;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Crdts;
 
 /// <summary>The HTTP API for shared documents: edits, cursors, and a resumable stream of server-sent events.</summary>
-public static class DocumentRoutes
+internal static class DocumentRoutes
 {
     private const int MaxBody = 1024 * 1024;
     private const string Route = "/v1/documents/{name}";

@@ -1,5 +1,4 @@
-using ActorDist.Cluster.Hocon;
-using ActorDist.Node.Http;
+using ActorDist.Faults.Hocon;
 using Akka.Configuration;
 
 namespace ActorDist.Node.Capabilities.DistributedData;

@@ -1,16 +1,17 @@
 using System.Buffers;
 using ActorDist.Core.StateMachines;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 using Akka.Actor;
 using Akka.DistributedData;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.DistributedData;
 
 /// <summary>
 /// Exposes an Akka.DistributedData last-writer-wins register with majority reads and writes. Used only to benchmark the quorum store
 /// against it with the same clients.
 /// </summary>
-public static class DistributedDataRoutes
+internal static class DistributedDataRoutes
 {
     private const string Route = "/v1/distributed-data/{key}";
 
@@ -73,7 +74,7 @@ public static class DistributedDataRoutes
     {
         try
         {
-            return await DistributedData.Get(system).Replicator.Ask<T>(message, Timeout + Timeout);
+            return await Akka.DistributedData.DistributedData.Get(system).Replicator.Ask<T>(message, Timeout + Timeout);
         }
         catch (AskTimeoutException)
         {

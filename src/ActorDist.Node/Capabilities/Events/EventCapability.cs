@@ -2,7 +2,7 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
 using ActorDist.Cluster.Events.Palettes;
-using ActorDist.Node.Http;
+using ActorDist.Cluster.Monitoring;
 using ActorDist.Node.Logging;
 using Akka.Configuration;
 using Akka.Hosting;

@@ -4,16 +4,17 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 using EventId = ActorDist.Cluster.Events.EventId;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Events;
 
 /// <summary>
 /// Streams the events of all nodes as server-sent events (HTML standard, section 9.2). Each event ID is a position that any node accepts as
 /// Last-Event-ID. A client that resumes on another node gets every event that is still retained, without duplicates.
 /// </summary>
-public static class EventRoutes
+internal static class EventRoutes
 {
     private static readonly TimeSpan Oldest = TimeSpan.FromHours(1);
 

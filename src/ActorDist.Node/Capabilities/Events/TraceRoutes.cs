@@ -4,6 +4,7 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Palettes;
 using ActorDist.Cluster.Registers.Palettes;
 using ActorDist.Cluster.Tracing;
+using ActorDist.Management.Commands;
 using ActorDist.Node.Gates;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Bodies;

@@ -3,7 +3,6 @@ using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Faults.Palettes;
 using ActorDist.Cluster.Faults.Table;
-using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 

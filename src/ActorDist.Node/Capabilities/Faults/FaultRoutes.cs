@@ -1,15 +1,17 @@
 using System.Globalization;
 using System.Text.Json.Serialization.Metadata;
-using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Faults.Processes;
 using ActorDist.Core;
+using ActorDist.Faults;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Faults;
 
 /// <summary>The HTTP API for fault injection. The cluster-wide routes call the per-node routes on each node.</summary>
-public static class FaultRoutes
+internal static class FaultRoutes
 {
     /// <summary>The route for this node's link faults.</summary>
     internal const string NodeRoute = "/v1/faults/node";

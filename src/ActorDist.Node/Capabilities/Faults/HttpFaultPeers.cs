@@ -2,19 +2,21 @@ using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Processes;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Tls;
 using ActorDist.Core;
-using ActorDist.Node.Access;
+using ActorDist.Faults;
+using ActorDist.Node.Configuration;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Faults;
 
 /// <summary>Controls the faults of other nodes through their HTTP API.</summary>
-public sealed class HttpFaultPeers : IFaultPeers, IDisposable
+internal sealed class HttpFaultPeers : IFaultPeers, IDisposable
 {
     private readonly HttpClient _http;
     private readonly AccessTokens _tokens;

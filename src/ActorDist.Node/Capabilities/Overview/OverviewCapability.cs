@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Overview;
-using ActorDist.Cluster.Overview.Palettes;
+using ActorDist.Cluster.Monitoring;
+using ActorDist.Management.Overview;
+using ActorDist.Management.Overview.Palettes;
 using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities.Overview;

@@ -1,17 +1,14 @@
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Overview;
+using ActorDist.Management.Overview;
+using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Overview;
 
 /// <summary>Every node's report about itself and about the others, gathered by this node.</summary>
-public static class OverviewRoutes
+internal static class OverviewRoutes
 {
-    /// <summary>Maps /cluster/overview without a tour.</summary>
-    public static void MapOverviewRoutes(this IEndpointRouteBuilder routes, IReadOnlyList<string> features) =>
-        routes.MapOverviewRoutes(features, tour: null);
-
     /// <summary>
     /// Maps /cluster/overview. The peer reports grow quadratically with the cluster, so <c>?peers=unusual</c> omits the healthy ones.
     /// </summary>
@@ -42,7 +39,7 @@ public static class OverviewRoutes
             overview.ShardCounts,
             [.. overview.Look().Select(entry => new NodeJson.OverviewNodeBody(
                 Math.Round(entry.Age.TotalMilliseconds), isShort ? entry.Report.WithoutHealthyPeers() : entry.Report))],
-            [.. directory.Nodes.Select(node => new NodeJson.DoorBody(node.Name, node.Http))])
+            [.. directory.Nodes.Select(node => new NodeJson.EndpointBody(node.Name, node.Http))])
         {
             Tour = tour,
         });

@@ -3,6 +3,9 @@ using System.Text;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Tracing;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Proposing;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 

@@ -2,6 +2,8 @@ using System.Text;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
+using ActorDist.Core.Quorum.Storing;
 
 namespace ActorDist.Node.Capabilities.Playgrounds;
 

@@ -4,7 +4,9 @@ using System.Text.Unicode;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 
 namespace ActorDist.Node.Capabilities.Quorum;
 

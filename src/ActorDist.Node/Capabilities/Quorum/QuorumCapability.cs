@@ -1,7 +1,6 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Quorum.Palettes;
-using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Quorum;
 using ActorDist.Core;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 using ActorDist.Node.Http;
 using Microsoft.Extensions.Primitives;
 

@@ -1,11 +1,12 @@
 using ActorDist.Cluster.Quorum;
-using ActorDist.Node.Capabilities.Quorum;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Quorum;
 
 /// <summary>The quorum store over HTTP: a value is a body, the context a header, siblings are 300 Multiple Choices.</summary>
-public static class QuorumRoutes
+internal static class QuorumRoutes
 {
     /// <summary>Maps the routes under /v1/quorum.</summary>
     public static void MapQuorumRoutes(this IEndpointRouteBuilder routes)

@@ -3,7 +3,6 @@ using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Recipes.Palettes;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.StateMachines;
-using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 

@@ -13,12 +13,14 @@ using ActorDist.Core.Recipes.Queueing;
 using ActorDist.Core.Recipes.Sessions;
 using ActorDist.Node.Capabilities.Registers;
 using ActorDist.Node.Gates;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Recipes;
 
 /// <summary>Recipes over HTTP: sessions, commands that may wait, and watches by long polls.</summary>
-public static class RecipeRoutes
+internal static class RecipeRoutes
 {
     /// <summary>The maximum wait of one call. To queue for longer, send the command without a wait and watch the recipe's state.</summary>
     public const int MaxWaitMs = 60_000;

@@ -7,7 +7,6 @@ using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
-using ActorDist.Node.Http;
 using Akka.Configuration;
 using Akka.Hosting;
 

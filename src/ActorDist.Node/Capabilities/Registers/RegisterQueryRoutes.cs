@@ -3,6 +3,7 @@ using ActorDist.Cluster.Names;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
 using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Capabilities.Registers;

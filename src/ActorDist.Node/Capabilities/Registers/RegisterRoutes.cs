@@ -3,13 +3,15 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
-using ActorDist.Node.Capabilities.Registers;
+using ActorDist.Management.Commands;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Registers;
 
 /// <summary>Registers over HTTP: the value is the body, its version the entity tag.</summary>
-public static class RegisterRoutes
+internal static class RegisterRoutes
 {
     private const int MaxValue = RegisterState.MaxContentBytes;
 

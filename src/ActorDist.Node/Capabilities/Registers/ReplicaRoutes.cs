@@ -1,13 +1,14 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Registers;
-using ActorDist.Node.Capabilities.Registers;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Registers;
 
 /// <summary>The HTTP routes that show and change the replica set.</summary>
-public static class ReplicaRoutes
+internal static class ReplicaRoutes
 {
     private const int MaxChangeBody = 4096;
     private const string Example = """{"add": ["n4"], "remove": ["n2"]}""";

@@ -2,7 +2,6 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Cluster.Transactions.Palettes;
-using ActorDist.Node.Http;
 
 namespace ActorDist.Node.Capabilities.Transactions;
 

@@ -5,12 +5,14 @@ using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
 using ActorDist.Node.Capabilities.Registers;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Capabilities.Transactions;
 
 /// <summary>The HTTP API for transactions. As in etcd, a transaction has conditions, a success branch and a failure branch.</summary>
-public static class TransactionRoutes
+internal static class TransactionRoutes
 {
     /// <summary>Fits the largest transaction, even if JSON needs six bytes for each byte written.</summary>
     private const int MaxBody = 8 * 1024 * 1024;

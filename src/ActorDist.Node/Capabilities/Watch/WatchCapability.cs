@@ -1,7 +1,7 @@
 using System.Globalization;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Events;
-using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Management.Overview.Gossip;
 using ActorDist.Node.Capabilities.Crdts;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Bodies;

@@ -1,7 +1,7 @@
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON bodies of the backup routes.</summary>
-public static class BackupJson
+internal static class BackupJson
 {
     /// <summary>The status of a backup.</summary>
     /// <param name="Name">The backup's name.</param>

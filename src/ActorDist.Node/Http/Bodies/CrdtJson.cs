@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON bodies of the CRDT routes.</summary>
-public static class CrdtJson
+internal static class CrdtJson
 {
     /// <summary>The body of POST /v1/crdts/{type}/{name}. Omit the fields that the operation does not use.</summary>
     /// <param name="Act">The operation.</param>

@@ -2,10 +2,10 @@ using System.Text.Json.Serialization;
 using ActorDist.Core.Crdts.Documents;
 using ActorDist.Core.Crdts.Text;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON bodies of the document routes.</summary>
-public static class DocumentJson
+internal static class DocumentJson
 {
     /// <summary>The body of POST /v1/documents/{name}/edits. Positions and lengths are in UTF-16 code units.</summary>
     /// <param name="Revision">The revision that the edit is based on.</param>

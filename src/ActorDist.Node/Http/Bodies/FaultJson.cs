@@ -1,14 +1,14 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
-using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Core;
+using ActorDist.Faults;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON bodies of the fault routes. They use the same terms as the <c>fault</c> palette.</summary>
-public static class FaultJson
+internal static class FaultJson
 {
     /// <summary>The body of POST /v1/faults: a network fault's shape and its parameters.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]

@@ -1,9 +1,9 @@
 using ActorDist.Cluster.Quorum;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON responses of the quorum store routes.</summary>
-public static class QuorumJson
+internal static class QuorumJson
 {
     /// <summary>An object: its siblings, a readable version vector, the context for the next write, and the replicas' replies.</summary>
     public sealed record ObjectBody(

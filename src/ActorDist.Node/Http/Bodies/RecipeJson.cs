@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON bodies of the recipe routes. The recipes format their own results, which pbm shares.</summary>
-public static class RecipeJson
+internal static class RecipeJson
 {
     /// <summary>The body of POST /v1/recipes/sessions.</summary>
     /// <param name="LeaseMs">The session's lifetime without renewal. Leave it out for the configured default.</param>
@@ -48,18 +48,5 @@ public static class RecipeJson
         IReadOnlyList<string>? Items = null,
         bool KeepPlace = false)
     {
-        /// <summary>Creates a command that leaves the queue on timeout.</summary>
-        public CommandBody(
-            string Session, string Name, long Number, long Limit, long Token, bool Reentrant, bool NoWait, long WaitMs, string Value,
-            IReadOnlyList<string>? Items)
-            : this(Session, Name, Number, Limit, Token, Reentrant, NoWait, WaitMs, Value, Items, KeepPlace: false)
-        {
-        }
-
-        /// <summary>Deconstructs without <see cref="KeepPlace"/>.</summary>
-        public void Deconstruct(
-            out string Session, out string Name, out long Number, out long Limit, out long Token, out bool Reentrant, out bool NoWait,
-            out long WaitMs, out string Value, out IReadOnlyList<string>? Items) =>
-            Deconstruct(out Session, out Name, out Number, out Limit, out Token, out Reentrant, out NoWait, out WaitMs, out Value, out Items, out _);
     }
 }

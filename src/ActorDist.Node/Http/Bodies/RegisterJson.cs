@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using ActorDist.Cluster.Registers;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON bodies of the register and replica routes.</summary>
-public static class RegisterJson
+internal static class RegisterJson
 {
     /// <summary>A value, as text if it is valid UTF-8 or else as base64. Stale reads include the ages, if known.</summary>
     public sealed record ValueBody(
@@ -46,17 +46,8 @@ public static class RegisterJson
     [method: JsonConstructor]
     public sealed record ChangeBody(IReadOnlyList<string>? Add = null, IReadOnlyList<string>? Remove = null, bool? Cancel = null)
     {
-        /// <summary>A change that adds and removes replicas.</summary>
-        public ChangeBody(IReadOnlyList<string>? Add, IReadOnlyList<string>? Remove)
-            : this(Add, Remove, Cancel: null)
-        {
-        }
-
         /// <summary>Removes silent replicas even if they may hold every copy of some quorum objects.</summary>
         public bool? Force { get; init; }
-
-        /// <summary>Deconstructs without <see cref="Cancel"/>.</summary>
-        public void Deconstruct(out IReadOnlyList<string>? Add, out IReadOnlyList<string>? Remove) => (Add, Remove) = (this.Add, this.Remove);
     }
 
     /// <summary>The replicas: the configuration that this node knows, and the report of every node that answered.</summary>

@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 
-namespace ActorDist.Node.Http;
+namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON bodies of the transaction routes.</summary>
-public static class TransactionJson
+internal static class TransactionJson
 {
     /// <summary>A transaction.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Events;
-using ActorDist.Cluster.Overview.Gossip;
+using ActorDist.Management.Overview.Gossip;
 
 namespace ActorDist.Node.Http.Bodies;
 

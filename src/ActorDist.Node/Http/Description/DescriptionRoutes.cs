@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Node.Http.Description;
 
 /// <summary>Serves an OpenAPI document per capability and a combined one. The page /api renders them.</summary>
-public static class DescriptionRoutes
+internal static class DescriptionRoutes
 {
     /// <summary>Maps /openapi.json and /openapi/{capability}.json.</summary>
     public static void MapDescriptions(this IEndpointRouteBuilder routes)

@@ -4,7 +4,7 @@ namespace ActorDist.Node.Http.Description;
 /// <param name="Capability">The API that the route belongs to. Each has its own document.</param>
 /// <param name="Summary">A one-sentence description.</param>
 /// <param name="Inputs">The query parameters and headers.</param>
-public sealed record RouteDescription(string Capability, string Summary, params IReadOnlyList<RouteInput> Inputs)
+internal sealed record RouteDescription(string Capability, string Summary, params IReadOnlyList<RouteInput> Inputs)
 {
     /// <summary>Marks a request or response body as raw bytes.</summary>
     public static readonly Type Bytes = typeof(byte[]);

@@ -1,13 +1,13 @@
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 
 namespace ActorDist.Node.Http.Description;
 
 /// <summary>A query parameter or header of a route. Its JSON schema type is string, integer or boolean.</summary>
-public sealed record RouteInput(string Name, string Description, bool IsHeader = false, string Type = "string")
+internal sealed record RouteInput(string Name, string Description, bool IsHeader = false, string Type = "string")
 {
     /// <summary>The header that makes retries of a write safe.</summary>
     public static RouteInput IdempotencyKey { get; } = Header(
-        RegisterHeaders.IdempotencyKeyName, $"An idempotency key: {ReceiptSettings.Promise}.");
+        RegisterHeaders.IdempotencyKeyName, $"An idempotency key: {IdempotencySettings.Promise}.");
 
     /// <summary>The allowed values, or empty to allow any.</summary>
     public IReadOnlyList<string> Values { get; private init; } = [];

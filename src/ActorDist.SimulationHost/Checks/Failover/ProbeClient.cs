@@ -1,8 +1,8 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.Failover;
 using ActorDist.Lab.Workloads;
 using ActorDist.SimulationHost.Faults;
-using ActorDist.Testbed.Clients;
 
 namespace ActorDist.SimulationHost.Checks.Failover;
 

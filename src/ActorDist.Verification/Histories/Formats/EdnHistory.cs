@@ -4,7 +4,7 @@ namespace ActorDist.Verification.Histories.Formats;
 /// Histories in EDN: maps of Jepsen's fields in one vector or list (Knossos, Jepsen's <c>history.edn</c>) or one after the other
 /// (Porcupine's key-value logs).
 /// </summary>
-public static class EdnHistory
+internal static class EdnHistory
 {
     /// <summary>Reads events.</summary>
     /// <exception cref="FormatException">The text is not EDN, or a value is not an event. The message gives the line or event

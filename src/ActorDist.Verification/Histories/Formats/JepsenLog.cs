@@ -8,7 +8,7 @@ namespace ActorDist.Verification.Histories.Formats;
 /// Reads Jepsen's log lines, such as <c>INFO [TIME] jepsen worker 0 - jepsen.util 0 :invoke :read nil</c>, in all formats used since 2014.
 /// Porcupine's etcd histories use the oldest. Also reads <c>history.txt</c>, whose lines have no log prefix.
 /// </summary>
-public static partial class JepsenLog
+internal static partial class JepsenLog
 {
     private const int Fields = 4;
     private const int Named = 5;

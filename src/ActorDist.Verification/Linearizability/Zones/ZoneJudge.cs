@@ -18,7 +18,7 @@ namespace ActorDist.Verification.Linearizability.Zones;
 /// ignored otherwise.
 /// </remarks>
 /// <param name="initial">The initial value, or null for none.</param>
-public sealed class ZoneJudge(long? initial = null)
+internal sealed class ZoneJudge(long? initial = null)
 {
     /// <summary>The property's name.</summary>
     public const string Property = "linearizable";

@@ -7,7 +7,7 @@ namespace ActorDist.Verification.Models.CasRegister;
 /// <summary>Converts Jepsen's <c>read</c>, <c>write</c> value and <c>cas</c> [expected value] events.</summary>
 /// <param name="failedCas">How to interpret a failed CAS.</param>
 /// <param name="nilRead">How to interpret a read of nil.</param>
-public sealed class CasRegisterCodec(FailedCas failedCas, NilRead nilRead) : IOperationCodec<CasRegisterInput, CasRegisterOutput>
+internal sealed class CasRegisterCodec(FailedCas failedCas, NilRead nilRead) : IOperationCodec<CasRegisterInput, CasRegisterOutput>
 {
     /// <summary>The error of a CAS that found another value.</summary>
     public const string MismatchError = "precondition-failed";

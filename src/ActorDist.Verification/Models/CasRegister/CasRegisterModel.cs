@@ -10,7 +10,7 @@ namespace ActorDist.Verification.Models.CasRegister;
 /// replied mismatch is an observation; see <see cref="FailedCas"/> for histories in which it is not.
 /// </summary>
 /// <param name="initial">The value at the start, null for none.</param>
-public sealed class CasRegisterModel(long? initial = null) : ISequentialModel<long?, CasRegisterInput, CasRegisterOutput>
+internal sealed class CasRegisterModel(long? initial = null) : ISequentialModel<long?, CasRegisterInput, CasRegisterOutput>
 {
     /// <inheritdoc/>
     public long? Initial => initial;

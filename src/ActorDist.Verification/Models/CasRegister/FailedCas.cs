@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Models.CasRegister;
 
 /// <summary>How to interpret a failed CAS. Tools differ, and the choice can change the verdict, so the caller must specify it.</summary>
-public enum FailedCas
+internal enum FailedCas
 {
     /// <summary>The operation ran and found an unexpected value (as in Porcupine's etcd histories).</summary>
     Observation,

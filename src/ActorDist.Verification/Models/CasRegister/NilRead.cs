@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Models.CasRegister;
 
 /// <summary>How to interpret a successful read of nil. Tools differ in this.</summary>
-public enum NilRead
+internal enum NilRead
 {
     /// <summary>Nothing had been written yet (Porcupine's etcd histories).</summary>
     Observation,

@@ -7,7 +7,7 @@ namespace ActorDist.Verification.Models.Counter;
 /// Events <c>add</c> amount and <c>read</c>, whose reply is the sum. Jepsen repeats the amount in the reply of an add, so that reply
 /// says nothing; <c>add-and-get</c> is an add whose reply is the sum after it.
 /// </summary>
-public sealed class CounterCodec : IOperationCodec<CounterInput, long?>
+internal sealed class CounterCodec : IOperationCodec<CounterInput, long?>
 {
     /// <inheritdoc/>
     public CounterInput ReadInput(HistoryEvent invocation)

@@ -4,7 +4,7 @@ using Operation = ActorDist.Verification.Histories.Operation<ActorDist.Verificat
 namespace ActorDist.Verification.Models.Counter;
 
 /// <summary>A counter that starts at 0. The sum wraps around at 64 bits.</summary>
-public sealed class CounterModel : ISequentialModel<long, CounterInput, long?>
+internal sealed class CounterModel : ISequentialModel<long, CounterInput, long?>
 {
     /// <inheritdoc/>
     public long Initial => 0;

@@ -4,7 +4,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Verification.Models.FencedLock;
 
 /// <summary>Converts the events <c>acquire</c>, whose reply is the token, and <c>release</c> token.</summary>
-public sealed class FencedLockCodec : IOperationCodec<FencedLockInput, long>
+internal sealed class FencedLockCodec : IOperationCodec<FencedLockInput, long>
 {
     /// <inheritdoc/>
     public FencedLockInput ReadInput(HistoryEvent invocation)

@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Models.FencedLock;
 /// <param name="Function">The request.</param>
 /// <param name="Token">The token to release, or 0 for an acquire.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct FencedLockInput(FencedLockFunction Function, long Token)
+internal readonly record struct FencedLockInput(FencedLockFunction Function, long Token)
 {
     /// <summary>Takes the lock; the reply is a fencing token.</summary>
     public static FencedLockInput Acquire() => new(FencedLockFunction.Acquire, 0);
@@ -16,7 +16,7 @@ public readonly record struct FencedLockInput(FencedLockFunction Function, long 
 }
 
 /// <summary>The operations of a fenced lock.</summary>
-public enum FencedLockFunction
+internal enum FencedLockFunction
 {
     /// <summary>Acquires the lock.</summary>
     Acquire,

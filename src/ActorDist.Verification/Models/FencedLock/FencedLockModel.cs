@@ -8,7 +8,7 @@ namespace ActorDist.Verification.Models.FencedLock;
 /// the token. A rejection is a failed operation and is ignored. Lease expiry does not appear in a history, so use <c>LockJudge</c> for
 /// locks with leases.
 /// </summary>
-public sealed class FencedLockModel : ISequentialModel<FencedLockState, FencedLockInput, long>
+internal sealed class FencedLockModel : ISequentialModel<FencedLockState, FencedLockInput, long>
 {
     /// <inheritdoc/>
     public FencedLockState Initial => default;

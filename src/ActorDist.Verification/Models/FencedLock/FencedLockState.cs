@@ -7,4 +7,4 @@ namespace ActorDist.Verification.Models.FencedLock;
 /// <param name="Token">The holder's token. Null if the lock is free or the acquire had an unknown outcome.</param>
 /// <param name="Last">The highest token known to have been granted.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct FencedLockState(bool IsHeld, long? Token, long Last);
+internal readonly record struct FencedLockState(bool IsHeld, long? Token, long Last);

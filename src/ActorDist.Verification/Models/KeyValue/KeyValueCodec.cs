@@ -4,7 +4,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Verification.Models.KeyValue;
 
 /// <summary>Converts the events <c>get</c>, <c>put</c> value and <c>append</c> value, as Porcupine writes them.</summary>
-public sealed class KeyValueCodec : IOperationCodec<KeyValueInput, string>
+internal sealed class KeyValueCodec : IOperationCodec<KeyValueInput, string>
 {
     /// <inheritdoc/>
     public KeyValueInput ReadInput(HistoryEvent invocation)

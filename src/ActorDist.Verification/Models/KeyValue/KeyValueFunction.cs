@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Models.KeyValue;
 
 /// <summary>The operations of a key of a key-value store.</summary>
-public enum KeyValueFunction
+internal enum KeyValueFunction
 {
     /// <summary>Read the value.</summary>
     Get,

@@ -7,7 +7,7 @@ namespace ActorDist.Verification.Models.KeyValue;
 /// One key of a store of text with get, put and append, where a key never written reads as empty; the model of Porcupine's key-value
 /// histories. The reply of a get is the value; other replies are ignored.
 /// </summary>
-public sealed class KeyValueModel : ISequentialModel<string, KeyValueInput, string>
+internal sealed class KeyValueModel : ISequentialModel<string, KeyValueInput, string>
 {
     /// <inheritdoc/>
     public string Initial => "";

@@ -10,7 +10,7 @@ namespace ActorDist.Verification.Models.MultiRegister;
 /// Several registers that transactions of reads and writes go to; each transaction takes effect at one instant, so a linearizable
 /// history of it is strictly serializable. The multi-register of Knossos. A read that found nothing counts as an observation.
 /// </summary>
-public sealed class MultiRegisterModel : ISequentialModel<RegisterValues, Transaction, Transaction>
+internal sealed class MultiRegisterModel : ISequentialModel<RegisterValues, Transaction, Transaction>
 {
     /// <summary>The value of every register before its first write, or null for none.</summary>
     public long? InitialValue { get; init; }

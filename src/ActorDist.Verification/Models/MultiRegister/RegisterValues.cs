@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Models.MultiRegister;
 
 /// <summary>The values of several registers, immutable and compared by its contents.</summary>
-public sealed class RegisterValues : IEquatable<RegisterValues>
+internal sealed class RegisterValues : IEquatable<RegisterValues>
 {
     private const int BytesPerRegister = 24;
 

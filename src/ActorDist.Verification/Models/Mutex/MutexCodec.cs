@@ -4,7 +4,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Verification.Models.Mutex;
 
 /// <summary>Converts the events <c>acquire</c> and <c>release</c>, without values.</summary>
-public sealed class MutexCodec : IOperationCodec<MutexInput, bool>
+internal sealed class MutexCodec : IOperationCodec<MutexInput, bool>
 {
     /// <inheritdoc/>
     public MutexInput ReadInput(HistoryEvent invocation)

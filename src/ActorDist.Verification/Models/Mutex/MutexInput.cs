@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Models.Mutex;
 
 /// <summary>The operations of a mutex. Their replies carry no data.</summary>
-public enum MutexInput
+internal enum MutexInput
 {
     /// <summary>Acquires the mutex. Succeeds only if it is free.</summary>
     Acquire,

@@ -7,7 +7,7 @@ namespace ActorDist.Verification.Models.Mutex;
 /// The mutex model of Knossos. Any process may release, because a client changes its process number after an unknown acquire. The reply is
 /// true on success. A rejection is a failed operation and is ignored.
 /// </summary>
-public sealed class MutexModel : ISequentialModel<bool, MutexInput, bool>
+internal sealed class MutexModel : ISequentialModel<bool, MutexInput, bool>
 {
     /// <inheritdoc/>
     public bool Initial => false;

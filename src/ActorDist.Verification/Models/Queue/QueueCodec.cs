@@ -4,7 +4,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Verification.Models.Queue;
 
 /// <summary>Converts the events <c>enqueue</c> value and <c>dequeue</c>, whose reply is a value or nil for an empty queue.</summary>
-public sealed class QueueCodec : IOperationCodec<QueueInput, long?>
+internal sealed class QueueCodec : IOperationCodec<QueueInput, long?>
 {
     /// <inheritdoc/>
     public QueueInput ReadInput(HistoryEvent invocation)

@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Models.Queue;
 /// <param name="Function">The request.</param>
 /// <param name="Value">The value to enqueue; 0 otherwise.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct QueueInput(QueueFunction Function, long Value)
+internal readonly record struct QueueInput(QueueFunction Function, long Value)
 {
     /// <summary>Adds a value.</summary>
     public static QueueInput Enqueue(long value) => new(QueueFunction.Enqueue, value);
@@ -16,7 +16,7 @@ public readonly record struct QueueInput(QueueFunction Function, long Value)
 }
 
 /// <summary>The operations of a queue.</summary>
-public enum QueueFunction
+internal enum QueueFunction
 {
     /// <summary>Add a value.</summary>
     Enqueue,
@@ -26,7 +26,7 @@ public enum QueueFunction
 }
 
 /// <summary>Which value a dequeue takes.</summary>
-public enum QueueOrder
+internal enum QueueOrder
 {
     /// <summary>The one that has waited longest.</summary>
     FirstInFirstOut,

@@ -9,7 +9,7 @@ namespace ActorDist.Verification.Models.Queue;
 /// queue is found empty. Deferring is safe because an unknown operation may take effect at any time after its call.
 /// </remarks>
 /// <param name="order">Which value a dequeue takes.</param>
-public sealed class QueueModel(QueueOrder order) : ISequentialModel<QueueState, QueueInput, long?>
+internal sealed class QueueModel(QueueOrder order) : ISequentialModel<QueueState, QueueInput, long?>
 {
     /// <inheritdoc/>
     public QueueState Initial => new(ValueSequence.Empty, Taken: 0);

@@ -6,4 +6,4 @@ namespace ActorDist.Verification.Models.Queue;
 /// <param name="Values">The values in arrival order, or sorted for an unordered queue.</param>
 /// <param name="Taken">For an unordered queue, how many of the values were removed by unknown dequeues.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct QueueState(ValueSequence Values, int Taken);
+internal readonly record struct QueueState(ValueSequence Values, int Taken);

@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Models.ValueSet;
 /// <summary>
 /// Events <c>add</c> value, <c>remove</c> value and <c>read</c>, whose reply is a list of values in any order. A <c>broadcast</c> adds too.
 /// </summary>
-public sealed class SetCodec : IOperationCodec<SetInput, ValueSequence>
+internal sealed class SetCodec : IOperationCodec<SetInput, ValueSequence>
 {
     /// <inheritdoc/>
     public SetInput ReadInput(HistoryEvent invocation)

@@ -6,7 +6,7 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Models.ValueSet;
 
 /// <summary>A set of integers with add, remove and read of everything; the set of Knossos with removal.</summary>
-public sealed class SetModel : ISequentialModel<ValueSequence, SetInput, ValueSequence>
+internal sealed class SetModel : ISequentialModel<ValueSequence, SetInput, ValueSequence>
 {
     /// <inheritdoc/>
     public ValueSequence Initial => ValueSequence.Empty;

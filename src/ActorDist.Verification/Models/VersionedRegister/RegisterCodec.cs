@@ -8,7 +8,7 @@ namespace ActorDist.Verification.Models.VersionedRegister;
 /// Arguments are a map with the keys <c>value, expected, amount, if-version</c>, and replies a map with <c>status, value, number,
 /// version</c>. A rejection is an <c>ok</c> event, because the register processed the request.
 /// </summary>
-public sealed class RegisterCodec : IOperationCodec<RegisterCommand, RegisterReply>
+internal sealed class RegisterCodec : IOperationCodec<RegisterCommand, RegisterReply>
 {
     private static readonly (RegisterFunction Function, string Name)[] Functions =
     [

@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Models.VersionedRegister;
 /// <param name="Expected">The value a compare-and-swap expects.</param>
 /// <param name="Amount">What an increment adds.</param>
 /// <param name="IfVersion">Only at this version; 0 means only if absent, null means always.</param>
-public readonly record struct RegisterCommand(RegisterFunction Function, string? Value, string? Expected, long Amount, long? IfVersion)
+internal readonly record struct RegisterCommand(RegisterFunction Function, string? Value, string? Expected, long Amount, long? IfVersion)
 {
     /// <summary>Reads the value.</summary>
     public static RegisterCommand Get() => default;

@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Models.VersionedRegister;
 
 /// <summary>The operations of a versioned register.</summary>
-public enum RegisterFunction
+internal enum RegisterFunction
 {
     /// <summary>Read the value.</summary>
     Get,

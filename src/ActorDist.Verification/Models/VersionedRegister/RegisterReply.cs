@@ -5,4 +5,4 @@ namespace ActorDist.Verification.Models.VersionedRegister;
 /// <param name="Value">The value that a get returned.</param>
 /// <param name="Number">The sum after an increment, or the length in bytes after an append.</param>
 /// <param name="Version">The version after the operation, even for a rejection or an absent register.</param>
-public readonly record struct RegisterReply(RegisterStatus Status, string? Value = null, long? Number = null, long? Version = null);
+internal readonly record struct RegisterReply(RegisterStatus Status, string? Value = null, long? Number = null, long? Version = null);

@@ -7,4 +7,4 @@ namespace ActorDist.Verification.Models.VersionedRegister;
 /// <param name="Version">The version, or its lower bound.</param>
 /// <param name="IsExact">Whether <paramref name="Version"/> is the version and not only its lower bound.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct RegisterState(string? Value, long Version, bool IsExact);
+internal readonly record struct RegisterState(string? Value, long Version, bool IsExact);

@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Models.VersionedRegister;
 
 /// <summary>The status of a versioned register's reply. Any status except <see cref="Ok"/> means that nothing changed.</summary>
-public enum RegisterStatus
+internal enum RegisterStatus
 {
     /// <summary>A read found a value, or a change was made.</summary>
     Ok,

@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Models.VersionedRegister;
 
 /// <summary>How the versions of a register rise.</summary>
-public enum VersionRule
+internal enum VersionRule
 {
     /// <summary>
     /// Every change raises the version by exactly one, from 0 for a register never written, so that every lost or doubled change

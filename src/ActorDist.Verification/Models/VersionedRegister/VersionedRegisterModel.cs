@@ -13,7 +13,7 @@ namespace ActorDist.Verification.Models.VersionedRegister;
 /// </summary>
 /// <param name="rule">How versions rise.</param>
 /// <param name="valueLimit">Longest value in bytes of UTF-8; an append past it is refused.</param>
-public sealed class VersionedRegisterModel(VersionRule rule = VersionRule.Consecutive, int valueLimit = 64 * 1024)
+internal sealed class VersionedRegisterModel(VersionRule rule = VersionRule.Consecutive, int valueLimit = 64 * 1024)
     : ISequentialModel<RegisterState, RegisterCommand, RegisterReply>
 {
     /// <inheritdoc/>

@@ -8,7 +8,7 @@ namespace ActorDist.Verification.Workloads.Bank;
 /// <param name="From">The account to debit.</param>
 /// <param name="To">The account to credit.</param>
 /// <param name="Amount">The amount to transfer, or null for a read.</param>
-public sealed record BankInput(string From, string To, long? Amount)
+internal sealed record BankInput(string From, string To, long? Amount)
 {
     /// <summary>Reads all accounts.</summary>
     public static BankInput Read { get; } = new("", "", null);
@@ -17,7 +17,7 @@ public sealed record BankInput(string From, string To, long? Amount)
 /// <summary>
 /// Converts the events <c>read</c>, whose reply is a map of balances, and <c>transfer</c> {from, to, amount}, as Jepsen writes them.
 /// </summary>
-public sealed class BankCodec : IOperationCodec<BankInput, IReadOnlyDictionary<string, long?>>
+internal sealed class BankCodec : IOperationCodec<BankInput, IReadOnlyDictionary<string, long?>>
 {
     private static readonly Dictionary<string, long?> Nothing = new(StringComparer.Ordinal);
 

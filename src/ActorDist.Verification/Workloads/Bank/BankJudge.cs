@@ -13,7 +13,7 @@ namespace ActorDist.Verification.Workloads.Bank;
 /// <param name="accounts">All accounts.</param>
 /// <param name="total">Sum of all balances at all times.</param>
 /// <param name="areDebtsAllowed">Whether a balance may be negative.</param>
-public sealed class BankJudge(IReadOnlyCollection<string> accounts, long total, bool areDebtsAllowed)
+internal sealed class BankJudge(IReadOnlyCollection<string> accounts, long total, bool areDebtsAllowed)
 {
     private const string Property = "bank";
 

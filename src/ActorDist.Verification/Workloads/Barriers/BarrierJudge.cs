@@ -4,7 +4,7 @@ namespace ActorDist.Verification.Workloads.Barriers;
 
 /// <summary>Checks that a barrier releases no client before all have arrived.</summary>
 /// <param name="parties">How many clients a barrier waits for.</param>
-public sealed class BarrierJudge(int parties)
+internal sealed class BarrierJudge(int parties)
 {
     private const string Property = "barrier";
 
@@ -44,4 +44,4 @@ public sealed class BarrierJudge(int parties)
 /// <param name="Process">The client.</param>
 /// <param name="Called">When it arrived, in nanoseconds.</param>
 /// <param name="Released">When it was released, or null if it never was.</param>
-public sealed record BarrierPass(string Barrier, int Process, long Called, long? Released);
+internal sealed record BarrierPass(string Barrier, int Process, long Called, long? Released);

@@ -9,7 +9,7 @@ namespace ActorDist.Verification.Workloads.Counters;
 /// Checks that each counter read is within the possible bounds, in O(n log n). Adds completed before the read must count, and concurrent
 /// adds may. This is Jepsen's counter check, extended to negative amounts. It is necessary but not sufficient for linearizability.
 /// </summary>
-public sealed class CounterBoundsJudge
+internal sealed class CounterBoundsJudge
 {
     private const string Property = "counter-bounds";
 

@@ -9,7 +9,7 @@ namespace ActorDist.Verification.Workloads.Counters;
 /// Checks an eventually consistent counter, as Maelstrom does. After all adds have ended, each process's last read must be the sum of all
 /// acknowledged adds and some subset of the unknown ones. Earlier reads are ignored.
 /// </summary>
-public sealed class EventualCounterJudge
+internal sealed class EventualCounterJudge
 {
     private const string Property = "eventual-counter";
 

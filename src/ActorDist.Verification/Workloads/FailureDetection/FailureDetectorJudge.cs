@@ -7,7 +7,7 @@ namespace ActorDist.Verification.Workloads.FailureDetection;
 /// completeness), and no live node may be suspected at the end (eventual accuracy).
 /// </summary>
 /// <param name="detectionBound">Longest time from a crash to its detection, in nanoseconds.</param>
-public sealed class FailureDetectorJudge(long detectionBound)
+internal sealed class FailureDetectorJudge(long detectionBound)
 {
     private const string Property = "failure-detector";
     private const double NanosecondsPerSecond = 1e9;
@@ -108,12 +108,12 @@ public sealed class FailureDetectorJudge(long detectionBound)
 }
 
 /// <summary>A monitor started or stopped suspecting a target node. The time is in nanoseconds.</summary>
-public sealed record Suspicion(string Monitor, string Target, long Time, bool IsSuspected);
+internal sealed record Suspicion(string Monitor, string Target, long Time, bool IsSuspected);
 
 /// <summary>A node's crash, as observed externally.</summary>
 /// <param name="Target">The node.</param>
 /// <param name="Time">When its process was seen to be gone, in nanoseconds.</param>
-public sealed record Crash(string Target, long Time);
+internal sealed record Crash(string Target, long Time);
 
 /// <summary>The quality of service of a failure detector (Chen, Toueg and Aguilera, IEEE Transactions on Computers 2002).</summary>
 /// <param name="Judgement">Completeness and accuracy.</param>
@@ -121,7 +121,7 @@ public sealed record Crash(string Target, long Time);
 /// <param name="MistakeDurations">T_M: how long each suspicion of a live node lasted, in nanoseconds.</param>
 /// <param name="MistakeRate">lambda_M: mistakes a second, over all pairs and their time with a live target.</param>
 /// <param name="QueryAccuracy">P_A: the part of the time with a live target in which it was trusted, 0 to 1.</param>
-public sealed record FailureDetectorResult(
+internal sealed record FailureDetectorResult(
     Judgement Judgement,
     IReadOnlyList<long> DetectionTimes,
     IReadOnlyList<long> MistakeDurations,

@@ -3,7 +3,7 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Verification.Workloads.Locks;
 
 /// <summary>Checks mutual exclusion and fencing of locks.</summary>
-public static class LockJudge
+internal static class LockJudge
 {
     /// <summary>
     /// Checks mutual exclusion. Leases cannot guarantee it in an asynchronous system, so a violation during pauses is expected.
@@ -109,7 +109,7 @@ public static class LockJudge
 /// <param name="Token">Its fencing token, null if there is none.</param>
 /// <param name="From">When the reply to its acquisition arrived, in nanoseconds.</param>
 /// <param name="Until">When it asked for the release, or by its own clock the lease ended; <see cref="long.MaxValue"/> for never.</param>
-public sealed record LockHold(string Lock, int Process, long? Token, long From, long Until);
+internal sealed record LockHold(string Lock, int Process, long? Token, long From, long Until);
 
 /// <summary>A lock-protected write, as seen by the resource.</summary>
 /// <param name="Resource">The resource.</param>
@@ -117,4 +117,4 @@ public sealed record LockHold(string Lock, int Process, long? Token, long From, 
 /// <param name="Token">The token that came with it.</param>
 /// <param name="Time">When the resource decided, on the resource's clock; only the order counts.</param>
 /// <param name="WasAccepted">Whether the resource took it.</param>
-public sealed record GuardedWrite(string Resource, int Process, long Token, long Time, bool WasAccepted);
+internal sealed record GuardedWrite(string Resource, int Process, long Token, long Time, bool WasAccepted);

@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Workloads.Locks;
 /// Checks the permit limit of a semaphore, or of a read-write lock in which a reader takes one permit and a writer takes all.
 /// </summary>
 /// <param name="limit">How many permits there are.</param>
-public sealed class PermitJudge(int limit)
+internal sealed class PermitJudge(int limit)
 {
     /// <summary>Checks that the held permits never exceed the limit.</summary>
     /// <param name="holds">The holds, in any order.</param>
@@ -51,4 +51,4 @@ public sealed class PermitJudge(int limit)
 /// <param name="Permits">The count.</param>
 /// <param name="From">When the reply to its acquisition arrived, in nanoseconds.</param>
 /// <param name="Until">When it asked for the release, or by its own clock the lease ended.</param>
-public sealed record PermitHold(int Process, int Permits, long From, long Until);
+internal sealed record PermitHold(int Process, int Permits, long From, long Until);

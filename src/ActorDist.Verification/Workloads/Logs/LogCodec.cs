@@ -8,7 +8,7 @@ namespace ActorDist.Verification.Workloads.Logs;
 /// Events as Jepsen's Kafka workload writes them: <c>send</c> [["send" key value]] with the reply [["send" key [offset value]]], <c>poll</c> [["poll"]]
 /// with the reply [["poll" {key [[offset value] ...]}]], and <c>assign</c> [key ...].
 /// </summary>
-public sealed class LogCodec : IOperationCodec<LogInput, LogOutput>
+internal sealed class LogCodec : IOperationCodec<LogInput, LogOutput>
 {
     private const int SendFields = 3;
 

@@ -1,10 +1,10 @@
 namespace ActorDist.Verification.Workloads.Logs;
 
 /// <summary>A request to append-only logs, such as Kafka partitions. Only a send has a key and a value.</summary>
-public sealed record LogInput(LogFunction Function, string? Key = null, long? Value = null);
+internal sealed record LogInput(LogFunction Function, string? Key = null, long? Value = null);
 
 /// <summary>What a request does.</summary>
-public enum LogFunction
+internal enum LogFunction
 {
     /// <summary>Appends a message to a log.</summary>
     Send,

@@ -12,7 +12,7 @@ namespace ActorDist.Verification.Workloads.Logs;
 /// without skipping known messages. An acknowledged message that no poll returned is a violation if consumers skipped it or the final poll
 /// was empty. Otherwise the verdict is unknown.
 /// </summary>
-public sealed class LogJudge
+internal sealed class LogJudge
 {
     private const string Property = "log";
 

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Verification.Workloads.Logs;
 
 /// <summary>The reply: the sent message with its offset, or the polled messages in order.</summary>
-public sealed record LogOutput(IReadOnlyList<LogEntry> Entries)
+internal sealed record LogOutput(IReadOnlyList<LogEntry> Entries)
 {
     /// <summary>A reply without messages.</summary>
     public static LogOutput Empty { get; } = new([]);
@@ -11,7 +11,7 @@ public sealed record LogOutput(IReadOnlyList<LogEntry> Entries)
 
 /// <summary>A message at an offset of a log. Offsets may have gaps.</summary>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct LogEntry(string Key, long Offset, long Value)
+internal readonly record struct LogEntry(string Key, long Offset, long Value)
 {
     /// <inheritdoc/>
     public override string ToString() => $"{Value} at offset {Offset} of \"{Key}\"";

@@ -5,7 +5,7 @@ namespace ActorDist.Verification.Workloads.Partitions;
 /// <summary>Checks the division of a set among clients. No part may have two owners, or be unowned for longer than allowed.</summary>
 /// <param name="parts">All parts.</param>
 /// <param name="longestGap">Longest time without an owner, in nanoseconds.</param>
-public sealed class PartitionJudge(IReadOnlyCollection<string> parts, long longestGap)
+internal sealed class PartitionJudge(IReadOnlyCollection<string> parts, long longestGap)
 {
     private const string Property = "partition";
 
@@ -82,9 +82,9 @@ public sealed class PartitionJudge(IReadOnlyCollection<string> parts, long longe
 /// <param name="Process">The client.</param>
 /// <param name="From">When it learned so, in nanoseconds.</param>
 /// <param name="Until">When it gave it up or was told that it had lost it; <see cref="long.MaxValue"/> for never.</param>
-public sealed record PartHold(string Part, int Process, long From, long Until);
+internal sealed record PartHold(string Part, int Process, long From, long Until);
 
 /// <summary>The result of an ownership check.</summary>
 /// <param name="Judgement">The verdict.</param>
 /// <param name="WorstGap">Longest time that a part was without an owner, in nanoseconds.</param>
-public sealed record PartitionResult(Judgement Judgement, long WorstGap);
+internal sealed record PartitionResult(Judgement Judgement, long WorstGap);

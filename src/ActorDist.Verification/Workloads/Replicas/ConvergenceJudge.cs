@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Workloads.Replicas;
 /// Checks strong eventual consistency (Shapiro, Preguiça, Baquero and Zawirski, 2011). Replicas with the same updates must have equal
 /// states. All replicas must end in the same state, with all acknowledged updates and none that was never sent.
 /// </summary>
-public sealed class ConvergenceJudge
+internal sealed class ConvergenceJudge
 {
     private const string Property = "convergence";
 
@@ -74,4 +74,4 @@ public sealed class ConvergenceJudge
 /// <param name="Time">When it was looked at, in nanoseconds.</param>
 /// <param name="Updates">Identifiers of the updates that it had delivered.</param>
 /// <param name="State">Its state, written in a form that is the same for equal states.</param>
-public sealed record ReplicaView(string Replica, long Time, IReadOnlySet<string> Updates, string State);
+internal sealed record ReplicaView(string Replica, long Time, IReadOnlySet<string> Updates, string State);

@@ -7,7 +7,7 @@ using Operation = ActorDist.Verification.Histories.Operation<string, string>;
 namespace ActorDist.Verification.Workloads.Replies;
 
 /// <summary>Checks that every reply echoes its request.</summary>
-public sealed class EchoJudge
+internal sealed class EchoJudge
 {
     private const string Property = "echo";
 

@@ -4,7 +4,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Verification.Workloads.Replies;
 
 /// <summary>Events whose argument and result may be any JSON, kept as text: for checkers that only compare them.</summary>
-public sealed class ReplyCodec : IOperationCodec<string, string>
+internal sealed class ReplyCodec : IOperationCodec<string, string>
 {
     private const string Nothing = "null";
 

@@ -7,7 +7,7 @@ namespace ActorDist.Verification.Workloads.Streams;
 /// Checks an event stream. Across reconnections, each watcher must receive every event once and in source order, or be told of a gap.
 /// Events before the first one that it received from a source are exempt.
 /// </summary>
-public sealed class EventStreamJudge
+internal sealed class EventStreamJudge
 {
     private const string Property = "complete-stream";
 
@@ -69,7 +69,7 @@ public sealed class EventStreamJudge
 /// <param name="Start">The source's incarnation, which changes with each restart.</param>
 /// <param name="Number">The sequence number within that incarnation, from 1.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct StreamPlace(string Source, long Start, long Number)
+internal readonly record struct StreamPlace(string Source, long Start, long Number)
 {
     /// <summary>Whether this position follows another position from the same source.</summary>
     public bool IsAfter(StreamPlace other) => (Start, Number).CompareTo((other.Start, other.Number)) > 0;
@@ -79,19 +79,19 @@ public readonly record struct StreamPlace(string Source, long Start, long Number
 }
 
 /// <summary>The messages that one watcher received over all of its connections, in order.</summary>
-public sealed record WatchedStream(string Watcher, IReadOnlyList<Told> Told);
+internal sealed record WatchedStream(string Watcher, IReadOnlyList<Told> Told);
 
 /// <summary>A message received by a watcher, with its time in nanoseconds.</summary>
-public abstract record Told(long Time);
+internal abstract record Told(long Time);
 
 /// <summary>A received event, identified by its position.</summary>
-public sealed record ToldEvent(long Time, StreamPlace Place) : Told(Time);
+internal sealed record ToldEvent(long Time, StreamPlace Place) : Told(Time);
 
 /// <summary>A notice that events may be missing.</summary>
 /// <param name="Time">When it was received.</param>
 /// <param name="After">The last event before the gap, or null if the gap has no lower bound.</param>
 /// <param name="Before">The first event after the gap, or null if the gap covers the rest of the incarnation.</param>
-public sealed record ToldGap(long Time, StreamPlace? After, StreamPlace? Before) : Told(Time)
+internal sealed record ToldGap(long Time, StreamPlace? After, StreamPlace? Before) : Told(Time)
 {
     /// <summary>Whether a position lies in the gap.</summary>
     public bool Covers(StreamPlace place) =>

@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Workloads.Streams;
 /// Checks a stream of latest states, which may skip intermediate ones. Across reconnections, a watcher must not receive a state twice in a
 /// row, must not go back past an acknowledged state without a warning, and must end with the newest.
 /// </summary>
-public sealed class StateStreamJudge
+internal sealed class StateStreamJudge
 {
     private const string Property = "newest-state";
 
@@ -64,10 +64,10 @@ public sealed class StateStreamJudge
 }
 
 /// <summary>The states that one watcher received over all of its connections, in order.</summary>
-public sealed record WatchedStates(string Watcher, IReadOnlyList<ShownState> Shown);
+internal sealed record WatchedStates(string Watcher, IReadOnlyList<ShownState> Shown);
 
 /// <summary>A state delivered to a watcher.</summary>
 /// <param name="Time">The delivery time in nanoseconds.</param>
 /// <param name="State">The state's number.</param>
 /// <param name="MayBeOlder">Whether the delivery was flagged as possibly older than the previous one.</param>
-public sealed record ShownState(long Time, long State, bool MayBeOlder = false);
+internal sealed record ShownState(long Time, long State, bool MayBeOlder = false);

@@ -199,7 +199,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     [InlineData(0, 2, "", CrdtRefusal.Malformed, "surrogate")]
     [InlineData(0, 0, Lone, CrdtRefusal.Malformed, "surrogate")]
     [InlineData(0, 0, "", CrdtRefusal.Malformed, "must delete or insert")]
-    public async Task An_invalid_edit_is_rejected_and_changes_nothing(int index, int delete, string insert, CrdtRefusal reason, string why)
+    internal async Task An_invalid_edit_is_rejected_and_changes_nothing(int index, int delete, string insert, CrdtRefusal reason, string why)
     {
         var name = New();
         using var ada = await OpenAsync("n1", name, "ada");

@@ -44,7 +44,7 @@ public sealed class RecipePaletteSpec(RecipeNodes shared) : IClassFixture<Recipe
         var session = Data(await RunAsync("recipe lock acquire -k waited")).GetProperty("session").GetString();
         var gone = await _pbm.StartAsync("recipe lock acquire -k waited --wait".Split(' '));
         await WaitersAsync(1);
-        gone.Session.Tell(new ActorDist.Cluster.Commands.CommandHostProtocol.Cancel(1));
+        gone.Session.Tell(new ActorDist.Management.Commands.CommandHostProtocol.Cancel(1));
         await WaitersAsync(0);
         Assert.True((await RunAsync("recipe lock acquire -k waited --wait --for 200ms")).IsError);
         await WaitersAsync(0);
@@ -114,7 +114,7 @@ public sealed class RecipePaletteSpec(RecipeNodes shared) : IClassFixture<Recipe
         var two = await _pbm.StartAsync("recipe partition -s a,b -n two".Split(' '));
         await RowAsync(two, row => row.StartsWith("two | acquired | b@", StringComparison.Ordinal));
         await RowAsync(watch, row => row.Contains("name b | owner two", StringComparison.Ordinal));
-        two.Session.Tell(new ActorDist.Cluster.Commands.CommandHostProtocol.Cancel(1));
+        two.Session.Tell(new ActorDist.Management.Commands.CommandHostProtocol.Cancel(1));
         await RowAsync(one, row => row.StartsWith("one | acquired | a@", StringComparison.Ordinal)
             && row.Contains(" b@", StringComparison.Ordinal));
     }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using ActorDist.Cluster.Commands;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 using Xunit;
 

@@ -1,6 +1,6 @@
-using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Palettes;
 using ActorDist.Core.Consensus;
+using ActorDist.Management.Commands;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers.Palettes;

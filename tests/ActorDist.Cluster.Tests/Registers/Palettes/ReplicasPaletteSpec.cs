@@ -1,7 +1,7 @@
-using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Palettes;
 using ActorDist.Core.Consensus;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 using Xunit;
 

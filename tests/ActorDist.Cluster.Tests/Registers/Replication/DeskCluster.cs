@@ -5,6 +5,8 @@ using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Proposing;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Core.Tests.Consensus;
@@ -71,7 +73,7 @@ internal sealed class DeskCluster : IReplicaChannel
     public RegisterState Read(RegisterKey key) => Submit(new RegisterRequest(key, RequestPurpose.Inspect, null, 0, null)).State!;
 
     public void Release(RegisterKey key, OpId keyed) =>
-        Submit(new RegisterRequest(key, RequestPurpose.Release, null, 0, null) { Receipted = [keyed] });
+        Submit(new RegisterRequest(key, RequestPurpose.Release, null, 0, null) { Archived = [keyed] });
 
     public void Collect(RegisterKey key)
     {

@@ -62,7 +62,7 @@ public sealed class LateForwardTests
         var named = new IdempotentOperation(new OpId(7777, 7777), KeyedRequest.Of(put), Releases: null);
         var look = await _cluster.FinishAsync(_cluster.Start(Key, put, named));
         Assert.Equal(NameVerdict.LookAgain, look.Name);
-        await HedgeAsync(put, named.WithoutReceipt(look));
+        await HedgeAsync(put, named.WithoutKeyRecord(look));
         _cluster.Release(Key, named.Id);
         DeleteAndCollect(Key);
         _cluster.DeliverHeld();

@@ -6,6 +6,7 @@ using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Reconfiguring;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Core.Tests.Consensus;

@@ -1,6 +1,6 @@
-using ActorDist.Cluster.Registers.RollbackCheck;
+using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.Consensus.RollbackCheck;
+using ActorDist.Core.Consensus.OldCopies;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Registers.Returning;

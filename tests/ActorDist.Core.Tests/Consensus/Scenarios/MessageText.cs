@@ -1,5 +1,6 @@
 using System.Text;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.StateMachines;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 

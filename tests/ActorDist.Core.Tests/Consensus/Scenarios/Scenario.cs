@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;

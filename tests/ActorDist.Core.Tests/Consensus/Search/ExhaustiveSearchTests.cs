@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Proposing;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using ActorDist.Core.Consensus;
-using ActorDist.Core.Crdts.Returning;
+using ActorDist.Core.Crdts.Recovery;
 using Xunit;
 
 namespace ActorDist.Core.Tests.Crdts.Returning;

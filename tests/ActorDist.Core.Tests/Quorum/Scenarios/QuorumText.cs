@@ -2,6 +2,7 @@ using System.Text;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
 namespace ActorDist.Core.Tests.Quorum.Scenarios;

@@ -1,6 +1,8 @@
 using System.Text;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Objects;
+using ActorDist.Core.Quorum.Storing;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
 namespace ActorDist.Core.Tests.Quorum.Simulation;

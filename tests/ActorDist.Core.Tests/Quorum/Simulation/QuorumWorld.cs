@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 using static ActorDist.Core.Quorum.QuorumProtocol;
 
 namespace ActorDist.Core.Tests.Quorum.Simulation;

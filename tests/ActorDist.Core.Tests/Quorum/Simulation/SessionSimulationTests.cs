@@ -23,7 +23,7 @@ public sealed class SessionSimulationTests(ITestOutputHelper output)
     private const int Sessions = 3;
     private const int Steps = 60;
 
-    public static TheoryData<BucketMode, SessionGuarantees, SessionGuarantee> Cases => new()
+    public static IEnumerable<ITheoryDataRow> Cases => new TheoryData<BucketMode, SessionGuarantees, SessionGuarantee>
     {
         { BucketMode.LastWriteWins, SessionGuarantees.ReadYourWrites, SessionGuarantee.ReadYourWrites },
         { BucketMode.LastWriteWins, SessionGuarantees.MonotonicReads, SessionGuarantee.MonotonicReads },
@@ -33,7 +33,7 @@ public sealed class SessionSimulationTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Cases))]
-    public void A_session_guarantee_holds_only_if_the_client_requests_it(
+    internal void A_session_guarantee_holds_only_if_the_client_requests_it(
         BucketMode mode, SessionGuarantees asked, SessionGuarantee judged)
     {
         var judge = new SessionJudge(judged);

@@ -1,4 +1,5 @@
 using ActorDist.Core.Quorum;
+using ActorDist.Core.Quorum.Placing;
 
 namespace ActorDist.Core.Tests.Quorum.Simulation;
 

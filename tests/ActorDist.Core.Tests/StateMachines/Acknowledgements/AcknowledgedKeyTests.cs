@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Collection;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Acknowledgements;
 using ActorDist.Core.StateMachines.Registers;
@@ -147,7 +148,7 @@ public sealed class AcknowledgedKeyTests
     [Theory]
     [InlineData(0, Evaluation.Settled)]
     [InlineData(2 * CallHistory.Lag, Evaluation.Outdated)]
-    public void An_overwritten_register_still_rejects_late_copies_of_its_own_calls(long delay, Evaluation expected)
+    internal void An_overwritten_register_still_rejects_late_copies_of_its_own_calls(long delay, Evaluation expected)
     {
         var late = AcknowledgedIncrement();
         _proposer.Now += delay;

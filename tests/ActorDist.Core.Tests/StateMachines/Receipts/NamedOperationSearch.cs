@@ -100,8 +100,8 @@ internal sealed class NamedOperationSearch(bool trustsItsLook)
                     yield return (world, new Copy(At.Look, world.State.Releases, 0));
                 break;
             case At.Look:
-                yield return world.Receipt.Length > 0
-                    ? (world, copy with { At = At.Done, Answer = long.Parse(world.Receipt, System.Globalization.CultureInfo.InvariantCulture) })
+                yield return world.KeyRecord.Length > 0
+                    ? (world, copy with { At = At.Done, Answer = long.Parse(world.KeyRecord, System.Globalization.CultureInfo.InvariantCulture) })
                     : (world, copy with { At = At.Present });
                 break;
         }
@@ -121,7 +121,7 @@ internal sealed class NamedOperationSearch(bool trustsItsLook)
                 yield return (world, new Mover(1, reply));
                 break;
             case 1:
-                yield return (world with { Receipt = world.Receipt.Length > 0 ? world.Receipt : mover.Reply }, mover with { At = 2 });
+                yield return (world with { KeyRecord = world.KeyRecord.Length > 0 ? world.KeyRecord : mover.Reply }, mover with { At = 2 });
                 break;
             case 2:
                 var evaluation = new StateEvaluation(world.State, Machine);
@@ -136,10 +136,10 @@ internal sealed class NamedOperationSearch(bool trustsItsLook)
 
     private sealed record Mover(int At, string Reply);
 
-    private sealed record World(RegisterState State, string Receipt, Copy A, Copy B, int Others, Mover C, Mover D)
+    private sealed record World(RegisterState State, string KeyRecord, Copy A, Copy B, int Others, Mover C, Mover D)
     {
         public string Content => Encoding.UTF8.GetString(State.Content.Span);
 
-        public string Print() => $"{Convert.ToHexString(State.Encode().Span)} {Receipt} {A} {B} {Others} {C} {D}";
+        public string Print() => $"{Convert.ToHexString(State.Encode().Span)} {KeyRecord} {A} {B} {Others} {C} {D}";
     }
 }

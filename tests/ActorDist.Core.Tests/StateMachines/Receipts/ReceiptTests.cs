@@ -1,5 +1,5 @@
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Idempotency;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
 
@@ -82,14 +82,14 @@ public sealed class ReceiptTests
     [Fact]
     public void The_first_idempotency_record_stays_until_it_expires()
     {
-        var machine = new ReceiptStateMachine();
-        var receipt = new Receipt(KeyedRequest.Of("a"u8), 3, "reply"u8.ToArray(), Period: 5);
-        var written = machine.Apply(default, ReceiptStateMachine.Write(receipt));
+        var machine = new KeyRecordStateMachine();
+        var receipt = new KeyRecord(KeyedRequest.Of("a"u8), 3, "reply"u8.ToArray(), Period: 5);
+        var written = machine.Apply(default, KeyRecordStateMachine.Write(receipt));
         var current = new Snapshot(1, Exists: true, written.Content);
-        Assert.Equal(TransitionKind.Unchanged, machine.Apply(current, ReceiptStateMachine.Write(receipt with { Version = 9 })).Kind);
-        Assert.Equal(TransitionKind.Unchanged, machine.Apply(current, ReceiptStateMachine.Remove(through: 4)).Kind);
-        Assert.Equal(TransitionKind.Deleted, machine.Apply(current, ReceiptStateMachine.Remove(through: 5)).Kind);
-        var read = Receipt.Decode(machine.Apply(current, ReceiptStateMachine.Get()).Reply);
+        Assert.Equal(TransitionKind.Unchanged, machine.Apply(current, KeyRecordStateMachine.Write(receipt with { Version = 9 })).Kind);
+        Assert.Equal(TransitionKind.Unchanged, machine.Apply(current, KeyRecordStateMachine.Remove(through: 4)).Kind);
+        Assert.Equal(TransitionKind.Deleted, machine.Apply(current, KeyRecordStateMachine.Remove(through: 5)).Kind);
+        var read = KeyRecord.Decode(machine.Apply(current, KeyRecordStateMachine.Get()).Reply);
         Assert.Equal((receipt.Request, 3, 5), (read.Request, read.Version, read.Period));
         Assert.Equal(receipt.Reply.Span, read.Reply.Span);
     }
@@ -97,13 +97,13 @@ public sealed class ReceiptTests
     [Fact]
     public void A_period_ends_once_even_if_several_nodes_advance_it()
     {
-        var machine = new ReceiptLedgerStateMachine();
-        var ledger = machine.Apply(default, ReceiptLedgerStateMachine.Add(7));
-        ledger = machine.Apply(new Snapshot(1, Exists: true, ledger.Content), ReceiptLedgerStateMachine.Advance(from: 0, count: 6));
-        Assert.Equal(new ReceiptLedger(1, 6), ReceiptLedger.Decode(ledger.Reply.Span));
+        var machine = new KeyLedgerStateMachine();
+        var ledger = machine.Apply(default, KeyLedgerStateMachine.Add(7));
+        ledger = machine.Apply(new Snapshot(1, Exists: true, ledger.Content), KeyLedgerStateMachine.Advance(from: 0, count: 6));
+        Assert.Equal(new KeyLedger(1, 6), KeyLedger.Decode(ledger.Reply.Span));
         Assert.Equal(
             TransitionKind.Unchanged,
-            machine.Apply(new Snapshot(2, Exists: true, ledger.Content), ReceiptLedgerStateMachine.Advance(from: 0, count: 5)).Kind);
+            machine.Apply(new Snapshot(2, Exists: true, ledger.Content), KeyLedgerStateMachine.Advance(from: 0, count: 5)).Kind);
     }
 
     private Evaluated Present(ulong name, byte[] body, long? releases = null) => Apply(

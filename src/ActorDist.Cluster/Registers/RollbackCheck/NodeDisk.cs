@@ -1,6 +1,0 @@
-using ActorDist.Cluster.Storage;
-
-namespace ActorDist.Cluster.Registers.RollbackCheck;
-
-/// <summary>A node's data directory and the storage inside it.</summary>
-internal sealed record NodeDisk(DataDirectory Directory, INodeStorage Storage);

@@ -1,8 +1,0 @@
-namespace ActorDist.Core.Consensus;
-
-/// <summary>The report that a node sends to peers outside its Akka cluster.</summary>
-/// <param name="Standing">Its durable state.</param>
-/// <param name="IsMember">Whether it is in an Akka cluster.</param>
-/// <param name="HasMajority">Whether a majority of the replicas is in that cluster, or is waiting with this node.</param>
-/// <param name="Follows">The node that it supports for forming a new Akka cluster, or null.</param>
-public sealed record Whereabouts(Standing Standing, bool IsMember, bool HasMajority, ReplicaId? Follows);

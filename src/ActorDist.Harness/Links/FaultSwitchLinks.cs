@@ -1,0 +1,76 @@
+using System.Net.Sockets;
+using ActorDist.Harness.Processes;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Harness.Links;
+
+/// <summary>Injects link faults through each running node's own fault switch, which needs no privileges.</summary>
+/// <param name="nodes">The nodes.</param>
+internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) : ILinks
+{
+    private LinkLosses? _losses;
+
+    /// <inheritdoc/>
+    public async Task BreakAsync(LinkFault fault, CancellationToken cancellation)
+    {
+        var rules = fault.On([.. nodes().Select(node => node.Name)]).Select(link => fault.Rule(link.From, link.To)).ToList();
+        var seen = await TellAsync("apply the link faults", (node, token) => node.BreakAsync(rules, token), cancellation);
+        _losses ??= new LinkLosses(seen);
+        _losses.Look(seen);
+    }
+
+    /// <inheritdoc/>
+    public async Task<string?> LookAsync(CancellationToken cancellation)
+    {
+        var seen = await Task.WhenAll(nodes().Where(node => node.State == NodeState.Running).Select(LookOneAsync));
+        _losses?.Look(seen.SelectMany(links => links));
+        return _losses?.InWords;
+
+        async Task<IReadOnlyList<LinkFaultReading>> LookOneAsync(NodeProcess node)
+        {
+            try
+            {
+                return (await new NodeSwitch(node).LookAsync(cancellation)).Links;
+            }
+            catch (HttpRequestException)
+            {
+                // The node is shutting down or busy. The next poll may reach it.
+                return [];
+            }
+        }
+    }
+
+    /// <inheritdoc/>
+    public async Task<string?> HealAsync(CancellationToken cancellation)
+    {
+        var seen = await TellAsync("heal the links", (node, token) => node.HealAsync(token), cancellation);
+        _losses?.Look(seen);
+        var lost = _losses?.InWords;
+        _losses = null;
+        return lost;
+    }
+
+    private async Task<IReadOnlyList<LinkFaultReading>> TellAsync(
+        string what, Func<NodeSwitch, CancellationToken, Task<NodeFaultReading>> tellAsync, CancellationToken cancellation)
+    {
+        var seen = await Task.WhenAll(nodes().Where(node => node.State == NodeState.Running).Select(TellOneAsync));
+        return [.. seen.SelectMany(links => links)];
+
+        async Task<IReadOnlyList<LinkFaultReading>> TellOneAsync(NodeProcess node)
+        {
+            try
+            {
+                return (await tellAsync(new NodeSwitch(node), cancellation)).Links;
+            }
+            catch (HttpRequestException e) when (e.GetBaseException() is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
+            {
+                // The node is not listening yet, or is shutting down after a partition, so it has no links to change.
+                return [];
+            }
+            catch (HttpRequestException e)
+            {
+                throw new ClusterException($"Could not {what} on {node.Name}: {e.Message}", e);
+            }
+        }
+    }
+}
