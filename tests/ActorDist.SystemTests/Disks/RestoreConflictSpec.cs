@@ -106,8 +106,15 @@ public sealed class RestoreConflictSpec : RestoreTest
     public async Task A_lock_taken_before_the_restore_ends_with_its_lease()
     {
         await NewClusterAsync(1);
-        var lost = await AcquireAsync(await SessionAsync());
+        var holder = await SessionAsync();
+        await AcquireAsync(holder);
         await BackupAsync("create", "all");
+        var lost = 0L;
+        for (var grant = 0; grant < 20; grant++)
+        {
+            await JsonAsync("POST", "recipes/lock/billing/release", $$"""{"session":"{{holder}}"}""");
+            lost = await AcquireAsync(holder);
+        }
 
         await NewClusterAsync(1);
         var early = await SessionAsync();
@@ -117,7 +124,7 @@ public sealed class RestoreConflictSpec : RestoreTest
         Assert.Single((await JsonAsync("POST", "recipes/sessions/renew", $$"""{"sessions":["{{early}}"]}"""))["lost"]!.AsArray());
         Assert.True(await HoldsAsync(), "The holder must have one lease in which to stop.");
         await Eventually.HoldsAsync(async () => !await HoldsAsync());
-        Assert.InRange(await AcquireAsync(await SessionAsync()), lost + 1_000_000, long.MaxValue);
+        Assert.InRange(await AcquireAsync(await SessionAsync()), lost + 1, long.MaxValue);
 
         async Task<bool> HoldsAsync() => (await Http.SendAsync("GET", "v1/recipes/lock/billing")).Body.Contains(early, StringComparison.Ordinal);
 

@@ -56,7 +56,9 @@ public sealed class CachedSiblingsSpec() : ClusterTest(RealCluster.Of(1))
             return next(http);
         });
         app.UseRouting();
-        app.MapForwarder("/{**path}", Cluster.Nodes[0].Spec.Http.ToString());
+
+        // It stands for a node, so it adds no proxy's headers.
+        app.MapForwarder("/{**path}", Cluster.Nodes[0].Spec.Http.ToString(), transforms => transforms.UseDefaultForwarders = false);
         await app.StartAsync(Cancellation);
         return app;
     }
