@@ -9,7 +9,7 @@ public sealed class PortableScriptsSpec
     private static readonly string[] Scripts =
     [
         "build-archive.sh", "demo.sh", "cluster.sh", "lab.sh", "pbm", "build-lab.sh", "precompile.sh", "try-packages.sh", "test.sh",
-        "test-report.sh", "test-shards.sh", "dotnet-root.env",
+        "dev/test-report.sh", "dev/test-shards.sh", "dotnet-root.env",
     ];
 
     [Theory]

@@ -9,7 +9,7 @@ public sealed class TestShardsSpec : IDisposable
 
     public TestShardsSpec()
     {
-        Directory.CreateDirectory(_checkout["scripts"]);
+        Directory.CreateDirectory(_checkout["scripts/dev"]);
         Directory.CreateDirectory(_checkout["tests"]);
         File.Copy(Path.Combine(Script.Root, "scripts/dev/test-shards.sh"), Shards);
         File.WriteAllText(Times, "# Seconds\nA.Long\t100\nA.Medium\t60\nA.Removed\t500\nA.Short\t35\n");

@@ -45,7 +45,7 @@ internal sealed class OpenStackCloud : ICloud, IDisposable
     internal NovaLaunchCheck Launches { get; }
 
     /// <summary>Returns the ID of this node's cluster, or null before it has joined one.</summary>
-    internal Func<string?> ClusterId { get; init; } = () => null;
+    public required Func<string?> ClusterId { get; init; }
 
     /// <inheritdoc/>
     public void Dispose() => _compute.Dispose();
