@@ -90,9 +90,9 @@ public sealed class CompatibilitySpec
             new("Added", MethodAttributes.Public | MethodAttributes.Virtual | MethodAttributes.NewSlot | kind, type.Module.TypeSystem.Void);
         static MethodDefinition Constructor(TypeDefinition type) => type.Methods.First(method => method.IsConstructor && method.IsPublic);
 
-        Assert.Empty(Breaks("ICommandSink", type => type.Methods.Add(Added(type, MethodAttributes.HideBySig))));
-        Assert.Single(Breaks("ICommandSink", type => type.Methods.Add(Added(type, MethodAttributes.Abstract))));
-        Assert.Single(Breaks("CommandFault", type => type.Fields[^1].Constant = 99));
+        Assert.Empty(Breaks("Palettes.ILogThreshold", type => type.Methods.Add(Added(type, MethodAttributes.HideBySig))));
+        Assert.Single(Breaks("Palettes.ILogThreshold", type => type.Methods.Add(Added(type, MethodAttributes.Abstract))));
+        Assert.Single(Breaks("ActorDist.Client", "ActorDist.Client.Reach", type => type.Fields[^1].Constant = 99));
         Assert.Single(Breaks("CommandPalette", type => type.IsNotPublic = true));
         Assert.Single(Breaks("CommandPalette", type => Constructor(type).Parameters[0].Name = "renamed"));
         Assert.Single(Breaks("CommandPalette", type => Constructor(type).Parameters.Add(new("more", ParameterAttributes.Optional, type))));
@@ -100,11 +100,14 @@ public sealed class CompatibilitySpec
         Assert.NotEmpty(Breaks("CommandResponse", type => type.IsSealed = true));
     }
 
-    private static string[] Breaks(string type, Action<TypeDefinition> change)
+    private static string[] Breaks(string type, Action<TypeDefinition> change) =>
+        Breaks("ActorDist.Management", $"ActorDist.Cluster.Commands.{type}", change);
+
+    private static string[] Breaks(string assembly, string type, Action<TypeDefinition> change)
     {
-        using var module = Read("ActorDist.Management");
+        using var module = Read(assembly);
         var before = Surface.Parse(PublicApi.Of(module).Lines);
-        change(module.GetType($"ActorDist.Cluster.Commands.{type}"));
+        change(module.GetType(type));
         return [.. PublicApi.Of(module).BreaksSince(before)];
     }
 

@@ -150,6 +150,9 @@ public sealed class AcknowledgedKeySpec
         await WriteAsync(lost["n1"], acknowledged, inTransaction);
         var open = Key(lost["n1"], client: 1);
         await WriteAsync(lost["n1"], open, inTransaction);
+
+        // A transaction drops the acknowledged record only when it settles, which a stale read shows.
+        await Eventually.HoldsAsync(async () => (await lost["n1"].Registers.GetAsync("a", ReadMode.Stale)).Version == 2);
         var backup = (await SnapshotSpec.EntriesAsync(lost["n1"])).Single(entry => entry.Register.Key is "register/a");
         var plan = new RestorePlan(BackupOrigin.OtherCluster, default, new());
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
