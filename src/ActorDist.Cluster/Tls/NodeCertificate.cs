@@ -11,10 +11,7 @@ namespace ActorDist.Cluster.Tls;
 /// </summary>
 internal sealed class NodeCertificate
 {
-    private readonly WatchedFiles<State>? _state;
-    private readonly State? _fixed;
-
-    private NodeCertificate(State state) => _fixed = state;
+    private readonly WatchedFiles<State> _state;
 
     private NodeCertificate(CertificateFiles files, TimeProvider time)
     {
@@ -37,12 +34,12 @@ internal sealed class NodeCertificate
     public X509Certificate2Collection Authority => Current.Authority;
 
     /// <summary>The error from the last reload, or null. The previous certificate stays in use after an error.</summary>
-    public string? Fault => _state?.Fault;
+    public string? Fault => _state.Fault;
 
     /// <summary>Whether <see cref="Authority"/> issued this certificate. A separate HTTP certificate may come from a public CA.</summary>
     internal bool IsFromAuthority => Current.IsTrusted;
 
-    private State Current => _fixed ?? _state!.Value;
+    private State Current => _state.Value;
 
     /// <summary>Reads the files.</summary>
     /// <exception cref="ConfigurationException">They cannot be used; the message says why in one sentence.</exception>
