@@ -4,7 +4,7 @@ namespace ActorDist.Simulation.Isolation;
 
 /// <summary>Lets the simulator answer calls to a library in place of the library. Only generated code calls this class.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-internal static class Interception
+public static class Interception
 {
     /// <summary>Gets the arguments of <see cref="Answer"/>.</summary>
     internal static Func<string, object, object?[], object?>? Handler { get; set; }

@@ -6,7 +6,7 @@ namespace ActorDist.Simulation.Isolation;
 
 /// <summary>Gives each simulated process its own static fields. Only generated code calls this class.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-internal static class Statics
+public static class Statics
 {
     private static readonly ConcurrentDictionary<nint, TypeStatics?> Types = [];
 

@@ -15,6 +15,10 @@ public sealed class CompatibilitySpec
     internal static readonly string Released =
         Path.GetFullPath("../../../../tests/ActorDist.Architecture.Tests/Compatibility/Released", AppContext.BaseDirectory);
 
+    /// <summary>The simulator writes calls of these into the user's assemblies.</summary>
+    private static readonly string[] CalledByGeneratedCode =
+        ["ActorDist.Simulation.Isolation.Statics", "ActorDist.Simulation.Isolation.Interception"];
+
     /// <summary>The snapshots count too, so that a package cannot disappear unnoticed.</summary>
     public static TheoryData<string> Assemblies =>
     [
@@ -51,7 +55,7 @@ public sealed class CompatibilitySpec
 
         var exposed = module.Types.Where(type => type.IsPublic).Select(type => type.FullName);
 
-        Assert.Empty(exposed.Except(released.Concat(DocumentedToday()), StringComparer.Ordinal));
+        Assert.Empty(exposed.Except([.. released, .. DocumentedToday(), .. CalledByGeneratedCode], StringComparer.Ordinal));
     }
 
     [Fact]
