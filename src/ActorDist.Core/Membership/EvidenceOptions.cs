@@ -25,8 +25,11 @@ internal sealed record EvidenceOptions
     /// <summary>How long the decider waits before downing a member again if it is still present.</summary>
     public TimeSpan RetryAfter { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long the leader has to remove a member that has exited. That can take two of its 1 s intervals.</summary>
-    internal TimeSpan ExitGrace { get; init; } = TimeSpan.FromSeconds(3);
+    /// <summary>
+    /// How long the leader has to remove a member that has exited. It first needs the others' gossip, which they send once a second to a
+    /// random peer, so several rounds in a row can go to the exited member.
+    /// </summary>
+    internal TimeSpan ExitGrace { get; init; } = TimeSpan.FromSeconds(6);
 
     /// <summary>Resets in one round before it ends without a finding.</summary>
     public int Resets { get; init; } = 5;

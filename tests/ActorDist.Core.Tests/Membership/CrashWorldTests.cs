@@ -28,7 +28,7 @@ public sealed class CrashWorldTests
         ("deaf decider", world => world.OnDowning = downing => world.Kill(downing.By)),
     ];
 
-    /// <summary>Akka's leader acts once a second, and may need two turns to remove a process that has stopped cleanly.</summary>
+    /// <summary>Akka's leader may wait several seconds for gossip before it removes a process that has stopped cleanly.</summary>
     [Theory]
     [InlineData(0)]
     [InlineData(3)]
@@ -38,7 +38,7 @@ public sealed class CrashWorldTests
         world.MarkExiting(member);
         world.AnnounceExit(member);
         world.Kill(member);
-        world.RunFor(TimeSpan.FromSeconds(2.5));
+        world.RunFor(TimeSpan.FromSeconds(5.5));
         world.Remove(member);
         world.RunFor(TimeSpan.FromSeconds(5));
 
@@ -48,19 +48,19 @@ public sealed class CrashWorldTests
     [Theory]
     [InlineData(0)]
     [InlineData(3)]
-    public void An_exited_member_that_the_leader_does_not_remove_is_downed_after_three_seconds(int member)
+    public void An_exited_member_that_the_leader_does_not_remove_is_downed_after_six_seconds(int member)
     {
         var world = new CrashWorld(Members, seed: 1);
         world.MarkExiting(member);
         world.AnnounceExit(member);
         world.Kill(member);
-        world.RunFor(TimeSpan.FromSeconds(5));
+        world.RunFor(TimeSpan.FromSeconds(8));
 
         var downing = Assert.Single(world.Downings);
         Assert.Equal(member, downing.Victim);
 
         // The decision waits for the next probe round, which is at most a second later.
-        Assert.InRange(downing.At.TotalSeconds, 3, 4.2);
+        Assert.InRange(downing.At.TotalSeconds, 6, 7.2);
     }
 
     [Fact]
