@@ -55,7 +55,9 @@ internal sealed class KilledActor : ActorBase
         var replaced = 0;
         foreach (var child in ((ActorRefWithCell)parent).Children.OfType<ActorRefWithCell>())
         {
-            if (child.Underlying is not ActorCell cell)
+            // A new top-level actor handles messages before its reference points to its cell. Only the lookup has the cell by then.
+            var current = child is RepointableActorRef topLevel ? topLevel.Lookup : child.Underlying;
+            if (current is not ActorCell cell)
                 continue;
             var actor = (ActorBase?)Instance!.GetValue(cell);
             var isIncluded = includeAkka || actor?.GetType().Namespace is "Akka.Cluster.Sharding" or "Akka.Cluster.Tools.Singleton";
