@@ -26,6 +26,9 @@ public sealed record TransactionAnswer(
     /// <summary>The memo stored with the idempotency record, or null.</summary>
     public ReadOnlyMemory<byte>? Memo { get; init; }
 
+    /// <summary>In a stored rejection that leaves its name free: the hashes of the requests that must never commit under it.</summary>
+    internal IReadOnlyList<ulong> RejectedRequests { get; init; } = [];
+
     internal static TransactionAnswer Failed(string error, TransactionRefusal refusal = default) =>
         new(OutcomeKind.Failed, false, [], error) { Refusal = refusal };
 }

@@ -22,6 +22,7 @@ internal static class TransactionAnswerEncoding
             schema.Memo = ByteString.CopyFrom(memo.Span);
         if (answer.Timestamp is { } timestamp)
             schema.Timestamp = timestamp;
+        schema.RejectedRequests.AddRange(answer.RejectedRequests);
         schema.Responses.AddRange(answer.Responses.Select(response => new Schema.Response
         {
             Key = response.Key,
@@ -36,7 +37,11 @@ internal static class TransactionAnswerEncoding
     {
         var schema = Schema.Answer.Parser.ParseFrom(encoded.Span);
         if (schema.Refusal != 0)
-            return TransactionAnswer.Failed(schema.Error, (TransactionRefusal)schema.Refusal) with { IsRepeated = true };
+        {
+            var rejection = TransactionAnswer.Failed(schema.Error, (TransactionRefusal)schema.Refusal);
+            return rejection with { IsRepeated = true, RejectedRequests = schema.RejectedRequests };
+        }
+
         return new TransactionAnswer(OutcomeKind.Done, schema.Succeeded, [.. schema.Responses.Select(response =>
             new TransactionResponse(response.Key, response.Exists, response.Value.Memory) { Version = response.Version })])
         {

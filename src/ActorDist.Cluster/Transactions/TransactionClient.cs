@@ -139,10 +139,15 @@ internal sealed class TransactionClient(
         if (keyed is not null && await idempotency.RefusalAsync(keyed.Fingerprint) is { } refusal)
             return TransactionAnswer.Failed(refusal);
         var changed = RejectChangedRead(keys, states);
+        if (keyed is { WasRejected: true })
+            return changed ?? IdempotentTransaction.NeedsNewName;
         if (changed is not null)
+        {
             reads.InvalidateSnapshots(states.Keys);
-        if (changed is not null && keyed is not { ServesOneRequest: true })
-            return changed;
+            if (keyed?.ToStore(changed, ReadsMayReturn(keys, states)) is not { } stored)
+                return await HasNoCopyCommittedAsync(keyed, states, contender) ? changed : null;
+            changed = stored;
+        }
 
         var draft = NewDraft(request, states);
         var answer = changed ?? TransactionPlan.Execute(request, draft) with { Memo = request.Memo };
@@ -184,6 +189,17 @@ internal sealed class TransactionClient(
         if (mayUseCache)
             reads.CacheSnapshot(keys.All, states);
         return answer;
+    }
+
+    /// <summary>The registers are read in parallel, so a change may be that of a copy which committed after its record was read.</summary>
+    private async Task<bool> HasNoCopyCommittedAsync(
+        IdempotentTransaction? keyed, Dictionary<string, RegisterState> states, Contender contender)
+    {
+        if (keyed is null)
+            return true;
+
+        var others = states.Keys.Except([keyed.Key], StringComparer.Ordinal).ToHashSet(StringComparer.Ordinal);
+        return await reads.AreUnchangedAsync(states, except: others, contender);
     }
 
     private async Task<TransactionAnswer?> CommitAsync(
@@ -244,6 +260,10 @@ internal sealed class TransactionClient(
         var error = $"'{changed.Key}' has changed since it was read at version {changed.Version}; nothing was done. Read again";
         return TransactionAnswer.Failed(error, TransactionRefusal.Changed) with { ChangedKey = changed.Key };
     }
+
+    /// <summary>A register never has the same version twice, but it can be absent again.</summary>
+    private static bool ReadsMayReturn(TransactionKeys keys, Dictionary<string, RegisterState> states) =>
+        keys.Expected.All(read => read.Version == 0 || read.Version >= VersionOf(states[TransactionPlan.Key(read.Key).Text]));
 
     private static long VersionOf(RegisterState state) => state.Exists ? state.Version : 0;
 

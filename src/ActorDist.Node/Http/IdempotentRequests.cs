@@ -11,8 +11,8 @@ using Microsoft.Extensions.Primitives;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// Implements idempotency keys for the stores that do not use consensus. The response is stored under the key and replayed to retries. A
-/// request interrupted by a crash is not run again, because it may have taken effect.
+/// Implements idempotency keys for administration routes and the stores that do not use consensus. The response is stored under the key
+/// and replayed to retries. A request interrupted by a crash is not run again, because it may have taken effect.
 /// </summary>
 internal static class IdempotentRequests
 {
@@ -75,8 +75,10 @@ internal static class IdempotentRequests
         var target = $"{http.Request.Method} {http.Request.Path}{http.Request.QueryString}";
         byte[] sent = [.. Encoding.UTF8.GetBytes(target), .. body];
         var canonical = CanonicalRequest.ContentOf(http.Request, endpoint, body);
-        using var admitted = await http.RequestServices.GetRequiredService<KeyedWrites>().EnterAsync(ObjectOf(http.Request));
-        if (admitted is null)
+        var storedObject = ObjectOf(http.Request);
+        var writes = http.RequestServices.GetRequiredService<KeyedWrites>();
+        using var admitted = storedObject is null ? null : await writes.EnterAsync(storedObject);
+        if (storedObject is not null && admitted is null)
         {
             await RejectAsync(http, "A running backup has not saved this object yet. Retry with the same Idempotency-Key.");
             return;
@@ -98,9 +100,27 @@ internal static class IdempotentRequests
         await ServeAsync(http, next, effects, claims);
     }
 
-    private static string ObjectOf(HttpRequest request) => CanonicalRequest.QuorumObjectOf(request) is { Length: > 0 } key
-        ? StoreSnapshot.QuorumPrefix + key
-        : $"{CrdtName.Prefix}{request.RouteValues["name"]}";
+    /// <summary>The object's name in a backup, or null for an administration route.</summary>
+    private static string? ObjectOf(HttpRequest request)
+    {
+        if (CanonicalRequest.QuorumObjectOf(request) is { Length: > 0 } key)
+            return StoreSnapshot.QuorumPrefix + key;
+        return request.RouteValues["name"] is string name ? CrdtName.Prefix + name : null;
+    }
+
+    private static string AdviceIfInterrupted(HttpRequest request) => ObjectOf(request) is null
+        ? "If this answer persists, check the cluster's state, and send it with a new key if it is still needed."
+        : "If this answer persists, read the object with r=all once every node is back. "
+            + "If the change is missing then, send it with a new key.";
+
+    private static string AdviceWithoutMajority(HttpRequest request)
+    {
+        if (request.RouteValues.ContainsKey("name"))
+            return ". To make a new update on this node alone, send it with w=local and no key";
+        if (ObjectOf(request) is null)
+            return ". A key requires a majority of the replicas. If there is none, send the request without a key";
+        return "";
+    }
 
     private static async Task AnswerUnclaimedAsync(HttpContext http, EffectClaim claim)
     {
@@ -117,12 +137,10 @@ internal static class IdempotentRequests
                     http,
                     "unknown",
                     "A request with this Idempotency-Key is still running or was interrupted. It may have been done and will not run again. "
-                    + "If this answer persists, read the object with r=all once every node is back. "
-                    + "If the change is missing then, send it with a new key.");
+                    + AdviceIfInterrupted(http.Request));
                 break;
             default:
-                var isCrdt = http.Request.RouteValues.ContainsKey("name");
-                var advice = isCrdt ? ". To make a new update on this node alone, send it with w=local and no key" : "";
+                var advice = AdviceWithoutMajority(http.Request);
                 await NotDoneAsync(http, claim.RefusedAs == OutcomeKind.Failed ? "failed" : "unknown", claim.Reason + advice);
                 break;
         }

@@ -18,6 +18,13 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
          "launchConfiguration":{"type":"launch_server","args":{"server":{"flavorRef":"1","imageRef":"i"}}}}
         """;
 
+    /// <summary>WholeApiSpec sends late copies to these. A backup and a trace have their own tests, and the playground stores nothing.</summary>
+    private static readonly string[] DataRoutes =
+    [
+        "/v1.0", "/v1/requests", "/v1/registers", "/v1/transactions", "/v1/recipes", "/v1/quorum", "/v1/crdts", "/v1/documents",
+        "/v1/backups", "/v1/traces", "/v1/playground",
+    ];
+
     private readonly string _name = $"late-{Guid.NewGuid():N}";
 
     private string Groups => $"v1.0/{_name}/groups";
@@ -121,6 +128,77 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
         Assert.Equal(412, first.Status);
         Assert.Equal(first, copy);
         Assert.Equal(404, (await http.SendAsync("GET", register)).Status);
+    }
+
+    [Fact]
+    public async Task A_rejected_transaction_never_commits_under_its_name_but_one_with_new_reads_does()
+    {
+        using var http = new KeyedDoor(Cluster.Nodes);
+        var register = $"v1/registers/{_name}";
+        await http.OnceAsync("PUT", register, "taken");
+        var first = await TransactAsync(version: 0);
+        var retry = await TransactAsync(version: 0);
+        await http.OnceAsync("DELETE", register);
+
+        var copy = await TransactAsync(version: 0);
+
+        Assert.Equal([412, 412, 422], [first.Status, retry.Status, copy.Status]);
+        Assert.Contains("new name", copy.Body, StringComparison.Ordinal);
+        Assert.Equal(404, (await http.SendAsync("GET", register)).Status);
+        Assert.Equal(404, (await http.SendAsync("GET", $"v1/transactions/{_name}")).Status);
+
+        var created = await http.OnceAsync("POST", $"{register}/increment");
+        var next = await TransactAsync((long)created.Json()["version"]!);
+        var lateCopy = await TransactAsync(version: 0);
+
+        Assert.Equal([200, 200], [next.Status, lateCopy.Status]);
+        Assert.Equal("11", (await http.SendAsync("GET", register)).Body);
+
+        Task<KeyedDoor.Answer> TransactAsync(long version) => http.SendAsync(
+            "POST",
+            "v1/transactions",
+            $$"""{"name":"{{_name}}","read":[{"key":"{{_name}}","version":{{version}}}],"success":[{"increment":"{{_name}}","delta":10}]}""");
+    }
+
+    [Fact]
+    public async Task A_late_copy_does_not_change_the_log_level_again()
+    {
+        using var http = new KeyedDoor([Cluster.Nodes[0]]);
+        var original = await http.SendAsync("GET", "v1/log/level");
+        await http.OnceAsync("PUT", "v1/log/level", """{"level":"error"}""");
+        await http.SendAsync("PUT", "v1/log/level", original.Body);
+
+        await http.AllAreAnsweredTheSameAsync();
+
+        Assert.DoesNotContain("error", original.Body, StringComparison.Ordinal);
+        Assert.Equal(original, await http.SendAsync("GET", "v1/log/level"));
+    }
+
+    /// <summary>The bodies are invalid and the member is unknown, so the cluster stays as it is. Only a stored key can cause 422.</summary>
+    [Fact]
+    public async Task Every_administration_route_stores_its_key_for_all_nodes()
+    {
+        using var http = new KeyedDoor(Cluster.Nodes);
+        var paths = (await http.SendAsync("GET", "openapi.json")).Json()["paths"]!.AsObject();
+        var writes = paths.Where(path => !DataRoutes.Any(prefix => path.Key.StartsWith(prefix, StringComparison.Ordinal)))
+            .SelectMany(path => path.Value!.AsObject().Select(method => (Method: method.Key.ToUpperInvariant(), Path: path.Key)))
+            .Where(route => route.Method is not "GET")
+            .ToList();
+        List<string> ignoring = [];
+
+        foreach (var (method, path) in writes)
+        {
+            var route = path[1..].Replace("{address}", "nobody", StringComparison.Ordinal);
+            var key = $"{_name} {method}";
+            var first = await http.SendAsync(method, route, "first", key);
+            var retry = await http.SendAsync(method, route, "first", key);
+            var other = await http.SendAsync(method, route, "other", key);
+            if (retry.Status != first.Status || other.Status != 422)
+                ignoring.Add($"{first}, then {retry.Status}, then {other.Status}");
+        }
+
+        Assert.Contains(("POST", "/v1/replicas"), writes);
+        Assert.Empty(ignoring);
     }
 
     [Theory]

@@ -27,6 +27,9 @@ internal sealed class ClusterCapability(Config config) : Capability
     private readonly string _startCommand = config.GetString("actordist.node.start-command", "");
 
     /// <inheritdoc/>
+    public override IEnumerable<string> RoutesAnsweredOnce => ["/cluster/members", "/v1/log", "/v1/upgrade"];
+
+    /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) => services
         .AddSingleton<NodeDirectory>()
         .AddSingleton(provider => new PhiReadings(provider.GetRequiredService<ActorSystem>()))

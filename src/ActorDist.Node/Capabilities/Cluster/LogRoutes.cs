@@ -17,7 +17,7 @@ internal static class LogRoutes
             .WithMetadata(new RouteDescription("cluster", "Returns this node's log level.") { Answer = typeof(NodeJson.LogLevelBody) });
         routes.MapPut("/v1/log/level", Serve(SetAsync))
             .WithMetadata(RepeatRule.Harmless, new RouteDescription(
-                "cluster", "Sets the log level until the next restart: debug, info, warning or error.")
+                "cluster", "Sets the log level until the next restart: debug, info, warning or error.", RouteInput.IdempotencyKey)
             {
                 Body = typeof(NodeJson.LogLevelBody),
                 Answer = typeof(NodeJson.LogLevelBody),

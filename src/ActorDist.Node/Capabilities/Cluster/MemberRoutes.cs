@@ -20,13 +20,14 @@ internal static class MemberRoutes
             { Answer = typeof(NodeJson.MemberBody), Refusals = [404] });
         routes.MapDelete(Route, Serve((http, system) => ChangeAsync(http, system, "leave")))
             .WithMetadata(RepeatRule.Harmless, new RouteDescription(
-                "cluster", "Makes the member leave the cluster gracefully.")
+                "cluster", "Makes the member leave the cluster gracefully.", RouteInput.IdempotencyKey)
             { Answer = typeof(NodeJson.MemberChangeBody), Status = 202, Refusals = [404] });
         routes.MapPut(Route, Serve((http, system) => ChangeAsync(http, system, http.Request.Query["operation"].ToString().ToLowerInvariant())))
             .WithMetadata(RepeatRule.Harmless, new RouteDescription(
                 "cluster", "Makes the member leave, or downs it if it is unreachable.",
                 RouteInput.Query("operation", "The operation to apply to the member.", "leave", "down"),
-                RouteInput.Switch("force", "Downs the member even if it is reachable."))
+                RouteInput.Switch("force", "Downs the member even if it is reachable."),
+                RouteInput.IdempotencyKey)
             {
                 Answer = typeof(NodeJson.MemberChangeBody),
                 Status = 202,

@@ -11,7 +11,7 @@ internal static class UpgradeRoutes
     public static void MapUpgradeRoutes(this IEndpointRouteBuilder routes) => routes
         .MapPut("/v1/upgrade/finalized", RefusedRequestException.Answered<ClusterDoctor>(routes.ServiceProvider, FinalizeAsync))
         .WithMetadata(RepeatRule.Harmless, new RouteDescription(
-            "cluster", "Turns on this version's stored formats. The cluster cannot roll back afterwards.")
+            "cluster", "Turns on this version's stored formats. The cluster cannot roll back afterwards.", RouteInput.IdempotencyKey)
         {
             Status = 204,
             Refusals = [409],

@@ -9,6 +9,9 @@ internal sealed class DistributedDataCapability(Config config) : Capability
     private readonly bool _isEnabled = config.Switch("actordist.benchmark.distributed-data");
 
     /// <inheritdoc/>
+    public override IEnumerable<string> RoutesAnsweredOnce => ["/v1/distributed-data"];
+
+    /// <inheritdoc/>
     public override void MapRoutes(IEndpointRouteBuilder routes)
     {
         if (_isEnabled)

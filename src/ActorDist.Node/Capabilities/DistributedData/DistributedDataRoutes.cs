@@ -26,7 +26,7 @@ internal static class DistributedDataRoutes
         { Answer = RouteDescription.Bytes, Refusals = [404] });
         routes.MapPut(Route, RefusedRequestException.Answered<ActorSystem>(routes.ServiceProvider, PutAsync))
             .WithMetadata(RepeatRule.Harmless, new RouteDescription(
-                "distributed-data", "Writes the value to a majority of the nodes.")
+                "distributed-data", "Writes the value to a majority of the nodes.", RouteInput.IdempotencyKey)
             {
                 Body = RouteDescription.Bytes,
                 Status = 204,

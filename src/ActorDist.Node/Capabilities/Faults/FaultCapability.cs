@@ -17,6 +17,9 @@ internal sealed class FaultCapability(Config config) : Capability
     public override IEnumerable<string> Panels => _settings.Enabled ? ["faults"] : [];
 
     /// <inheritdoc/>
+    public override IEnumerable<string> RoutesAnsweredOnce => ["/v1/faults"];
+
+    /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) => services
         .AddFaults(node.Settings.Name, _settings)
         .AddSingleton<IFaultPeers>(new HttpFaultPeers(node.Settings.HttpTokens, _settings.ControlTimeout, node.Settings.HttpTls));

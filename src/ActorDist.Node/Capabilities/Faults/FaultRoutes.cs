@@ -51,7 +51,7 @@ internal static class FaultRoutes
             var body = await BodyAsync(http, NodeJsonContext.Default.ShapeBody, MaxShapeBody, ShapeExample);
             await ReportAsync(http, await faults.MakeAsync(body.ToShape(), http.RequestAborted));
         })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
-                "faults", "Injects a network fault, given as a shape and its parameters.")
+                "faults", "Injects a network fault, given as a shape and its parameters.", RouteInput.IdempotencyKey)
         {
             Body = typeof(FaultJson.ShapeBody),
             Answer = typeof(FaultJson.OutcomeBody),
@@ -59,14 +59,14 @@ internal static class FaultRoutes
         });
         routes.MapDelete("/v1/faults", Serve<IFaults>(async (http, faults) =>
             await ReportAsync(http, await faults.HealAsync(http.RequestAborted)))).WithMetadata(RepeatRule.Harmless, new RouteDescription(
-                "faults", "Heals all links.")
+                "faults", "Heals all links.", RouteInput.IdempotencyKey)
             { Answer = typeof(FaultJson.OutcomeBody), Refusals = [403, 502] });
         routes.MapPut("/v1/faults/clock", Serve<IFaults>(async (http, faults) =>
         {
             var body = await BodyAsync(http, NodeJsonContext.Default.ClockBody, MaxShapeBody, ClockExample);
             await ReportAsync(http, await faults.SkewAsync(body.Node, Skew(body.Skew), http.RequestAborted));
         })).WithMetadata(RepeatRule.Harmless, new RouteDescription(
-                "faults", "Skews a node's last-write-wins clock.")
+                "faults", "Skews a node's last-write-wins clock.", RouteInput.IdempotencyKey)
         {
             Body = typeof(FaultJson.ClockBody),
             Answer = typeof(FaultJson.OutcomeBody),
@@ -77,7 +77,7 @@ internal static class FaultRoutes
             var body = await BodyAsync(http, NodeJsonContext.Default.ProcessBody, MaxShapeBody, ProcessExample);
             await ReportAsync(http, await faults.BreakAsync(body.Node, ProcessFault.Of(body.Fault, body.For), http.RequestAborted));
         })).WithMetadata(ProcessRepeats, new RouteDescription(
-                "faults", "Pauses or kills a node's process.")
+                "faults", "Pauses or kills a node's process.", RouteInput.IdempotencyKey)
         {
             Body = typeof(FaultJson.ProcessBody),
             Answer = typeof(FaultJson.OutcomeBody),

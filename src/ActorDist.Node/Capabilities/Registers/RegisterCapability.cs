@@ -21,6 +21,9 @@ internal sealed class RegisterCapability(Config config) : Capability
     public override IEnumerable<IStateMachine> StateMachines => [new RegisterStateMachine()];
 
     /// <inheritdoc/>
+    public override IEnumerable<string> RoutesAnsweredOnce => ["/v1/replicas"];
+
+    /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>
         services.AddRegisters(node.Storage, node.Directory, _settings, node.StateMachines, node.OnFatal).AddSingleton<RegisterQueries>();
 

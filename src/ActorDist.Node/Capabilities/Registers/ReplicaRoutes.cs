@@ -23,7 +23,7 @@ internal static class ReplicaRoutes
             { Answer = typeof(RegisterJson.ReplicasBody) });
         routes.MapPost("/v1/replicas", Serve((http, replicas) => ChangeAsync(http, replicas, lifetime.ApplicationStopping)))
             .WithMetadata(RepeatRule.Harmless, new RouteDescription(
-                "replicas", "Adds and removes replicas. Returns when the change is complete.")
+                "replicas", "Adds and removes replicas. Returns when the change is complete.", RouteInput.IdempotencyKey)
             {
                 Body = typeof(RegisterJson.ChangeBody),
                 Answer = typeof(RegisterJson.ReplicasBody),
@@ -66,7 +66,7 @@ internal static class ReplicaRoutes
         catch (OperationCanceledException) when (watching.IsCancellationRequested)
         {
             await NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new RegisterJson.NotDoneBody(
-                "unknown", "The node is leaving. Send the same change to another node to complete it."));
+                "unknown", "The node is leaving. Send the same change to another node, with a new key if it had one."));
         }
     }
 
