@@ -52,6 +52,9 @@ internal sealed record RegisterSettings(
     /// <summary>The file that a bootstrap requires, or null if it requires none.</summary>
     internal BootstrapPermit? Permit { get; init; }
 
+    /// <summary>Whether a bootstrap without a permit gives up on a silent seed. Only an empty setting allows that.</summary>
+    internal bool SkipsSilentSeeds { get; init; }
+
     /// <summary>The address for replica streams with TLS, or null for none.</summary>
     internal IPEndPoint? TlsStreamEndPoint { get; init; }
 
@@ -91,6 +94,7 @@ internal sealed record RegisterSettings(
             AwaitsRestore = root.Switch("actordist.registers.await-restore"),
             JoinsOnly = root.Switch("actordist.node.join-only"),
             Permit = BootstrapPermit.From(root),
+            SkipsSilentSeeds = string.IsNullOrEmpty(root.GetString(BootstrapPermit.Setting, "")),
             Idempotency = IdempotencySettings.From(root),
             RecentBytes = root.Size("actordist.registers.recent-bytes"),
             SpreadsProposers = root.Switch("actordist.registers.spread-proposers"),

@@ -60,7 +60,7 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
             Retire(plan, tokens);
 
         // List every node in each bootstrap permit, so that a folder that is reused on a replacement machine cannot form a second cluster.
-        var permit = BootstrapPermit.TextFor(Known.Concat(plan.Nodes).Select(node => node.Name));
+        var permit = BootstrapPermit.TextFor(Known.Concat(plan.Nodes).Select(node => node.Name), DateTimeOffset.UtcNow);
         foreach (var folder in NodeFolders().Where(folder => File.Exists(Path.Combine(folder, BootstrapPermit.FileName))))
             Put(folder, BootstrapPermit.FileName, permit, replaces: true);
         foreach (var node in plan.Nodes)
@@ -85,8 +85,9 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
         Certify(authority, pods, SharedNames(names));
         Put(PodFolder, "tokens", tokens, isSecret: true, replaces: true);
         Put(PodFolder, "authority.pem", File.ReadAllText(Path.Combine(AuthorityFolder, "authority.pem")));
+        var permit = BootstrapPermit.TextFor(pods.Initial.Select(pod => pod.Name), DateTimeOffset.UtcNow);
         if (existing is null)
-            Put(PodFolder, BootstrapPermit.FileName, BootstrapPermit.TextFor(pods.Initial.Select(pod => pod.Name)), replaces: true);
+            Put(PodFolder, BootstrapPermit.FileName, permit, replaces: true);
         Put(PodFolder, Settings, pods.Settings(existing, bind));
     }
 

@@ -41,7 +41,7 @@ public sealed class KubernetesInitSpec : IDisposable
         var tls = Pod().Peers.Tls!;
 
         Assert.Equal("authority.pem bootstrap-permit node.conf node.key node.pem tokens", string.Join(' ', files));
-        Assert.Equal("actordist-0 actordist-1 actordist-2", string.Join(' ', permitted));
+        Assert.StartsWith("actordist-0 actordist-1 actordist-2 expires=", string.Join(' ', permitted), StringComparison.Ordinal);
         Assert.Equal((3, true, false), (Pod().Config.GetInt("actordist.node.replicas"), tls.AsksClients, tls.TakesAnybody));
     }
 

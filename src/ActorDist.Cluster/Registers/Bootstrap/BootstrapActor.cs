@@ -20,7 +20,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
     /// <summary>The actor's name under /user, the same on every node.</summary>
     public const string Name = "replica-founding";
 
-    /// <summary>How long a silent seed delays a bootstrap without a permit. It may be a replica that is still starting.</summary>
+    /// <summary>How long a silent seed delays a bootstrap if it may be skipped. It may be a replica that is still starting.</summary>
     private const long SeedWaitMs = 10_000;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(300);
@@ -118,9 +118,13 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
         if (_settings.Permit is { } permit && !_settings.AwaitsRestore)
             return permit.Obstacle(Others().Select(other => other.Name).Append(_self.Name));
         var silent = _seeds.Except(_cluster.State.Members.Select(member => member.Address)).FirstOrDefault();
-        return silent is not null && members >= _settings.FoundingReplicas && Environment.TickCount64 - _began < SeedWaitMs
-            ? $"the seed {silent.Host}:{silent.Port} has not joined, and may belong to an existing cluster. It gets {SeedWaitMs / 1000} s to answer"
-            : null;
+        if (silent is null || members < _settings.FoundingReplicas)
+            return null;
+
+        var reason = $"the seed {silent.Host}:{silent.Port} has not joined, and may belong to an existing cluster.";
+        if (!_settings.SkipsSilentSeeds && !_settings.AwaitsRestore)
+            return $"{reason} Start it, or remove it from the seeds if it is gone for good";
+        return Environment.TickCount64 - _began < SeedWaitMs ? $"{reason} It gets {SeedWaitMs / 1000} s to answer" : null;
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core;
 using Akka.Configuration;
@@ -6,7 +7,8 @@ namespace ActorDist.Cluster.Registers.Bootstrap;
 
 /// <summary>
 /// The file of <c>actordist.node.bootstrap-permit</c>. An empty disk cannot tell a first start from a lost disk, so the permission to
-/// bootstrap is used up. The file also names the nodes that must be present, which makes a copy or a read-only permit harmless.
+/// bootstrap is used up. A copy or a read-only permit cannot be deleted, so the file can also name the nodes that must be present, and
+/// the time at which it expires.
 /// </summary>
 internal sealed record BootstrapPermit(string Path)
 {
@@ -15,6 +17,16 @@ internal sealed record BootstrapPermit(string Path)
 
     /// <summary>The setting's value for the file in the node's data directory.</summary>
     public const string Auto = "auto";
+
+    private const string ExpiryField = "expires=";
+
+    private const string NoCluster =
+        "this node has not found its cluster. Start the other nodes, or fix the network. Only if no cluster exists,";
+
+    /// <summary>Long enough to install the nodes after <c>actordist init</c>.</summary>
+    private static readonly TimeSpan Lifetime = TimeSpan.FromDays(7);
+
+    private static readonly string[] TimeFormats = ["yyyy-MM-dd'T'HH:mm:ssK", "yyyy-MM-dd"];
 
     private string CommandToCreate => OperatingSystem.IsWindows()
         ? $"New-Item '{Path.Replace("'", "''", StringComparison.Ordinal)}'"
@@ -32,11 +44,12 @@ internal sealed record BootstrapPermit(string Path)
         return string.IsNullOrEmpty(data) ? null : new(System.IO.Path.GetFullPath(System.IO.Path.Combine(data, FileName)));
     }
 
-    public static string TextFor(IEnumerable<string> names) =>
+    public static string TextFor(IEnumerable<string> names, DateTimeOffset now) =>
         "# Allows one bootstrap, once all of these nodes are present with empty data directories. The node then deletes this file.\n"
-        + string.Concat(names.Select(name => $"{name}\n"));
+        + string.Concat(names.Select(name => $"{name}\n"))
+        + string.Create(CultureInfo.InvariantCulture, $"{ExpiryField}{(now + Lifetime).UtcDateTime:s}Z\n");
 
-    /// <summary>The names in the file, or null if it does not exist.</summary>
+    /// <summary>The words of the file, or null if it does not exist.</summary>
     private string[]? Read() => File.Exists(Path)
         ?
         [
@@ -50,13 +63,15 @@ internal sealed record BootstrapPermit(string Path)
     {
         try
         {
-            return Read()?.Except(present, StringComparer.OrdinalIgnoreCase).ToArray() switch
-            {
-                null => "this node has not found its cluster. Start the other nodes, or fix the network. Only if no cluster exists, "
-                    + $"allow a new, empty one with: {CommandToCreate}",
-                [] => null,
-                var absent => $"bootstrap requires every node that {Path} lists. Missing: {string.Join(", ", absent)}",
-            };
+            if (Read() is not { } words)
+                return $"{NoCluster} allow a new, empty one with: {CommandToCreate}";
+
+            var expiries = Array.FindAll(words, word => word.StartsWith(ExpiryField, StringComparison.OrdinalIgnoreCase));
+            if (expiries.Select(ObstacleOfExpiry).FirstOrDefault(obstacle => obstacle is not null) is { } expired)
+                return expired;
+
+            var absent = words.Except([.. expiries, .. present], StringComparer.OrdinalIgnoreCase).ToArray();
+            return absent is [] ? null : $"bootstrap requires every node that {Path} lists. Missing: {string.Join(", ", absent)}";
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -77,5 +92,13 @@ internal sealed record BootstrapPermit(string Path)
         {
             return e.Message;
         }
+    }
+
+    private string? ObstacleOfExpiry(string field)
+    {
+        var text = field[ExpiryField.Length..];
+        if (!DateTimeOffset.TryParseExact(text, TimeFormats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var expiry))
+            return $"'{field}' in {Path} is not a time such as {ExpiryField}2027-01-31T12:00:00Z";
+        return DateTimeOffset.UtcNow < expiry ? null : $"{NoCluster} delete the line '{field}' from the expired permit {Path}";
     }
 }
