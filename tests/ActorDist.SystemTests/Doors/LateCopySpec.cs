@@ -18,11 +18,11 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
          "launchConfiguration":{"type":"launch_server","args":{"server":{"flavorRef":"1","imageRef":"i"}}}}
         """;
 
-    /// <summary>WholeApiSpec sends late copies to these. A backup and a trace have their own tests, and the playground stores nothing.</summary>
+    /// <summary>WholeApiSpec sends late copies to these, except that backups and traces have their own tests.</summary>
     private static readonly string[] DataRoutes =
     [
         "/v1.0", "/v1/requests", "/v1/registers", "/v1/transactions", "/v1/recipes", "/v1/quorum", "/v1/crdts", "/v1/documents",
-        "/v1/backups", "/v1/traces", "/v1/playground",
+        "/v1/backups", "/v1/traces",
     ];
 
     private readonly string _name = $"late-{Guid.NewGuid():N}";
@@ -135,6 +135,7 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
     {
         using var http = new KeyedDoor(Cluster.Nodes);
         var register = $"v1/registers/{_name}";
+        var steps = $$"""[{"increment":"{{_name}}","delta":10}]""";
         await http.OnceAsync("PUT", register, "taken");
         var first = await TransactAsync(version: 0);
         var retry = await TransactAsync(version: 0);
@@ -157,7 +158,7 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
         Task<KeyedDoor.Answer> TransactAsync(long version) => http.SendAsync(
             "POST",
             "v1/transactions",
-            $$"""{"name":"{{_name}}","read":[{"key":"{{_name}}","version":{{version}}}],"success":[{"increment":"{{_name}}","delta":10}]}""");
+            $$"""{"name":"{{_name}}","read":[{"key":"{{_name}}","version":{{version}}}],"success":{{steps}} }""");
     }
 
     [Fact]
@@ -174,7 +175,10 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
         Assert.Equal(original, await http.SendAsync("GET", "v1/log/level"));
     }
 
-    /// <summary>The bodies are invalid and the member is unknown, so the cluster stays as it is. Only a stored key can cause 422.</summary>
+    /// <summary>
+    /// The bodies are missing and the member is unknown, so the cluster stays as it is. A context makes the last request a different one,
+    /// which only a stored key can notice.
+    /// </summary>
     [Fact]
     public async Task Every_administration_route_stores_its_key_for_all_nodes()
     {
@@ -190,15 +194,15 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
         {
             var route = path[1..].Replace("{address}", "nobody", StringComparison.Ordinal);
             var key = $"{_name} {method}";
-            var first = await http.SendAsync(method, route, "first", key);
-            var retry = await http.SendAsync(method, route, "first", key);
-            var other = await http.SendAsync(method, route, "other", key);
+            var first = await http.SendAsync(method, route, body: null, key);
+            var retry = await http.SendAsync(method, route, body: null, key);
+            var other = await http.SendAsync(method, route, body: null, key, context: "other");
             if (retry.Status != first.Status || other.Status != 422)
                 ignoring.Add($"{first}, then {retry.Status}, then {other.Status}");
         }
 
         Assert.Contains(("POST", "/v1/replicas"), writes);
-        Assert.Empty(ignoring);
+        Assert.True(ignoring.Count == 0, string.Join('\n', ignoring));
     }
 
     [Theory]
