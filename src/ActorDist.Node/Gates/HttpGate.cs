@@ -14,6 +14,7 @@ internal static class HttpGate
     public const string InSecondCluster = $"Nothing was done: {ConsensusClient.InSecondCluster}.";
 
     private static readonly object PermitItem = new();
+    private static readonly object OverloadItem = new();
 
     private static readonly (PathString Prefix, string Store)[] Stores =
     [
@@ -42,6 +43,8 @@ internal static class HttpGate
     /// <summary>Releases the permit of a request that is about to block on another client. Such waits have their own limit.</summary>
     public static void ReleasePermit(HttpContext http) => (http.Items[PermitItem] as IDisposable)?.Dispose();
 
+    public static bool IsRejectedForOverload(HttpContext http) => http.Items.ContainsKey(OverloadItem);
+
     private static string? StoreOf(PathString path) =>
         Array.Find(Stores, store => path.StartsWithSegments(store.Prefix, StringComparison.OrdinalIgnoreCase)).Store;
 
@@ -53,6 +56,7 @@ internal static class HttpGate
     {
         if (await admission.EnterAsync(store, http.RequestAborted) is not { } permit)
         {
+            http.Items[OverloadItem] = true;
             await RejectAsync(http, store, AdmissionControl.Rejection);
             return;
         }

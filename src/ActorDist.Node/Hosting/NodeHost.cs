@@ -92,6 +92,7 @@ internal static class NodeHost
         app.UseMemberOrigins();
         app.UseClusterGuard(() => node.Directory.Identity.ClusterId);
         app.UseNodeCondition();
+        app.UseUnreadyConnections();
         app.UseKeyHeaders();
         app.UseTokenGuard(settings.HttpTokens, settings.AuthenticatesReads);
         app.UseHeadRequests();
