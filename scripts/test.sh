@@ -158,7 +158,7 @@ run_verbosely() {
   step "$1 finished"
 }
 
-# A busy machine cannot disturb virtual time, so the simulated system tests run in parallel, before those with real nodes.
+# A busy machine cannot disturb virtual time. So the simulated system tests run in parallel, in the CPU time that real nodes leave idle.
 run_system_tests() {
   local method threads simulated=()
   # xunit joins two filters on traits with "or", so the tier and this trait are listed separately.
@@ -171,9 +171,10 @@ run_system_tests() {
     ((threads <= 8)) || threads=8
     (
       selection=(--filter-method ${simulated[@]+"${simulated[@]}"})
-      run_verbosely "$1-simulated" --parallel all --max-threads "$threads"
-    )
+      niceness=19 run_verbosely "$1-simulated" --parallel all --max-threads "$threads"
+    ) &
     run_verbosely "$1" --filter-not-method ${simulated[@]+"${simulated[@]}"}
+    wait $!
   else
     run_verbosely "$1"
   fi
