@@ -1,4 +1,4 @@
 namespace ActorDist.Faults;
 
 /// <summary>A fault request is invalid, and nothing was changed.</summary>
-internal sealed class FaultRefusedException(string message) : Exception(message);
+public sealed class FaultRefusedException(string message) : Exception(message);

@@ -1,7 +1,7 @@
 namespace ActorDist.Testbed;
 
 /// <summary>Thrown if a cluster's problems do not clear.</summary>
-internal sealed class ProblemsRemainException : Exception
+public sealed class ProblemsRemainException : Exception
 {
     internal ProblemsRemainException(IReadOnlyList<string> problems, TimeSpan waited)
         : base($"Problems remain after {waited.TotalSeconds:0} s:\n  {string.Join("\n  ", problems)}") => Problems = problems;

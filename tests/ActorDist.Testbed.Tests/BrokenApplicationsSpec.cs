@@ -167,6 +167,7 @@ public sealed class BrokenApplicationsSpec
     private sealed class LazyStore(string file, bool savesOnStop) : UntypedActor, IDisposable
     {
         private readonly List<long> _values = File.Exists(file) ? [.. File.ReadLines(file).Select(long.Parse)] : [];
+        private bool _isSaved;
 
         public void Dispose() => PostStop();
 
@@ -179,8 +180,10 @@ public sealed class BrokenApplicationsSpec
 
         protected override void PostStop()
         {
-            if (savesOnStop)
+            // Akka can dispose an actor after its system has terminated, when the folder is being deleted.
+            if (savesOnStop && !_isSaved)
                 File.WriteAllLines(file, _values.Select(value => $"{value}"));
+            _isSaved = true;
         }
     }
 
