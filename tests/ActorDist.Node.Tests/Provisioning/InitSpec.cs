@@ -51,7 +51,8 @@ public sealed class InitSpec : IDisposable
 
         await InitAsync("--node", "n3=node3.example");
 
-        Assert.All(["n1", "n3"], node => Assert.Equal(["n1", "n2", "n3"], System.IO.File.ReadLines(Permit(node)).Skip(1), StringComparer.Ordinal));
+        Assert.All(["n1", "n3"], node =>
+            Assert.Contains("\nn1\nn2\nn3\nexpires=", System.IO.File.ReadAllText(Permit(node)), StringComparison.Ordinal));
         Assert.False(System.IO.File.Exists(Permit("n2")));
 
         string Permit(string node) => Read(node).Config.GetString("actordist.node.bootstrap-permit");

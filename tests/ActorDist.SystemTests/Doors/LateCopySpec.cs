@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.MainJob;
@@ -175,34 +176,36 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
         Assert.Equal(original, await http.SendAsync("GET", "v1/log/level"));
     }
 
-    /// <summary>
-    /// The bodies are missing and the member is unknown, so the cluster stays as it is. A context makes the last request a different one,
-    /// which only a stored key can notice.
-    /// </summary>
+    /// <summary>The bodies are invalid and the member is unknown, so the cluster stays as it is. Only a stored key can cause 422.</summary>
     [Fact]
     public async Task Every_administration_route_stores_its_key_for_all_nodes()
     {
         using var http = new KeyedDoor(Cluster.Nodes);
-        var paths = (await http.SendAsync("GET", "openapi.json")).Json()["paths"]!.AsObject();
-        var writes = paths.Where(path => !DataRoutes.Any(prefix => path.Key.StartsWith(prefix, StringComparison.Ordinal)))
-            .SelectMany(path => path.Value!.AsObject().Select(method => (Method: method.Key.ToUpperInvariant(), Path: path.Key)))
-            .Where(route => route.Method is not "GET")
+        var paths = (await http.SendAsync("GET", "openapi.json")).Json()["paths"]!.AsObject()
+            .Where(path => !DataRoutes.Any(prefix => path.Key.StartsWith(prefix, StringComparison.Ordinal)))
             .ToList();
-        List<string> ignoring = [];
+        Assert.Contains(paths, path => path.Key is "/v1/replicas");
 
-        foreach (var (method, path) in writes)
+        foreach (var (path, operations) in paths)
         {
             var route = path[1..].Replace("{address}", "nobody", StringComparison.Ordinal);
-            var key = $"{_name} {method}";
-            var first = await http.SendAsync(method, route, body: null, key);
-            var retry = await http.SendAsync(method, route, body: null, key);
-            var other = await http.SendAsync(method, route, body: null, key, context: "other");
-            if (retry.Status != first.Status || other.Status != 422)
-                ignoring.Add($"{first}, then {retry.Status}, then {other.Status}");
+            var isKeyUsed = false;
+            foreach (var (method, body) in WritesOf(operations!.AsObject()))
+            {
+                var malformed = await http.SendAsync(method, route, body, key: new string('k', 257));
+                var answer = await http.SendAsync(method, route, body, _name);
+
+                Assert.True(malformed.Body.Contains("Idempotency-Key", StringComparison.Ordinal), $"{malformed}");
+                Assert.True(isKeyUsed == (answer.Status == 422), $"{answer}");
+                isKeyUsed = true;
+            }
         }
 
-        Assert.Contains(("POST", "/v1/replicas"), writes);
-        Assert.True(ignoring.Count == 0, string.Join('\n', ignoring));
+        static IEnumerable<(string Method, string? Body)> WritesOf(JsonObject operations) =>
+            from operation in operations
+            where operation.Key is not "get"
+            from body in operation.Value!["requestBody"] is null ? (string?[])[null] : ["first", "other"]
+            select (operation.Key.ToUpperInvariant(), body);
     }
 
     [Theory]
