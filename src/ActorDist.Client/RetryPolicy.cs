@@ -37,11 +37,6 @@ internal sealed class RetryPolicy(Repetition repetition, TimeSpan patience, Rand
         return nodes.Except(_unusable).FirstOrDefault(node => _schedule.DueAt(node) <= now);
     }
 
-    /// <summary>Records a failed attempt.</summary>
-    /// <returns>The next attempt, or null if the call must give up.</returns>
-    public Retry? After(Uri node, Failure failure, TimeSpan? retryAfter, TimeSpan now, IEnumerable<Uri> nodes) =>
-        After(node, failure, retryAfter, now, nodes, isAvoided: static _ => false);
-
     /// <summary>Records a failed attempt. The nodes that the client avoids are a last resort.</summary>
     /// <returns>The next attempt, or null if the call must give up.</returns>
     public Retry? After(Uri node, Failure failure, TimeSpan? retryAfter, TimeSpan now, IEnumerable<Uri> nodes, Predicate<Uri> isAvoided)

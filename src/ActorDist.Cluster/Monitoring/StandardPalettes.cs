@@ -10,17 +10,13 @@ namespace ActorDist.Cluster.Monitoring;
 /// <summary>The palettes that every node offers, whatever it runs.</summary>
 internal static class StandardPalettes
 {
-    /// <summary>The standard palettes, with a log level that cannot be changed.</summary>
-    public static IReadOnlyList<CommandPaletteHandler> Create() => Create(log: null);
-
     /// <summary>
     /// Creates the <c>actor</c>, <c>cluster</c>, <c>cluster-sharding</c>, <c>log</c>, <c>phi</c> and <c>system</c> handlers for one actor
     /// system.
     /// </summary>
     /// <param name="log">Controls the log level. Null if the level cannot be changed.</param>
-    public static IReadOnlyList<CommandPaletteHandler> Create(ILogThreshold? log = null) => Create(log, doctor: null);
-
-    internal static IReadOnlyList<CommandPaletteHandler> Create(ILogThreshold? log, ClusterDoctor? doctor) =>
+    /// <param name="doctor">Serves the doctor and the finalization of an upgrade. Null if the node has neither.</param>
+    public static IReadOnlyList<CommandPaletteHandler> Create(ILogThreshold? log = null, ClusterDoctor? doctor = null) =>
     [
         new ActorPalette(),
         new ClusterPalette

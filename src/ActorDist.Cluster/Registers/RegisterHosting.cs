@@ -118,12 +118,6 @@ internal static class RegisterHosting
     /// <summary>Returns the last known addresses of the cluster's other nodes, excluding the given own address.</summary>
     public static IEnumerable<Address> RememberedPeers(this IServiceProvider services, Address self) => services.GetRequiredService<PeersFile>().Of(self);
 
-    /// <summary>Adds the registers' actors, without a list of seeds.</summary>
-    /// <param name="builder">The actor system's builder.</param>
-    /// <param name="isFirstSeed">Whether this node bootstraps the registers of a new cluster.</param>
-    public static AkkaConfigurationBuilder AddRegisters(this AkkaConfigurationBuilder builder, bool isFirstSeed) =>
-        builder.AddRegisters(isFirstSeed, seeds: []);
-
     /// <summary>Starts the engine and the actors that connect it to other nodes.</summary>
     /// <param name="builder">The actor system's builder.</param>
     /// <param name="isFirstSeed">Whether this node bootstraps a new cluster. If null, the oldest member does.</param>

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Security;
-using System.Security.Cryptography.X509Certificates;
 using ActorDist.Cluster.Tls;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
@@ -16,24 +15,14 @@ internal static class HttpListening
     private const int StreamWindow = 1024 * 1024;
     private const int ConnectionWindow = 8 * StreamWindow;
 
-    /// <summary>Adds an HTTP/1.1 listener and then an HTTP/2 (prior knowledge) listener. Both use TLS if a certificate is given.</summary>
-    public static void ListenHttp(
-        this KestrelServerOptions kestrel, IPEndPoint http, IPEndPoint http2, X509Certificate2? certificate = null) =>
-        Listen(kestrel, http, http2, certificate is null ? null : listen => listen.UseHttps(certificate));
-
-    /// <summary>
-    /// Adds both listeners with a renewable certificate. Each handshake uses the current certificate and chain. Null disables TLS.
-    /// </summary>
-    public static void ListenHttp(this KestrelServerOptions kestrel, IPEndPoint http, IPEndPoint http2, NodeCertificate? certificate) =>
-        Listen(kestrel, http, http2, certificate is null ? null : listen => listen.UseNodeCertificate(certificate));
-
     /// <summary>Enables TLS with the node's current certificate.</summary>
     internal static void UseNodeCertificate(this ListenOptions listen, NodeCertificate certificate) => listen.UseHttps(new TlsHandshakeCallbackOptions
     {
         OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions { ServerCertificateContext = certificate.Context }),
     });
 
-    private static void Listen(KestrelServerOptions kestrel, IPEndPoint http, IPEndPoint http2, Action<ListenOptions>? secure)
+    /// <summary>Adds an HTTP/1.1 listener and then an HTTP/2 (prior knowledge) listener. Both use TLS if a certificate is given.</summary>
+    public static void ListenHttp(this KestrelServerOptions kestrel, IPEndPoint http, IPEndPoint http2, NodeCertificate? certificate = null)
     {
         kestrel.AddServerHeader = false;
         kestrel.RequestHeaderEncodingSelector = RegisterHeaders.EncodingOf;
@@ -42,13 +31,14 @@ internal static class HttpListening
         kestrel.Limits.Http2.InitialStreamWindowSize = StreamWindow;
         kestrel.Limits.Http2.InitialConnectionWindowSize = ConnectionWindow;
         // A browser opens at most six HTTP/1.1 connections to a host, and each dashboard tab holds one. It negotiates HTTP/2 only over TLS.
-        ListenAt(http, secure is null ? HttpProtocols.Http1 : HttpProtocols.Http1AndHttp2);
+        ListenAt(http, certificate is null ? HttpProtocols.Http1 : HttpProtocols.Http1AndHttp2);
         ListenAt(http2, HttpProtocols.Http2);
 
         void ListenAt(IPEndPoint endPoint, HttpProtocols protocols) => kestrel.Listen(endPoint, listen =>
         {
             listen.Protocols = protocols;
-            secure?.Invoke(listen);
+            if (certificate is not null)
+                listen.UseNodeCertificate(certificate);
         });
     }
 }

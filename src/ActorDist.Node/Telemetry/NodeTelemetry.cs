@@ -31,10 +31,6 @@ internal static class NodeTelemetry
         return true;
     }
 
-    /// <summary>Adds telemetry without disk metrics.</summary>
-    public static void AddNodeTelemetry(this WebApplicationBuilder builder, string name, string version) =>
-        builder.AddNodeTelemetry(name, version, data: null);
-
     /// <summary>Adds the meters and the exporters.</summary>
     /// <param name="builder">The node's builder.</param>
     /// <param name="name">The node's name, used as the service instance ID.</param>

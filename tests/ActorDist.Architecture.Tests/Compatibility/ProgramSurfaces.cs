@@ -4,15 +4,15 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ActorDist.Cluster.Commands;
-using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
+using ActorDist.Node.Tests.Http;
 using ActorDist.Testing.Http;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
+using Command = System.CommandLine.Command;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Xunit;
-using Command = System.CommandLine.Command;
 
 namespace ActorDist.Architecture.Tests.Compatibility;
 
@@ -57,7 +57,7 @@ internal static partial class ProgramSurfaces
     {
         await using var app = LoopbackServer.Create().Build();
         app.UseRouting();
-        app.MapNodeRoutes(hasFaults: true, hasDistributedData: true);
+        app.MapShippedRoutes(hasOptionalRoutes: true);
         using var http = await app.StartWithClientAsync();
         var document = JsonNode.Parse(await http.GetStringAsync("/openapi.json", TestContext.Current.CancellationToken))!;
         var surface = new Surface();

@@ -17,7 +17,7 @@ public sealed class DescriptionSpec : IAsyncLifetime
     {
         _app = LoopbackServer.Create().Build();
         _app.UseRouting();
-        _app.MapNodeRoutes(hasFaults: true, hasDistributedData: true);
+        _app.MapShippedRoutes(hasOptionalRoutes: true);
         _http = await _app.StartWithClientAsync();
     }
 

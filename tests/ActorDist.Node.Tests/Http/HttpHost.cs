@@ -65,7 +65,7 @@ public sealed class HttpHost : IAsyncDisposable
         var settings = new FaultSettings(faults, 8 * 1024 * 1024, TimeSpan.FromSeconds(2));
         builder.Services.AddSingleton<NodeDirectory>().AddSingleton(new NodeClock()).AddFaults("n1", settings)
             .AddSingleton(new NodeEventLog("n1", 1, EventSettings.Usual, TimeProvider.System));
-        builder.Services.AddSingleton<IFaultPeers>(new HttpFaultPeers(token, settings.ControlTimeout));
+        builder.Services.AddSingleton<IFaultPeers>(new HttpFaultPeers(AccessTokens.Of(token), settings.ControlTimeout, certificate: null));
         var quorum = new InMemoryQuorum();
         builder.Services.AddSingleton<IQuorum>(quorum).AddSingleton<IQuorumReplicas>(quorum).AddSingleton(quorum.Settings);
         builder.Services.AddSingleton(TimeProvider.System).AddSingleton<ScalingGroups>().AddSingleton<IConsensus, InMemoryGroups>()

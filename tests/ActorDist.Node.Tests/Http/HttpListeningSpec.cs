@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using ActorDist.Cluster.Tls;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Http;
 using ActorDist.Node.Tests.Configuration;
@@ -51,7 +51,7 @@ public sealed class HttpListeningSpec
     public async Task With_a_certificate_both_ports_speak_tls_and_nothing_else()
     {
         var (certificateFile, keyFile) = PemFiles.Write();
-        using var certificate = TlsCertificates.Usable(X509Certificate2.CreateFromPemFile(certificateFile, keyFile));
+        var certificate = NodeCertificate.Open(new CertificateFiles(certificateFile, keyFile, Authority: ""), TimeProvider.System);
         await using var app = LoopbackServer.Create(kestrel => kestrel.ListenHttp(LoopbackServer.Free, LoopbackServer.Free, certificate)).Build();
         app.UseTokenGuard(AccessTokens.Of("s3cret"));
         app.UseRouting();
@@ -60,7 +60,7 @@ public sealed class HttpListeningSpec
         await app.StartAsync(Cancel);
         var doors = app.Urls.Select(address => new Uri(address)).ToArray();
         using var handler = new SocketsHttpHandler();
-        handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) => string.Equals(shown?.GetCertHashString(), certificate.GetCertHashString(), StringComparison.Ordinal);
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) => string.Equals(shown?.GetCertHashString(), certificate.Certificate.GetCertHashString(), StringComparison.Ordinal);
         using var http = new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(20) };
         foreach (var (door, version) in doors.Zip((Version[])[HttpVersion.Version11, HttpVersion.Version20]))
         {

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Json;
-using ActorDist.Node.Capabilities;
 using Microsoft.AspNetCore.Builder;
 using Xunit;
 
@@ -16,7 +15,7 @@ public sealed class PlaygroundSpec : IAsyncLifetime
     {
         _app = LoopbackServer.Create().Build();
         _app.UseRouting();
-        _app.MapNodeRoutes(hasFaults: false, hasDistributedData: false);
+        _app.MapShippedRoutes(hasOptionalRoutes: false);
         _http = await _app.StartWithClientAsync();
     }
 

@@ -50,7 +50,7 @@ public sealed class RetryPolicyTests
     {
         var policy = Create(Repetition.Named, patienceSeconds);
 
-        var retry = policy.After(First, Failure.Transient, retryAfter: TimeSpan.FromSeconds(1), TimeSpan.Zero, [First]);
+        var retry = policy.After(First, Failure.Transient, retryAfter: TimeSpan.FromSeconds(1), TimeSpan.Zero, [First], _ => false);
 
         Assert.NotNull(retry);
         Assert.InRange(retry.Pause.TotalMilliseconds, shortestPauseMs, shortestPauseMs + 25);
@@ -63,5 +63,5 @@ public sealed class RetryPolicyTests
         new(repetition, TimeSpan.FromSeconds(patienceSeconds), new Random(1));
 
     private static RetryPolicy.Retry? Fail(RetryPolicy policy, Uri node, Failure failure) =>
-        policy.After(node, failure, retryAfter: null, TimeSpan.Zero, [First, Second]);
+        policy.After(node, failure, retryAfter: null, TimeSpan.Zero, [First, Second], isAvoided: _ => false);
 }

@@ -20,27 +20,15 @@ internal sealed class HttpFaultPeers : IFaultPeers, IDisposable
 {
     private readonly HttpClient _http;
     private readonly AccessTokens _tokens;
-    private readonly TimeSpan _patience;
+    private readonly TimeSpan _timeout;
 
-    /// <summary>Creates a client for nodes that need no cluster CA.</summary>
-    public HttpFaultPeers(string token, TimeSpan patience)
-        : this(token, patience, certificate: null)
-    {
-    }
-
-    /// <summary>Creates a client with a fixed token.</summary>
-    /// <param name="token">The HTTP token, or empty.</param>
-    /// <param name="patience">The timeout. It is sent as a deadline, so that a paused node does not apply the request later.</param>
+    /// <param name="tokens">The HTTP tokens.</param>
+    /// <param name="timeout">It is sent as a deadline, so that a paused node does not apply the request later.</param>
     /// <param name="certificate">This node's certificate, whose CA verifies the peers. Null without TLS.</param>
-    public HttpFaultPeers(string token, TimeSpan patience, NodeCertificate? certificate = null)
-        : this(AccessTokens.Of(token), patience, certificate)
+    public HttpFaultPeers(AccessTokens tokens, TimeSpan timeout, NodeCertificate? certificate)
     {
-    }
-
-    /// <summary>Creates a client with tokens that can be rotated.</summary>
-    public HttpFaultPeers(AccessTokens tokens, TimeSpan patience, NodeCertificate? certificate)
-    {
-        (_tokens, _patience) = (tokens, patience);
+        _tokens = tokens;
+        _timeout = timeout;
         var handler = new SocketsHttpHandler { UseProxy = false };
         if (certificate is not null)
             handler.SslOptions = TrustAnchors.ClientOptions(PeerCertificates.HttpsCheck(certificate));
@@ -90,7 +78,7 @@ internal sealed class HttpFaultPeers : IFaultPeers, IDisposable
         using var request = new HttpRequestMessage(method, new Uri(node.HttpAddress, route)) { Content = content };
         if (!_tokens.IsEmpty)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", _tokens.Own);
-        request.Headers.Add(FaultRoutes.BeforeHeader, $"{(DateTimeOffset.UtcNow + _patience).ToUnixTimeMilliseconds()}");
+        request.Headers.Add(FaultRoutes.BeforeHeader, $"{(DateTimeOffset.UtcNow + _timeout).ToUnixTimeMilliseconds()}");
         try
         {
             using var response = await _http.SendAsync(request, cancellation);
