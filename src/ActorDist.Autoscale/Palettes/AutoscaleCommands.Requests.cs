@@ -20,7 +20,8 @@ namespace ActorDist.Autoscale.Palettes;
 /// <summary>The commands for scaling requests.</summary>
 internal sealed partial class AutoscaleCommands
 {
-    private void ProcessRequests(ScalingRequestSettings settings, RequestTelemetry telemetry, RequestExecutor? effects, RequestLoad.Admit? admit)
+    private void ProcessRequests(
+        ScalingRequestSettings settings, RequestTelemetry telemetry, RequestExecutor? effects, RequestLoad.Admit? admit)
     {
         var region = ClusterSharding.Get(Context.System).ShardRegion(ScalingRequestRegistration.TypeName);
         var requests = new ScalingRequestClient(region, settings, telemetry)

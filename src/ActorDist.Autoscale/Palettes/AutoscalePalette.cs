@@ -123,7 +123,8 @@ internal sealed class AutoscalePalette(
         argument.WithName("group").WithDescription("the group: TENANT/ID, TENANT/NAME or its name").WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web");
 
     private static void Key(ArgumentDefinitionBuilder argument) =>
-        argument.WithName("key").WithDescription($"idempotency key: {IdempotencySettings.Promise}").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key");
+        argument.WithName("key").WithDescription($"idempotency key: {IdempotencySettings.Promise}")
+            .WithSwitch("-k").WithSwitch("-K").WithSwitch("--key");
 
     private static void GeneratedKey(ArgumentDefinitionBuilder argument)
     {

@@ -3,7 +3,7 @@ namespace ActorDist.Cluster.Backups;
 /// <summary>Writes backups to files.</summary>
 public static class BackupFiles
 {
-    /// <summary>Writes a backup of the whole cluster to a new, private file. The file appears only when it is complete and synced.</summary>
+    /// <summary>Writes a backup of the whole cluster to a new, private file. It appears only when it is complete and synced.</summary>
     /// <param name="backups">The cluster's backups.</param>
     /// <param name="path">The file to create.</param>
     /// <param name="cancellation">Cancels the backup, which then leaves no file.</param>

@@ -15,7 +15,7 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan LongestLate = TimeSpan.FromMilliseconds(300);
-    private readonly RecipeEndpoint[] _doors = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
+    private readonly RecipeEndpoint[] _apis = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Parties).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly Lock _lock = new();
     private readonly List<BarrierPass> _passes = [];
@@ -39,7 +39,7 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
         {
             var name = $"{place.Prefix}-{barrier}";
             await Task.WhenAll(chances.Select((random, party) => PassAsync(party, name, random)));
-            await WaitAloneAsync(_sessions[0], chances[0].NextOf(_doors));
+            await WaitAloneAsync(_sessions[0], chances[0].NextOf(_apis));
             await Task.Delay(Think, CancellationToken.None);
         }
     }
@@ -85,12 +85,12 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
         await Polling.UntilAsync(
             async _ =>
             {
-                var door = _doors[random.Next(_doors.Length)];
-                if (!await session.EnsureAsync(door))
+                var api = _apis[random.Next(_apis.Length)];
+                if (!await session.EnsureAsync(api))
                     return false;
                 await History.DoAsync(party, Enter, barrier, input: null, async () =>
                 {
-                    var (outcome, reply) = await door.DoAsync(
+                    var (outcome, reply) = await api.DoAsync(
                         $"double-barrier/{barrier}", "join", new { Session = session.Id, Name = $"party-{party}", Number = Parties, WaitMs });
                     isIn = reply is { IsOk: true };
                     return (outcome, reply?.Outcome);
@@ -103,6 +103,6 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
         lock (_lock)
             _passes.Add(new BarrierPass(barrier, party, called, isIn ? place.Run.Now : null));
         if (session.Id is { } id)
-            await _doors[random.Next(_doors.Length)].DoAsync($"double-barrier/{barrier}", "leave", new { Session = id, Name = $"party-{party}" });
+            await _apis[random.Next(_apis.Length)].DoAsync($"double-barrier/{barrier}", "leave", new { Session = id, Name = $"party-{party}" });
     }
 }

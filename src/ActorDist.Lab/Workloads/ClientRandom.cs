@@ -27,5 +27,5 @@ internal sealed class ClientRandom(int seed, bool isWary, TimeProvider time) : R
     }
 
     /// <summary>Picks from a list of per-node clients with <see cref="NextNode"/>.</summary>
-    public T NextOf<T>(IReadOnlyList<T> doors) => doors[NextNode(doors.Count)];
+    public T NextOf<T>(IReadOnlyList<T> apis) => apis[NextNode(apis.Count)];
 }

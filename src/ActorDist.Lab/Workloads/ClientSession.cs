@@ -17,7 +17,7 @@ internal sealed class ClientSession(RunRecorder run, TimeSpan lease)
     public long ValidUntil => Id is null ? 0 : _renewedAt + (long)lease.TotalNanoseconds;
 
     /// <summary>Renews or opens the session if needed. Returns whether more than half a lease remains.</summary>
-    public async Task<bool> EnsureAsync(RecipeEndpoint door)
+    public async Task<bool> EnsureAsync(RecipeEndpoint api)
     {
         var half = (long)(lease / 2).TotalNanoseconds;
         if (Id is not null && ValidUntil - run.Now > half)
@@ -25,12 +25,12 @@ internal sealed class ClientSession(RunRecorder run, TimeSpan lease)
         var sentAt = run.Now;
         if (Id is { } known && sentAt < ValidUntil)
         {
-            if (await door.RenewAsync(known) is true)
+            if (await api.RenewAsync(known) is true)
                 _renewedAt = sentAt;
         }
         else
         {
-            Id = await door.OpenAsync(lease);
+            Id = await api.OpenAsync(lease);
             _renewedAt = sentAt;
         }
 
@@ -38,11 +38,11 @@ internal sealed class ClientSession(RunRecorder run, TimeSpan lease)
     }
 
     /// <summary>Closes the session, which releases any grant that the client does not know about.</summary>
-    public async Task DropAsync(RecipeEndpoint door)
+    public async Task DropAsync(RecipeEndpoint api)
     {
         if (Id is not { } known)
             return;
         Id = null;
-        await door.CloseAsync(known);
+        await api.CloseAsync(known);
     }
 }

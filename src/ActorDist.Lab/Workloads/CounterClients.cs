@@ -19,7 +19,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
 
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(120);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
-    private readonly CrdtHttpClient[] _doors = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
+    private readonly CrdtHttpClient[] _apis = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
     private long[] _sums = [];
 
     /// <inheritdoc/>
@@ -36,7 +36,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
         Clients,
         Think,
         (client, random) => History.DoAsync(client, "add", key: null, 1L, async () =>
-            (await random.NextOf(_doors).ChangeAsync(type, place.Prefix, new CrdtAct("inc"), Level, CancellationToken.None), 1L)),
+            (await random.NextOf(_apis).ChangeAsync(type, place.Prefix, new CrdtAct("inc"), Level, CancellationToken.None), 1L)),
         stop);
 
     /// <inheritdoc/>
@@ -54,11 +54,11 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
             Interval,
             cancellation);
         _sums = sums;
-        for (var node = 0; node < _doors.Length; node++)
+        for (var node = 0; node < _apis.Length; node++)
         {
-            var door = _doors[node];
+            var api = _apis[node];
             await History.DoAsync(node, "read", key: null, input: null, async () =>
-                (OperationOutcome.Ok, await door.CountAsync(type, place.Prefix, "local", cancellation) ?? 0));
+                (OperationOutcome.Ok, await api.CountAsync(type, place.Prefix, "local", cancellation) ?? 0));
         }
     }
 
@@ -84,7 +84,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
     {
         try
         {
-            return await Task.WhenAll(_doors.Select(async door => await door.CountAsync(type, place.Prefix, "local", cancellation) ?? 0));
+            return await Task.WhenAll(_apis.Select(async api => await api.CountAsync(type, place.Prefix, "local", cancellation) ?? 0));
         }
         catch (HttpRequestException)
         {

@@ -17,7 +17,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Late = TimeSpan.FromMilliseconds(600);
-    private readonly RecipeEndpoint[] _doors = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
+    private readonly RecipeEndpoint[] _apis = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Clients).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly Lock _lock = new();
     private readonly List<LockHold> _holds = [];
@@ -63,13 +63,14 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
 
     private async Task HoldAsync(int client, ClientRandom random)
     {
-        var (door, session) = (random.NextOf(_doors), _sessions[client]);
-        if (!await session.EnsureAsync(door))
+        var api = random.NextOf(_apis);
+        var session = _sessions[client];
+        if (!await session.EnsureAsync(api))
             return;
         long? token = null;
         var outcome = await History.DoAsync(client, "acquire", place.Prefix, input: null, async () =>
         {
-            var (end, reply) = await door.DoAsync($"lock/{place.Prefix}", "acquire", new { Session = session.Id, WaitMs });
+            var (end, reply) = await api.DoAsync($"lock/{place.Prefix}", "acquire", new { Session = session.Id, WaitMs });
             token = reply is { IsOk: true } ? reply.Token : null;
             return (end, token);
         });
@@ -77,7 +78,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
         {
             // The client may hold the lock or still be queued for it. Closing the session releases both.
             if (outcome != OperationOutcome.Failed)
-                await session.DropAsync(door);
+                await session.DropAsync(api);
             return;
         }
 
@@ -93,11 +94,11 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
 
         var released = await History.DoAsync(client, "release", place.Prefix, granted, async () =>
         {
-            var (end, _) = await door.DoAsync($"lock/{place.Prefix}", "release", new { Session = session.Id });
+            var (end, _) = await api.DoAsync($"lock/{place.Prefix}", "release", new { Session = session.Id });
             return (end, granted);
         });
         if (released != OperationOutcome.Ok)
-            await session.DropAsync(door);
+            await session.DropAsync(api);
         if (random.Next(4) == 0)
         {
             await Task.Delay(Late, CancellationToken.None);
@@ -107,7 +108,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
 
     private Task WriteAsync(int client, ClientRandom random, long token) => History.DoAsync(client, "put", $"fenced-{place.Prefix}", token, async () =>
     {
-        var (end, reply) = await random.NextOf(_doors).DoAsync(
+        var (end, reply) = await random.NextOf(_apis).DoAsync(
             $"fenced/{place.Prefix}", "put", new { Token = token, Value = $"{client}" });
         return (end, reply is null ? null : reply.Code == HttpStatusCode.PreconditionFailed ? "stale" : reply.Outcome);
     });

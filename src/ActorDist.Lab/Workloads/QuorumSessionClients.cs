@@ -15,7 +15,7 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
     private const int ValuesOfAClient = 1_000_000;
     private const string Query = "sloppy=on&timeout=2s";
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(120);
-    private readonly QuorumHttpClient[] _doors = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
+    private readonly QuorumHttpClient[] _apis = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
     private readonly Dictionary<string, string>[] _tokens =
         [.. place.Nodes.Select(_ => new Dictionary<string, string>(StringComparer.Ordinal))];
 
@@ -44,7 +44,7 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
         var began = place.Run.Now;
         foreach (var client in Enumerable.Range(0, History.Clients))
         {
-            await ReadAsync(client, client, _doors[0]);
+            await ReadAsync(client, client, _apis[0]);
             if (await WorkloadPlace.EventuallyAsync(() => DivergenceAsync(Key(client)), cancellation) is { } problem)
                 throw new HttpRequestException(problem);
         }
@@ -60,11 +60,11 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
         await Enumerable.Range(0, History.Clients).FirstViolationAsync(async client =>
         {
             var key = Key(client);
-            var read = await _doors[0].GetAsync(key, $"r=all&{Query}", CancellationToken.None);
+            var read = await _apis[0].GetAsync(key, $"r=all&{Query}", CancellationToken.None);
             var before = History.Operations.Where(each => key.Equals(each.Key, StringComparison.Ordinal) && each.Call <= point.Ended)
                 .Where(each => each.Outcome != OperationOutcome.Failed).ToList();
             var least = before.Where(each => MustSurvive(each, point)).Max(each => (long?)each.Output) ?? 0;
-            await ReadAsync(client, client, _doors[0]);
+            await ReadAsync(client, client, _apis[0]);
             return read.IsAnswered
                 ? RestorePoint.Outside($"the newest value of {key}", Newest(read) ?? 0, least, before.Max(each => (long?)each.Input) ?? 0)
                 : $"{key} could not be read: {read.Error}";
@@ -85,27 +85,27 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
         && (operation.Call >= _finalReads || (point.Missing.Count == 0 && place.Faults.IsStable(operation.Call, point.Ended)));
 
     private Task StepAsync(int client, ClientRandom random) => random.Next(3) == 0
-        ? WriteAsync(client, random.NextOf(_doors))
-        : ReadAsync(client, random.Next(2) == 0 ? client : random.Next(History.Clients), random.NextOf(_doors));
+        ? WriteAsync(client, random.NextOf(_apis))
+        : ReadAsync(client, random.Next(2) == 0 ? client : random.Next(History.Clients), random.NextOf(_apis));
 
-    private Task WriteAsync(int client, QuorumHttpClient door)
+    private Task WriteAsync(int client, QuorumHttpClient api)
     {
         var (key, value) = (Key(client), (client * (long)ValuesOfAClient) + ++_written[client]);
         return History.DoAsync(client, "write", key, value, async () =>
         {
-            var write = await door.PutAsync(
+            var write = await api.PutAsync(
                 key, value.ToString(CultureInfo.InvariantCulture), $"w=1&{Query}", _contexts[client], CancellationToken.None, Token(client, key));
             Keep(client, key, write.Session);
             return (write.Outcome, value);
         });
     }
 
-    private Task ReadAsync(int client, int of, QuorumHttpClient door)
+    private Task ReadAsync(int client, int of, QuorumHttpClient api)
     {
         var key = Key(of);
         return History.DoAsync(client, "read", key, input: null, async () =>
         {
-            var read = await door.GetAsync(key, $"r=1&{Query}", CancellationToken.None, Token(client, key));
+            var read = await api.GetAsync(key, $"r=1&{Query}", CancellationToken.None, Token(client, key));
             if (!read.IsAnswered)
                 return (OperationOutcome.Failed, null);
             Keep(client, key, read.Session);

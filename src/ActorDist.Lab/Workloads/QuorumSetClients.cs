@@ -18,7 +18,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     private const int ElementsOfAClient = 1_000_000;
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
-    private readonly QuorumHttpClient[] _doors = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
+    private readonly QuorumHttpClient[] _apis = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
     private readonly long[] _added = new long[place.Nodes.Count];
     private int? _torn;
 
@@ -60,13 +60,13 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
         _torn = torn;
         for (var client = 0; client < History.Clients; client++)
         {
-            var door = _doors[client];
+            var api = _apis[client];
             await History.DoAsync(client, "read", key: null, input: null, async () =>
             {
                 SortedSet<long> elements = [];
                 for (var key = 0; key < Keys; key++)
                 {
-                    var read = await door.GetAsync(Key(key), "r=2&sloppy=on&timeout=3s", cancellation);
+                    var read = await api.GetAsync(Key(key), "r=2&sloppy=on&timeout=3s", cancellation);
                     if (!read.IsAnswered)
                         return (OperationOutcome.Failed, null);
                     elements.UnionWith(read.Values.SelectMany(Elements));
@@ -100,15 +100,16 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
 
     private async Task AddAsync(int client, ClientRandom random)
     {
-        var (key, door) = (Key(random.Next(Keys)), random.NextOf(_doors));
-        var read = await door.GetAsync(key, "r=2&sloppy=on&timeout=2s", CancellationToken.None);
+        var key = Key(random.Next(Keys));
+        var api = random.NextOf(_apis);
+        var read = await api.GetAsync(key, "r=2&sloppy=on&timeout=2s", CancellationToken.None);
         if (!read.IsAnswered)
             return;
         var element = (client * (long)ElementsOfAClient) + _added[client]++;
         var union = string.Join(',', read.Values.SelectMany(Elements).Append(element).Distinct().Order());
         await History.DoAsync(client, "add", key: null, element, async () =>
         {
-            var put = await door.PutAsync(key, union, "w=2&sloppy=on&timeout=2s", read.Context, CancellationToken.None);
+            var put = await api.PutAsync(key, union, "w=2&sloppy=on&timeout=2s", read.Context, CancellationToken.None);
             return (put.Outcome, (JsonNode)element);
         });
     }

@@ -20,7 +20,7 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
     private const string Level = "majority";
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
-    private readonly CrdtHttpClient[] _doors = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
+    private readonly CrdtHttpClient[] _apis = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
     private readonly long[] _added = new long[Clients];
     private readonly List<ReplicaView> _views = [];
 
@@ -46,7 +46,7 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
             {
                 try
                 {
-                    var shown = await Task.WhenAll(_doors.Select(door => door.ElementsAsync(type, place.Prefix, token)));
+                    var shown = await Task.WhenAll(_apis.Select(api => api.ElementsAsync(type, place.Prefix, token)));
                     return shown.Select(elements => string.Join(',', elements)).Distinct(StringComparer.Ordinal).Count() == 1
                         && acknowledged.IsSubsetOf(shown[0]);
                 }
@@ -59,12 +59,12 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
             WorkloadPlace.Convergence,
             Interval,
             cancellation);
-        for (var node = 0; node < _doors.Length; node++)
+        for (var node = 0; node < _apis.Length; node++)
         {
-            var (door, name) = (_doors[node], place.Nodes[node].Name);
+            var (api, name) = (_apis[node], place.Nodes[node].Name);
             await History.DoAsync(node, "read", key: null, input: null, async () =>
             {
-                var elements = await door.ElementsAsync(type, place.Prefix, cancellation);
+                var elements = await api.ElementsAsync(type, place.Prefix, cancellation);
                 _views.Add(new ReplicaView(name, place.Run.Now, elements.ToHashSet(StringComparer.Ordinal), string.Join(',', elements)));
                 return (OperationOutcome.Ok, new JsonArray(
                     [.. elements.Select(element => (JsonNode)long.Parse(element, CultureInfo.InvariantCulture))]));
@@ -88,7 +88,7 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
         var element = (client * (long)ElementsOfAClient) + _added[client]++;
         var act = new CrdtAct("add", element.ToString(CultureInfo.InvariantCulture));
         return History.DoAsync(client, "add", key: null, element, async () =>
-            (await random.NextOf(_doors).ChangeAsync(type, place.Prefix, act, Level, CancellationToken.None), element));
+            (await random.NextOf(_apis).ChangeAsync(type, place.Prefix, act, Level, CancellationToken.None), element));
     }
 
     private HashSet<string> Acknowledged() => Elements(operation => operation.Outcome == OperationOutcome.Ok);

@@ -19,7 +19,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(150);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
-    private readonly RecipeEndpoint[] _doors = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
+    private readonly RecipeEndpoint[] _apis = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
     private readonly ClientSession[] _sessions = [.. Enumerable.Range(0, Producers + Consumers).Select(_ => new ClientSession(place.Run, Lease))];
     private readonly int[] _put = new int[Producers];
     private bool _isDrained;
@@ -42,7 +42,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
             async _ =>
             {
                 await TakeAsync(Producers, random);
-                return await _doors[0].ShowAsync(Queue) is { } state && state.GetProperty("items").GetArrayLength() == 0;
+                return await _apis[0].ShowAsync(Queue) is { } state && state.GetProperty("items").GetArrayLength() == 0;
             },
             WorkloadPlace.Convergence,
             Interval,
@@ -84,20 +84,21 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
         var item = $"{client}-{_put[client]++}";
         return History.DoAsync(client, "put", key: null, item, async () =>
         {
-            var (outcome, reply) = await random.NextOf(_doors).DoAsync(Queue, "put", new { Value = item, Limit = MostDeliveries });
+            var (outcome, reply) = await random.NextOf(_apis).DoAsync(Queue, "put", new { Value = item, Limit = MostDeliveries });
             return (outcome == OperationOutcome.Ok && !reply!.IsOk ? OperationOutcome.Failed : outcome, item);
         });
     }
 
     private async Task TakeAsync(int client, ClientRandom random)
     {
-        var (door, session) = (random.NextOf(_doors), _sessions[client]);
-        if (!await session.EnsureAsync(door))
+        var api = random.NextOf(_apis);
+        var session = _sessions[client];
+        if (!await session.EnsureAsync(api))
             return;
         (string Item, long Token)? taken = null;
         var outcome = await History.DoAsync(client, "take", key: null, input: null, async () =>
         {
-            var (end, reply) = await door.DoAsync(Queue, "take", new { Session = session.Id });
+            var (end, reply) = await api.DoAsync(Queue, "take", new { Session = session.Id });
             if (reply is { IsOk: true, Value: { } value })
                 taken = (value, reply.Token);
             return (end, (JsonNode?)taken?.Item);
@@ -105,7 +106,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
         if (outcome == OperationOutcome.Unknown)
         {
             // The take may have succeeded unseen. Closing the session makes the queue redeliver that item.
-            await session.DropAsync(door);
+            await session.DropAsync(api);
         }
 
         if (taken is not { } delivery)
@@ -114,7 +115,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
         {
             isKnown = await History.DoAsync(client, "ack", key: null, delivery.Item, async () =>
             {
-                var (end, reply) = await random.NextOf(_doors).DoAsync(Queue, "ack", new { delivery.Token });
+                var (end, reply) = await random.NextOf(_apis).DoAsync(Queue, "ack", new { delivery.Token });
                 return (end, reply is null ? null : reply.Code == HttpStatusCode.PreconditionFailed ? "stale" : reply.Outcome);
             }) == OperationOutcome.Ok;
             if (!isKnown)

@@ -42,16 +42,16 @@ internal static class PbmListenerHosting
     /// <summary>
     /// Detects TLS from the first byte. Local clients may connect without TLS. The listener rejects remote clients that do.
     /// </summary>
-    private static async Task ChooseAsync(ConnectionContext connection, PbmListener door, ConnectionDelegate tls, TimeSpan patience)
+    private static async Task ChooseAsync(ConnectionContext connection, PbmListener listener, ConnectionDelegate tls, TimeSpan timeout)
     {
         const byte Handshake = 0x16;
-        using var silence = new CancellationTokenSource(patience);
+        using var silence = new CancellationTokenSource(timeout);
         try
         {
             var read = await connection.Transport.Input.ReadAsync(silence.Token);
             var isTls = !read.Buffer.IsEmpty && read.Buffer.FirstSpan[0] == Handshake;
             connection.Transport.Input.AdvanceTo(read.Buffer.Start);
-            await (isTls ? tls(connection) : door.OnConnectedAsync(connection));
+            await (isTls ? tls(connection) : listener.OnConnectedAsync(connection));
         }
         catch (Exception e) when (e is OperationCanceledException or IOException)
         {

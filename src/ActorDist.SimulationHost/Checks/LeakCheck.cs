@@ -43,13 +43,16 @@ internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, FaultInjecto
     }
 
     private static string? Expiring(RegisterKey key, RegisterState state) =>
-        state.Exists && key.Kind is KeyRecordStateMachine.KindName or TransactionResultStateMachine.KindName && !IsUptimeNote(key) ? "the idempotency record" : null;
+        state.Exists && key.Kind is KeyRecordStateMachine.KindName or TransactionResultStateMachine.KindName && !IsUptimeNote(key)
+            ? "the idempotency record"
+            : null;
 
     /// <summary>
     /// Whether the key is an uptime note. Those are not leaks: there is at most one per period, and they must last as long as the scaling
     /// requests.
     /// </summary>
-    private static bool IsUptimeNote(RegisterKey key) => key.Text.StartsWith($"{KeyRecordStateMachine.KindName}/{KeyLifetime.Notes:x16}", StringComparison.Ordinal);
+    private static bool IsUptimeNote(RegisterKey key) =>
+        key.Text.StartsWith($"{KeyRecordStateMachine.KindName}/{KeyLifetime.Notes:x16}", StringComparison.Ordinal);
 
     private static string? Garbage(RegisterKey key, RegisterState state) =>
         !state.Exists ? "the tombstone"

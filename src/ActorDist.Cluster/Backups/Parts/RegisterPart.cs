@@ -20,7 +20,8 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// Backs up and restores registers of every kind: user values, recipes, scaling groups and idempotency records. Each register is read as
 /// one state chosen by consensus.
 /// </summary>
-internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options, IdempotencyStore keyStore, TimeProvider time) : IBackupPart
+internal sealed class RegisterPart(
+    IConsensus consensus, ReplicaEngine engine, EngineOptions options, IdempotencyStore keyStore, TimeProvider time) : IBackupPart
 {
     private const int Page = 1000;
     private const int AtOnce = 64;
@@ -170,7 +171,8 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
             },
             async (lease, _) => await RestoredLeases.EvictIfOrphanedAsync(Ungated ?? consensus, _states, lease.Recipe, lease.Session));
 
-    private static bool HasPeriod(ReadOnlySpan<char> kind) => kind is KeyRecordStateMachine.KindName or TransactionResultStateMachine.KindName;
+    private static bool HasPeriod(ReadOnlySpan<char> kind) =>
+        kind is KeyRecordStateMachine.KindName or TransactionResultStateMachine.KindName;
 
     /// <summary>Whether the kind is cluster metadata, which backups omit: the replica set, or a clock of idempotency keys.</summary>
     private static bool IsOwnToCluster(ReadOnlySpan<char> kind) =>

@@ -57,7 +57,9 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     /// <summary>Compares and swaps the note's number. Returns whether the note now holds the new number.</summary>
     public async Task<bool> SwapAsync(OpId note, long? expected, long number)
     {
-        await AskAsync(note, expected is { } old ? KeyRecordStateMachine.Replace(With(old), With(number)) : KeyRecordStateMachine.Write(With(number)));
+        await AskAsync(
+            note,
+            expected is { } old ? KeyRecordStateMachine.Replace(With(old), With(number)) : KeyRecordStateMachine.Write(With(number)));
         return await ReadAsync(note) == number;
     }
 
@@ -71,5 +73,6 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
 
     /// <summary>Runs a command on a note, with retries. This is safe because the commands are idempotent.</summary>
     private async Task<ReadOnlyMemory<byte>> AskAsync(OpId note, byte[] command) => (await Majority.AskAsync(
-        async () => (await consensus.ExecuteAsync(KeyRecordStateMachine.KeyOf(note), command, default)).Outcome, "The state of the restore is unavailable")).Reply;
+        async () => (await consensus.ExecuteAsync(KeyRecordStateMachine.KeyOf(note), command, default)).Outcome,
+        "The state of the restore is unavailable")).Reply;
 }

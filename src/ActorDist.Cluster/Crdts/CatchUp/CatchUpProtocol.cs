@@ -14,7 +14,8 @@ internal static class CatchUpProtocol
     public sealed record AskPage(string After) : ICatchUpMessage;
 
     /// <summary>
-    /// A local request to compare with the old replicas once per round. The reply is a <see cref="ActorDist.Core.Consensus.Reconfiguring.StoreReport"/>.
+    /// A local request to compare with the old replicas once per round. The reply is a
+    /// <see cref="Core.Consensus.Reconfiguring.StoreReport"/>.
     /// </summary>
     public sealed record HandOver(long Epoch, long Round, IReadOnlyList<Address> OldReplicas) : INoSerializationVerificationNeeded;
 

@@ -37,7 +37,8 @@ internal static class OperationProtocol
     internal sealed record Follow(CrdtName Name, ChannelWriter<CrdtView> Views) : INoSerializationVerificationNeeded;
 
     /// <summary>
-    /// Starts or polls a handover round during a replica set change. The reply is a <see cref="ActorDist.Core.Consensus.Reconfiguring.StoreReport"/>.
+    /// Starts or polls a handover round during a replica set change. The reply is a
+    /// <see cref="Core.Consensus.Reconfiguring.StoreReport"/>.
     /// </summary>
     internal sealed record HandOver(long Epoch, long Round) : INoSerializationVerificationNeeded;
 

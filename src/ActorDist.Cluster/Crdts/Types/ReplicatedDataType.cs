@@ -10,7 +10,8 @@ namespace ActorDist.Cluster.Crdts.Types;
 /// <param name="acts">The supported operations.</param>
 /// <param name="parts">The number of replicator keys per CRDT. Sets are split by element hash, so that a large set is sent and stored in
 /// small pieces.</param>
-internal abstract class ReplicatedDataType(string name, string description, IReadOnlyList<string> acts, int parts = 1) : CrdtType(name, description, acts)
+internal abstract class ReplicatedDataType(string name, string description, IReadOnlyList<string> acts, int parts = 1)
+    : CrdtType(name, description, acts)
 {
     /// <summary>The number of replicator keys per CRDT.</summary>
     public int Parts => parts;

@@ -12,7 +12,7 @@ using Member = ActorDist.Core.Consensus.Member;
 namespace ActorDist.Cluster.Registers.Bootstrap;
 
 /// <summary>
-/// Runs the bootstrap protocol (<see cref="ActorDist.Core.Consensus.Bootstrap.Founding"/>) until this node knows the replica set. It keeps answering other
+/// Runs the bootstrap protocol (<see cref="Founding"/>) until this node knows the replica set. It keeps answering other
 /// nodes afterwards.
 /// </summary>
 internal sealed class BootstrapActor : ReceiveActor, IWithTimers
@@ -29,7 +29,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
     private readonly ReplicaEngine _engine;
     private readonly NodeDirectory _directory;
     private readonly Member _self;
-    private readonly ActorDist.Core.Consensus.Bootstrap.Founding _founding;
+    private readonly Founding _founding;
     private readonly JoinBoard _board = JoinBoard.Get(Context.System);
     private readonly RegisterSettings _settings;
     private readonly IReadOnlyList<Address> _seeds;
@@ -43,7 +43,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
         ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings, IReadOnlyList<Address> seeds)
     {
         (_engine, _directory, _self, _isFounder, _settings, _seeds) = (engine, directory, self, isFounder, settings, seeds);
-        _founding = new ActorDist.Core.Consensus.Bootstrap.Founding(isFounder ?? false, settings.FoundingReplicas) { JoinsOnly = settings.JoinsOnly };
+        _founding = new Founding(isFounder ?? false, settings.FoundingReplicas) { JoinsOnly = settings.JoinsOnly };
         Receive<Ask>(_ => Sender.Tell(new Told(Standing)));
         Receive<ActorIdentity>(identity =>
         {
@@ -78,7 +78,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
     private async Task JoinAsync(Join join)
     {
         var asker = Sender;
-        await DoAsync(ActorDist.Core.Consensus.Bootstrap.Founding.Join(Standing, join.Cluster));
+        await DoAsync(Founding.Join(Standing, join.Cluster));
         asker.Tell(new Told(Standing));
     }
 

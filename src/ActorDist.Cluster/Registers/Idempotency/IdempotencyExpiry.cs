@@ -45,7 +45,9 @@ internal sealed class IdempotencyExpiry : ReceiveActor, IWithTimers
         _meter.CreateObservableGauge(
             "actordist.idempotency.max_keys", () => settings.MaxKeyRecords, description: "The setting actordist.idempotency.max-keys");
         _meter.CreateObservableGauge(
-            "actordist.idempotency.short_lived_keys", () => keyStore.ShortLivedKeys.Count, description: "Records of keys that clients generated");
+            "actordist.idempotency.short_lived_keys",
+            () => keyStore.ShortLivedKeys.Count,
+            description: "Records of keys that clients generated");
         _meter.CreateObservableGauge(
             "actordist.idempotency.expiry_delay",
             () => Math.Max(0, (keyStore.Keys.PeriodAge - settings.Period).TotalSeconds),

@@ -168,7 +168,7 @@ public sealed class NamedEffects
 
         public OutcomeKind OutcomeWithoutLookup { get; } = GeneratedKey.OutcomeWithoutLookup(name);
 
-        /// <summary>Hash of the canonical form, or 0. It is stored as <see cref="KeyRecord.Version"/>, which claims do not use otherwise.</summary>
+        /// <summary>Hash of the canonical form, or 0. A claim stores it as <see cref="KeyRecord.Version"/>.</summary>
         public long Canonical { get; init; }
 
         public bool IsRetryOf(in KeyRecord receipt) =>

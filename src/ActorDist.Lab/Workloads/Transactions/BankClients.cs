@@ -18,7 +18,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(7);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(60);
     private static readonly BankCodec Codec = new();
-    private readonly TransactionHttpClient[] _doors = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
+    private readonly TransactionHttpClient[] _apis = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
     private readonly string[] _accounts = [.. Enumerable.Range(1, 5).Select(number => $"{place.Prefix}-{number}")];
     private readonly string _count = $"{place.Prefix}-transfers";
     private readonly ConcurrentQueue<(BankInput Input, TransactionAsk Request)> _sent = new();
@@ -34,7 +34,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellation)
     {
-        var opened = await _doors[0].SendAsync(new TransactionAsk([.. _accounts.Select(account => AskedStep.Write(account, $"{Each}"))]), cancellation);
+        var opened = await _apis[0].SendAsync(new TransactionAsk([.. _accounts.Select(account => AskedStep.Write(account, $"{Each}"))]), cancellation);
         if (opened.Outcome != OperationOutcome.Ok)
             throw new HttpRequestException($"the accounts could not be opened: {opened.Error}");
     }
@@ -118,12 +118,12 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     }
 
     private Task<OperationOutcome> SendAsync(TransactionAsk transfer, ClientRandom random) =>
-        place.RetryAsync(random, async () => (await random.NextOf(_doors).SendAsync(transfer, CancellationToken.None)).Outcome);
+        place.RetryAsync(random, async () => (await random.NextOf(_apis).SendAsync(transfer, CancellationToken.None)).Outcome);
 
     /// <summary>The balances, followed by the number of transfers.</summary>
     private async Task<long[]> TotalsAsync(CancellationToken cancellation)
     {
-        var reply = await _doors[0].SendAsync(new TransactionAsk([.. _accounts.Append(_count).Select(AskedStep.Read)]), cancellation);
+        var reply = await _apis[0].SendAsync(new TransactionAsk([.. _accounts.Append(_count).Select(AskedStep.Read)]), cancellation);
         return reply.Outcome == OperationOutcome.Ok
             ? [.. reply.Responses.Select(found => long.Parse(found.Value ?? "0", CultureInfo.InvariantCulture))]
             : throw new HttpRequestException($"the accounts could not be read: {reply.Error}");
@@ -131,7 +131,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
 
     private Task ReadAsync(int client, ClientRandom random) => History.DoAsync(client, "read", key: null, input: null, async () =>
     {
-        var reply = await random.NextOf(_doors).SendAsync(new TransactionAsk([.. _accounts.Select(AskedStep.Read)]), CancellationToken.None);
+        var reply = await random.NextOf(_apis).SendAsync(new TransactionAsk([.. _accounts.Select(AskedStep.Read)]), CancellationToken.None);
         return (reply.Outcome, reply.Outcome != OperationOutcome.Ok ? null : Codec.WriteOutput(
             BankInput.Read,
             reply.Responses.ToDictionary(found => found.Key, found => found.Exists ? long.Parse(found.Value!, CultureInfo.InvariantCulture) : (long?)null, StringComparer.Ordinal)).Value);

@@ -16,7 +16,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
     private const int Pairs = 3;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(7);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(40);
-    private readonly TransactionHttpClient[] _doors = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
+    private readonly TransactionHttpClient[] _apis = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(place.Nodes.Count);
@@ -27,7 +27,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellation)
     {
-        var begun = await _doors[0].SendAsync(
+        var begun = await _apis[0].SendAsync(
             new TransactionAsk([.. Enumerable.Range(0, Pairs).SelectMany(Pair).Select(person => AskedStep.Write(person, On))]), cancellation);
         if (begun.Outcome != OperationOutcome.Ok)
             throw new HttpRequestException($"nobody could go on duty: {begun.Error}");
@@ -89,7 +89,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         var what = isLeaving ? "leaves" : "comes";
         await History.DoAsync(client, Change, $"pair {pair}", what, async () =>
         {
-            var reply = await random.NextOf(_doors).SendAsync(
+            var reply = await random.NextOf(_apis).SendAsync(
                 new TransactionAsk(AskedStep.Write(self.Key, isLeaving ? "0" : On)) { Read = [.. seen.Responses.Select(each => new AskedRead(each.Key, each.Version))] },
                 CancellationToken.None);
             return (reply.Outcome, what);
@@ -97,7 +97,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
     }
 
     private Task<TransactionReply> LookAsync(ClientRandom random, int pair) =>
-        random.NextOf(_doors).SendAsync(new TransactionAsk([.. Pair(pair).Select(AskedStep.Read)]), CancellationToken.None);
+        random.NextOf(_apis).SendAsync(new TransactionAsk([.. Pair(pair).Select(AskedStep.Read)]), CancellationToken.None);
 
     private static bool IsOn(FoundRegister person) => string.Equals(person.Value, On, StringComparison.Ordinal);
 }

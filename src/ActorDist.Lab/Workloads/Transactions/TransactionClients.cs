@@ -30,7 +30,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(60);
     private static readonly TimeSpan HotThink = TimeSpan.FromMilliseconds(200);
     private static readonly TransactionCodec Codec = new();
-    private readonly TransactionHttpClient[] _doors = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
+    private readonly TransactionHttpClient[] _apis = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
     private readonly RegisterHttpClient[] _plain = [.. place.Nodes.Select(node => new RegisterHttpClient(node.Spec.Http, Patience))];
     private readonly int[] _writes = new int[AtOnce];
     private long _number;
@@ -57,7 +57,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
         foreach (var some in Keys().Chunk(ReadAtOnce))
         {
             var reads = new Transaction([.. some.Select(key => MicroOperation.Read(key))]);
-            if (await DoAsync(0, reads, () => TransactAsync(_doors[0], reads)) != OperationOutcome.Ok)
+            if (await DoAsync(0, reads, () => TransactAsync(_apis[0], reads)) != OperationOutcome.Ok)
                 throw new HttpRequestException($"{some.Length} registers could not be read at the end");
         }
     }
@@ -111,8 +111,8 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
 
         // Write each register at most once. Its version rises once per transaction, so an intermediate value would have none.
         var steps = new Transaction([.. Enumerable.Range(0, random.Next(1, MostSteps + 1)).Select(_ => Draw(random)).DistinctBy(step => (step.Key, step.Function))]);
-        var node = place.HotKeys ? client / 2 : random.NextNode(_doors.Length);
-        await DoAsync(client, steps, () => steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_plain[node], steps[0]) : TransactAsync(_doors[node], steps));
+        var node = place.HotKeys ? client / 2 : random.NextNode(_apis.Length);
+        await DoAsync(client, steps, () => steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_plain[node], steps[0]) : TransactAsync(_apis[node], steps));
     }
 
     private MicroOperation Draw(Random random)
@@ -138,18 +138,18 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
             return (outcome, told is null ? null : Codec.WriteOutput(steps, told).Value);
         });
 
-    private async Task<(OperationOutcome Outcome, Transaction? Told)> TransactAsync(TransactionHttpClient door, Transaction steps)
+    private async Task<(OperationOutcome Outcome, Transaction? Told)> TransactAsync(TransactionHttpClient api, Transaction steps)
     {
-        var reply = await door.SendAsync(
+        var reply = await api.SendAsync(
             new TransactionAsk([.. steps.Select(step => step.Function == MicroFunction.Read ? AskedStep.Read(step.Key) : Ask(step))]), CancellationToken.None);
         return reply.Outcome != OperationOutcome.Ok ? (reply.Outcome, null) : (reply.Outcome, new Transaction([.. steps.Select((step, index) =>
             Told(step, reply.Responses[index], steps.Skip(index + 1).Any(later =>
                 later.Function != MicroFunction.Read && string.Equals(later.Key, step.Key, StringComparison.Ordinal))))]));
     }
 
-    private async Task<(OperationOutcome Outcome, Transaction? Told)> PlainAsync(RegisterHttpClient door, MicroOperation step)
+    private async Task<(OperationOutcome Outcome, Transaction? Told)> PlainAsync(RegisterHttpClient api, MicroOperation step)
     {
-        var (outcome, reply) = await door.DoAsync(step.Key, step.Function == MicroFunction.Read ? RegisterCommand.Get() : AskPlain(step), CancellationToken.None);
+        var (outcome, reply) = await api.DoAsync(step.Key, step.Function == MicroFunction.Read ? RegisterCommand.Get() : AskPlain(step), CancellationToken.None);
         return outcome != OperationOutcome.Ok ? (outcome, null) : (outcome, new Transaction(
             Told(step, new FoundRegister(step.Key, reply.Status == RegisterStatus.Ok, reply.Value, reply.Version ?? 0), isWrittenLater: false)));
     }
