@@ -2,6 +2,7 @@ using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers;
 using ActorDist.Management.Membership;
 using ActorDist.Management.Overview;
+using ActorDist.Management.Problems;
 using Akka.Hosting;
 
 namespace ActorDist.Cluster.Monitoring;
@@ -17,6 +18,7 @@ internal static class OverviewRegistration
         .WithActors((system, _, services) =>
         {
             var (events, replicas) = (services.GetService<NodeEventLog>()!, services.GetService<IReplicas>()!);
+            ProblemWatch.Of(system).StopSearchForSecondCluster();
             services.GetService<ClusterOverview>()!.Start(
                 system, member => MemberNames.FromRole(member) ?? MemberNames.FromAddress(member.Address), Extend);
 

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using Akka.Dispatch.SysMsg;
 using Akka.Event;
+using Akka.Remote;
 
 namespace ActorDist.Management.AkkaBindings;
 
@@ -14,7 +15,7 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
 {
     private static readonly string[] RecoveryTemplates = ["Persistence failure when replaying", "Exception in ReceiveRecover"];
     private static readonly string[] PersistTemplates = ["Failed to persist event", "Rejected to persist event"];
-    private static readonly string[] Guardians = ["/user/", "/system/"];
+    private static readonly string[] Guardians = ["/user/", "/system/", "/remote/"];
 
     /// <summary>Akka.Remote's actors fail and drop messages whenever a peer goes away. Membership reports that.</summary>
     private static readonly string[] RemotingPaths = ["/system/endpointManager", "/system/transports"];
@@ -28,6 +29,7 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
         system.EventStream.Subscribe(this, typeof(Error));
         system.EventStream.Subscribe(this, typeof(Warning));
         system.EventStream.Subscribe(this, typeof(DeadLetter));
+        system.EventStream.Subscribe(this, typeof(AssociationErrorEvent));
     }
 
     protected override void TellInternal(object message, IActorRef sender)
@@ -36,7 +38,12 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
             Read(letter);
         else if (message is LogEvent { Cause: not null } logged)
             Read(logged);
+        else if (message is AssociationErrorEvent error && IsQuarantine(error.Cause))
+            sink.Refused(error.RemoteAddress);
     }
+
+    private static bool IsQuarantine(Exception? cause) => cause is not null
+        && (cause.Message.Contains("UID that has been quarantined", StringComparison.Ordinal) || IsQuarantine(cause.InnerException));
 
     /// <summary>Finds the path in a source such as <c>[akka.tcp://shop@host:4053/user/cart#17]</c>.</summary>
     private static string? ActorOf(string? logSource)
@@ -61,7 +68,10 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
 
     private void Read(LogEvent logged)
     {
-        if (ActorOf(logged.LogSource) is not { } actor || StartsWithAny(actor, RemotingPaths))
+        var actor = ActorOf(logged.LogSource);
+        if (LostMessage.Of(logged, actor) is { } lost)
+            sink.Lost(lost);
+        if (actor is null || StartsWithAny(actor, RemotingPaths))
             return;
         var template = (logged.Message as LogMessage)?.Format ?? "";
         if (StartsWithAny(template, RecoveryTemplates))
@@ -87,4 +97,9 @@ internal interface IFailureSink
     void Logged(string actor, Exception cause);
 
     void Undelivered(string recipient, Type messageType);
+
+    void Lost(LostMessage message);
+
+    /// <summary>This node has connected to a process that it has quarantined.</summary>
+    void Refused(Address peer);
 }

@@ -13,19 +13,16 @@ internal static class RegionAccess
 {
     private const BindingFlags Private = BindingFlags.Instance | BindingFlags.NonPublic;
 
-    private static readonly FieldInfo? Instance =
-        Array.Find(typeof(ActorCell).GetFields(Private), each => each.FieldType == typeof(ActorBase));
     private static readonly FieldInfo? Coordinator = typeof(ShardRegion).GetField("_coordinator", Private);
     private static readonly FieldInfo? Buffers = typeof(ShardRegion).GetField("_shardBuffers", Private);
     private static readonly FieldInfo? BuffersByShard = Buffers?.FieldType.GetField("_bufferMap", Private);
 
-    public static bool IsBound =>
-        Instance is not null && Coordinator is not null && typeof(IDictionary).IsAssignableFrom(BuffersByShard?.FieldType);
+    public static bool IsBound => Coordinator is not null && typeof(IDictionary).IsAssignableFrom(BuffersByShard?.FieldType);
 
     /// <summary>Null if the region is starting, or changed its buffers during the call.</summary>
     public static RegionState? Read(ActorRefWithCell region)
     {
-        if (!IsBound || region.Underlying is not ActorCell cell || Instance!.GetValue(cell) is not ShardRegion actor)
+        if (!IsBound || region.Underlying is not ActorCell cell || ActorAccess.InstanceOf(cell) is not ShardRegion actor)
             return null;
         var buffered = new Dictionary<string, int>(StringComparer.Ordinal);
         try

@@ -1,3 +1,4 @@
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 
 namespace ActorDist.Management.Problems;
@@ -5,7 +6,7 @@ namespace ActorDist.Management.Problems;
 /// <summary>Visits all local actors over and over, a bounded number at a time.</summary>
 internal sealed class ActorWalk(ExtendedActorSystem system)
 {
-    public const int ActorsPerStep = 5000;
+    public const int ActorsPerStep = 15_000;
 
     private readonly Queue<ActorRefWithCell> _unvisited = new();
 
@@ -16,6 +17,8 @@ internal sealed class ActorWalk(ExtendedActorSystem system)
         {
             AddChildren((ActorRefWithCell)system.Guardian);
             AddChildren((ActorRefWithCell)system.SystemGuardian);
+            foreach (var deployed in ActorAccess.RemotelyDeployed(system))
+                _unvisited.Enqueue(deployed);
         }
 
         for (var visited = 0; visited < ActorsPerStep && _unvisited.TryDequeue(out var actor); visited++)
@@ -27,8 +30,7 @@ internal sealed class ActorWalk(ExtendedActorSystem system)
 
     private void AddChildren(ActorRefWithCell parent)
     {
-        // Underlying is null for an actor that is still being created.
-        if (parent.Underlying is null)
+        if (!ActorAccess.MayHaveChildren(parent))
             return;
         foreach (var child in parent.Children.OfType<ActorRefWithCell>())
             _unvisited.Enqueue(child);

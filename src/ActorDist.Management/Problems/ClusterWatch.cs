@@ -8,13 +8,22 @@ using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Management.Problems;
 
-/// <summary>Finds the problems of a node's membership, shard regions and singletons.</summary>
+/// <summary>Finds the problems of a node's membership, shard regions, singletons and routers.</summary>
 internal sealed class ClusterWatch(ActorSystem system)
 {
+    private const int MaxRoutersPerCheck = 500;
+
     private readonly Dictionary<ActorRefWithCell, RegionWatch> _regions = [];
     private readonly Dictionary<ActorRefWithCell, SingletonWatch> _singletons = [];
+    private readonly Dictionary<ActorRefWithCell, RouterWatch> _routers = [];
     private readonly Onsets _notUp = new();
     private readonly Onsets _unreachable = new();
+
+    /// <summary>Null if this node does not search for a second cluster.</summary>
+    public SplitWatch? Split { get; set; } = new(system);
+
+    /// <summary>The first check at which the node was Up.</summary>
+    public DateTimeOffset? UpSince { get; private set; }
 
     /// <summary>The problem of a node that is in no cluster.</summary>
     public static Problem NotJoined(ActorSystem system, DateTimeOffset since)
@@ -23,23 +32,26 @@ internal sealed class ClusterWatch(ActorSystem system)
         return new Problem(ProblemChecks.Membership, Actor: "", since, advice.Reason, advice.Remedy);
     }
 
-    /// <summary>Starts to watch an actor if it is a region, or a singleton's manager or proxy.</summary>
+    /// <summary>Starts to watch an actor if it is a region, a router, or a singleton's manager or proxy.</summary>
     public void Visit(ActorRefWithCell actor)
     {
-        if (actor.Underlying?.Props is not { } props || _regions.ContainsKey(actor) || _singletons.ContainsKey(actor))
+        if (actor.Underlying?.Props is not { } props)
             return;
         if (props.Type == typeof(ShardRegion))
             AddRegion(actor);
+        else if (ActorAccess.RouterOf(actor) is not null)
+            _routers.TryAdd(actor, new RouterWatch(actor));
         else if (SingletonWatch.Of(system, actor, props) is { } singleton)
-            _singletons[actor] = singleton;
+            _singletons.TryAdd(actor, singleton);
     }
 
     public async Task<IEnumerable<Problem>> CheckAsync(DateTimeOffset now)
     {
-        if (!system.TryGetExtension<AkkaCluster>(out var cluster))
-            return [];
         ForgetStopped(_regions);
         ForgetStopped(_singletons);
+        ForgetStopped(_routers);
+        if (!system.TryGetExtension<AkkaCluster>(out var cluster))
+            return [];
         var state = cluster.State;
         var status = cluster.SelfMember.Status;
         var problems = Membership(state, status, now).ToList();
@@ -47,9 +59,14 @@ internal sealed class ClusterWatch(ActorSystem system)
         // A node that is joining or leaving cannot expect its regions and singletons to work.
         if (status is not MemberStatus.Up)
             return problems;
+        UpSince ??= now;
+        if (Split is { } split)
+            problems.AddRange(await split.CheckAsync(cluster, state, now));
+        var routers = _routers.Values.Where(router => router.NextCheck <= now).OrderBy(router => router.NextCheck).Take(MaxRoutersPerCheck);
         var singletons = _singletons.Values.DistinctBy(singleton => singleton.Manager, StringComparer.Ordinal);
-        var found = await Task.WhenAll(
-            _regions.Values.Select(region => region.CheckAsync(now)).Concat(singletons.Select(each => each.CheckAsync(state, now))));
+        var found = await Task.WhenAll(_regions.Values.Select(region => region.CheckAsync(now))
+            .Concat(singletons.Select(singleton => singleton.CheckAsync(state, now)))
+            .Concat(routers.Select(router => router.CheckAsync(state, now))));
         return problems.Concat(found.SelectMany(each => each));
     }
 
@@ -61,6 +78,8 @@ internal sealed class ClusterWatch(ActorSystem system)
 
     private void AddRegion(ActorRefWithCell region)
     {
+        if (_regions.ContainsKey(region))
+            return;
         if (!RegionAccess.IsBound)
             system.Log.Warning("With this version of Akka.NET, the registration and buffers of {0} cannot be checked.", region.Path);
         _regions[region] = new RegionWatch(region);

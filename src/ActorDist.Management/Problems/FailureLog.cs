@@ -28,7 +28,7 @@ internal sealed class FailureLog
 
     public void AddFailure(FailureKind kind, string actor, string exception, DateTimeOffset now)
     {
-        var family = FamilyOf(actor);
+        var family = ActorFamily.Of(actor);
         lock (_lock)
         {
             _exceptions.Add(family, actor, exception, now);
@@ -73,13 +73,14 @@ internal sealed class FailureLog
         }
 
         var loops = crashes.Where(streak => streak.Count >= MinFailuresInLoop && streak.IsOngoing(now, RestartQuiet)).ToArray();
-        var loopingFamilies = loops.Select(streak => FamilyOf(streak.Actor)).ToHashSet(StringComparer.Ordinal);
+        var loopingFamilies = loops.Select(streak => ActorFamily.Of(streak.Actor)).ToHashSet(StringComparer.Ordinal);
         return
         [
             .. recoveries.Where(IsCurrent).Select(FailedRecovery),
             .. persists.Where(IsCurrent).Select(FailedPersist),
             .. ByFamily(loops).Select(RestartLoop),
-            .. familyCrashes.Where(streak => IsWidespread(streak) && !loopingFamilies.Contains(FamilyOf(streak.Actor))).Select(ManyCrashes),
+            .. familyCrashes.Where(IsWidespread).Where(streak => !loopingFamilies.Contains(ActorFamily.Of(streak.Actor)))
+                .Select(ManyCrashes),
             .. starts.Where(streak => staysStopped(streak.Actor)).Select(FailedStart),
             .. ByFamily(deadLetters.Where(IsSurge)).Select(DeadLetterSurge),
         ];
@@ -98,18 +99,6 @@ internal sealed class FailureLog
         }
     }
 
-    /// <summary>Actors that share a line in the list: the entities of a region, or the children of another actor.</summary>
-    private static string FamilyOf(string actor)
-    {
-        var names = actor.Split('/', StringSplitOptions.RemoveEmptyEntries);
-        return names switch
-        {
-            ["system", var guardian, var region, _, ..] => $"{guardian}/{region}",
-            [_, _, _, ..] => actor[..(actor.LastIndexOf('/') + 1)],
-            _ => actor,
-        };
-    }
-
     /// <summary>In an outage, each of many entities may fail only once. A single burst has ended before anybody can act on it.</summary>
     private static bool IsWidespread(Streak family) =>
         family.Count >= MinCrashesInFamily && family.Last - family.First >= MinFamilyCrashSpan;
@@ -121,7 +110,7 @@ internal sealed class FailureLog
     /// <summary>Each family's streaks, the longest first.</summary>
     private static IEnumerable<Streak[]> ByFamily(IEnumerable<Streak> streaks) => streaks
         .OrderByDescending(streak => streak.Count).ThenBy(streak => streak.Actor, StringComparer.Ordinal)
-        .GroupBy(streak => FamilyOf(streak.Actor), StringComparer.Ordinal).Select(family => family.ToArray());
+        .GroupBy(streak => ActorFamily.Of(streak.Actor), StringComparer.Ordinal).Select(family => family.ToArray());
 
     private static Problem FailedRecovery(Streak streak) => new(
         ProblemChecks.Recovery,
@@ -147,7 +136,7 @@ internal sealed class FailureLog
         ProblemChecks.Restarts,
         family[0].Actor,
         family.Min(streak => streak.First),
-        $"The actor keeps failing: {family[0].Count} times so far.{Others(family)}",
+        $"The actor keeps failing: {family[0].Count} times so far.{ActorFamily.Others(family.Length)}",
         "Fix the cause of the exception. The node's log has its stack trace.")
     {
         Exception = family[0].Detail,
@@ -177,13 +166,10 @@ internal sealed class FailureLog
         ProblemChecks.DeadLetters,
         family[0].Actor,
         family.Min(streak => streak.First),
-        $"{family[0].Count} messages were not delivered. The last had the type {family[0].Detail}.{Others(family)}",
+        $"{family[0].Count} messages were not delivered. The last had the type {family[0].Detail}.{ActorFamily.Others(family.Length)}",
         "Check why the actor has stopped or was never started, whether senders use an old reference, and whether its mailbox is full.");
 
     private static string Recurrence(Streak streak) => streak.Count == 1 ? "" : $" It and its siblings have failed {streak.Count} times.";
-
-    private static string Others(Streak[] family) =>
-        family.Length == 1 ? "" : $" Siblings with this problem: at least {family.Length - 1}.";
 }
 
 internal enum FailureKind

@@ -40,7 +40,7 @@ internal sealed class MailboxWatch
         return problems;
     }
 
-    private static int LengthOf(ActorRefWithCell actor) => actor.Underlying?.NumberOfMessages ?? 0;
+    private static int LengthOf(ActorRefWithCell actor) => actor.Underlying is { HasMessages: true } cell ? cell.NumberOfMessages : 0;
 }
 
 /// <summary>A mailbox that has not shrunk noticeably since a time.</summary>

@@ -27,13 +27,17 @@ internal sealed record Problem(string Check, string Actor, DateTimeOffset Since,
 internal static class ProblemChecks
 {
     public const string Membership = "membership";
+    public const string Split = "split";
+    public const string LostMessages = "lost-messages";
     public const string Recovery = "recovery";
     public const string Persist = "persist";
     public const string Region = "region";
     public const string Shard = "shard";
     public const string Buffering = "buffering";
     public const string Singleton = "singleton";
+    public const string Router = "router";
     public const string Restarts = "restarts";
+    public const string Stuck = "stuck";
     public const string Mailbox = "mailbox";
     public const string DeadLetters = "dead-letters";
 
@@ -42,7 +46,10 @@ internal static class ProblemChecks
 
     /// <summary>In the order of the list: usual causes come before their symptoms.</summary>
     public static string[] All { get; } =
-        [Monitoring, Membership, Recovery, Persist, Region, Shard, Singleton, Restarts, Buffering, Mailbox, DeadLetters];
+    [
+        Monitoring, Split, Membership, LostMessages, Recovery, Persist, Region, Shard, Singleton, Router, Restarts, Stuck, Buffering,
+        Mailbox, DeadLetters,
+    ];
 
     public static IEnumerable<Problem> Sorted(IEnumerable<Problem> problems) => problems
         .OrderBy(problem => Array.IndexOf(All, problem.Check))

@@ -19,6 +19,8 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     private readonly ExtendedActorSystem _system;
     private readonly FailureLog _failures = new();
     private readonly MailboxWatch _mailboxes = new();
+    private readonly ProgressWatch _progress = new();
+    private readonly LostMessageLog _lost = new();
     private readonly ActorWalk _walk;
     private readonly StoppedActors _stopped;
     private readonly ClusterWatch _cluster;
@@ -67,6 +69,9 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
         }
     }
 
+    /// <summary>For an ActorDist node, whose disk decides which cluster it belongs to. Its doctor reports a missing replica.</summary>
+    public void StopSearchForSecondCluster() => _cluster.Split = null;
+
     void IFailureSink.FailedToRecover(string actor, Exception cause) => Add(FailureKind.Recovery, actor, cause);
 
     void IFailureSink.FailedToPersist(string actor, Exception cause) => Add(FailureKind.Persist, actor, cause);
@@ -78,11 +83,17 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
     void IFailureSink.Undelivered(string recipient, Type messageType) => _failures.AddDeadLetter(recipient, messageType.Name, Now);
 
+    void IFailureSink.Lost(LostMessage message) => _lost.Add(message, Now);
+
+    void IFailureSink.Refused(Address peer) => _cluster.Split?.Seeds.Refused(peer);
+
     private void Add(FailureKind kind, string actor, Exception cause) => _failures.AddFailure(kind, actor, ExceptionText.Of(cause), Now);
 
     private async Task RunAsync()
     {
         await Task.Delay(Interval).ConfigureAwait(false);
+        if (!ActorAccess.IsBound)
+            _system.Log.Warning("With this version of Akka.NET, stuck actors, routers and remotely deployed actors may not be checked.");
         while (!_system.WhenTerminated.IsCompleted)
         {
             try
@@ -115,15 +126,18 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     {
         if (IsStopping())
             return [];
+        var stuck = _progress.Check(now);
         foreach (var actor in _walk.Step())
         {
+            _progress.Visit(actor, now);
             _mailboxes.Visit(actor, now);
             _cluster.Visit(actor);
         }
 
         _stopped.BeginCheck();
         var failures = _failures.Problems(now, _stopped.StaysStopped);
-        Problem[] problems = [.. failures, .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
+        var lost = _lost.Problems(now, _cluster.UpSince);
+        Problem[] problems = [.. failures, .. lost, .. stuck, .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
         return [.. ProblemChecks.Sorted(Limit(problems).Select(problem => WithException(problem, now)))];
     }
 

@@ -8,7 +8,6 @@ namespace ActorDist.Management.Problems;
 internal sealed class SingletonWatch(ActorSystem system, string manager, string name, string? role)
 {
     private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan IdentifyTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Onsets _missing = new();
     private DateTimeOffset _nextCheck;
@@ -72,18 +71,5 @@ internal sealed class SingletonWatch(ActorSystem system, string manager, string 
         return firstUp < 0 ? members : members.GetRange(0, firstUp + 1);
     }
 
-    private async Task<bool> MayRunOnAsync(Member host)
-    {
-        try
-        {
-            var instance = system.ActorSelection($"{host.Address}{manager}/{name}");
-            var identity = await instance.Ask<ActorIdentity>(new Identify(name), IdentifyTimeout);
-            return identity.Subject is not null;
-        }
-        catch (AskTimeoutException)
-        {
-            // Akka answers at once for a missing actor. The query waits only in the mailbox of one that exists.
-            return true;
-        }
-    }
+    private Task<bool> MayRunOnAsync(Member host) => ActorSearch.MayExistAsync(system.ActorSelection($"{host.Address}{manager}/{name}"));
 }

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Health;
+using ActorDist.Management.AkkaBindings;
 using ActorDist.Management.Problems;
 using Akka.Actor;
 using Xunit;
@@ -23,9 +24,9 @@ public sealed class ProblemWatchSpec : IAsyncDisposable
             shard.Ask<ActorIdentity>(new Identify(0), Eventually.Patience, TestContext.Current.CancellationToken)));
         var walk = new ActorWalk((ExtendedActorSystem)_system);
 
-        var steps = Enumerable.Range(0, 21).Select(_ => walk.Step().ToList()).ToList();
+        var steps = Enumerable.Range(0, 7).Select(_ => walk.Step().ToList()).ToList();
 
-        Assert.All(steps, step => Assert.InRange(step.Count, 1, 5000));
+        Assert.All(steps, step => Assert.InRange(step.Count, 1, 15_000));
         Assert.Equal(Shards * EntitiesPerShard, steps.SelectMany(step => step).Distinct().Count(actor => actor.Path.Name.StartsWith('e')));
     }
 
@@ -57,6 +58,9 @@ public sealed class ProblemWatchSpec : IAsyncDisposable
         var problem = Assert.Single(watch.Problems);
         Assert.Equal(("/user/job", "IOException: offline"), (problem.Actor, problem.Exception));
     }
+
+    [Fact]
+    public void The_internals_that_show_an_actors_progress_are_found_in_this_version_of_Akka() => Assert.True(ActorAccess.IsBound);
 
     [Fact]
     public void Exceptions_in_which_Akka_quotes_a_message_show_only_their_type()

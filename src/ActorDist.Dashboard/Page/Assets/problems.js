@@ -10,12 +10,16 @@ import { find, h, render } from './render.js';
 /** @type {Record<string, string>} */
 const titles = {
   membership: 'Membership',
+  split: 'Second cluster',
+  'lost-messages': 'Lost messages',
   recovery: 'Failed recovery',
   persist: 'Failed persist',
   region: 'Region without a coordinator',
   shard: 'Shard does not start',
   singleton: 'Missing singleton',
+  router: 'Router without routees',
   restarts: 'Restart loop',
+  stuck: 'Stuck actor',
   buffering: 'Region is buffering',
   mailbox: 'Growing mailbox',
   'dead-letters': 'Dead letters',
