@@ -14,6 +14,8 @@ internal sealed class LocalRegions(ExtendedActorSystem system) : IExtension
 
     private const string ProxySuffix = "Proxy";
 
+    private static readonly string[] ShardHelpers = ["RememberEntitiesStore", "HandOffStopper"];
+
     // Loading the extension also registers the serializer that queries to other members need.
     private readonly ClusterSharding _sharding = ClusterSharding.Get(system);
 
@@ -40,12 +42,17 @@ internal sealed class LocalRegions(ExtendedActorSystem system) : IExtension
     public static LocalRegions Of(ActorSystem system) => system.WithExtension<LocalRegions, Provider>();
 
     /// <summary>The IDs of the shards whose actors exist here, whatever the coordinator believes.</summary>
-    public IEnumerable<string> RunningShards(string type) =>
-        ((system.SystemGuardian.GetChild([GuardianName, Uri.EscapeDataString(type)]) as ActorRefWithCell)?.Children ?? [])
-            .Select(shard => Uri.UnescapeDataString(shard.Path.Name));
+    public IEnumerable<string> RunningShards(string type) => ShardsOf(type).Select(shard => Uri.UnescapeDataString(shard.Path.Name));
+
+    /// <summary>Counts the children of the shards, except Akka's helpers. It also works for a shard that does not answer.</summary>
+    public long CountEntities(string type) => ShardsOf(type).OfType<ActorRefWithCell>()
+        .Sum(shard => Math.Max(0, shard.Children.LongCount() - ShardHelpers.Count(name => !shard.GetSingleChild(name).IsNobody())));
 
     /// <summary>The path of a region on any member.</summary>
     public string PathAt(Address member, string type) => $"{member}{GuardianPath}/{Uri.EscapeDataString(type)}";
+
+    private IEnumerable<IActorRef> ShardsOf(string type) =>
+        (system.SystemGuardian.GetChild([GuardianName, Uri.EscapeDataString(type)]) as ActorRefWithCell)?.Children ?? [];
 
     private sealed class Provider : ExtensionIdProvider<LocalRegions>
     {

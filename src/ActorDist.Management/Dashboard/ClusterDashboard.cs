@@ -9,6 +9,7 @@ using ActorDist.Management.Overview;
 using ActorDist.Management.Palettes;
 using ActorDist.Management.Pbm;
 using ActorDist.Management.Problems;
+using ActorDist.Management.Telemetry;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
@@ -68,6 +69,7 @@ public sealed class ClusterDashboard : IExtension
             akka.actor.serializers.actordist-overview = "{{typeof(OverviewSerializer).AssemblyQualifiedName}}"
             akka.actor.serialization-bindings { "{{typeof(OverviewProtocol.IOverviewMessage).AssemblyQualifiedName}}" = actordist-overview }
             """);
+        ApplicationTelemetry.Start(system);
         dashboard._overview.Start(system, NameOf, report => report);
         if (options.PbmEnabled)
             dashboard.StartPbm(system, options);

@@ -1,4 +1,4 @@
-using ActorDist.Management.Problems;
+using ActorDist.Management.Telemetry;
 using Akka.Hosting;
 
 namespace ActorDist.Dashboard;
@@ -15,7 +15,7 @@ public static class ClusterReporterHosting
         ArgumentNullException.ThrowIfNull(akka);
 
         // Start watching before the application's actors, so that their first failures count.
-        return akka.WithExtension<ProblemWatch.Provider>()
+        return akka.WithExtension<ApplicationTelemetry.Provider>()
             .AddStartup((system, _) => ClusterDashboard.StartAsync(system, options));
     }
 }

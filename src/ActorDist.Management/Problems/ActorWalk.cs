@@ -10,10 +10,12 @@ internal sealed class ActorWalk(ExtendedActorSystem system)
 
     private readonly Queue<ActorRefWithCell> _unvisited = new();
 
+    public bool HasEndedPass => _unvisited.Count == 0;
+
     /// <summary>Continues the current pass, parents first, or starts the next one.</summary>
     public IEnumerable<ActorRefWithCell> Step()
     {
-        if (_unvisited.Count == 0)
+        if (HasEndedPass)
         {
             AddChildren((ActorRefWithCell)system.Guardian);
             AddChildren((ActorRefWithCell)system.SystemGuardian);

@@ -101,11 +101,15 @@ internal sealed class ClusterWatch(ActorSystem system)
         _unreachable.Update(lost.Select(MemberNames.Of), now);
         if (_unreachable.Current.Count == 0)
             yield break;
+        var names = string.Join(", ", _unreachable.Current.Keys.Order(StringComparer.Ordinal));
         yield return new Problem(
             ProblemChecks.Membership,
             Actor: "",
             _unreachable.Current.Values.Min(),
-            $"Unreachable members: {string.Join(", ", _unreachable.Current.Keys.Order(StringComparer.Ordinal))}.",
-            "Check their processes and the network. Their shards and singletons move only after they are downed.");
+            $"Unreachable members: {names}.",
+            "Check their processes and the network. Their shards and singletons move only after they are downed.")
+        {
+            Subject = names,
+        };
     }
 }

@@ -74,7 +74,7 @@ internal sealed class FailureLog
 
         var loops = crashes.Where(streak => streak.Count >= MinFailuresInLoop && streak.IsOngoing(now, RestartQuiet)).ToArray();
         var loopingFamilies = loops.Select(streak => ActorFamily.Of(streak.Actor)).ToHashSet(StringComparer.Ordinal);
-        return
+        Problem[] problems =
         [
             .. recoveries.Where(IsCurrent).Select(FailedRecovery),
             .. persists.Where(IsCurrent).Select(FailedPersist),
@@ -84,6 +84,7 @@ internal sealed class FailureLog
             .. starts.Where(streak => staysStopped(streak.Actor)).Select(FailedStart),
             .. ByFamily(deadLetters.Where(IsSurge)).Select(DeadLetterSurge),
         ];
+        return [.. problems.Select(problem => problem with { Subject = ActorFamily.Of(problem.Actor) })];
 
         bool IsCurrent(Streak streak) => staysStopped(streak.Actor) || streak.IsOngoing(now, PersistenceQuiet);
     }

@@ -39,7 +39,7 @@ internal sealed class LostMessageLog
                     _losses.Remove(key);
             }
 
-            return [.. _losses.Values.Where(Counts).Select(ProblemOf)];
+            return [.. _losses.Where(each => Counts(each.Value)).Select(each => ProblemOf(each.Value) with { Subject = each.Key })];
         }
 
         bool Counts(Losses losses) => losses.Message.Kind is not LossKind.NoSerializer || losses.Last > upSince + StartUpTime;

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorDist.Management.Problems;
 
 /// <summary>Something that is wrong on one node now. It never holds the contents of a message.</summary>
@@ -13,6 +15,10 @@ internal sealed record Problem(string Check, string Actor, DateTimeOffset Since,
 
     /// <summary>The type and text of the last related exception, or null if none was logged.</summary>
     public string? Exception { get; init; }
+
+    /// <summary>Tells the problem from others of its kind while its text changes. Null if the actor does. It stays on its node.</summary>
+    [JsonIgnore]
+    public string? Subject { get; init; }
 
     /// <summary>The problem on one line, without its node and remedy.</summary>
     public string Describe()

@@ -26,6 +26,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     private readonly ClusterWatch _cluster;
     private readonly long _startTimestamp = Stopwatch.GetTimestamp();
     private volatile IReadOnlyList<Problem> _problems = [];
+    private volatile IReadOnlyList<Problem> _allProblems = [];
     private DateTimeOffset? _stoppingSince;
 
     private ProblemWatch(ExtendedActorSystem system)
@@ -42,6 +43,14 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
     /// <summary>The result of the last check, which is a few seconds old at most.</summary>
     public IReadOnlyList<Problem> Problems => _problems;
+
+    /// <summary>The same, without the limit for each kind.</summary>
+    public IReadOnlyList<Problem> AllProblems => _allProblems;
+
+    public ActorStatistics Statistics { get; } = new();
+
+    /// <summary>Gets <see cref="AllProblems"/> after each check. A shutdown solves nothing, so its empty list is left out.</summary>
+    public Action<IReadOnlyList<Problem>>? Listener { get; set; }
 
     /// <summary>Monotonic, so that a step of the wall clock neither raises nor clears a problem.</summary>
     private DateTimeOffset Now => StartedAt + Stopwatch.GetElapsedTime(_startTimestamp);
@@ -76,12 +85,19 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
     void IFailureSink.FailedToPersist(string actor, Exception cause) => Add(FailureKind.Persist, actor, cause);
 
-    void IFailureSink.Crashed(string actor, Exception cause) =>
+    void IFailureSink.Crashed(string actor, Exception cause)
+    {
+        Statistics.Restarts.Increment(cause.GetBaseException().GetType().Name);
         Add(cause is ActorInitializationException ? FailureKind.Start : FailureKind.Crash, actor, cause);
+    }
 
     void IFailureSink.Logged(string actor, Exception cause) => Add(FailureKind.Logged, actor, cause);
 
-    void IFailureSink.Undelivered(string recipient, Type messageType) => _failures.AddDeadLetter(recipient, messageType.Name, Now);
+    void IFailureSink.Undelivered(string recipient, Type messageType)
+    {
+        Statistics.DeadLetters.Increment(messageType.Name);
+        _failures.AddDeadLetter(recipient, messageType.Name, Now);
+    }
 
     void IFailureSink.Lost(LostMessage message) => _lost.Add(message, Now);
 
@@ -99,14 +115,29 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
             try
             {
                 var problems = await CheckAsync(Now);
-                _problems = IsStopping() ? CheckShutdown(Now) : problems;
+                _allProblems = IsStopping() ? CheckShutdown(Now) : problems;
             }
             catch (Exception e)
             {
-                _problems = [FailureToCheck(e)];
+                _allProblems = [FailureToCheck(e)];
             }
 
+            _problems = [.. ProblemChecks.Sorted(Limit(_allProblems))];
+            if (_allProblems.Count > 0 || !IsStopping())
+                Notify();
             await Task.Delay(Interval);
+        }
+    }
+
+    private void Notify()
+    {
+        try
+        {
+            Listener?.Invoke(_allProblems);
+        }
+        catch (Exception e)
+        {
+            _system.Log.Warning(e, "The start or end of a problem could not be logged");
         }
     }
 
@@ -132,13 +163,16 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
             _progress.Visit(actor, now);
             _mailboxes.Visit(actor, now);
             _cluster.Visit(actor);
+            Statistics.Visit(actor);
         }
 
+        if (_walk.HasEndedPass)
+            Statistics.EndPass();
         _stopped.BeginCheck();
         var failures = _failures.Problems(now, _stopped.StaysStopped);
         var lost = _lost.Problems(now, _cluster.UpSince);
         Problem[] problems = [.. failures, .. lost, .. stuck, .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
-        return [.. ProblemChecks.Sorted(Limit(problems).Select(problem => WithException(problem, now)))];
+        return [.. problems.Select(problem => WithException(problem, now))];
     }
 
     private Problem WithException(Problem problem, DateTimeOffset now)
@@ -148,7 +182,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
         // A problem can outlast the memory of the exception that caused it.
         var logged = _failures.LastException(now, problem.Actor, problem.Actor + LocalRegions.CoordinatorSuffix);
-        var earlier = _problems.FirstOrDefault(each => (each.Check, each.Actor) == (problem.Check, problem.Actor));
+        var earlier = _allProblems.FirstOrDefault(each => (each.Check, each.Actor) == (problem.Check, problem.Actor));
         return problem with { Exception = logged ?? earlier?.Exception };
     }
 

@@ -44,7 +44,7 @@ internal sealed class ProgressWatch
     private static Problem LineOf(IGrouping<string, Problem> family)
     {
         var oldest = family.First();
-        return oldest with { Message = oldest.Message + ActorFamily.Others(family.Count()) };
+        return oldest with { Message = oldest.Message + ActorFamily.Others(family.Count()), Subject = family.Key };
     }
 
     private static StallTable.Point? HandlerPoint(ActorCell actor)
