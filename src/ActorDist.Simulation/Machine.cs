@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Runtime.InteropServices;
 using ActorDist.Simulation.Disks;
 using ActorDist.Simulation.Networking;
+using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.Simulation;
@@ -122,6 +123,8 @@ internal sealed class Machine(string name)
         Scheduler.End(_process!);
         Network.CloseSockets(_process!);
         SqliteHandles.Close(_process!);
+        if (isOwnExit && Address is not null)
+            Timeline.Add(name, "exits");
         Ended?.Invoke();
         if (isOwnExit)
             Exited?.Invoke(this);

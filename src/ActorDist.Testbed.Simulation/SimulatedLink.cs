@@ -3,7 +3,6 @@ using ActorDist.Faults.Links;
 using ActorDist.Faults.Tested;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Networking;
-using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.Testbed.Simulation;
@@ -20,7 +19,6 @@ internal sealed class SimulatedLink(Machine from, Machine to)
     {
         if (rule == _rule)
             return;
-        Timeline.Add(from.Name, $"-> {to.Name}: {rule}");
         var (link, pacer) = (Network.Between(from, to), new LinkPacer(rule, new Random().NextDouble));
         link.Shaper = rule.IsSlow ? Delay : null;
         if (rule.IsCut)

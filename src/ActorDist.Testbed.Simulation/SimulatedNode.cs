@@ -130,6 +130,8 @@ internal sealed class SimulatedNode : HostedNode
 
     internal override Task KillAsync()
     {
+        if (_machine.IsRunning && !IsThere && !Cluster.IsDisposed)
+            Timeline.Add(Name, "is ended, because its actor system has shut down");
         if (LosesPower)
             Computer.LosePower();
         else if (IsThere && !Cluster.IsDisposed)
@@ -199,8 +201,6 @@ internal sealed class SimulatedNode : HostedNode
 
     private void OnEnded()
     {
-        if (Machine.Current == _machine)
-            Timeline.Add(Name, "exits");
         (_host, _lifetime, _pause) = (null, null, null);
         Cluster.OnStopped(this);
     }

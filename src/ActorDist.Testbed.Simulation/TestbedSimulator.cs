@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorDist.Cluster.Faults.Links;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
@@ -36,7 +37,31 @@ internal sealed class TestbedSimulator : ISimulator
 
     public void Replied() => RandomFaults.Replied();
 
+    public void LinksBroke(IReadOnlyList<LinkFault> links)
+    {
+        var rules = links.GroupBy(fault => fault.Rule, fault => fault.Link).Select(same => $"{same.Key}: {Describe([.. same])}");
+        Timeline.Add("network", string.Join("; ", rules));
+    }
+
+    public void LinksHealed() => Timeline.Add("network", "heals");
+
     public void Report(string text) => ScenarioRun.Notes.Add(text);
+
+    /// <summary>Writes the two directions between a pair of nodes as one link.</summary>
+    private static string Describe(List<Link> links)
+    {
+        var texts = new List<string>();
+        foreach (var (index, link) in links.Index())
+        {
+            var reverse = links.IndexOf(new Link(link.To, link.From));
+            if (reverse < 0)
+                texts.Add($"{link.From} -> {link.To}");
+            else if (reverse > index)
+                texts.Add($"{link.From} <-> {link.To}");
+        }
+
+        return string.Join(", ", texts);
+    }
 
     /// <summary>The same folder, by a path that no killed process of this machine has locked in RocksDB.</summary>
     private static string RespellForProcess(string path) => path + string.Concat(Enumerable.Repeat("/.", Machine.Current.Starts - 1));

@@ -109,6 +109,7 @@ public sealed partial class TestedCluster : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(shape);
         var links = shape.On(Names);
+        Simulator?.LinksBroke(links);
         var broken = links.Select(each => each.Link).ToHashSet();
         Use(this).Faults.AddLinks(
             $"{shape.GetType().Name.ToLowerInvariant()} {string.Join(", ", broken)}",
@@ -134,6 +135,8 @@ public sealed partial class TestedCluster : IAsyncDisposable
     /// <summary>Removes all link faults.</summary>
     public async Task HealAsync()
     {
+        if (Faults.HasBrokenLinks)
+            Simulator?.LinksHealed();
         lock (_lock)
             _rules.Clear();
         await ApplyAsync();

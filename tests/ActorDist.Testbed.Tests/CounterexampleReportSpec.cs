@@ -17,7 +17,48 @@ public sealed class CounterexampleReportSpec
         var failure = await Assert.ThrowsAsync<SimulationFailedException>(() => SimulationRunner.RunAsync(LoseAsync, new() { Seeds = 1 }));
 
         Assert.Matches(@" 50\.\d+ s  counterexample .*\n +51\.\d+ s  n1 is killed\n.*n1 starts\n.*n1 logs .*start 7\n", failure.Message);
-        Assert.DoesNotMatch(@" 151\.\d+ s", failure.Message);
+        var parts = failure.Message.Split("Events nearest");
+        Assert.DoesNotMatch(@" 151\.\d+ s", parts[1]);
+        Assert.Equal(30, parts[0].Split("n1 is killed").Length - 1);
+    }
+
+    [Fact]
+    public async Task A_report_has_one_line_for_each_fault_exit_and_restart_and_names_every_failed_seed()
+    {
+        Assert.SkipUnless(SimulationRunner.IsSupported, "The simulator requires .NET 10 on Linux x64 or Arm64.");
+        var failure = await Assert.ThrowsAsync<SimulationFailedException>(
+            () => SimulationRunner.RunAsync(BreakAndFailAsync, new() { Seeds = 5, Parallelism = 3 }));
+
+        var listed = failure.Message.Split("Faults:\n")[1].Split("\nLog:")[0].Split('\n').Select(line => line.Split(" s  ")[1]);
+        string[] partition = ["network cut: n1 <-> n2, n1 <-> n3", "network heals"];
+        var partitions = Enumerable.Repeat(partition, 15).SelectMany(lines => lines);
+        Assert.Equal(["job exits", "job starts", "job exits", "network cut: n2 -> n3", "network heals", .. partitions], listed);
+        Assert.StartsWith("Seed 1 failed", failure.Message, StringComparison.Ordinal);
+        Assert.Matches(@"\n\nSeed 3 also failed: .*odd seed 3\nReport: .*report.html\nSet ", failure.Message);
+        Assert.DoesNotMatch("Seed [245]", failure.Message);
+    }
+
+    private static async Task BreakAndFailAsync()
+    {
+        await using var cluster = await SimulatedCluster.StartHostsAsync(3, (_, _) => { });
+        var job = new SimulatedMachine("job");
+        for (var run = 0; run < 2; run++)
+        {
+            job.Start(new SimulatedProgram(() => Task.CompletedTask));
+            await Task.Delay(TimeSpan.FromSeconds(1));
+        }
+
+        await cluster.CutOneWayAsync("n2", "n3");
+        await cluster.HealAsync();
+        await cluster.HealAsync();
+        for (var partition = 0; partition < 15; partition++)
+        {
+            await cluster.PartitionAsync("n1");
+            await cluster.HealAsync();
+        }
+
+        if (SimulatedCluster.Seed % 2 == 1)
+            throw new InvalidOperationException($"odd seed {SimulatedCluster.Seed}");
     }
 
     private static async Task LoseAsync()

@@ -23,7 +23,7 @@ public sealed class SimulatedFailureSpec
 
         Assert.Contains("Replay: ACTORDIST_SIMULATION_SEED=2 dotnet test --filter-method", MessageOf(first), StringComparison.Ordinal);
         Assert.Equal(MessageOf(first).Split('\n')[0], MessageOf(replay).Split('\n')[0]);
-        Assert.Equal(2, TracesOf(first).Distinct(StringComparer.Ordinal).Count());
+        Assert.Equal(2, TracesOf(first).Take(2).Distinct(StringComparer.Ordinal).Count());
         Assert.Equal(TracesOf(first)[1], Assert.Single(TracesOf(replay)));
 
         static string[] TracesOf(XElement test) => [.. test.Element("output")!.Value.Split("trace ").Skip(1).Select(rest => rest[..16])];

@@ -1,3 +1,4 @@
+using System.Text;
 using ActorDist.Simulation;
 using Akka;
 using Akka.Actor;
@@ -7,6 +8,7 @@ using Akka.Persistence.Journal;
 using Akka.Persistence.Query;
 using Akka.Persistence.Sql;
 using Akka.Persistence.Sql.Query;
+using Akka.Serialization;
 using Akka.Streams;
 using Akka.Streams.Dsl;
 using Xunit;
@@ -60,6 +62,60 @@ public sealed class SimulatedQuerySpec
 
         async Task<string> TextAsync(Source<string, NotUsed> source) =>
             string.Join(' ', await source.RunWith(Sink.Seq<string>(), system.Materializer()).WaitAsync(60 * Second));
+    }
+
+    [SimulatedTheory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_event_adapter_gives_what_it_gives_in_the_real_plugin(bool isSimulated)
+    {
+        if (isSimulated)
+            SimulatedDatabase.Install();
+        await using var cluster = await StartAsync(1);
+        var system = await WriteVersionedAsync(cluster, "one", "", "two three", "four");
+        var journal = JournalOf(system);
+        var recovered = await system.ActorOf(Props.Create(() => new Book("a"))).Ask<string>(true, 10 * Second);
+
+        // S is the serializer's manifest. The empty event is dropped, and the next one is split.
+        const string Adapted = "one/S two/S three/S four/S";
+        Assert.Equal(Adapted, recovered);
+        Assert.Equal(Adapted, await EventsAsync(system, journal.CurrentEventsByTag("text", Offset.NoOffset())));
+        Assert.Equal(Adapted, await EventsAsync(system, journal.CurrentAllEvents(Offset.NoOffset())));
+        Assert.Equal(Adapted, await EventsAsync(system, journal.EventsByTag("text", Offset.NoOffset()).Take(4)));
+        Assert.Equal(Adapted, await EventsAsync(system, journal.AllEvents(Offset.NoOffset()).Take(4)));
+        Assert.Equal("one two three two three four", await EventsAsync(system, journal.CurrentEventsByPersistenceId("a", 0, 4)));
+        Assert.Equal("one two three two three four", await EventsAsync(system, journal.EventsByPersistenceId("a", 0, 4)));
+    }
+
+    [SimulatedFact]
+    public async Task The_real_plugin_loses_the_events_after_a_batch_that_an_adapter_has_shortened()
+    {
+        await using var cluster = await StartAsync(1);
+        var system = await WriteVersionedAsync(cluster, "one", "", "two", "lost");
+
+        Assert.Equal("one/S two/S", await EventsAsync(system, JournalOf(system).CurrentEventsByTag("text", Offset.NoOffset())));
+    }
+
+    [Theory]
+    [InlineData(false, "an event adapter turned a batch of 3 events into 1")]
+    [InlineData(true, "an event adapter has dropped 3 events in a row")]
+    public async Task A_query_that_would_lose_events_in_the_real_plugin_fails_the_test_by_name(bool isLive, string cause)
+    {
+        Assert.SkipUnless(SimulationRunner.IsSupported, "The simulator requires .NET 10 on Linux x64 or Arm64.");
+
+        var failure = await Assert.ThrowsAsync<SimulationFailedException>(() => SimulationRunner.RunAsync(
+            async live =>
+            {
+                SimulatedDatabase.Install();
+                await using var cluster = await StartAsync(1);
+                var system = await WriteVersionedAsync(cluster, "one", "", "", "", "lost");
+                var events = live ? JournalOf(system).AllEvents(Offset.NoOffset()) : JournalOf(system).CurrentAllEvents(Offset.NoOffset());
+                await EventsAsync(system, events.Take(2));
+            },
+            isLive,
+            new SimulationOptions { Seeds = 1 }));
+
+        Assert.Contains(cause, failure.Failure, StringComparison.Ordinal);
     }
 
     [SimulatedFact(CheckDeterminism = true)]
@@ -120,6 +176,20 @@ public sealed class SimulatedQuerySpec
 
     private static SqlReadJournal JournalOf(ActorSystem system) => system.ReadJournalFor<SqlReadJournal>(SqlReadJournal.Identifier);
 
+    private static async Task<string> EventsAsync(ActorSystem system, Source<EventEnvelope, NotUsed> events) =>
+        string.Join(' ', await events.Select(each => each.Event).RunWith(Sink.Seq<object>(), system.Materializer()).WaitAsync(60 * Second));
+
+    /// <summary>Writes events that pass through <see cref="Words"/>, and stops their writer.</summary>
+    private static async Task<ActorSystem> WriteVersionedAsync(TestedCluster cluster, params string[] texts)
+    {
+        var system = ((HostedNode)cluster.First).System;
+        var book = system.ActorOf(Props.Create(() => new Book("a")));
+        foreach (var text in texts)
+            await book.Ask<string>(new[] { text }, 10 * Second);
+        await book.GracefulStop(10 * Second);
+        return system;
+    }
+
     /// <summary>Starts the writer first if it is missing, because a failed write stops it.</summary>
     private static async Task WriteAsync(ActorSystem system, string id, int value)
     {
@@ -132,16 +202,42 @@ public sealed class SimulatedQuerySpec
             .AddHocon(
                 $$"""
                 akka.scheduler.tick-duration = 50ms
+                akka.actor.serializers.text = "{{typeof(TextSerializer).AssemblyQualifiedName}}"
+                akka.actor.serialization-bindings { "System.String" = text }
                 akka.persistence {
                   snapshot-store.plugin = akka.persistence.no-snapshot-store
                   journal.plugin = akka.persistence.journal.sql
                   journal.sql { connection-string = "Data Source={{node.Folder}}/events.db", provider-name = SQLite.MS }
                   query.journal.sql { connection-string = "Data Source={{node.Folder}}/events.db", provider-name = SQLite.MS }
                   query.journal.sql.max-buffer-size = 3
+                  journal.sql.event-adapters.words = "{{typeof(Words).AssemblyQualifiedName}}"
+                  journal.sql.event-adapter-bindings { "System.String" = words }
                 }
                 """,
                 HoconAddMode.Prepend)
             .AddHocon(SqlPersistence.DefaultConfiguration, HoconAddMode.Append)));
+
+    /// <summary>Labels a text as v2, and reads it back as one event per word, each with the manifest that it was given.</summary>
+    public sealed class Words : IEventAdapter
+    {
+        public string Manifest(object evt) => "v2";
+
+        public object ToJournal(object evt) => new Tagged(evt, (IEnumerable<string>)["text"]);
+
+        public IEventSequence FromJournal(object evt, string manifest) => EventSequence.Create(
+            ((string)evt).Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(object (word) => $"{word}/{manifest}"));
+    }
+
+    public sealed class TextSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
+    {
+        public override int Identifier => 1001;
+
+        public override string Manifest(object o) => "S";
+
+        public override byte[] ToBinary(object obj) => Encoding.UTF8.GetBytes((string)obj);
+
+        public override object FromBinary(byte[] bytes, string manifest) => Encoding.UTF8.GetString(bytes);
+    }
 
     private sealed class Book : ReceivePersistentActor
     {
@@ -149,7 +245,11 @@ public sealed class SimulatedQuerySpec
         {
             PersistenceId = id;
             var deleter = ActorRefs.Nobody as IActorRef;
+            var words = new List<string>();
             Recover<int>(_ => { });
+            Recover<string>(words.Add);
+            Command<bool>(_ => Sender.Tell(string.Join(' ', words)));
+            Command<string[]>(text => Persist(text[0], saved => Sender.Tell(saved)));
             Command<int>(value => Persist(new Tagged(value, new[] { value % 2 == 0 ? "even" : "odd" }), _ => Sender.Tell(value)));
             Command<DeleteMessagesSuccess>(deleted => deleter.Tell(deleted));
             Command<string>(_ =>

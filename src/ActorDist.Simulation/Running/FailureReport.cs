@@ -5,7 +5,6 @@ namespace ActorDist.Simulation.Running;
 /// <summary>A failed seed as text and as a self-contained page. All times are virtual seconds since the start, as in the log.</summary>
 internal sealed class FailureReport(SeedRequest request, SeedOutcome outcome, string folder, string replay)
 {
-    private const int ListedEvents = 20;
     private const int Left = 110;
     private const int Width = 850;
     private const int Row = 32;
@@ -13,13 +12,13 @@ internal sealed class FailureReport(SeedRequest request, SeedOutcome outcome, st
     public string Page => Path.Combine(folder, "report.html");
 
     public string Details => string.Join('\n', [
-        .. outcome.Notes, .. outcome.Hints, .. Surroundings ?? LastFaults(),
+        .. outcome.Notes, .. outcome.Hints, .. Faults(), .. Surroundings,
         $"Log: {Path.Combine(folder, MachineLog.FileName)}", $"Report: {Page}", $"Replay: {replay}",
     ]);
 
-    private string[]? Surroundings => outcome.AroundCounterexample is []
-        ? null
-        : ["Events nearest to the counterexample (the log has all):", .. outcome.AroundCounterexample.Select(each => $"{each}")];
+    private string[] Surroundings => outcome.AroundCounterexample is []
+        ? []
+        : ["Events nearest to the counterexample:", .. outcome.AroundCounterexample.Select(each => $"{each}")];
 
     public void Save() => File.WriteAllText(Page, $$"""
         <!DOCTYPE html>
@@ -32,7 +31,7 @@ internal sealed class FailureReport(SeedRequest request, SeedOutcome outcome, st
         </style></head><body>
         <h1>Seed {{request.Seed}} failed</h1>
         <p>{{Escape(request.Name)}}: {{Escape(outcome)}}</p>
-        <pre>{{Escape(string.Join('\n', outcome.Notes.Concat(outcome.Hints).Concat(Surroundings ?? []).Prepend(outcome.Failure)))}}</pre>
+        <pre>{{Escape(string.Join('\n', outcome.Notes.Concat(outcome.Hints).Concat(Surroundings).Prepend(outcome.Failure)))}}</pre>
         <h2>Timeline</h2>
         <p>A triangle is a start. A circle is the beginning or end of a fault. The <a href="{{MachineLog.FileName}}">log</a> uses the same clock.</p>
         {{Draw()}}
@@ -43,11 +42,11 @@ internal sealed class FailureReport(SeedRequest request, SeedOutcome outcome, st
 
     private static string Escape(object text) => WebUtility.HtmlEncode($"{text}");
 
-    private string[] LastFaults()
+    /// <summary>All events after the first starts. The cause of a failure can lie minutes before its symptom.</summary>
+    private string[] Faults()
     {
         var faults = outcome.Events.SkipWhile(each => each.Text is Timeline.Starts).ToList();
-        var heading = faults.Count > ListedEvents ? $"Faults (the last {ListedEvents} of {faults.Count} events):" : "Faults:";
-        return [faults is [] ? "No faults were injected." : heading, .. faults.TakeLast(ListedEvents).Select(each => $"{each}")];
+        return [faults is [] ? "No faults were injected." : "Faults:", .. faults.Select(each => $"{each}")];
     }
 
     private string Draw()

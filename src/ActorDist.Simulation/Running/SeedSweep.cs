@@ -39,7 +39,8 @@ internal sealed class SeedSweep(Assembly tests, string name, ScenarioCall call, 
             throw new PlatformNotSupportedException(reason);
         foreach (var warning in SeedProcess.WarningsFor(tests.Location))
             options.Output(warning);
-        if (await FindFailureAsync(cancellation) is not var (request, outcome))
+        var failures = await FindFailuresAsync(cancellation);
+        if (failures is not [var (request, outcome), ..])
             return;
         var report = Report(request, outcome, FolderOf(request));
         var message = $"Seed {request.Seed} failed: {outcome.Failure}\n{report.Details}";
@@ -47,6 +48,12 @@ internal sealed class SeedSweep(Assembly tests, string name, ScenarioCall call, 
         {
             message += $"\n\nMinimized: it also fails with {fewer.Faults!.Count} of the {outcome.FaultsDrawn} random faults.\n"
                 + $"{smaller.Failure!.Split('\n')[0]}\n{Report(fewer, smaller, FolderOf(request, "minimized")).Details}";
+        }
+
+        foreach (var (other, result) in failures.Skip(1))
+        {
+            var page = Report(other, result, FolderOf(other)).Page;
+            message += $"\n\nSeed {other.Seed} also failed: {result.Failure!.Split('\n')[0]}\nReport: {page}";
         }
 
         throw new SimulationFailedException(
@@ -59,8 +66,11 @@ internal sealed class SeedSweep(Assembly tests, string name, ScenarioCall call, 
             ? fault
             : throw new ArgumentException($"{FaultsVariable} must be a list such as 2,5, or 0 for none, not '{selection}'.", nameof(selection)));
 
-    private async Task<(SeedRequest, SeedOutcome)?> FindFailureAsync(CancellationToken cancellation)
+    /// <summary>Starts no seed after the first failure, but finishes those that are running, because they may fail differently.</summary>
+    private async Task<List<(SeedRequest Request, SeedOutcome Outcome)>> FindFailuresAsync(CancellationToken cancellation)
     {
+        var failures = new List<(SeedRequest Request, SeedOutcome Outcome)>();
+        var parallelism = _isDebugged ? 1 : Math.Max(1, options.Parallelism);
         using var seeds = SeedsOf(Environment.GetEnvironmentVariable(SeedVariable), options.Seeds).GetEnumerator();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var running = new Queue<(SeedRequest Request, Task<SeedOutcome> Run)>();
@@ -68,7 +78,7 @@ internal sealed class SeedSweep(Assembly tests, string name, ScenarioCall call, 
         {
             while (true)
             {
-                while (running.Count < (_isDebugged ? 1 : Math.Max(1, options.Parallelism)) && seeds.MoveNext())
+                while (failures is [] && running.Count < parallelism && seeds.MoveNext())
                 {
                     var request = new SeedRequest(tests.Location, name, call, seeds.Current, options.MaxSimulatedMinutes)
                     {
@@ -79,13 +89,13 @@ internal sealed class SeedSweep(Assembly tests, string name, ScenarioCall call, 
                 }
 
                 if (!running.TryDequeue(out var next))
-                    return null;
+                    return failures;
                 var outcome = await next.Run;
                 options.Output($"seed {next.Request.Seed}: {outcome}");
                 foreach (var line in outcome.Notes.SelectMany(note => note.Split('\n')))
                     options.Output($"  {line}");
                 if (outcome.Failure is not null)
-                    return (next.Request, outcome);
+                    failures.Add((next.Request, outcome));
             }
         }
         finally

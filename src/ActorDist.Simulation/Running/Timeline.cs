@@ -2,7 +2,7 @@ using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.Simulation.Running;
 
-/// <summary>The starts and faults of a run, for its log and its report.</summary>
+/// <summary>The starts, exits and faults of a run, for its log and its report.</summary>
 internal static class Timeline
 {
     public const string Starts = "starts";

@@ -84,8 +84,10 @@ internal sealed class SimulatedJournal : AsyncWriteJournal
     private StoredEvent ToEvent(IPersistentRepresentation message)
     {
         var tagged = message.Payload is Tagged wrapper ? wrapper : new Tagged(message.Payload, Array.Empty<string>());
+        var payload = StoredPayload.Of(tagged.Payload, _system);
+        // Akka.Persistence.Sql has one column for a manifest. It stores the serializer's, so an event adapter never gets its own back.
         var row = new Persistent(
-            StoredPayload.Of(tagged.Payload, _system), message.SequenceNr, message.PersistenceId, message.Manifest,
+            payload, message.SequenceNr, message.PersistenceId, payload.Manifest,
             writerGuid: message.WriterGuid, timestamp: DateTime.UtcNow.Ticks);
         return new StoredEvent(_plugin, TableOf(message.PersistenceId), row, [.. tagged.Tags.Order(StringComparer.Ordinal)]);
     }

@@ -1,3 +1,4 @@
+using ActorDist.Simulation;
 using Akka;
 using Akka.Actor;
 using Akka.Configuration;
@@ -23,7 +24,9 @@ internal sealed class SimulatedReadJournal(ActorSystem system, string writePlugi
     ICurrentAllEventsQuery
 {
     private readonly SimulatedDatabase _database = SimulatedDatabase.Current!;
-    private readonly EventAdapters _adapters = Akka.Persistence.Persistence.Instance.Apply(system).AdaptersFor(writePlugin);
+    private readonly EventAdapters _adapters =
+        Akka.Persistence.Persistence.Instance.Apply(system).AdaptersFor(settings.GetString("write-plugin", ""));
+
     private readonly TimeSpan _refreshInterval = settings.GetTimeSpan("refresh-interval", TimeSpan.FromSeconds(1));
     private readonly int _batchSize = settings.GetInt("max-buffer-size", 500);
 
@@ -32,10 +35,10 @@ internal sealed class SimulatedReadJournal(ActorSystem system, string writePlugi
     public Source<string, NotUsed> CurrentPersistenceIds() => Ids(isLive: false);
 
     public Source<EventEnvelope, NotUsed> EventsByPersistenceId(string persistenceId, long fromSequenceNr, long toSequenceNr) =>
-        Events(ById(persistenceId, fromSequenceNr, toSequenceNr) with { IsLive = true });
+        StoredEvents(ById(persistenceId, fromSequenceNr, toSequenceNr) with { IsLive = true });
 
     public Source<EventEnvelope, NotUsed> CurrentEventsByPersistenceId(string persistenceId, long fromSequenceNr, long toSequenceNr) =>
-        Events(ById(persistenceId, fromSequenceNr, toSequenceNr));
+        StoredEvents(ById(persistenceId, fromSequenceNr, toSequenceNr));
 
     public Source<EventEnvelope, NotUsed> EventsByTag(string tag, Offset offset) => Events(ByTag(tag, offset) with { IsLive = true });
 
@@ -58,37 +61,74 @@ internal sealed class SimulatedReadJournal(ActorSystem system, string writePlugi
     }
 
     private Source<string, NotUsed> Ids(bool isLive) => Read(new Query(Offset.NoOffset(), _ => true) { IsLive = isLive })
-        .Select(found => found.Event.Row.PersistenceId)
+        .SelectMany(batch => batch.Events.Select(found => found.Event.Row.PersistenceId))
         .StatefulSelectMany<string, string, NotUsed>(() =>
         {
             var seen = new HashSet<string>(StringComparer.Ordinal);
             return id => seen.Add(id) ? [id] : [];
         });
 
-    private Source<EventEnvelope, NotUsed> Events(Query query) => Read(query).SelectMany(Envelopes);
+    /// <summary>A query by persistence ID runs the adapter, but then emits the stored event once for each result.</summary>
+    private Source<EventEnvelope, NotUsed> StoredEvents(Query query) => Read(query).SelectMany(batch => batch.Events).SelectMany(found =>
+    {
+        var payload = PayloadOf(found);
+        return Adapt(found, payload).Select(_ => Envelope(found, payload));
+    });
 
-    private IEnumerable<EventEnvelope> Envelopes(Found found)
+    private Source<EventEnvelope, NotUsed> Events(Query query) => Read(query).StatefulSelectMany<Batch, EventEnvelope, NotUsed>(() =>
+    {
+        var droppedInARow = 0;
+        return batch =>
+        {
+            var envelopes = new List<EventEnvelope>();
+            foreach (var found in batch.Events)
+            {
+                var adapted = Adapt(found, PayloadOf(found));
+                envelopes.AddRange(adapted.Select(payload => Envelope(found, payload)));
+                droppedInARow = adapted is [] ? droppedInARow + 1 : 0;
+                if (query.IsLive && droppedInARow == _batchSize)
+                    throw RejectAdapter(found, $"has dropped {_batchSize} events in a row. A live query can then skip later events");
+            }
+
+            if (!query.IsLive && batch.HasMore && envelopes.Count != _batchSize)
+            {
+                var change = $"turned a batch of {_batchSize} events into {envelopes.Count}";
+                throw RejectAdapter(batch.Events[^1], $"{change}. A current query then ends without the later events");
+            }
+
+            return envelopes;
+        };
+    });
+
+    /// <summary>The plugin counts a batch after the adapters have run. Copying that bug would hide the cause.</summary>
+    private static NotSupportedException RejectAdapter(Found last, string effect) => Simulator.Reject(
+        $"SimulatedDatabase does not support this query, because Akka.Persistence.Sql would lose events. Up to offset {last.Offset}, an "
+        + $"event adapter {effect}. Return one event from FromJournal, and drop or split events in the stream instead.");
+
+    private static EventEnvelope Envelope(Found found, object payload)
     {
         var row = found.Event.Row;
-        var payload = ((StoredPayload)row.Payload).Read(system);
-        return _adapters.Get(payload.GetType()).FromJournal(payload, row.Manifest).Events.Select(adapted =>
-            new EventEnvelope(new Sequence(found.Offset), row.PersistenceId, row.SequenceNr, adapted, row.Timestamp, found.Event.Tags));
+        return new EventEnvelope(new Sequence(found.Offset), row.PersistenceId, row.SequenceNr, payload, row.Timestamp, found.Event.Tags);
     }
 
-    private Source<Found, NotUsed> Read(Query query) => Source
-        .UnfoldAsync<Cursor, List<Found>>(new Cursor(Position: null, End: long.MaxValue), cursor => NextAsync(query, cursor))
-        .SelectMany(batch => batch);
+    private object PayloadOf(Found found) => ((StoredPayload)found.Event.Row.Payload).Read(system);
 
-    private async Task<Option<(Cursor, List<Found>)>> NextAsync(Query query, Cursor cursor)
+    private List<object> Adapt(Found found, object payload) =>
+        [.. _adapters.Get(payload.GetType()).FromJournal(payload, found.Event.Row.Manifest).Events];
+
+    private Source<Batch, NotUsed> Read(Query query) =>
+        Source.UnfoldAsync<Cursor, Batch>(new Cursor(Position: null, End: long.MaxValue), cursor => NextAsync(query, cursor));
+
+    private async Task<Option<(Cursor, Batch)>> NextAsync(Query query, Cursor cursor)
     {
         if (cursor.Position >= cursor.End)
-            return Option<(Cursor, List<Found>)>.None;
+            return Option<(Cursor, Batch)>.None;
         if (cursor.HasCaughtUp)
             await Task.Delay(_refreshInterval);
-        return Option<(Cursor, List<Found>)>.Create(await _database.RequestAsync(() => ReadBatch(query, cursor)));
+        return Option<(Cursor, Batch)>.Create(await _database.RequestAsync(() => ReadBatch(query, cursor)));
     }
 
-    private (Cursor, List<Found>) ReadBatch(Query query, Cursor cursor)
+    private (Cursor, Batch) ReadBatch(Query query, Cursor cursor)
     {
         var events = _database.Events;
         var position = cursor.Position ?? StartOf(query);
@@ -103,7 +143,8 @@ internal sealed class SimulatedReadJournal(ActorSystem system, string writePlugi
                 end = position;
         }
 
-        return (new Cursor(position, end) { HasCaughtUp = position >= events.Count }, batch);
+        var hasMore = events.Take(int.CreateSaturating(end)).Skip(int.CreateSaturating(position)).Any(stored => Matches(query, stored));
+        return (new Cursor(position, end) { HasCaughtUp = position >= events.Count }, new Batch(batch, hasMore));
     }
 
     /// <summary>The offset after which the query starts.</summary>
@@ -131,6 +172,8 @@ internal sealed class SimulatedReadJournal(ActorSystem system, string writePlugi
     {
         public bool HasCaughtUp { get; init; }
     }
+
+    private sealed record Batch(List<Found> Events, bool HasMore);
 
     private sealed record Found(long Offset, StoredEvent Event);
 }

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Faults.Links;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Testbed.Nodes;
@@ -18,6 +19,11 @@ internal interface ISimulator
 
     /// <summary>A recorded operation has succeeded.</summary>
     void Replied();
+
+    /// <summary>Notes one fault of the network, however many links it has.</summary>
+    void LinksBroke(IReadOnlyList<LinkFault> links);
+
+    void LinksHealed();
 
     /// <summary>Adds text to the seed's output.</summary>
     void Report(string text);
