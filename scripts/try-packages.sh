@@ -46,11 +46,22 @@ if [[ -n $url ]]; then
   git clone --quiet "$url" "$sources"
 fi
 
-step "pack"
 # The SDK of a Linux distribution calls its platform ubuntu.24.04-x64, for example. No compiler package has such a name.
 machine=$(dotnet msbuild src/ActorDist.Pbm -getProperty:NETCoreSdkPortableRuntimeIdentifier)
 # pack PROJECT FOLDER: runs inside the sources, so that their global.json applies.
-pack() { (cd "$sources" && dotnet pack "$1" -c Release -v quiet -nologo -o "$2" -p:PackageRuntimes="$machine" -p:RunAnalyzers=false); }
+# It takes minutes, so it prints each project and package when it is done.
+pack() {
+  step "pack $1"
+  (cd "$sources" && dotnet pack "$1" -c Release -v minimal -nologo -tl:off -o "$2" -p:PackageRuntimes="$machine" -p:RunAnalyzers=false) |
+    while IFS= read -r line; do
+      case $line in
+        *"Successfully created package"*) line=${line##*[/\\]} && echo "packed ${line%\'*}" ;;
+        *" -> "*.dll) line=${line%% -> *} && echo "built ${line##* }" ;;
+        *" -> "* | *Restored* | *" restore"*) ;;
+        *) echo "$line" ;;
+      esac
+    done
+}
 pack_all() {
   local tool project projects=''
   for tool in "${tools[@]}"; do
@@ -71,6 +82,7 @@ if [[ -n $url ]]; then
   if [[ ! -d $cached ]]; then
     rm -rf artifacts/packed
     pack_all "$cached.partial"
+    git -C "$sources" diff --exit-code --stat || { echo "Packing changed these tracked files." >&2 && exit 1; }
     mv "$cached.partial" "$cached"
   fi
   mkdir -p "$feed"

@@ -49,7 +49,7 @@ project Registers net10.0 'ActorDist.Cluster/0.*' 'Akka.Cluster.Hosting/[1.5.73]
 project WithXunit2 net10.0 'ActorDist.Testbed.Simulation/0.*' $sdk xunit/2.9.3 xunit.runner.visualstudio/3.1.5
 project WithXunit3 net10.0 'ActorDist.Testbed.Simulation/0.*' $sdk xunit.v3/3.2.2 xunit.runner.visualstudio/3.1.5
 project WithNUnit net10.0 'ActorDist.Simulation/0.*' $sdk NUnit/4.6.1 NUnit3TestAdapter/6.3.1
-cp "$examples/dashboard/Program.cs" Dashboard
+cp "$examples/../tests/existing-projects/Dashboard.cs" Dashboard
 cp "$examples/worker/Program.cs" Worker
 cp "$examples/parts/registers.cs" Registers
 cp "$examples"/simulation/{Ledger*,Xunit*}.cs WithXunit2

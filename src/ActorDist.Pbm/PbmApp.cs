@@ -22,7 +22,7 @@ internal static class PbmApp
 
             if (invocation is { Help: true, Words.Count: 0 })
             {
-                output.Write(arguments is [.., "help"] ? HelpText.Overview : HelpText.General);
+                output.Write(arguments is [.., "help"] ? await OverviewAsync(invocation, output, errors, cancel) : HelpText.General);
                 return ExitCode.Ok;
             }
 
@@ -43,6 +43,23 @@ internal static class PbmApp
         {
             errors.WriteLine("cancelled before anything was sent");
             return ExitCode.CommandError;
+        }
+    }
+
+    /// <summary>Asks the node if the user has chosen one, because an application has other palettes than an ActorDist node.</summary>
+    private static async Task<string> OverviewAsync(Invocation invocation, TextWriter output, TextWriter errors, CancellationToken cancel)
+    {
+        if (invocation.Address is null && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("PBM_ADDRESS")))
+            return HelpText.Overview;
+        await using var session = new Session(invocation, output, errors);
+        try
+        {
+            return HelpText.Of((await session.ConnectAsync(invocation, cancel)).Palettes);
+        }
+        catch (CannotConnectException unreachable)
+        {
+            errors.WriteLine($"note: showing the general help, because the node's palettes are unknown: {unreachable.Message}");
+            return HelpText.Overview;
         }
     }
 

@@ -223,6 +223,16 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
+    public async Task Help_with_an_address_offers_only_the_palettes_of_that_host()
+    {
+        var (code, output, errors) = await Pbm("help");
+
+        Assert.Equal((0, ""), (code, errors));
+        Assert.Contains("\n  cluster-sharding ", output, StringComparison.Ordinal);
+        Assert.DoesNotMatch("autoscale|register put|quorum", output);
+    }
+
+    [Fact]
     public async Task Region_stats_marks_the_coordinator_and_find_entity_does_not_start_it()
     {
         await fixture.Door.Region.Ask<string>("req-1", TimeSpan.FromSeconds(20), Cancel);
