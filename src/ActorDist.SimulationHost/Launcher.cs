@@ -7,6 +7,7 @@ using ActorDist.Lab.Verdicts;
 using ActorDist.Mutants;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Runtime;
+using ActorDist.SimulationHost.Exercises;
 
 namespace ActorDist.SimulationHost;
 
@@ -14,6 +15,8 @@ namespace ActorDist.SimulationHost;
 internal static class Launcher
 {
     private const int CannotRun = 2;
+
+    private static string RuntimeCache => Path.Combine(AppContext.BaseDirectory, "../../../simulation-runtime");
 
     private static async Task<int> Main(string[] args)
     {
@@ -23,6 +26,8 @@ internal static class Launcher
             return await new BugSearch(folder).RunAsync([.. bugs], [.. Enumerable.Range(Number(first), Number(count))], Number(tries));
         }
 
+        if (args is ["--exercise", var exercise])
+            return await RunExerciseAsync(Path.GetFullPath(exercise));
         if (args is not [var argument and not "--help"])
             return Reject("Usage: actordist-sim FOLDER | --prepare | --compile. Use it through: lab.sh simulate cluster");
         if (Hooks.AreAvailable)
@@ -30,14 +35,25 @@ internal static class Launcher
         try
         {
             var crossgen = AppContext.GetData("ActorDist.Simulation.Crossgen") as string;
-            var runtime = PrivateRuntime.Prepare(
-                Path.Combine(AppContext.BaseDirectory, "../../../simulation-runtime"), argument is "--compile" && File.Exists(crossgen) ? crossgen : null);
+            var runtime = PrivateRuntime.Prepare(RuntimeCache, argument is "--compile" && File.Exists(crossgen) ? crossgen : null);
             return argument is "--prepare" or "--compile" ? 0 : await RestartAsync(runtime, Path.GetFullPath(argument));
         }
         catch (PlatformNotSupportedException e)
         {
             return Reject(e.Message);
         }
+    }
+
+    private static async Task<int> RunExerciseAsync(string folder)
+    {
+        var run = new ExerciseRun(folder);
+        if (Hooks.AreAvailable)
+            run.SimulateAndExit();
+        run.Prepare();
+        var (exitCode, error) = await PrivateRuntime.Prepare(RuntimeCache).RunAsync(
+            run.Request.Seed, folder, [typeof(Launcher).Assembly.Location, "--exercise", folder], Tune, CancellationToken.None);
+        await Console.Error.WriteAsync(error);
+        return exitCode;
     }
 
     private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);

@@ -23,7 +23,9 @@ public sealed class RequestEntity : ReceiveActor, IWithUnboundedStash
 
     public RequestEntity(string id, IActorRef counter, IActorRef store)
     {
-        (_key, _counter, _store) = ($"request/{id}", counter, store);
+        _key = $"request/{id}";
+        _counter = counter;
+        _store = store;
         Idle();
     }
 

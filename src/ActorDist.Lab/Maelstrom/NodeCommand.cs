@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using ActorDist.Bench.Commands;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Exercises;
 using ActorDist.Lab.Maelstrom.Network;
 using ActorDist.Lab.Maelstrom.Nodes;
 using ActorDist.Lab.Maelstrom.Workloads;
@@ -16,7 +17,12 @@ internal static class NodeCommand
     private const int MostClients = 1000;
 
     private static readonly Option<string> Workload = OneOf(
-        AllWorkloads.Names, new("--workload", "-w") { Description = "The requests to send and the properties to check.", DefaultValueFactory = _ => "lin-kv" });
+        [.. AllWorkloads.Names, .. Exercise.All.Select(exercise => exercise.Name)],
+        new("--workload", "-w")
+        {
+            Description = "The requests to send and the properties to check. The akka- workloads simulate examples/plain-akka.",
+            DefaultValueFactory = _ => "lin-kv",
+        });
 
     private static readonly Option<string> Program = new("--bin") { Description = "The node program, started once per node: an executable, a .NET project or a C# file.", Required = true, HelpName = "file" };
     private static readonly Argument<string[]> Arguments = new("arguments") { Description = "The program's own arguments, after --.", Arity = ArgumentArity.ZeroOrMore };
@@ -125,7 +131,7 @@ internal static class NodeCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        if (StrayOptions.Find(parsed, Arguments) is { } error)
+        if ((StrayOptions.Find(parsed, Arguments) ?? FindUnusedByExercise(parsed)) is { } error)
         {
             await parsed.InvocationConfiguration.Error.WriteLineAsync($"error: {error}");
             return CommandAction.BadUsage;
@@ -137,6 +143,17 @@ internal static class NodeCommand
         var command = Installation.Current.Hint("./scripts/lab.sh ") + string.Join(' ', parsed.Tokens);
         return await new NodeTestSession(Options(parsed), parsed.GetValue(TestCount), parsed.GetValue(Report)?.FullName, parsed.GetValue(Json), command)
             .RunAsync(cancellation);
+    }
+
+    private static string? FindUnusedByExercise(ParseResult parsed)
+    {
+        if (Exercise.Find(parsed.GetRequiredValue(Workload)) is not { } exercise)
+            return null;
+        Option[] used = [Workload, Program, Seed, TestCount, LogStderr, Report, Json];
+        var given = parsed.CommandResult.Command.Options.Except(used).Where(option => parsed.GetResult(option) is { Implicit: false });
+        return given.Select(option => option.Name).Concat(parsed.GetValue(Arguments) ?? []).FirstOrDefault() is { } unused
+            ? $"{exercise.Name} chooses its own nodes, requests and faults. Remove {unused}."
+            : null;
     }
 
     private static string[] Split(string names) => names.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

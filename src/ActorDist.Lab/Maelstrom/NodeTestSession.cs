@@ -1,10 +1,12 @@
 using System.Globalization;
 using ActorDist.Bench.Commands;
+using ActorDist.Lab.Exercises;
 using ActorDist.Lab.Maelstrom.Nodes;
 using ActorDist.Lab.Maelstrom.Output;
 using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Testbed.Processes;
 using Verdict = ActorDist.Verification.Judgements.Verdict;
 
@@ -20,6 +22,8 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
 {
     private const int ExitUnknown = 3;
 
+    private bool IsExercise => Exercise.Find(options.Workload) is not null;
+
     /// <summary>Runs the tests until one does not pass, and returns the last one's exit code.</summary>
     public async Task<int> RunAsync(CancellationToken cancellation)
     {
@@ -27,7 +31,11 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
         var arguments = options.Arguments;
         try
         {
-            if (NodeProject.Find(options.Program) is { } source)
+            if (IsExercise)
+            {
+                program = await PrepareExerciseAsync(cancellation);
+            }
+            else if (NodeProject.Find(options.Program) is { } source)
             {
                 await Console.Error.WriteLineAsync($"building {source}");
                 (program, arguments) = (NodeProgram.Find("dotnet"), [await NodeProject.BuildAsync(source, cancellation), .. arguments]);
@@ -53,6 +61,17 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
         }
     }
 
+    /// <summary>Builds only the student's project, and returns its assembly.</summary>
+    private async Task<string> PrepareExerciseAsync(CancellationToken cancellation)
+    {
+        var source = NodeProject.Find(options.Program) ?? throw new ClusterException(
+            $"{options.Program} is not a .NET project. {options.Workload} requires one such as examples/plain-akka/app.");
+        if (await SimulationHostProcess.PrepareAsync(compile: false, cancellation) is { } obstacle)
+            throw new ClusterException(obstacle);
+        await Console.Error.WriteLineAsync($"building {source}");
+        return await NodeProject.BuildAsync(source, cancellation);
+    }
+
     private async Task<Verdict> RunAsync(NodeTestOptions test, string program, CancellationToken cancellation)
     {
         var timeline = new DemoTimeline(silent: json);
@@ -61,10 +80,21 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
         var logs = Path.Combine(place, "node-logs");
         OutputFolder.Delete(logs);
         OutputFolder.Claim(logs);
+        var folder = new RunFolder(place);
+        if (IsExercise)
+        {
+            var exercise = new ExerciseTest(new ExerciseRequest(test.Workload, program, test.Seed), command, json, test.LogErrors);
+            return await exercise.RunAsync(folder, logs, cancellation) switch
+            {
+                Verdicts.Verdict.Held => Verdict.Held,
+                Verdicts.Verdict.Violated => Verdict.Violated,
+                _ => Verdict.Unknown,
+            };
+        }
+
         var run = new RunRecorder(timeline);
         NodeLauncher launch = (output, readErrors) => Nodes.NodeProcess.Start(program, test.Arguments, output, readErrors);
         var result = await new NodeTest(test, launch, run, logs, TimeProvider.System).RunAsync(cancellation);
-        var folder = new RunFolder(place);
         NodeTestReport.Write(folder, test, run, result, began, command);
         if (json)
         {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorDist.Lab.Exercises;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Verdicts;
 using ActorDist.Testbed.Processes;
@@ -15,7 +16,7 @@ internal static class SimulationHostProcess
     /// <summary>Creates the patched runtime if necessary. Returns why the simulator cannot run here, or null.</summary>
     public static async Task<string?> PrepareAsync(bool compile, CancellationToken cancellation) => File.Exists(Program)
         ? await ErrorOfAsync([compile ? "--compile" : "--prepare"], cancellation)
-        : "The simulator is not part of the packages. Run ./scripts/lab.sh simulate cluster in a source checkout.";
+        : "The simulator is not part of the packages. Run this command through ./scripts/lab.sh in a source checkout.";
 
     /// <summary>Runs a plan, and leaves the plan, the nodes' logs and the report in a folder.</summary>
     public static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string folder, CancellationToken cancellation)
@@ -26,6 +27,16 @@ internal static class SimulationHostProcess
             ? new ClusterOutcome(plan.Seed, Verdict.Violated, $"simulator: {error}")
             : JsonSerializer.Deserialize<ClusterOutcome>(
                 await File.ReadAllTextAsync(Path.Combine(folder, ClusterOutcome.OutcomeFile), cancellation), ClusterPlan.Json)!;
+    }
+
+    /// <summary>Runs an exercise, and leaves the nodes' log in a folder.</summary>
+    public static async Task<ExerciseOutcome> RunAsync(ExerciseRequest request, string folder, CancellationToken cancellation)
+    {
+        await File.WriteAllTextAsync(Path.Combine(folder, ExerciseRequest.FileName), JsonSerializer.Serialize(request), cancellation);
+        if (await ErrorOfAsync(["--exercise", folder], cancellation) is { } error)
+            return new ExerciseOutcome(Verdict.Unknown, $"The run stopped. {error}");
+        var outcome = await File.ReadAllTextAsync(Path.Combine(folder, ExerciseOutcome.FileName), cancellation);
+        return JsonSerializer.Deserialize<ExerciseOutcome>(outcome)!;
     }
 
     // The host's watchdog bounds this wait.
