@@ -1,11 +1,12 @@
 using System.Text.Json;
+using ActorDist.Lab.Exercises;
 using ActorDist.Lab.Maelstrom.Output;
 using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Lab.Verdicts;
 
-namespace ActorDist.Lab.Exercises;
+namespace ActorDist.Lab.Maelstrom;
 
 /// <summary>Runs one seed of an exercise, prints its verdict and writes its report.</summary>
 /// <param name="request">The exercise, the program and the seed.</param>
