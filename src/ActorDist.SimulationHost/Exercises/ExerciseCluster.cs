@@ -40,7 +40,7 @@ internal sealed class ExerciseCluster(Assembly program)
     public void ReadLog(Machine machine, string line)
     {
         // Akka.Remote logs an exception for each connection that a fault breaks. Those are no errors of the student's.
-        if (!line.Contains("association", StringComparison.OrdinalIgnoreCase))
+        if (!line.Contains("associat", StringComparison.OrdinalIgnoreCase))
             _errors.Read(machine, line);
         foreach (var node in Nodes.Where(node => line.Contains($"Member {AkkaPorts + node} is Up", StringComparison.Ordinal)))
             _seenUp.Add((machine.Name, node));
