@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Runs a cluster of node processes and a simulated cloud on this machine, until `cluster.sh down`:
-#   cluster.sh up N [--fresh] | status | traffic | kill NAME... | stop NAME | start NAME... | pause NAME | resume NAME | logs NAME | down
+#   cluster.sh up N [--fresh] [--app PROJECT] | status | traffic | restart | down
+#   cluster.sh kill NAME... | stop NAME | start NAME... | pause NAME | resume NAME | logs NAME
 # For details, run cluster.sh --help or cluster.sh COMMAND --help.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 lab=$root/artifacts/bin/ActorDist.Lab/release/lab.dll
 # Only a new process needs new code. The other commands must also work while the source does not compile.
-starts=' (up|start) '
+starts=' (up|start|restart) '
 if [[ ! -e $lab || " ${*:-} " =~ $starts ]]; then
   "$root/scripts/build-lab.sh"
 fi

@@ -25,6 +25,8 @@ internal static class LocalNode
 
         using var change = home.Lock();
         var node = home.Node(name);
+        if (home.Spec.App is { } app)
+            throw new ClusterException($"The cluster in {home.Folder} runs {app.Name}. Attach to a pid that cluster.sh status shows.");
         Console.WriteLine($"Restarting {name} of {home.Folder} in this process.");
         await node.EndAsync(ClusterControl.LeaveTimeout, cancellation);
 

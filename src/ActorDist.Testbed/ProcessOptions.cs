@@ -17,8 +17,10 @@ public sealed class ProcessOptions(string program)
     /// The file patterns to copy from the program's directory to each node's working directory. Files that the test has already written
     /// there are not overwritten. The default is <c>appsettings*.json</c>, <c>*.conf</c> and <c>*.hocon</c>.
     /// </summary>
-    public IReadOnlyList<string> Files { get; init; } = ["appsettings*.json", "*.conf", "*.hocon"];
+    public IReadOnlyList<string> Files { get; init; } = SettingsFiles;
 
     /// <summary>Each cluster keeps its nodes' output in a new folder below this one. The default is TestResults beside the tests.</summary>
     public string LogFolder { get; init; } = Path.Combine(AppContext.BaseDirectory, "TestResults");
+
+    internal static IReadOnlyList<string> SettingsFiles { get; } = ["appsettings*.json", "*.conf", "*.hocon"];
 }

@@ -38,7 +38,7 @@ public sealed class DependencySpec
         { Autoscale, [Cluster, Management, Faults, Core] },
         { "actordist", [Autoscale, Cluster, Dashboard, Management, Faults, Core] },
         { "pbm", [] },
-        { "lab", [Bench, Harness, Testbed, Client, Verification, Management, Core] },
+        { "lab", [Bench, Harness, Testbed, Client, Verification, Faults, Management, Core] },
     };
 
     [Theory]

@@ -20,10 +20,10 @@ public static class NodeSetup
         akka.log-dead-letters = off
         """;
 
-    /// <summary>Configures node 1, 2 or 3. Every node is a seed, hosts shards and is a replica of the quorum store.</summary>
+    /// <summary>Configures one node. Every node hosts shards. The first three are the seeds, and the replicas of the quorum store.</summary>
     public static AkkaConfigurationBuilder WithNode(this AkkaConfigurationBuilder akka, int node, int[] ports)
     {
-        var addresses = ports.Select(port => $"akka.tcp://{SystemName}@127.0.0.1:{port}").ToArray();
+        var addresses = ports.Take(3).Select(port => $"akka.tcp://{SystemName}@127.0.0.1:{port}").ToArray();
         var replicas = addresses.Select(address => ActorPath.Parse($"{address}/user/replica")).ToArray();
 
         return akka

@@ -1,19 +1,18 @@
 using Akka.Hosting;
 using PlainAkka;
 
-if (args is not ["1" or "2" or "3", ..])
+if (args.Length == 0 || !int.TryParse(args[0], out var node) || node < 1)
 {
     Console.Error.WriteLine("Usage: PlainAkka 1|2|3 [--http-port 7101] [--akka-ports 7201,7202,7203]");
     return 2;
 }
 
-var node = int.Parse(args[0]);
 var builder = WebApplication.CreateBuilder(args[1..]);
 var httpPort = builder.Configuration.GetValue("http-port", 7100 + node);
 var akkaPorts = builder.Configuration.GetValue("akka-ports", "7201,7202,7203").Split(',').Select(int.Parse).ToArray();
-if (akkaPorts.Length != 3)
+if (akkaPorts.Length < Math.Max(3, node))
 {
-    Console.Error.WriteLine("--akka-ports requires three ports, one for each node.");
+    Console.Error.WriteLine($"--akka-ports requires {Math.Max(3, node)} ports, one for each node.");
     return 2;
 }
 

@@ -11,9 +11,13 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
     private LinkLosses? _losses;
 
     /// <inheritdoc/>
-    public async Task BreakAsync(LinkFault fault, CancellationToken cancellation)
+    public Task BreakAsync(LinkFault fault, CancellationToken cancellation) =>
+        ApplyAsync([.. fault.On([.. nodes().Select(node => node.Name)]).Select(link => fault.Rule(link.From, link.To))], cancellation);
+
+    /// <summary>Gives rules in the format of POST /v1/faults/node to every running node.</summary>
+    /// <exception cref="ClusterException">A node did not apply them.</exception>
+    public async Task ApplyAsync(IReadOnlyList<object> rules, CancellationToken cancellation)
     {
-        var rules = fault.On([.. nodes().Select(node => node.Name)]).Select(link => fault.Rule(link.From, link.To)).ToList();
         var seen = await TellAsync("apply the link faults", (node, token) => node.BreakAsync(rules, token), cancellation);
         _losses ??= new LinkLosses(seen);
         _losses.Look(seen);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using ActorDist.Harness.Applications;
 using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 
@@ -37,7 +38,7 @@ internal sealed class ClusterControl(ClusterHome home)
                     home.Nodes,
                     async () =>
                     {
-                        if (!isNew)
+                        if (!isNew && spec.App is null)
                             await RefuseMinorityAsync(cancellation);
                         return await NotUpAsync(home.Nodes, cancellation);
                     },
@@ -254,7 +255,10 @@ internal sealed class ClusterControl(ClusterHome home)
     }
 
     /// <summary>An error about a node, with the end of its log.</summary>
-    public static string Describe(NodeProcess node, string what) =>
-        $"{node.Name} {what}. Its log is {node.ConsoleLog} and ends with:{Environment.NewLine}"
-        + string.Join(Environment.NewLine, node.LogTail(5).Select(line => "  " + line));
+    public static string Describe(NodeProcess node, string what)
+    {
+        var lines = node.Spec.AppPort is null ? node.LogTail(5) : AppLog.Explain(node.LogTail(2000));
+        return $"{node.Name} {what}. Its log is {node.ConsoleLog} and ends with:{Environment.NewLine}"
+            + string.Join(Environment.NewLine, lines.Select(line => "  " + line));
+    }
 }

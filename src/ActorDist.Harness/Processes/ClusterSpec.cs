@@ -1,4 +1,6 @@
+using System.Text.Json.Serialization;
 using ActorDist.Core;
+using ActorDist.Harness.Applications;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Harness.Processes;
@@ -30,6 +32,10 @@ internal sealed record ClusterSpec(
     /// <summary>Whether the nodes bootstrap only in a folder without data. If false, they require no permit.</summary>
     public bool UsesPermit { get; init; }
 
+    /// <summary>The user's application, or null if the nodes are ActorDist's.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AppSpec? App { get; init; }
+
     /// <summary>A cluster of n1 to nN.</summary>
     /// <exception cref="ClusterException">The number of nodes is out of range.</exception>
     public static ClusterSpec Of(int nodes, string profile, bool freePorts, IReadOnlyList<string> settings) =>
@@ -44,6 +50,8 @@ internal sealed record ClusterSpec(
     public ClusterSpec With(string name)
     {
         var added = Place(NodeSpec.NumberOf(name), FreePorts) with { Tls = Nodes.Any(node => node.Tls) };
+        if (App is not null)
+            added = added.ForApplication();
         return this with { Nodes = [.. Nodes.Append(added).OrderBy(node => node.Number)] };
     }
 

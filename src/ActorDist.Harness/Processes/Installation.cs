@@ -11,6 +11,9 @@ internal sealed partial class Installation(string folder)
 
     public static Installation Current { get; } = new(AppContext.BaseDirectory);
 
+    /// <summary>The root of the source checkout that built this program, or null for an installed tool.</summary>
+    public string? Checkout => _hasScripts ? Path.GetFullPath("../../../..", _own.FullName) : null;
+
     /// <summary>The folder of the scripts as the user typed it, such as ./scripts. Null if no script started this program.</summary>
     public string? Scripts { get; set; }
 

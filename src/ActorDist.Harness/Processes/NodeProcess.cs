@@ -1,6 +1,9 @@
 using System.Diagnostics;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Applications;
 using ActorDist.Harness.Clients;
+using ActorDist.Management.Files;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Harness.Processes;
@@ -8,7 +11,10 @@ namespace ActorDist.Harness.Processes;
 /// <summary>One node of a cluster as an operating-system process.</summary>
 internal sealed class NodeProcess : OwnedProcess
 {
-    private static readonly string Executable = FindExecutable("ActorDist.Node", "actordist");
+    /// <summary>The file in a node's folder that names the build of the application that it was started with.</summary>
+    public const string BuildFile = "build.json";
+
+    public static readonly string Executable = FindExecutable("ActorDist.Node", "actordist");
 
     /// <summary>Takes a mutant's name, followed by the usual node arguments.</summary>
     private static readonly string MutantExecutable = FindExecutable("ActorDist.Mutants", "actordist-mutant");
@@ -32,16 +38,33 @@ internal sealed class NodeProcess : OwnedProcess
     /// <summary>Its HTTP routes.</summary>
     public NodeClient Client { get; }
 
+    /// <summary>The application's build that it was started with last. Null for an ActorDist node, or before the first start.</summary>
+    public AppBuild? Build =>
+        new FileInfo(Path.Combine(Folder, BuildFile)) is { Exists: true, Length: > 0 } file
+            ? JsonSerializer.Deserialize<AppBuild>(File.ReadAllText(file.FullName), JsonSerializerOptions.Web)
+            : null;
+
     /// <summary>Starts the node's process; does not wait for it to do anything.</summary>
     /// <param name="cluster">For the profile, the replicas and the settings.</param>
     /// <param name="seeds">The nodes whose cluster it joins.</param>
     /// <param name="through">An optional wrapper command that execs the node.</param>
     /// <exception cref="ClusterException">It runs already, a port is taken, or the node was not built.</exception>
-    public void Start(ClusterSpec cluster, IEnumerable<NodeSpec> seeds, IReadOnlyList<string>? through = null) => Launch(
-        cluster.Mutant is null ? Spec.Program ?? Executable : MutantExecutable,
-        [.. cluster.Mutant is { } mutant ? (string[])[mutant] : [], .. Arguments(cluster, seeds)],
-        Spec.Ports,
-        [.. Spec.Namespace is { } name ? (string[])["ip", "netns", "exec", name] : [], .. through ?? []]);
+    public void Start(ClusterSpec cluster, IEnumerable<NodeSpec> seeds, IReadOnlyList<string>? through = null)
+    {
+        if (cluster.App is { } app)
+        {
+            var launch = new AppLaunch(Path.GetDirectoryName(Folder)!, app, cluster.Nodes, cluster.Settings, Spec, seeds);
+            Launch(AppLaunch.Dotnet, launch.Arguments, Spec.Ports, through, launch.Prepare);
+            AtomicFile.WriteAllText(Path.Combine(Folder, BuildFile), JsonSerializer.Serialize(launch.Build, JsonSerializerOptions.Web));
+            return;
+        }
+
+        Launch(
+            cluster.Mutant is null ? Spec.Program ?? Executable : MutantExecutable,
+            [.. cluster.Mutant is { } mutant ? (string[])[mutant] : [], .. Arguments(cluster, seeds)],
+            Spec.Ports,
+            [.. Spec.Namespace is { } name ? (string[])["ip", "netns", "exec", name] : [], .. through ?? []]);
+    }
 
     /// <summary>Runs <c>actordist check</c>, and returns why the node would reject its settings, or null.</summary>
     /// <exception cref="ClusterException">The node's program cannot be run.</exception>

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Management.Files;
 using ActorDist.Testbed.Processes;
 
@@ -37,6 +38,11 @@ internal abstract class OwnedProcess(string folder, string name)
 
     /// <summary>The exit code. Null if it is still running or another process started it.</summary>
     public int? ExitCode => State == NodeState.Ended ? _exitCode?.Invoke() : null;
+
+    /// <summary>When it was started last.</summary>
+    public DateTime LaunchedAtUtc => File.GetLastWriteTimeUtc(PidFile);
+
+    protected string Folder => folder;
 
     private string PidFile => Path.Combine(folder, "pid");
 
@@ -100,8 +106,14 @@ internal abstract class OwnedProcess(string folder, string name)
     /// <param name="arguments">Its arguments.</param>
     /// <param name="ports">Where it will listen.</param>
     /// <param name="through">An optional wrapper command that execs the program.</param>
+    /// <param name="prepare">Sets its environment and working directory.</param>
     /// <exception cref="ClusterException">It runs already, a port is taken, or it was not built.</exception>
-    protected void Launch(string executable, IEnumerable<string> arguments, IEnumerable<int> ports, IReadOnlyList<string>? through = null)
+    protected void Launch(
+        string executable,
+        IEnumerable<string> arguments,
+        IEnumerable<int> ports,
+        IReadOnlyList<string>? through = null,
+        Action<ProcessStartInfo>? prepare = null)
     {
         if (State != NodeState.Ended)
         {
@@ -117,7 +129,9 @@ internal abstract class OwnedProcess(string folder, string name)
         FreePorts.Require(Name, ports);
         PrivatePath.CreateFolder(folder);
         string[] words = [.. through ?? [], executable, .. arguments];
-        (_launched, _exitCode) = ProcessTable.Current.Start(words[0], words[1..], ConsoleLog);
+        (_launched, _exitCode) = prepare is null
+            ? ProcessTable.Current.Start(words[0], words[1..], ConsoleLog)
+            : ProcessTable.Current.StartReal(words[0], words[1..], ConsoleLog, prepare);
         if (_launched is { } identity)
         {
             AtomicFile.WriteAllText(PidFile, identity.ToString());

@@ -25,6 +25,7 @@ internal static class ClusterCommand
         KillCommand.Create(),
         NodeVerbs.Stop(),
         StartCommand.Create(),
+        RestartCommand.Create(),
         NodeVerbs.Pause(),
         NodeVerbs.Resume(),
         NodeVerbs.Logs(),

@@ -39,6 +39,10 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         if (home.Running.Count == 0 || home.Alive.Count > home.Running.Count || home.Cloud is { State: not NodeState.Running })
             commands = commands.Append(StartCommand);
 
+        // An application does not know which nodes it lacks.
+        if (home.Nodes.Except(home.Alive).Any(node => node.Spec.AppPort is not null))
+            commands = commands.Append(StartCommand);
+
         // List each pbm command once, because one node can run it for all. Put "fault heal" first, because a node cannot rejoin across a
         // partition.
         var distinct = commands.DistinctBy(command => command.Split(' ', 3) is ["pbm", _, var rest] ? rest : command, StringComparer.Ordinal)
@@ -62,7 +66,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
     public IEnumerable<string> Stranded()
     {
         // A stranded node reaches the registers too, so only members that are Up can vouch for a node.
-        var known = Views.Where(view => view.Services["registers"] is "available" && IsUp(view)).SelectMany(view => view.Nodes)
+        var known = Views.Where(view => Registers(view) is "available" && IsUp(view)).SelectMany(view => view.Nodes)
             .Where(node => node.State is not "gone").Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
         return known.Count == 0 || HasCutLinks ? [] : Views.Where(view => view.Reaches().Length > 0 && !known.Contains(view.Node)).Select(view => view.Node);
 
@@ -76,7 +80,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         var names = Names.Of(killed);
         string[] others = [.. Processes.Where(line => !line.StartsWith($"{names}: ended", StringComparison.Ordinal))];
         string[] reported = [$"Not in the cluster: {names}."];
-        var isOneStart = killed.Count == 1 && others.Length == 0 && Views.Any(view => view.Services["registers"] is "available");
+        var isOneStart = killed.Count == 1 && others.Length == 0 && Views.Any(view => Registers(view) is "available" or null);
         return new ClusterHealth(
             [.. Views.Select(view => view with { Causes = [.. view.Causes.Except(reported, StringComparer.Ordinal)] })],
             others,
@@ -84,6 +88,9 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
     }
 
     public override string ToString() => Installation.Current.Hint(string.Join(Environment.NewLine, Lines()));
+
+    /// <summary>Null for an application.</summary>
+    private static string? Registers(HealthView view) => view.Services.GetValueOrDefault("registers");
 
     private static bool IsStart(string command) => command.EndsWith(" up", StringComparison.Ordinal)
         && Launchers.Any(launcher => command.Contains(launcher, StringComparison.Ordinal));
@@ -110,7 +117,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         var members = Views.Where(view => view.Reaches().Length > 0).ToList();
         return Views.Count == home.Running.Count && members.TrueForAll(view =>
             !stopped.Overlaps(view.Reaches())
-            && view.Services["registers"] is not "unknown"
+            && Registers(view) is not "unknown"
             && (HasCutLinks || view.Reaches().SequenceEqual(members[0].Reaches(), StringComparer.Ordinal)));
     }
 

@@ -1,6 +1,7 @@
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Cloud;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Applications;
 using ActorDist.Lab.Timelines;
 using ActorDist.Testbed.Processes;
 
@@ -15,13 +16,16 @@ internal static class ClusterStatus
         MembersView[] views =
             [.. (await Task.WhenAll(home.Running.Select(node => Witness.MembersAsync(node, cancellation)))).OfType<MembersView>()];
         var (witness, view) = await Witness.FindAsync(home.Running, cancellation);
-        var regions = witness is null ? null : (await Witness.ShardsAsync(witness, cancellation))?.Regions;
+        var regions = witness is null ? null : (await Witness.ShardsAsync(home, witness, cancellation))?.Regions;
+        var oldCode = OldCode.NodesOf(home);
+        var coordinators = home.Spec.App is null ? [view?.OldestName] : await AppCoordinatorsAsync(home, cancellation);
         return
         [
             .. home.Nodes.Select(node => Of(node, views) with
             {
                 Shards = regions?.FirstOrDefault(region => string.Equals(region.Name, node.Name, StringComparison.Ordinal))?.Shards.Count,
-                IsCoordinator = node.State != NodeState.Ended && string.Equals(view?.OldestName, node.Name, StringComparison.Ordinal),
+                IsCoordinator = node.State != NodeState.Ended && coordinators.Contains(node.Name, StringComparer.Ordinal),
+                RunsOldCode = oldCode.Contains(node.Name, StringComparer.Ordinal),
             }),
         ];
     }
@@ -61,6 +65,12 @@ internal static class ClusterStatus
         };
     }
 
+    private static async Task<string?[]> AppCoordinatorsAsync(ClusterHome home, CancellationToken cancellation)
+    {
+        var reports = await Task.WhenAll(home.Running.Select(node => AppReport.ReadAsync(node.Spec.Http, cancellation)));
+        return [.. reports.Where(report => report is { RunsCoordinator: true }).Select(report => report!.Node)];
+    }
+
     private static NodeStatus Of(NodeProcess node, MembersView[] views)
     {
         var state = node.State;
@@ -72,8 +82,8 @@ internal static class ClusterStatus
             member?.Status,
             member is null ? null : !views.Any(view => view.Suspects(node.Name)),
             node.Spec.Address,
-            $"{node.Spec.Host}:{node.Spec.HttpPort}",
-            $"{node.Spec.Host}:{node.Spec.Http2Port}",
+            $"{node.Spec.Host}:{node.Spec.AppPort ?? node.Spec.HttpPort}",
+            node.Spec.AppPort is null ? $"{node.Spec.Host}:{node.Spec.Http2Port}" : null,
             $"{node.Spec.Host}:{node.Spec.PbmPort}",
             state == NodeState.Ended ? null : node.Identity?.ResidentMebibytes);
     }
@@ -87,7 +97,7 @@ internal static class ClusterStatus
 /// <param name="Reachable">Whether no node suspects it. Null for a non-member.</param>
 /// <param name="Address">Akka remoting.</param>
 /// <param name="Http">Its HTTP routes.</param>
-/// <param name="Http2">The same routes over HTTP/2 without TLS.</param>
+/// <param name="Http2">The same routes over HTTP/2 without TLS. Null for an application.</param>
 /// <param name="Pbm">Its command host.</param>
 /// <param name="ResidentMebibytes">Resident memory in MiB, if alive.</param>
 internal sealed record NodeStatus(
@@ -98,15 +108,18 @@ internal sealed record NodeStatus(
     bool? Reachable,
     string Address,
     string Http,
-    string Http2,
+    string? Http2,
     string Pbm,
     double? ResidentMebibytes)
 {
     /// <summary>The number of request shards that it runs. Null if its shard region did not answer.</summary>
     public int? Shards { get; init; }
 
-    /// <summary>Whether it is the oldest member, which runs the shard coordinator.</summary>
+    /// <summary>Whether it runs a shard coordinator, as the oldest member does.</summary>
     public bool IsCoordinator { get; init; }
+
+    /// <summary>Whether the code has changed since its process was built or started.</summary>
+    public bool RunsOldCode { get; init; }
 }
 
 /// <summary>The simulated cloud's process state and totals.</summary>

@@ -1,3 +1,4 @@
+using ActorDist.Harness.Applications;
 using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
@@ -13,7 +14,7 @@ internal static class HomeContents
     private static readonly string[] ClusterFiles = ["faults.json", "traffic.json", "traffic.stop", "traffic.lock", "cluster.json"];
 
     /// <summary>The pid file goes last. It marks the folder as the launcher's, so an interrupted deletion can be repeated.</summary>
-    private static readonly string[] ProcessFiles = ["bootstrap-permit", "console.log", "pid"];
+    private static readonly string[] ProcessFiles = ["bootstrap-permit", NodeProcess.BuildFile, "console.log", "pid"];
 
     private static IEnumerable<string> NodeNames => Enumerable.Range(1, NodeSpec.MaxNodes).Select(number => $"n{number}");
 
@@ -60,6 +61,9 @@ internal static class HomeContents
             RequireOwnData(home);
             foreach (var folder in ProcessFolders(home).Where(MayDelete).ToList())
                 DeleteProcessFolder(folder);
+            var shared = Path.Combine(home.Folder, AppSpec.SharedFolder);
+            if (File.Exists(home.SpecFile) && home.Spec.App is not null && Directory.Exists(shared))
+                Directory.Delete(shared, recursive: true);
             if (File.Exists(home.SpecFile))
                 DeleteFiles(home.Folder, ClusterFiles);
         }

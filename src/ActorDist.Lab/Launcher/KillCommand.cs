@@ -56,7 +56,9 @@ internal static class KillCommand
     private static async Task<OwnedProcess[]> ChooseAsync(
         ClusterHome home, string[] names, string? requestId, CancellationToken cancellation)
     {
-        _ = home.Spec;
+        if (home.Spec.App is { } app && requestId is not null)
+            throw new ClusterException($"Nothing was killed. --owner requires ActorDist nodes, and this cluster runs {app.Name}.");
+
         var victims = names.Where(name => name is not "oldest").Select(home.Process).ToList();
         var wantsOldest = victims.Count < names.Length;
         if (wantsOldest || requestId is not null)

@@ -179,11 +179,21 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
         if (home.Node(name) is not { State: NodeState.Ended } node)
             return;
 
-        // Exit codes 1 and 2 mean a bad disk or setting, which another start does not fix.
+        // Exit codes 1 and 2 mean a bad disk or setting, and 134 an unhandled exception. Another start does not fix those.
         var starts = _starts.GetValueOrDefault(name);
-        if (starts == MaxStarts || (starts > 0 && node.ExitCode is 1 or 2))
+        var isFinal = node.ExitCode is 1 or 2 || (node.ExitCode is 134 && home.Spec.App is not null);
+        if (starts == MaxStarts || (starts > 0 && isFinal))
             throw new ClusterException(ClusterControl.Describe(node, $"ended with exit code {node.ExitCode}"));
         _starts[name] = starts + 1;
-        node.Start(home.Spec, home.Running is [_, ..] running ? running.Select(other => other.Spec) : home.Spec.Seeds());
+        node.Start(home.Spec, SeedsOf(node));
+    }
+
+    private IEnumerable<NodeSpec> SeedsOf(NodeProcess node)
+    {
+        if (home.Spec.App is null)
+            return home.Running is [_, ..] running ? running.Select(other => other.Spec) : home.Spec.Seeds();
+
+        // Nothing keeps an application from forming a second cluster, so a node forms one only if no other process exists.
+        return home.Alive is [_, ..] alive ? alive.Select(other => other.Spec) : [node.Spec];
     }
 }

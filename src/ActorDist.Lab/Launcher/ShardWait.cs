@@ -15,9 +15,13 @@ internal sealed class ShardWait(ClusterHome home, string action, NodeProcess[] n
     /// </summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
+    /// <summary>The same for an application. With Akka's defaults, the resolver alone takes 20 s.</summary>
+    private static readonly TimeSpan AppTimeout = TimeSpan.FromSeconds(45);
+
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     private readonly IReadOnlyDictionary<string, string> _before = watch.Shards;
+    private readonly bool _isApp = home.Spec.App is not null;
     private readonly MembersView? _members = watch.Members;
     private IReadOnlyDictionary<string, string> _after = watch.Shards;
 
@@ -25,8 +29,9 @@ internal sealed class ShardWait(ClusterHome home, string action, NodeProcess[] n
     public async Task<IReadOnlyList<string>> DescribeAsync(DateTimeOffset changedAt, CancellationToken cancellation)
     {
         string? problem = null;
+        var timeout = _isApp ? AppTimeout : Timeout;
         await Polling.UntilAsync(
-            async token => ReasonToSkip() is not null || (problem = await ProblemAsync(token)) is null, Timeout, Interval, cancellation);
+            async token => ReasonToSkip() is not null || (problem = await ProblemAsync(token)) is null, timeout, Interval, cancellation);
         var seconds = (DateTimeOffset.UtcNow - changedAt).TotalSeconds;
         if (ReasonToSkip() is { } reason)
             return [$"Not waiting for the shards: {reason}."];
@@ -34,6 +39,12 @@ internal sealed class ShardWait(ClusterHome home, string action, NodeProcess[] n
             return [Installation.Current.Hint($"Stopped waiting after {seconds:0} s: {problem}. Check with: cluster.sh status")];
 
         var moves = ShardHomes.Moves(_before, _after);
+        if (_isApp)
+        {
+            var waiting = _before.Keys.Count(shard => !_after.ContainsKey(shard));
+            return waiting == 0 ? [] : [$"{waiting} shards have no node yet. Akka starts each one at its next message."];
+        }
+
         return
         [
             $"{moves.Count} shards moved in {seconds:0.0} s; {_after.Count} are running.",
@@ -50,7 +61,7 @@ internal sealed class ShardWait(ClusterHome home, string action, NodeProcess[] n
         var (left, all) = (home.Running.Count(node => _members.Member(node.Name) is not null), _members.Members.Count);
         return action is "kill" or "pause" && left * 2 <= all ? $"only {left} of {all} members are left"
             : action is "pause" && nodes[0].State == NodeState.Running && watch.Members?.Member(nodes[0].Name) is not null ? "it resumed"
-            : _before.Count == 0 ? "they could not be listed before the change"
+            : _before.Count == 0 && !_isApp ? "they could not be listed before the change"
             : null;
     }
 
@@ -63,9 +74,13 @@ internal sealed class ShardWait(ClusterHome home, string action, NodeProcess[] n
             && string.Equals(member.NodeUid, _members!.Member(node.Name)?.NodeUid, StringComparison.Ordinal));
         if (old.FirstOrDefault() is { } present)
             return $"{present.Name} has not been removed from the cluster";
-        if (await Witness.ShardsAsync(witness, cancellation) is not { } shards || ShardHomes.Of(shards) is not { } homes)
+        if (await Witness.ShardsAsync(home, witness, cancellation) is not { } shards || ShardHomes.Of(shards) is not { } homes)
             return "not every node lists its shards";
         _after = homes;
+
+        // An application's shards start only on demand, and its rebalancing may be slow or off.
+        if (_isApp)
+            return null;
 
         // The shards count as balanced once no two regions differ by more than one, which is when Akka stops rebalancing.
         var counts = shards.Regions.Select(region => region.Shards.Count).ToList();

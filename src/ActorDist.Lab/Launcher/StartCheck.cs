@@ -23,6 +23,10 @@ internal static class StartCheck
     /// <exception cref="ClusterException">The nodes would reject their settings.</exception>
     public static async Task RequireValidSettingsAsync(ClusterSpec spec, CancellationToken cancellation)
     {
+        // Only a start can tell whether an application accepts its settings.
+        if (spec.App is not null)
+            return;
+
         var folder = Directory.CreateTempSubdirectory("actordist-check-");
         try
         {

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Applications;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
 
@@ -41,6 +42,10 @@ internal static class StartCommand
     {
         var hasCloud = home.Spec.Cloud is not null;
         var nodes = Array.FindAll(names, name => !(hasCloud && name is CloudSpec.Name));
+        if (clockSkew is not null && home.Spec.App is not null)
+            throw new ClusterException("--clock-skew applies only to ActorDist nodes, not to an application.");
+
+        await AppBuilds.RefreshAsync(home, isForced: false, cancellation);
         using var change = await home.LockAsync(cancellation);
         foreach (var process in home.Processes.IntersectBy(names, process => process.Name, StringComparer.Ordinal))
             RequireEnded(process);
@@ -85,7 +90,7 @@ internal static class StartCommand
         if (node.State != NodeState.Running)
             return $"{node.Name} was started, but has been ended or paused since.";
         if (areAllReady || await node.Client.IsReadyAsync(cancellation))
-            return $"{node.Name} is up: {node.Spec.Http}";
+            return $"{node.Name} is up: {node.Spec.AppHttp ?? node.Spec.Http}";
         return $"{node.Name} is running and waiting for its peers.";
     }
 }

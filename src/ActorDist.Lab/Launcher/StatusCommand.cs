@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorDist.Bench.Commands;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Applications;
 using Spectre.Console;
 
 namespace ActorDist.Lab.Launcher;
@@ -18,7 +19,7 @@ internal static class StatusCommand
     public static Command Create()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object instead of the table." };
-        return new Command("status", "Show each node's process, membership, addresses, memory and shards, and what works.") { json }
+        return new Command("status", "Show each node's process, membership, addresses, memory and shards, what works, and any old code.") { json }
             .WithAction(async (parsed, cancellation) =>
             {
                 var home = ClusterCommand.OpenHome(parsed);
@@ -29,12 +30,15 @@ internal static class StatusCommand
                 if (parsed.GetValue(json))
                 {
                     var dashboard = home.Dashboard is { State: NodeState.Running } running ? running.Http : null;
-                    Console.WriteLine(JsonSerializer.Serialize(new { home = home.Folder, nodes, cloud, health, dashboard }, Format));
+                    var app = home.Spec.App?.Name;
+                    Console.WriteLine(JsonSerializer.Serialize(new { home = home.Folder, app, nodes, cloud, health, dashboard }, Format));
                 }
                 else
                 {
                     // Use at least 120 columns, or the table would break addresses and numbers across lines.
                     AnsiConsole.Profile.Width = Math.Max(AnsiConsole.Profile.Width, 120);
+                    if (home.Spec.App is { } app)
+                        Console.WriteLine($"Application: {app.Name}");
                     AnsiConsole.Write(TableOf(nodes, health));
                     foreach (var node in nodes.Where(node => node.IsCoordinator))
                         Console.WriteLine($"The shard coordinator is on {node.Name}, the oldest member.");
@@ -45,6 +49,8 @@ internal static class StatusCommand
 
                     SideProcesses.PrintDashboard(home);
                     Console.WriteLine(health);
+                    if (OldCode.Describe([.. nodes.Where(node => node.RunsOldCode).Select(node => node.Name)]) is { } notice)
+                        Console.WriteLine(notice);
                 }
 
                 return CommandAction.Done;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using ActorDist.Bench.Commands;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Applications;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
@@ -16,6 +17,7 @@ internal static class TrafficCommand
 {
     public const int MaxRate = 1000;
     private const int RowsPerHeader = 20;
+    private const string Header = "second  sent  done  waiting  retries  p50 ms  max ms  checked  lost  twice";
 
     public static Command Create()
     {
@@ -26,10 +28,14 @@ internal static class TrafficCommand
         var traffic = new Command(
             "traffic",
             "Add and remove servers at a steady rate, retry through other nodes, and check that each request takes effect once. "
-            + "Exit code 0: held, 1: violated or not started, 3: unknown. Example: cluster.sh traffic --rate 20 --seconds 60")
+            + "Exit code 0: held, 1: violated or not started, 3: unknown. With --app, call the application's routes instead. Exit code 1 "
+            + "then means a wrong answer or no success, and 3 that some requests failed. Example: cluster.sh traffic --rate 20 --seconds 60")
         {
             rate, seconds, stop, json,
         };
+        var app = new AppTrafficOptions();
+        foreach (var option in app.All)
+            traffic.Add(option);
         traffic.Validators.Add(result =>
         {
             if (result.GetResult(rate)?.GetValueOrDefault<int>() is (< 1 or > MaxRate) and var wrong)
@@ -39,31 +45,50 @@ internal static class TrafficCommand
         });
         return traffic.WithAction(async (parsed, cancellation) =>
         {
-            var (home, isJson) = (ClusterCommand.OpenHome(parsed), parsed.GetValue(json));
+            var home = ClusterCommand.OpenHome(parsed);
+            var isJson = parsed.GetValue(json);
+            if (home.Spec.App is null && app.All.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } unfit)
+                throw new ClusterException($"{unfit.Name} applies only to a cluster that was started with --app.");
+
             var options = new TrafficOptions(parsed.GetValue(rate), parsed.GetValue(seconds) * TimeSpan.FromSeconds(1));
-            var (rows, markedAt) = (0, DateTimeOffset.UtcNow);
             var ended = parsed.GetValue(stop)
                 ? await StopAsync(home, cancellation)
-                : await new TrafficRun(home, options).RunAsync(Show, cancellation);
-            return Finish(ended.Audit, isJson);
-
-            void Show(TrafficStatus status)
-            {
-                if (status.State is "auditing")
-                    Console.Error.WriteLine("Comparing every group with every node and the cloud ...");
-                else if (isJson)
-                    Console.WriteLine(JsonSerializer.Serialize(status.Samples[^1], JsonSerializerOptions.Web));
-                else
-                    PrintRow(status, ++rows, NewFaults());
-            }
-
-            List<FaultRecord> NewFaults()
-            {
-                var faults = FaultLog.Read(home).Where(fault => fault.At > markedAt).ToList();
-                markedAt = faults is [.., var last] ? last.At : markedAt;
-                return faults;
-            }
+                : await RunAsync(home, options, app.Read(parsed), Printer(home, isJson), cancellation);
+            return ended.Answers is { } answers ? AppTrafficOutput.Finish(answers, isJson) : Finish(ended.Audit, isJson);
         });
+    }
+
+    /// <summary>Sends the traffic that suits the cluster. The plan applies only to an application.</summary>
+    public static async Task<TrafficStatus> RunAsync(
+        ClusterHome home, TrafficOptions options, TrafficPlan plan, Action<TrafficStatus> show, CancellationToken cancellation)
+    {
+        if (home.Spec.App is null)
+            return await new TrafficRun(home, options).RunAsync(show, cancellation);
+
+        using var run = new AppTrafficRun(home, plan, options);
+        return await run.RunAsync(show, cancellation);
+    }
+
+    private static Action<TrafficStatus> Printer(ClusterHome home, bool isJson)
+    {
+        var rows = 0;
+        var markedAt = DateTimeOffset.UtcNow;
+        return status =>
+        {
+            if (status.State is "auditing")
+                Console.Error.WriteLine("Comparing every group with every node and the cloud ...");
+            else if (isJson)
+                Console.WriteLine(JsonSerializer.Serialize(status.Samples[^1], JsonSerializerOptions.Web));
+            else
+                PrintRow(status, ++rows, NewFaults());
+        };
+
+        List<FaultRecord> NewFaults()
+        {
+            var faults = FaultLog.Read(home).Where(fault => fault.At > markedAt).ToList();
+            markedAt = faults is [.., var last] ? last.At : markedAt;
+            return faults;
+        }
     }
 
     private static async Task<TrafficStatus> StopAsync(ClusterHome home, CancellationToken cancellation) =>
@@ -75,11 +100,17 @@ internal static class TrafficCommand
         if (row == 1)
             Console.Error.WriteLine($"Sending {status.Rate} requests per second. Ctrl+C stops and prints the verdict.");
         if (row == 1 || (row % RowsPerHeader == 1 && !Console.IsOutputRedirected))
-            Console.WriteLine("second  sent  done  waiting  retries  p50 ms  max ms  checked  lost  twice");
+            Console.WriteLine(status.Answers is null ? Header : AppTrafficOutput.Header);
         var (now, audit) = (status.Samples[^1], status.Audit);
         var notes = faults.Select(fault => $"  <- {string.Join(' ', fault.Nodes.Prepend(fault.Action))}");
         if (now.Skipped > 0)
             notes = notes.Append($"  ({now.Skipped} skipped: too many open requests)");
+        if (status.Answers is { } answers)
+        {
+            Console.WriteLine(AppTrafficOutput.Row(row, now, answers) + string.Concat(notes));
+            return;
+        }
+
         Console.WriteLine($"{row,6}{now.Sent,6}{now.Acknowledged,6}{now.Waiting,9}{now.Retries,9}{Ms(now.MedianMs),8}{Ms(now.MaxMs),8}"
             + $"{audit.Checked,9}{audit.Lost,6}{audit.Repeated,7}{string.Concat(notes)}");
 

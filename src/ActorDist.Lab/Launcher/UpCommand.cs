@@ -1,7 +1,9 @@
 using System.CommandLine;
 using System.Diagnostics;
 using ActorDist.Bench.Commands;
+using ActorDist.Harness.Applications;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Applications;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Traffic;
 using ActorDist.Pbm;
@@ -13,6 +15,7 @@ namespace ActorDist.Lab.Launcher;
 internal sealed class UpCommand
 {
     private const int DefaultNodes = 5;
+    private const int DefaultAppNodes = 3;
 
     private readonly Argument<int?> _nodes = new("nodes")
     {
@@ -35,7 +38,8 @@ internal sealed class UpCommand
     {
         var up = new UpCommand();
         var command = new Command("up", "Start a cluster, a simulated cloud and a dashboard, and wait until every node is ready. "
-            + "If the cluster is running, start its ended nodes and resume its paused ones. Example: cluster.sh up 5")
+            + "If the cluster is running, start its ended nodes and resume its paused ones. "
+            + "Examples: cluster.sh up 5; cluster.sh up 3 --app examples/plain-akka/app")
         {
             up._nodes, up._fresh,
         };
@@ -51,16 +55,25 @@ internal sealed class UpCommand
         if (count is < 1 or > NodeSpec.MaxNodes)
             throw new ClusterException($"A cluster has 1 to {NodeSpec.MaxNodes} nodes; {count} were asked for.");
 
-        var mayCreate = isFresh || count is not null;
+        var mayCreate = isFresh || count is not null || _options.App.IsTyped(parsed);
         var home = ClusterCommand.OpenHome(parsed, mayCreate);
         if (!mayCreate)
             _ = home.Spec;
+        var app = _options.App.Read(parsed, home);
 
         using (await home.LockAsync(cancellation))
         {
             var saved = File.Exists(home.SpecFile) ? home.Spec : null;
             if (isFresh)
-                return await ReplaceAsync(home, FreshSpec(parsed, saved), cancellation);
+                return await ReplaceAsync(home, await BuildAsync(home, FreshSpec(parsed, saved, app), cancellation), cancellation);
+
+            if (saved is not null && (count is not null || app is not null))
+                RequireSameProgram(home, saved.App, app);
+            if (app is not null && home.Alive.Count == 0)
+            {
+                var spec = _options.AppSpecOf(parsed, count ?? saved?.Nodes.Count ?? DefaultAppNodes, app);
+                return await StartAsync(home, await BuildAsync(home, spec, cancellation), saved, cancellation);
+            }
 
             var reused = home.Nodes.Any(node => Directory.Exists(node.DataFolder)) ? saved : null;
             _ = _options.Replicas(parsed, count, reused);
@@ -74,9 +87,38 @@ internal sealed class UpCommand
         return await CompleteAsync(home, count, _options.Differences(parsed, home.Spec), cancellation);
     }
 
-    private ClusterSpec FreshSpec(ParseResult parsed, ClusterSpec? saved)
+    /// <summary>One program must not get the data of another kind, and a running cluster cannot change its program.</summary>
+    private static void RequireSameProgram(ClusterHome home, AppSpec? kept, AppSpec? wanted)
+    {
+        var isRunning = home.Alive.Count > 0;
+        var isSame = ProjectsOf(kept).SequenceEqual(ProjectsOf(wanted), StringComparer.Ordinal);
+        var addsNodes = isRunning && wanted is null;
+        var changesApp = !isRunning && kept is not null && wanted is not null;
+        if (isSame || addsNodes || changesApp)
+            return;
+
+        throw new ClusterException($"{home.Folder} holds a cluster of {kept?.Name ?? "ActorDist nodes"}. To replace it and delete its data, "
+            + "add --fresh. To start it as it was, run: cluster.sh up");
+
+        static IEnumerable<string> ProjectsOf(AppSpec? app) => app?.Builds.Select(build => build.Project) ?? [];
+    }
+
+    /// <summary>Builds the application, if there is one, before anything is stopped or deleted.</summary>
+    private static async Task<ClusterSpec> BuildAsync(ClusterHome home, ClusterSpec spec, CancellationToken cancellation)
+    {
+        if (spec.App is not { } app)
+            return spec;
+
+        var built = app with { Builds = await AppBuilds.CompileAsync([.. app.Builds.Select(build => build.Project)], cancellation) };
+        AppBuilds.RequireValidLaunch(home, spec, built);
+        return spec with { App = built };
+    }
+
+    private ClusterSpec FreshSpec(ParseResult parsed, ClusterSpec? saved, AppSpec? app)
     {
         var count = parsed.GetValue(_nodes);
+        if (app is not null)
+            return _options.AppSpecOf(parsed, count ?? DefaultAppNodes, app);
         if (saved is not null && count is null && _options.AreAllOmitted(parsed))
             return saved;
 
@@ -93,7 +135,7 @@ internal sealed class UpCommand
             await StartCheck.RequireValidSettingsAsync(spec, cancellation);
         if (File.Exists(home.SpecFile))
         {
-            if (home.Cloud is null && CloudChoice.Describe(home.Spec) is not "none")
+            if (home.Cloud is null && home.Spec.App is null && CloudChoice.Describe(home.Spec) is not "none")
                 Warn("The old cluster used an outside cloud. Any servers that it still has there keep running until you delete them.");
 
             // End the dashboard first, so that there is no wait for the audit of its traffic.
@@ -122,7 +164,7 @@ internal sealed class UpCommand
             await StartCheck.RequireValidSettingsAsync(spec, cancellation);
         await control.KillAllAsync();
 
-        spec = SideProcesses.WithFreeBalancerPort(spec);
+        spec = AppBuilds.Install(home, SideProcesses.WithFreeBalancerPort(spec));
         var clock = Stopwatch.StartNew();
         try
         {
@@ -132,7 +174,7 @@ internal sealed class UpCommand
         {
             if (saved is not null)
                 home.Save(saved);
-            else if (!HomeContents.HasData(home))
+            else if (!HomeContents.HasData(home) && spec.App is null)
                 File.Delete(home.SpecFile);
             throw;
         }
@@ -146,8 +188,9 @@ internal sealed class UpCommand
     private static async Task IntroduceAsync(ClusterHome home, CancellationToken cancellation)
     {
         foreach (var node in home.Nodes)
-            Console.WriteLine($"  {node.Name}  {node.Spec.Http}  pbm {node.Spec.Host}:{node.Spec.PbmPort}");
-        Console.WriteLine($"  cloud  {CloudChoice.Describe(home.Spec)}");
+            Console.WriteLine($"  {node.Name}  {HttpOf(node.Spec)}  pbm {node.Spec.Host}:{node.Spec.PbmPort}");
+        if (home.Spec.App is null)
+            Console.WriteLine($"  cloud  {CloudChoice.Describe(home.Spec)}");
         if (home.Cloud?.Spec.Servers is { } real)
         {
             Console.WriteLine($"  load balancer  {real.Balancer}  for up to {real.Limit} real servers");
@@ -167,7 +210,12 @@ internal sealed class UpCommand
         SideProcesses.PrintDashboard(home);
         Console.WriteLine(
             Installation.Current.Hint("Inspect: cluster.sh status   Kill a node: cluster.sh kill n2   Stop: cluster.sh down"));
+        if (home.Spec.App is not null)
+            Console.WriteLine(Installation.Current.Hint("Send requests: cluster.sh traffic   After an edit: cluster.sh restart"));
     }
+
+    private static string HttpOf(NodeSpec node) =>
+        node.AppPort is { } port && FreePorts.IsFree(port) ? $"no HTTP on port {port}" : $"{node.AppHttp ?? node.Http}";
 
     /// <summary>Brings back n1 to n<paramref name="count"/>, or all nodes, with the options that the cluster was started with.</summary>
     private static async Task<int> CompleteAsync(ClusterHome home, int? count, string[] ignored, CancellationToken cancellation)
@@ -181,6 +229,9 @@ internal sealed class UpCommand
         var extra = home.Alive.Where(node => node.Spec.Number > count).Select(node => node.Name).ToList();
         if (extra.Count > 0)
             Warn($"up {count} does not stop {Names.Of(extra)}. Use: cluster.sh stop {extra[0]}");
+
+        if (home.Alive.Count < Math.Max(count ?? 0, home.Nodes.Count))
+            await AppBuilds.RefreshAsync(home, isForced: false, cancellation);
 
         var repair = new ClusterRepair(home, count);
         foreach (var name in await repair.ResumeAsync(cancellation))
@@ -196,6 +247,8 @@ internal sealed class UpCommand
         var running = Names.Of(home.Running.Select(node => node.Name));
         Console.WriteLine(isReady ? $"The cluster is up: {running}." : "The nodes are running, but not all are ready.");
         Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
+        if (OldCode.Describe(OldCode.NodesOf(home)) is { } notice)
+            Console.WriteLine(notice);
         return isReady ? CommandAction.Done : CommandAction.Failed;
     }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorDist.Harness.Applications;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Cloud.Servers;
@@ -47,8 +48,13 @@ internal sealed class UpOptions
 
     private readonly RealServerOptions _servers = new();
 
+    public AppOptions App { get; } = new();
+
     public IReadOnlyList<Option> All =>
-        [_replicas, _profile, _cloud, _freePorts, _settings, _clockSkews, _buildTime, _servers.Enabled, _servers.Program, _servers.Limit];
+    [
+        _replicas, _profile, _cloud, _freePorts, _settings, _clockSkews, _buildTime, _servers.Enabled, _servers.Program, _servers.Limit,
+        .. App.All,
+    ];
 
     public bool AreAllOmitted(ParseResult parsed) => !All.Any(option => IsTyped(parsed, option));
 
@@ -81,6 +87,7 @@ internal sealed class UpOptions
             (_clockSkews, !parsed.GetRequiredValue(_clockSkews).Except(keptSkews, StringComparer.Ordinal).Any()),
             (_buildTime, string.Equals(parsed.GetValue(_buildTime), kept.Cloud?.BuildTime, StringComparison.Ordinal)),
             .. _servers.Compare(parsed, kept.Cloud?.Servers),
+            .. App.Compare(parsed, kept.App),
         ];
         return [.. options.Where(each => !each.IsInEffect && IsTyped(parsed, each.Option)).Select(each => each.Option.Name)];
     }
@@ -105,6 +112,26 @@ internal sealed class UpOptions
         else if (real is not null)
             throw new ClusterException($"{_servers.Enabled.Name} requires the local cloud. Pass --cloud simulated.");
         return spec;
+    }
+
+    /// <summary>The cluster that runs an application. It has no cloud, and only the user's own settings.</summary>
+    /// <exception cref="ClusterException">An option applies only to ActorDist nodes, or a setting is not path=value.</exception>
+    public ClusterSpec AppSpecOf(ParseResult parsed, int count, AppSpec app)
+    {
+        if (All.Except([_freePorts, _settings, .. App.All]).FirstOrDefault(option => IsTyped(parsed, option)) is { } unfit)
+            throw new ClusterException($"{unfit.Name} applies only to ActorDist nodes, not to --app.");
+        var settings = parsed.GetRequiredValue(_settings);
+        if (Array.Find(settings, setting => setting.IndexOf('=', StringComparison.Ordinal) < 1) is { } wrong)
+            throw new ClusterException($"--set takes path=value; got '{wrong}'.");
+
+        var freePorts = parsed.GetValue(_freePorts);
+        var spec = ClusterSpec.Of(count, parsed.GetRequiredValue(_profile), freePorts, settings);
+        return spec with
+        {
+            App = app,
+            Nodes = [.. spec.Nodes.Select(node => node.ForApplication())],
+            DashboardPort = freePorts ? FreePorts.Next() : DashboardProcess.DefaultPort,
+        };
     }
 
     /// <summary>The user's settings come last, so they override the launcher's.</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Processes;
+using ActorDist.Lab.Applications;
 using ActorDist.Lab.Launcher;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
@@ -85,7 +86,7 @@ internal sealed class ClusterButtons(string folder, CancellationToken shutdown)
     }
 
     /// <summary>Returns after the first second of traffic, which continues in the background.</summary>
-    public async Task StartTrafficAsync(string rateText)
+    public async Task StartTrafficAsync(string rateText, TrafficPlan plan)
     {
         if (!int.TryParse(rateText, CultureInfo.InvariantCulture, out var rate) || rate is < 1 or > TrafficCommand.MaxRate)
             throw new ClusterException($"The rate must be from 1 to {TrafficCommand.MaxRate} requests per second; it is '{rateText}'.");
@@ -97,7 +98,7 @@ internal sealed class ClusterButtons(string folder, CancellationToken shutdown)
         {
             try
             {
-                await new TrafficRun(home, new TrafficOptions(rate)).RunAsync(_ => started.TrySetResult(), shutdown);
+                await TrafficCommand.RunAsync(home, new TrafficOptions(rate), plan, _ => started.TrySetResult(), shutdown);
             }
             catch (Exception e) when (started.Task.IsCompleted)
             {

@@ -28,8 +28,12 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     private volatile ImmutableList<Second> _seconds = [];
     private volatile TrafficStatus? _traffic;
     private volatile int _shardCount;
+    private readonly CodeWatch _code = new();
 
     public Scene Scene { get; } = new(new ClusterHome(folder), Environment.ProcessId);
+
+    /// <summary>Whether the nodes run a user's application.</summary>
+    public bool IsApp => Scene.Home.Nodes.Any(node => node.Spec.AppPort is not null);
 
     public RequestLog Requests { get; } = new();
 
@@ -98,7 +102,8 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             Shard = attempt.IsCutShort ? null : ShardOf(attempt.Id),
             Original = Originals.GetValueOrDefault(attempt.Id),
         }),
-        Traffic = _traffic is { } traffic ? new { traffic.State, traffic.Rate, traffic.Audit, traffic.Requests } : null,
+        Traffic = _traffic is { } traffic ? new { traffic.State, traffic.Rate, traffic.Audit, traffic.Requests, traffic.Answers } : null,
+        Code = _code.Read(Scene.Home),
         Now,
     };
 
@@ -117,8 +122,12 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         return Task.WhenAll(home.Running.Select(node => AskAsync(node, cancellation)));
     }
 
-    public Task PollGroupAsync(CancellationToken cancellation) =>
-        Groups.PollAsync(Scene, Group, Requests.Attempts is [.., var latest] ? latest : null, cancellation);
+    public Task PollGroupAsync(CancellationToken cancellation)
+    {
+        if (IsApp)
+            return Task.CompletedTask;
+        return Groups.PollAsync(Scene, Group, Requests.Attempts is [.., var latest] ? latest : null, cancellation);
+    }
 
     /// <summary>The node that ran a request's shard a moment ago, if it is known.</summary>
     public string? LastOwnerOf(string id) => watch.Shards.GetValueOrDefault(ShardOf(id) ?? "");
@@ -134,7 +143,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         var states = nodes.ToDictionary(node => node.Name, node => StateOf(node.Name, node.State), StringComparer.Ordinal);
         var links = nodes.SelectMany(node => node.Answer?.Rules ?? []).DistinctBy(rule => (rule.From, rule.To))
             .ToDictionary(rule => $"{rule.From}>{rule.To}", rule => rule.Rule, StringComparer.Ordinal);
-        Add(new ClusterFrame(Now, states, watch.Shards, watch.Members?.OldestName is { } oldest ? [oldest] : [], links));
+        Add(new ClusterFrame(Now, states, watch.Shards, watch.Coordinators, links));
         if (states.GetValueOrDefault(Scene.Preferred ?? "") is not "up")
             Scene.Preferred = states.FirstOrDefault(node => node.Value is "up").Key;
 
@@ -180,7 +189,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         try
         {
             await ReadEventsAsync(node, process, cancellation);
-            if (_shardCount == 0)
+            if (_shardCount == 0 && !IsApp)
             {
                 var overview = await NodeHttp.GetAsync<Overview>(new Uri(node.Spec.Http, "cluster/overview"), ReadTimeout, cancellation);
                 _shardCount = overview.ShardCounts.GetValueOrDefault("request");
@@ -232,7 +241,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
 
         var seconds = _seconds.AddRange(traffic.Samples.Where(sample => sample.At.ToUnixTimeMilliseconds() > last).Select(sample => new Second(
             sample.At.ToUnixTimeMilliseconds(), sample.Acknowledged, sample.Waiting, sample.Queued, sample.MedianMs, sample.MaxMs,
-            traffic.Audit)));
+            traffic.Audit, sample.Failed, sample.Wrong, traffic.Answers)));
         _seconds = seconds.RemoveRange(0, Math.Max(0, seconds.Count - KeptSeconds));
         _traffic = traffic;
     }
@@ -249,5 +258,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
 
     private sealed record LinkRule(string From, string To, string Rule);
 
-    private sealed record Second(long At, int Acknowledged, int Waiting, int Queued, double? MedianMs, double? MaxMs, TrafficAudit Audit);
+    private sealed record Second(
+        long At, int Acknowledged, int Waiting, int Queued, double? MedianMs, double? MaxMs, TrafficAudit Audit, int? Failed, int? Wrong,
+        AppAnswers? Answers);
 }

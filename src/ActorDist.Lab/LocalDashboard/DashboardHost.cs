@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorDist.Dashboard.Page;
+using ActorDist.Lab.Applications;
 using ActorDist.Lab.Stage;
 using ActorDist.Node.Page;
 using Microsoft.AspNetCore.Builder;
@@ -26,6 +27,8 @@ internal static class DashboardHost
         {
             var overview = await WholeOverview.OfAsync(recorder.Scene, http.Request.QueryString.ToString(), http.RequestAborted);
             overview["features"]!.AsArray().Add((JsonNode)"lab");
+            if (recorder.IsApp)
+                overview["features"]!.AsArray().Add((JsonNode)"faults");
             // Clear the nodes' addresses, so that the page never switches away from this server.
             overview["doors"] = new JsonArray();
             await StageJson.WriteAsync(http, overview);
@@ -43,12 +46,18 @@ internal static class DashboardHost
         app.MapPost("/lab/partition", http => StageJson.DoAsync(
             http, () => buttons.PartitionAsync($"{http.Request.Query["nodes"]}".Split(','))));
         app.MapDelete("/lab/partition", http => StageJson.DoAsync(http, buttons.HealAsync));
-        app.MapPost("/lab/traffic", http => StageJson.DoAsync(http, () => buttons.StartTrafficAsync($"{http.Request.Query["rate"]}")));
+        app.MapPost("/lab/traffic", http => StageJson.DoAsync(
+            http, () => buttons.StartTrafficAsync($"{http.Request.Query["rate"]}", PlanOf(http))));
         app.MapDelete("/lab/traffic", http => StageJson.DoAsync(http, buttons.StopTrafficAsync));
         app.MapGet("/lab/servers", async http =>
             await StageJson.WriteAsync(http, await ServerPanel.ReadAsync(recorder.Scene.Home, http.RequestAborted)));
+        if (recorder.IsApp)
+            AppRoutes.Map(app, recorder, buttons);
         return app;
     }
+
+    private static TrafficPlan PlanOf(HttpContext http) =>
+        new() { Routes = [.. http.Request.Query["route"].OfType<string>()], Expect = http.Request.Query["expect"] };
 
     private static bool Waits(HttpContext http) => $"{http.Request.Query["wait"]}" is not "false";
 

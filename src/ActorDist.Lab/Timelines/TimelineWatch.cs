@@ -24,14 +24,21 @@ internal sealed class TimelineWatch : IAsyncDisposable
     private readonly ClusterHome _home;
     private readonly TimeSpan _interval;
     private readonly string[] _avoided;
+    private readonly AppFeed? _appFeed;
     private DateTimeOffset _lastFaultAt;
     private long _updatedAt;
     private NodeProcess? _witness;
     private string _position = "";
     private Task _following = Task.CompletedTask;
 
-    private TimelineWatch(ClusterHome home, TimeSpan interval, string[] avoided) =>
-        (_home, _interval, _avoided, _lastFaultAt) = (home, interval, avoided, _startedAt.AddTicks(-1));
+    private TimelineWatch(ClusterHome home, TimeSpan interval, string[] avoided)
+    {
+        _home = home;
+        _interval = interval;
+        _avoided = avoided;
+        _lastFaultAt = _startedAt.AddTicks(-1);
+        _appFeed = home.Nodes.Any(node => node.Spec.AppPort is not null) ? new AppFeed(home.Folder) : null;
+    }
 
     /// <summary>The steps from the start until a second ago, ordered by time.</summary>
     public IReadOnlyList<TimelineStep> Steps
@@ -59,13 +66,16 @@ internal sealed class TimelineWatch : IAsyncDisposable
     /// <summary>Null while no member answers.</summary>
     public MembersView? Members { get; private set; }
 
+    /// <summary>The nodes that run a shard coordinator, as far as they are known.</summary>
+    public IReadOnlyList<string> Coordinators => _appFeed?.Coordinators ?? (Members?.OldestName is { } oldest ? [oldest] : []);
+
     /// <summary>Reads the present state, then follows the cluster until disposed, through nodes other than the avoided ones.</summary>
     public static async Task<TimelineWatch> StartAsync(
         ClusterHome home, TimeSpan interval, CancellationToken cancellation, params string[] avoided)
     {
         var watch = new TimelineWatch(home, interval, avoided);
         await watch.PollAsync(cancellation);
-        watch._following = watch.FollowAsync(watch._stop.Token);
+        watch._following = watch._appFeed is null ? watch.FollowAsync(watch._stop.Token) : watch.KeepPollingAsync(watch._stop.Token);
         return watch;
     }
 
@@ -118,6 +128,15 @@ internal sealed class TimelineWatch : IAsyncDisposable
         }
     }
 
+    private async Task KeepPollingAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            await Task.Delay(_interval, stop);
+            await PollAsync(stop);
+        }
+    }
+
     private async Task PollAsync(CancellationToken cancellation)
     {
         var view = _witness is { State: NodeState.Running } ? await Witness.MembersAsync(_witness, cancellation) : null;
@@ -128,6 +147,12 @@ internal sealed class TimelineWatch : IAsyncDisposable
         }
 
         Members = view;
+        if (_appFeed is not null)
+        {
+            await PollApplicationAsync(_appFeed, view, cancellation);
+            return;
+        }
+
         if (_witness is not null && view is not null && (Shards.Count == 0 || Stopwatch.GetElapsedTime(_updatedAt) > QuietTime))
             await ListAsync(_witness, view, cancellation);
         lock (_gate)
@@ -137,13 +162,31 @@ internal sealed class TimelineWatch : IAsyncDisposable
         }
     }
 
+    private async Task PollApplicationAsync(AppFeed feed, MembersView? view, CancellationToken cancellation)
+    {
+        var lines = await feed.PollAsync(view, cancellation);
+        lock (_gate)
+        {
+            // The first poll reads the present state. All later changes come as events.
+            if (_updatedAt == 0)
+                _timeline.Know(view?.Members.Where(each => each.IsUp).Select(each => each.Name) ?? [], Coordinator(), feed.Owners);
+            _updatedAt = Stopwatch.GetTimestamp();
+            foreach (var line in lines.Where(line => line.Time >= _startedAt))
+                _timeline.Add(line);
+            _timeline.Oldest = Coordinator();
+            Advance();
+        }
+
+        string? Coordinator() => feed.Coordinators is [var first, ..] ? first : null;
+    }
+
     private async Task ListAsync(NodeProcess witness, MembersView view, CancellationToken cancellation)
     {
         _updatedAt = Stopwatch.GetTimestamp();
 
         // List the shards only if all members can answer, because the query would wait seconds for a silent one.
         var canList = view.Unreachable.Count == 0 && _home.Nodes.Except(_home.Running).All(node => view.Member(node.Name) is null);
-        var homes = canList && await Witness.ShardsAsync(witness, cancellation) is { } shards ? ShardHomes.Of(shards) : null;
+        var homes = canList && await Witness.ShardsAsync(_home, witness, cancellation) is { } shards ? ShardHomes.Of(shards) : null;
         lock (_gate)
         {
             ReadFaults();

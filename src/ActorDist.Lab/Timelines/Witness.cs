@@ -19,8 +19,15 @@ internal static class Witness
     public static Task<MembersView?> MembersAsync(NodeProcess node, CancellationToken cancellation) =>
         OrNullAsync(node.Client.MembersAsync(cancellation));
 
-    public static Task<ShardsView?> ShardsAsync(NodeProcess node, CancellationToken cancellation) =>
-        OrNullAsync(node.Client.ShardsAsync(cancellation));
+    /// <summary>The request shards, or the shards of all of an application's regions.</summary>
+    public static async Task<ShardsView?> ShardsAsync(ClusterHome home, NodeProcess node, CancellationToken cancellation)
+    {
+        if (home.Spec.App is null)
+            return await OrNullAsync(node.Client.ShardsAsync(cancellation));
+
+        var reports = await Task.WhenAll(home.Running.Select(each => AppReport.ReadAsync(each.Spec.Http, cancellation)));
+        return new ShardsView(reports.All(report => report is not null), [.. reports.OfType<AppReport>().Select(each => each.AllShards())]);
+    }
 
     public static Task<PhiView?> PhiAsync(NodeProcess node, CancellationToken cancellation) =>
         OrNullAsync(node.Client.PhiAsync(cancellation));

@@ -1,7 +1,9 @@
+using System.Text.Json.Serialization;
+
 namespace ActorDist.Lab.Traffic;
 
 /// <summary>A traffic run, as the terminal and the dashboard show it.</summary>
-/// <param name="State">running, auditing or ended.</param>
+/// <param name="State">running, then auditing (ending for an application), then ended.</param>
 /// <param name="StartedAt">When it began.</param>
 /// <param name="Rate">The chosen number of requests per second.</param>
 /// <param name="Audit">The audit so far. It is final once the run has ended.</param>
@@ -13,7 +15,11 @@ internal sealed record TrafficStatus(
     int Rate,
     TrafficAudit Audit,
     IReadOnlyList<TrafficSample> Samples,
-    IReadOnlyList<TrafficRequest> Requests);
+    IReadOnlyList<TrafficRequest> Requests)
+{
+    /// <summary>The totals of the traffic to an application. Null for ActorDist nodes.</summary>
+    public AppAnswers? Answers { get; init; }
+}
 
 /// <summary>
 /// The second that ends at <c>At</c>. A latency runs from a request's first attempt to its acknowledgement. <c>Queued</c> counts those of
@@ -21,7 +27,16 @@ internal sealed record TrafficStatus(
 /// </summary>
 internal sealed record TrafficSample(
     DateTimeOffset At, int Sent, int Acknowledged, int Waiting, int Retries, double? MedianMs, double? MaxMs, int Skipped = 0,
-    int Queued = 0);
+    int Queued = 0)
+{
+    /// <summary>The requests to an application that ended without a 2xx status.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Failed { get; init; }
+
+    /// <summary>Those whose answer lacked the expected text.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Wrong { get; init; }
+}
 
 /// <summary>The auditor's result.</summary>
 /// <param name="Verdict">held, violated or unknown.</param>

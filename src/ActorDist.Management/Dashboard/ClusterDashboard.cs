@@ -62,7 +62,15 @@ public sealed class ClusterDashboard : IExtension
             throw new ConfigurationException("ClusterDashboardOptions.PbmToken is blank. Set a secret, or null to require none.");
         var dashboard = system.WithExtension<ClusterDashboard, Provider>();
         if (Interlocked.Exchange(ref dashboard._started, 1) == 1)
-            throw new InvalidOperationException("The dashboard was already started. Add it once per actor system.");
+        {
+            // The lab starts it too, because it cannot know whether the application will.
+            return LaunchedNode.Current is not null
+                ? dashboard
+                : throw new InvalidOperationException("The dashboard was already started. Add it once per actor system.");
+        }
+
+        if (LaunchedNode.Current is { } launched)
+            options = options.ForLab(launched.Find(dashboard._cluster.SelfAddress)?.PbmPort, launched.Palettes);
 
         system.Settings.InjectTopLevelFallback($$"""
             akka.actor.serializers.actordist-overview = "{{typeof(OverviewSerializer).AssemblyQualifiedName}}"
@@ -133,12 +141,19 @@ public sealed class ClusterDashboard : IExtension
         system.Log.Info("pbm is listening. Try: pbm {0} cluster show", PbmEndPoint);
     }
 
-    /// <summary>Other members are listed without a port, so that <c>pbm --all</c> reports them as not reached.</summary>
+    /// <summary>A member whose port is unknown is listed without one, so that <c>pbm --all</c> reports it as not reached.</summary>
     private IReadOnlyList<CommandNode> PbmNodes() =>
     [
         .. _cluster.State.Members.Select(member => new CommandNode(
-            NameOf(member), member.Address.ToString(), member.Address.Equals(_cluster.SelfAddress) ? $"{PbmEndPoint}" : "")),
+            NameOf(member), member.Address.ToString(), PbmAddressOf(member.Address))),
     ];
+
+    private string PbmAddressOf(Address member)
+    {
+        if (member.Equals(_cluster.SelfAddress))
+            return $"{PbmEndPoint}";
+        return LaunchedNode.Current?.Find(member) is { } node ? $"{IPAddress.Loopback}:{node.PbmPort}" : "";
+    }
 
     private sealed class Provider : ExtensionIdProvider<ClusterDashboard>
     {

@@ -19,4 +19,13 @@ public sealed class ClusterDashboardOptions
 
     /// <summary>Additional palettes. <see cref="AllowChanges"/> does not restrict them.</summary>
     public IList<CommandPaletteHandler> Palettes { get; } = [];
+
+    /// <summary>The options of a node in the lab's local cluster. It keeps the application's token and palettes.</summary>
+    internal ClusterDashboardOptions ForLab(int? port, IEnumerable<CommandPaletteHandler> labPalettes)
+    {
+        var options = new ClusterDashboardOptions { PbmPort = port, PbmToken = PbmToken, AllowChanges = true };
+        foreach (var handler in Palettes.Concat(labPalettes).DistinctBy(each => each.Palette.ModuleName, StringComparer.Ordinal))
+            options.Palettes.Add(handler);
+        return options;
+    }
 }

@@ -20,5 +20,5 @@ internal static class MemberNames
     public static string Of(ClusterEvent.CurrentClusterState state, Address address) =>
         state.Members.FirstOrDefault(member => member.Address.Equals(address)) is { } found ? Of(found) : FromAddress(address);
 
-    public static string FromAddress(Address address) => $"{address.Host}:{address.Port}";
+    public static string FromAddress(Address address) => LaunchedNode.Current?.Find(address)?.Name ?? $"{address.Host}:{address.Port}";
 }

@@ -9,7 +9,9 @@ internal sealed class Timeline
     /// <summary>The families of events that it reads, apart from <see cref="FaultCommands.EventKind"/>.</summary>
     public const string EventKinds = "member,crash,phi,shard";
 
-    private const string Region = "request/";
+    /// <summary>Begins the subject of the shard events that it reads.</summary>
+    public const string Region = "request/";
+
     private const int MaxSteps = 500;
 
     /// <summary>How much later than its effect a cause may be recorded.</summary>

@@ -14,7 +14,8 @@ internal sealed partial class SavedRunPage(params Assembly[] assemblies)
     public const string ContentType = "text/html; charset=utf-8";
 
     private const string Entry = "replay.js";
-    private static readonly string[] Styles = ["uplot.css", "page.css", "player.css", "layers.css", "cluster.css", "scaling.css"];
+    private static readonly string[] Styles =
+        ["uplot.css", "page.css", "player.css", "layers.css", "cluster.css", "scaling.css", "application.css"];
 
     /// <summary>The page around a run.</summary>
     /// <param name="json">The run, with every angle bracket escaped. <c>save.js</c> replaces the default.</param>

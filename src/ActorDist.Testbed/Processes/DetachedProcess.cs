@@ -16,19 +16,22 @@ internal static class DetachedProcess
         exec "$@"
         """;
 
-    /// <summary>Starts it; its output is appended to a file.</summary>
+    /// <summary>The folder of the .NET installation in use.</summary>
+    public static string RuntimeRoot => Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../.."));
+
+    /// <summary>Starts it; its output is appended to a file. <paramref name="prepare"/> may set its environment and directory.</summary>
     /// <returns>The started process, for its exit code while this process lives.</returns>
-    public static Process Start(string executable, IEnumerable<string> arguments, string outputFile)
+    public static Process Start(string executable, IEnumerable<string> arguments, string outputFile, Action<ProcessStartInfo>? prepare = null)
     {
         string[] words = OperatingSystem.IsWindows()
             ? [executable, .. arguments]
             : ["/bin/sh", "-c", Launcher, "sh", outputFile, executable, .. arguments];
         var start = new ProcessStartInfo(words[0], words[1..]) { UseShellExecute = false };
         UseOwnRuntime(start);
+        prepare?.Invoke(start);
         return OperatingSystem.IsWindows() ? LoggedProcess.Start(start, outputFile).Process : Process.Start(start)!;
     }
 
     /// <summary>A .NET executable searches only the default locations for the runtime, so this points it to the one in use.</summary>
-    public static void UseOwnRuntime(ProcessStartInfo start) =>
-        start.Environment.TryAdd("DOTNET_ROOT", Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../..")));
+    public static void UseOwnRuntime(ProcessStartInfo start) => start.Environment.TryAdd("DOTNET_ROOT", RuntimeRoot);
 }

@@ -38,6 +38,17 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     /// <summary>The executable of another product version, or null for the current one.</summary>
     public string? Program { get; init; }
 
+    /// <summary>
+    /// The HTTP port of a user's application, or null for an ActorDist node. The lab's agent in that process then serves
+    /// <see cref="HttpPort"/>, and <see cref="Http2Port"/> is 0.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? AppPort { get; init; }
+
+    /// <summary>The base of the application's own routes, or null for an ActorDist node.</summary>
+    [JsonIgnore]
+    public Uri? AppHttp => AppPort is { } port ? new Uri($"http://{Host}:{port}/") : null;
+
     /// <summary>The remoting address as HOST:PORT, which others name as a seed.</summary>
     [JsonIgnore]
     public string Address => $"{PublicHost ?? Host}:{Port}";
@@ -56,7 +67,7 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
 
     /// <summary>All its listening ports.</summary>
     [JsonIgnore]
-    public IReadOnlyList<int> Ports => [Port, HttpPort, Http2Port, PbmPort];
+    public IReadOnlyList<int> Ports => [Port, HttpPort, AppPort ?? Http2Port, PbmPort];
 
     private string Scheme => Tls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
 
@@ -74,4 +85,7 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     /// <summary>Creates a node spec with ports that are currently free.</summary>
     public static NodeSpec WithFreePorts(int number) =>
         new($"n{number}", FreePorts.Next(), FreePorts.Next(), FreePorts.Next(), FreePorts.Next());
+
+    /// <summary>The same ports for an application. It gets the HTTP port that users know, and the agent gets the other one.</summary>
+    public NodeSpec ForApplication() => this with { AppPort = HttpPort, HttpPort = Http2Port, Http2Port = 0 };
 }

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace ActorDist.Testbed.Processes;
 
 /// <summary>Starts, inspects and signals processes. All platform differences are behind this class.</summary>
@@ -14,9 +16,14 @@ internal abstract class ProcessTable
 
     /// <summary>Starts a program that outlives this process.</summary>
     /// <returns>Its identity, or null if it is gone already, and a function that reads its exit code after it has ended.</returns>
-    public virtual (ProcessIdentity? Identity, Func<int> ExitCode) Start(string executable, string[] arguments, string outputFile)
+    public virtual (ProcessIdentity? Identity, Func<int> ExitCode) Start(string executable, string[] arguments, string outputFile) =>
+        StartReal(executable, arguments, outputFile, prepare: null);
+
+    /// <summary>Like <see cref="Start"/>, with its own environment or working directory. The simulator cannot run such a program.</summary>
+    public (ProcessIdentity? Identity, Func<int> ExitCode) StartReal(
+        string executable, string[] arguments, string outputFile, Action<ProcessStartInfo>? prepare)
     {
-        var process = DetachedProcess.Start(executable, arguments, outputFile);
+        var process = DetachedProcess.Start(executable, arguments, outputFile, prepare);
         return (Find(process.Id), ExitCode);
 
         int ExitCode()

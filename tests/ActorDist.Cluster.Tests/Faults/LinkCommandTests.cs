@@ -1,5 +1,5 @@
-using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Faults.Links;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Faults;

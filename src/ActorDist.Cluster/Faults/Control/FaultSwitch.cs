@@ -5,6 +5,7 @@ using ActorDist.Cluster.Faults.Processes;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Core;
 using ActorDist.Faults;
+using ActorDist.Faults.Links;
 using Microsoft.Extensions.Logging;
 
 namespace ActorDist.Cluster.Faults.Control;

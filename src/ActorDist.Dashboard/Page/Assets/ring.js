@@ -121,12 +121,14 @@ function drawTiles(layout, shards) {
   return shards.map((shard, i) => {
     if (!corners[i]) return null;
     const { x, y } = corners[i];
-    const isNumbered = size > 16 && shard.id.length < 3 && layout.places.size < 10;
+    // The lab names an application's shards REGION/ID.
+    const label = shard.id.slice(shard.id.lastIndexOf('/') + 1);
+    const isNumbered = size > 16 && label.length < 3 && layout.places.size < 10;
     return h('g', {
       class: `shard ${shard.look}${shard.isFollowed ? ' followed' : ''}`, 'data-shard': shard.id, 'data-owner': shard.node,
       style: `transform: translate(${x}px, ${y}px)`,
     },
     h('rect', { width: size, height: size, rx: size / (shard.look === 'moved' ? 2 : 6) }),
-    isNumbered && h('text', { class: size < 24 && 'small', x: size / 2, y: size * 0.7, 'font-size': size * 0.56 }, shard.id));
+    isNumbered && h('text', { class: size < 24 && 'small', x: size / 2, y: size * 0.7, 'font-size': size * 0.56 }, label));
   });
 }

@@ -1,3 +1,4 @@
+import { ApplicationView } from './application.js';
 import { Faults } from './faults.js';
 import { Follower } from './follow.js';
 import { GossipRecord } from './gossip.js';
@@ -24,6 +25,7 @@ export class ClusterView {
   #scaling = new ScalingButtons(() => this.#rewind.go(Infinity));
   #faults;
   #follower;
+  #application;
   #layers;
 
   /** @param {import('./source.js').Source} source @param {import('./connection.js').Connection} connection */
@@ -34,6 +36,7 @@ export class ClusterView {
     this.#layers = this.#createLayers();
     this.#faults = new Faults(source, connection, () => this.#rewind.go(Infinity));
     this.#follower = new Follower(source, connection);
+    this.#application = new ApplicationView(source, () => this.#rewind.go(Infinity));
     find('#save').onclick = () => this.#save();
     addEventListener('hashchange', () => document.body.dataset.shows === 'cluster' && this.draw());
     whileShown(['cluster'], 100, async () => this.#pollLayer());
@@ -61,6 +64,7 @@ export class ClusterView {
       offersButtons: source.isLab && !source.problem && !this.#scaling.isBusy,
     });
     this.#scaling.draw(source, next);
+    this.#application.draw(next);
   }
 
   get #running() {

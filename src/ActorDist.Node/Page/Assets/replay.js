@@ -53,8 +53,8 @@ const observationsOf = spans => Object.assign(new Observations(), { spans: new M
 
 /** @param {SavedRun} saved */
 function play(saved) {
-  const { shardCount, isLab = true, replicaSets = [], writes = [] } = saved;
-  const run = Object.assign(new Run(), { shardCount, isLab, replicaSets, writes });
+  const { shardCount, isLab = true, replicaSets = [], writes = [], application = '' } = saved;
+  const run = Object.assign(new Run(), { shardCount, isLab, replicaSets, writes, application });
   run.take(saved.history);
   const gossip = new GossipRecord(() => Promise.reject(new Error('A saved run asks no node.')));
   gossip.views = observationsOf(saved.views ?? []);

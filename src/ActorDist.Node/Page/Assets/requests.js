@@ -7,7 +7,7 @@ import { isRepair } from './steps.js';
 // Throughput and latency, with the faults marked.
 
 /** @typedef {import('./run.js').Second} Second */
-/** @typedef {'acknowledged' | 'waiting' | 'medianMs' | 'maxMs'} Field */
+/** @typedef {'acknowledged' | 'waiting' | 'failed' | 'medianMs' | 'maxMs'} Field */
 
 const [shortestSpan, longestSpan, lead] = [40_000, 300_000, 15_000];
 /** Samples that are further apart belong to different runs. */
@@ -19,7 +19,7 @@ const charts = new Map();
 export const secondAt = (seconds, time) => seconds.findLast(({ at }) => at <= time && time - at < longestGap);
 
 /** @param {import('./run.js').Run} run @param {number} time */
-export function drawRequests({ seconds, steps, now, isLab }, time) {
+export function drawRequests({ seconds, steps, now, isLab, application }, time) {
   const faults = steps.filter(step => step.isFault);
   // The time axis moves in whole seconds, because each move redraws both charts.
   const range = rangeOf(faults.findLast(step => !isRepair(step))?.at ?? 0, time, Math.ceil(now / 1000) * 1000);
@@ -34,8 +34,15 @@ export function drawRequests({ seconds, steps, now, isLab }, time) {
   const { acknowledged, waiting, queued, medianMs, maxMs } = secondAt(seconds, Math.min(time, now)) ?? {};
   find('#latency').hidden = !isLab;
   const unsent = queued ? `, ${queued} of them unsent` : '';
-  drawCaption('#throughput', 'Requests', `${acknowledged?.toFixed(0) ?? '–'} answered/s`, `${waiting ?? '–'} waiting${unsent}`);
-  drawChart(find('#throughput div'), samples, ['acknowledged', 'waiting'], range, marks, String);
+  if (application) {
+    const bad = samples.map(second => ({ ...second, failed: (second.failed ?? 0) + (second.wrong ?? 0) }));
+    const failures = `${secondAt(bad, Math.min(time, now))?.failed ?? '–'} failed or wrong/s`;
+    drawCaption('#throughput', 'Requests', `${acknowledged ?? '–'} succeeded/s`, `${waiting ?? '–'} waiting`, failures);
+    drawChart(find('#throughput div'), bad, ['acknowledged', 'waiting', 'failed'], range, marks, String);
+  } else {
+    drawCaption('#throughput', 'Requests', `${acknowledged?.toFixed(0) ?? '–'} answered/s`, `${waiting ?? '–'} waiting${unsent}`);
+    drawChart(find('#throughput div'), samples, ['acknowledged', 'waiting'], range, marks, String);
+  }
   drawCaption('#latency', 'Latency', `median ${durationOf(medianMs)}`, `slowest ${durationOf(maxMs)}`);
   drawChart(find('#latency div'), samples, ['medianMs', 'maxMs'], range, marks, durationOf);
 }
@@ -53,8 +60,11 @@ function rangeOf(faultAt, time, now) {
 }
 
 /** @param {string} figure @param {string} title @param {string} solid @param {string} dashed */
-function drawCaption(figure, title, solid, dashed) {
-  render(find(`${figure} figcaption`), [h('b', {}, title), h('span', { class: 'solid' }, solid), h('span', { class: 'dashed' }, dashed)]);
+function drawCaption(figure, title, solid, dashed, failures = '') {
+  render(find(`${figure} figcaption`), [
+    h('b', {}, title), h('span', { class: 'solid' }, solid), h('span', { class: 'dashed' }, dashed),
+    failures && h('span', { class: 'failures' }, failures),
+  ]);
 }
 
 /**
@@ -64,7 +74,7 @@ function drawCaption(figure, title, solid, dashed) {
 function drawChart(place, samples, fields, [min, max], marks, format) {
   const size = { width: place.clientWidth, height: place.clientHeight };
   if (size.width === 0) return;
-  const chart = charts.get(place) ?? createChart(place, size, format);
+  const chart = charts.get(place) ?? createChart(place, size, format, fields.length);
   render(chart.marks, marks);
   const state = JSON.stringify([size, min, max, samples.length, colourOf('--accent')()]);
   if (state === chart.drawn) return;
@@ -79,8 +89,11 @@ function drawChart(place, samples, fields, [min, max], marks, format) {
 /** @param {string} name */
 const colourOf = name => () => getComputedStyle(document.documentElement).getPropertyValue(name);
 
-/** @param {HTMLElement} place @param {{ width: number, height: number }} size @param {(value: number) => string} format */
-function createChart(place, size, format) {
+/**
+ * @param {HTMLElement} place @param {{ width: number, height: number }} size @param {(value: number) => string} format
+ * @param {number} lines
+ */
+function createChart(place, size, format, lines) {
   /** @type {(label: (value: number) => string) => object} */
   const axis = label => ({
     stroke: colourOf('--quiet'), grid: { stroke: colourOf('--line'), width: 0.5 }, ticks: { show: false }, gap: 3, font: '12px sans-serif',
@@ -94,8 +107,11 @@ function createChart(place, size, format) {
       { ...axis(clockOf), gap: 7, size: 21, space: 90, incrs: [10_000, 15_000, 30_000, 60_000, 120_000] },
       { ...axis(format), size: 50, space: 18 },
     ],
-    series: [{}, { ...line, stroke: colourOf('--accent') }, { ...line, stroke: colourOf('--warn'), dash: [5, 3] }],
-  }, [[], [], []], place);
+    series: [
+      {}, { ...line, stroke: colourOf('--accent') }, { ...line, stroke: colourOf('--warn'), dash: [5, 3] },
+      { ...line, stroke: colourOf('--bad') },
+    ].slice(0, lines + 1),
+  }, Array.from({ length: lines + 1 }, () => []), place);
   const chart = { plot, marks: plot.over.appendChild(Object.assign(document.createElement('div'), { className: 'marks' })), drawn: '' };
   charts.set(place, chart);
   return chart;

@@ -5,16 +5,19 @@ import { Histories } from './history.js';
 /** @typedef {{ verdict: string, sentence: string, acknowledged: number, checked: number, lost: number, repeated: number }} Audit */
 /**
  * @typedef {{ at: number, acknowledged: number, waiting: number, queued?: number, medianMs?: number, maxMs?: number,
- *   audit?: Audit }} Second
+ *   audit?: Audit, failed?: number, wrong?: number, answers?: Answers }} Second
  */
 /**
  * @typedef {{ id: string, sentAt: string, answeredAt?: string, owner?: string, bypassedOwner?: boolean,
  *   attempts: { at: string, via: string, outcome: string }[] }} TrafficRequest
  */
-/** @typedef {{ state: string, rate: number, audit: Audit, requests: TrafficRequest[] }} Traffic */
+/** @typedef {{ state: string, rate: number, audit: Audit, requests: TrafficRequest[], answers?: Answers }} Traffic */
+/** @typedef {import('./answers.js').Answers} Answers */
+/** @typedef {{ oldNodes: string[], restart: string, app: { name: string, routes: string[], addresses: Record<string, string> } | null }} Code */
 /**
  * @typedef {{ now: number, frames: import('./history.js').Frame[], seconds: Second[], steps: import('./steps.js').Step[],
- *   traffic: Traffic | null, attempts?: import('./attempts.js').Attempt[], groups?: import('./fleet.js').GroupFrame[] }} History
+ *   traffic: Traffic | null, attempts?: import('./attempts.js').Attempt[], groups?: import('./fleet.js').GroupFrame[],
+ *   code?: Code }} History
  * The lab's answer to /lab/history, and the main part of a saved run.
  */
 
@@ -42,6 +45,10 @@ export class Run {
   now = Date.now();
   /** Whether the lab recorded it. Only the lab sees the cloud, single requests and the generated traffic. */
   isLab = false;
+  /** The name of the user's application that the nodes run, or '' for ActorDist nodes. */
+  application = '';
+  /** What the lab knows about the nodes' program. @type {Code | undefined} */
+  code;
 
   get history() { return this.histories.of('request'); }
 
@@ -55,10 +62,11 @@ export class Run {
   replicasAt(time) { return this.replicaSets.findLast(({ at }) => at <= time)?.names ?? []; }
 
   /** Appends the frames, seconds and groups, and replaces the rest. @param {History} history */
-  take({ now, frames, seconds, steps, traffic, attempts = [], groups = [] }) {
+  take({ now, frames, seconds, steps, traffic, attempts = [], groups = [], code }) {
     for (const frame of frames) this.history.add(frame);
     this.seconds = [...this.seconds, ...seconds].slice(-keptSeconds);
     this.groups = [...this.groups, ...groups].slice(-keptGroupFrames);
-    Object.assign(this, { now, steps, traffic, attempts });
+    Object.assign(this, { now, steps, traffic, attempts, code });
+    if (code) this.application = code.app?.name ?? '';
   }
 }

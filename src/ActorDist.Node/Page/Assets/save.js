@@ -6,6 +6,7 @@
  * @typedef {object} SavedRun It holds only what is drawn, so it has no token or local path.
  * @property {import('./run.js').History} history
  * @property {number} shardCount
+ * @property {string} [application]
  * @property {boolean} [isLab] true if absent
  * @property {import('./run.js').Run['replicaSets']} [replicaSets]
  * @property {import('./steps.js').Step[]} [writes]
@@ -33,6 +34,7 @@ export async function saveRun(run, gossip, keys) {
   const saved = {
     history: { now, frames: run.history.frames, seconds, steps, traffic: traffic && { ...traffic, requests: [] }, attempts, groups },
     shardCount, isLab, replicaSets, writes, keys,
+    application: run.application,
     views: [...gossip.views.spans],
     detectors: [...gossip.detectors.spans],
   };

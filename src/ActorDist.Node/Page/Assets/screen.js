@@ -1,3 +1,4 @@
+import { drawAnswers, narrateApplication } from './answers.js';
 import { attemptsAt, stepsOfAttempts } from './attempts.js';
 import { drawAudit } from './audit.js';
 import { drawFleet } from './fleet.js';
@@ -51,7 +52,8 @@ export class Screen {
     const moment = run.at(time);
     const layer = this.tabs.current;
     const showsShards = layer === 'cluster';
-    const { fact, next, attempt } = narrate(run, moment, time);
+    const { fact, next, attempt } = run.application ? narrateApplication(run, time) : narrate(run, moment, time);
+    document.body.classList.toggle('application', run.application !== '');
     const suggested = showsShards && scene.offersButtons && this.#rewind.isLive ? next : undefined;
     find('#screen').dataset.layer = layer;
     render(find('#layers'), [this.tabs.draw(), drawReplicaCount(run.replicasAt(time), moment)]);
@@ -111,7 +113,8 @@ export class Screen {
     render(find('#legend'), [drawLegend(moment.shards, run.shardCount)]);
     render(find('#fleet'), drawFleet(run.groups, time));
     if (find('#traffic').hidden) return;
-    drawAudit(run, time);
+    if (run.application) drawAnswers(run, time);
+    else drawAudit(run, time);
     drawRequests(run, time);
   }
 
@@ -150,7 +153,7 @@ export class Screen {
       this.#rewind.go(attempts.find(attempt => attempt.at === at)?.endedAt ?? effect?.at ?? at);
     };
     const list = find('#steps');
-    const hint = this.#run.isLab ? 'Requests and faults appear here, from this page, pbm or HTTP.' : 'Faults appear here.';
+    const hint = this.#run.isLab && !this.#run.application ? 'Requests and faults appear here, from this page, pbm or HTTP.' : 'Faults appear here.';
     render(list, steps.length > 0 ? drawSteps(steps, time, history.start, show) : [h('li', { class: 'quiet' }, hint)]);
     showNewest(list);
   }

@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Faults.Links;
 
-namespace ActorDist.Cluster.Faults.Control;
+namespace ActorDist.Faults.Links;
 
 /// <summary>Puts the link rules of one command into words. Every node gets all rules of a command, so all choose the same words.</summary>
 internal static class LinkCommand

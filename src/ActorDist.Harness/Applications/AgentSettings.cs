@@ -1,0 +1,24 @@
+namespace ActorDist.Harness.Applications;
+
+/// <summary>What the launcher tells its agent in an application's process.</summary>
+/// <param name="Home">The cluster's folder.</param>
+/// <param name="Node">The node's name.</param>
+/// <param name="Seeds">The nodes to join, each HOST:PORT. Only the process knows the name of its actor system.</param>
+/// <param name="Hocon">The user's roles and settings.</param>
+internal sealed record AgentSettings(string Home, string Node, IReadOnlyList<string> Seeds, string Hocon)
+{
+    /// <summary>The environment variable that holds these settings as JSON.</summary>
+    public const string Variable = "ACTORDIST_AGENT";
+
+    /// <summary>The environment variable from which an application without Akka.Hosting reads its overrides.</summary>
+    public const string HoconVariable = "ACTORDIST_HOCON";
+
+    /// <summary>Begins the agent's first line in the log of each start.</summary>
+    public const string StartLine = "ActorDist starts";
+
+    /// <summary>Begins the line that the agent logs when an actor system has taken its settings.</summary>
+    public const string FoundLine = "ActorDist found the actor system";
+
+    public const string SetupAdvice = "No actor system has taken the launcher's settings. Without Akka.Hosting, add before ActorSystem.Create: "
+        + $"config = ConfigurationFactory.ParseString(Environment.GetEnvironmentVariable(\"{HoconVariable}\") ?? \"\").WithFallback(config);";
+}

@@ -1,0 +1,34 @@
+using System.Text.RegularExpressions;
+
+namespace ActorDist.Harness.Applications;
+
+/// <summary>Finds the cause of a failed start in an application's output, which may end with a long stack trace or a shutdown.</summary>
+internal static partial class AppLog
+{
+    private const int ShownErrors = 6;
+    private const int ShownLines = 6;
+
+    /// <summary>The first errors of the latest start, then its last lines. If Akka never took the launcher's settings, also the fix.</summary>
+    public static IEnumerable<string> Explain(IReadOnlyList<string> log)
+    {
+        var start = log.ToList().FindLastIndex(line => line.StartsWith(AgentSettings.StartLine, StringComparison.Ordinal));
+        var lines = log.Skip(start + 1).Where(line => !Frame().IsMatch(line)).ToList();
+        var errors = lines.SkipLast(ShownLines).Where(line => Error().IsMatch(line)).Distinct(StringComparer.Ordinal).Take(ShownErrors);
+        var shown = errors.ToList();
+        if (shown.Count > 0)
+            shown.Add("...");
+        shown.AddRange(lines.TakeLast(ShownLines));
+
+        var hasOwnSettings = lines.Exists(line => line.Contains("remoting", StringComparison.OrdinalIgnoreCase))
+            && !lines.Exists(line => line.StartsWith(AgentSettings.FoundLine, StringComparison.Ordinal));
+        if (start >= 0 && hasOwnSettings)
+            shown.Add(AgentSettings.SetupAdvice);
+        return shown;
+    }
+
+    [GeneratedRegex(@"^\s*(?:at \S+\(|--- End of |$)", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Frame();
+
+    [GeneratedRegex(@"Exception\b|^(?:fail|crit): |\b(?:ERROR|ERR|FTL)\b", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Error();
+}

@@ -1,0 +1,20 @@
+using System.Text.Json.Serialization;
+
+namespace ActorDist.Harness.Applications;
+
+/// <summary>The user's application that a cluster runs instead of ActorDist nodes.</summary>
+/// <param name="Builds">The latest build of each project. The nodes take turns: n1 runs the first, n2 the second, and so on.</param>
+/// <param name="Arguments">Passed after those of the project's <c>actordist.json</c>.</param>
+/// <param name="Variables">Environment variables, each <c>NAME=VALUE</c>.</param>
+/// <param name="Roles">Each <c>NODE=ROLE,ROLE</c>. A node that is not listed keeps the application's own roles.</param>
+internal sealed record AppSpec(
+    IReadOnlyList<AppBuild> Builds, IReadOnlyList<string> Arguments, IReadOnlyList<string> Variables, IReadOnlyList<string> Roles)
+{
+    /// <summary>The folder in the cluster's home that all nodes may use, such as for a SQLite journal.</summary>
+    public const string SharedFolder = "app-shared";
+
+    [JsonIgnore]
+    public string Name => string.Join(", ", Builds.Select(build => build.Name).Distinct(StringComparer.Ordinal));
+
+    public AppBuild BuildOf(int nodeNumber) => Builds[(nodeNumber - 1) % Builds.Count];
+}

@@ -1,0 +1,110 @@
+using System.Diagnostics;
+using System.Reflection;
+using System.Text.Json.Nodes;
+using ActorDist.Harness.Applications;
+using ActorDist.Testbed.Processes;
+using CliWrap;
+
+namespace ActorDist.Lab.Applications;
+
+/// <summary>Builds a user's project as <c>dotnet build</c> would, and checks that the lab can run the result.</summary>
+internal static class AppCompiler
+{
+    private const int ShownErrors = 20;
+
+    private static readonly Version OldestAkka = new(1, 5, 71);
+
+    /// <summary>The full path of the project file that the user named, directly or by its folder.</summary>
+    /// <exception cref="ClusterException">There is no such project, or there are several.</exception>
+    public static string FindProject(string given)
+    {
+        var path = Path.GetFullPath(given);
+        if (File.Exists(path) && IsProject(path))
+            return path;
+        if (!Directory.Exists(path))
+            throw new ClusterException($"--app takes a project file or its folder, and '{given}' is neither.");
+
+        var projects = Directory.GetFiles(path).Where(IsProject).Order(StringComparer.Ordinal).ToList();
+        return projects switch
+        {
+            [var only] => only,
+            [] => throw new ClusterException($"{path} has no project file. Pass the folder of the application's .csproj to --app."),
+            _ => throw new ClusterException($"{path} has several projects: {string.Join(", ", projects.Select(Path.GetFileName))}. Pass one."),
+        };
+    }
+
+    /// <summary>Returns a build whose assembly is still in the project's own output folder.</summary>
+    /// <exception cref="ClusterException">The build failed, or the project is not an Akka.Cluster application.</exception>
+    public static async Task<AppBuild> BuildAsync(string project, CancellationToken cancellation)
+    {
+        if (!File.Exists(project))
+            throw new ClusterException($"{project} no longer exists. Start the cluster with another: cluster.sh up 3 --fresh --app PROJECT");
+
+        var fingerprint = SourceFiles.FingerprintOf(project);
+        var file = AppFile.Beside(project);
+        var clock = Stopwatch.StartNew();
+        await Console.Error.WriteLineAsync($"building {Path.GetFileName(project)} ...");
+        var result = await RunAsync(project, [], cancellation);
+
+        // A project for several frameworks has an output only for a chosen one.
+        if ($"{result["TargetPath"]}".Length == 0 && $"{result["TargetFrameworks"]}".Trim(' ', ';').Split(';') is [.., { Length: > 0 } last])
+            result = await RunAsync(project, ["--framework", last.Trim()], cancellation);
+
+        var assembly = Path.GetFullPath($"{result["TargetPath"]}", Path.GetDirectoryName(project)!);
+        RequireClusterProgram(project, assembly);
+        await Console.Error.WriteLineAsync($"built {Path.GetFileName(project)} in {clock.Elapsed.TotalSeconds:0.0} s");
+        return new AppBuild(project, assembly, fingerprint, file.Args, [.. file.Env.Select(each => $"{each.Key}={each.Value}")]);
+    }
+
+    private static bool IsProject(string file) => Path.GetExtension(file) is ".csproj" or ".fsproj" or ".vbproj";
+
+    private static async Task<JsonNode> RunAsync(string project, string[] options, CancellationToken cancellation)
+    {
+        var scratch = Directory.CreateTempSubdirectory("actordist-build-");
+        try
+        {
+            var resultFile = Path.Combine(scratch.FullName, "result.json");
+            string[] arguments =
+            [
+                "build", project, "-t:Build", "-v:quiet", "-nologo", "-tl:off", "-nodeReuse:false", "-p:SelfContained=false", .. options,
+                "-getProperty:TargetPath,TargetFrameworks", $"-getResultOutputFile:{resultFile}",
+            ];
+
+            // The launcher's JIT settings suit nodes. They would slow the compiler server down.
+            var command = Cli.Wrap(AppLaunch.Dotnet).WithArguments(arguments).WithWorkingDirectory(Path.GetDirectoryName(project)!)
+                .WithEnvironmentVariables(variables => variables.Set("DOTNET_TC_CallCountThreshold", value: null));
+            var build = await Tool.ResultOfAsync(command, cancellation);
+            if (!build.IsSuccess)
+                throw new ClusterException(DescribeFailure(project, build.StandardOutput + build.StandardError));
+            return JsonNode.Parse(await File.ReadAllTextAsync(resultFile, cancellation))!["Properties"]!;
+        }
+        finally
+        {
+            scratch.Delete(recursive: true);
+        }
+    }
+
+    private static string DescribeFailure(string project, string output)
+    {
+        var lines = output.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Select(line => line.Replace($" [{project}]", "", StringComparison.Ordinal))
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
+        var errors = lines.FindAll(line => line.Contains(": error ", StringComparison.Ordinal));
+        var shown = errors.Count > 0 ? errors.Take(ShownErrors) : lines.TakeLast(ShownErrors);
+        return string.Join($"{Environment.NewLine}  ", shown.Prepend($"{Path.GetFileName(project)} does not build, so no node was changed:"));
+    }
+
+    private static void RequireClusterProgram(string project, string assembly)
+    {
+        var name = Path.GetFileName(project);
+        if (!File.Exists(Path.ChangeExtension(assembly, "runtimeconfig.json")))
+            throw new ClusterException($"{name} is not a .NET program. Pass the project that starts the actor system to --app.");
+
+        var akka = Path.Combine(Path.GetDirectoryName(assembly)!, "Akka.Cluster.dll");
+        if (!File.Exists(akka))
+            throw new ClusterException($"{name} does not use Akka.Cluster. Add the package Akka.Cluster.Hosting, and call WithClustering.");
+        if (AssemblyName.GetAssemblyName(akka).Version is { } version && version < OldestAkka)
+            throw new ClusterException($"{name} uses Akka.NET {version.ToString(3)}. The lab requires {OldestAkka} or later.");
+    }
+}

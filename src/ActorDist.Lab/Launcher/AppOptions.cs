@@ -1,0 +1,79 @@
+using System.CommandLine;
+using ActorDist.Harness.Applications;
+using ActorDist.Harness.Processes;
+using ActorDist.Lab.Applications;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Launcher;
+
+/// <summary>The options of <c>cluster up</c> that run a user's application instead of ActorDist nodes.</summary>
+internal sealed class AppOptions
+{
+    private readonly Option<string[]> _projects = Repeatable(
+        "--app", "Build and run your own Akka.NET application: a project file or its folder. With several, the nodes take turns.", "PROJECT");
+
+    private readonly Option<string[]> _arguments = Repeatable(
+        "--arg",
+        "An argument of the application. Here, in --env and in --set, {name}, {number}, {port}, {http}, {ports}, {seeds}, {data} and "
+            + "{shared} are replaced for each node. May be repeated.",
+        "WORD");
+
+    private readonly Option<string[]> _variables = Repeatable(
+        "--env", "An environment variable of the application. May be repeated.", "NAME=VALUE");
+
+    private readonly Option<string[]> _roles = Repeatable(
+        "--role", "Replace the Akka roles of one node of the application, as in n3=worker,web. May be repeated.", "NODE=ROLES");
+
+    public IReadOnlyList<Option> All => [_projects, _arguments, _variables, _roles];
+
+    public bool IsTyped(ParseResult parsed) => parsed.GetRequiredValue(_projects).Length > 0;
+
+    /// <summary>The application, with builds that name only their projects. Null without <c>--app</c>.</summary>
+    /// <exception cref="ClusterException">An option is invalid.</exception>
+    public AppSpec? Read(ParseResult parsed, ClusterHome home)
+    {
+        string[] projects = [.. parsed.GetRequiredValue(_projects).Select(AppCompiler.FindProject)];
+        if (projects.Length == 0)
+        {
+            return All.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } stray
+                ? throw new ClusterException($"{stray.Name} requires --app.")
+                : null;
+        }
+
+        foreach (var project in projects)
+            RequireHomeOutside(project, home);
+        var variables = parsed.GetRequiredValue(_variables);
+        if (Array.Find(variables, variable => variable.IndexOf('=', StringComparison.Ordinal) < 1) is { } wrong)
+            throw new ClusterException($"--env takes NAME=VALUE; got '{wrong}'.");
+        var roles = parsed.GetRequiredValue(_roles);
+        foreach (var given in roles)
+        {
+            if (given.Split('=', 2) is not [var node, _])
+                throw new ClusterException($"--role takes NODE=ROLES, as in n3=worker; got '{given}'.");
+            _ = NodeSpec.NumberOf(node);
+        }
+
+        var builds = Array.ConvertAll(projects, project => new AppBuild(project, Assembly: "", Fingerprint: "", [], []));
+        return new AppSpec(builds, parsed.GetRequiredValue(_arguments), variables, roles);
+    }
+
+    /// <summary>For each option that describes the processes, whether an existing cluster already has its value.</summary>
+    public (Option Option, bool IsInEffect)[] Compare(ParseResult parsed, AppSpec? kept) =>
+    [
+        (_arguments, parsed.GetRequiredValue(_arguments).SequenceEqual(kept?.Arguments ?? [], StringComparer.Ordinal)),
+        (_variables, !parsed.GetRequiredValue(_variables).Except(kept?.Variables ?? [], StringComparer.Ordinal).Any()),
+        (_roles, !parsed.GetRequiredValue(_roles).Except(kept?.Roles ?? [], StringComparer.Ordinal).Any()),
+    ];
+
+    private static Option<string[]> Repeatable(string name, string description, string helpName) =>
+        new(name) { Description = description, HelpName = helpName, DefaultValueFactory = _ => [] };
+
+    /// <summary>MSBuild would take the copies of earlier builds for content. It skips folders whose name starts with a dot.</summary>
+    private static void RequireHomeOutside(string project, ClusterHome home)
+    {
+        var path = Path.GetRelativePath(Path.GetDirectoryName(project)!, home.Folder);
+        var isSkipped = path is not "." && path.Split(Path.DirectorySeparatorChar).Any(part => part.StartsWith('.'));
+        if (!isSkipped && !Path.IsPathRooted(path))
+            throw new ClusterException($"The cluster's folder {home.Folder} would become part of {project}. Pass another --home.");
+    }
+}

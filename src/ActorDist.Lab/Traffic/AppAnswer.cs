@@ -1,0 +1,25 @@
+namespace ActorDist.Lab.Traffic;
+
+/// <summary>What one node answered to one call.</summary>
+/// <param name="Node">The node.</param>
+/// <param name="Route">The method and path.</param>
+/// <param name="Status">The HTTP status, or null if there was no answer.</param>
+/// <param name="Text">The body, or why there was no answer.</param>
+internal sealed record AppAnswer(string Node, string Route, int? Status, string Text)
+{
+    private const int ShownLength = 200;
+
+    internal bool IsSuccess => Status is >= 200 and < 300;
+
+    /// <summary>Whether another attempt may succeed.</summary>
+    internal bool IsTransient => Status is null or >= 500 or 408 or 429;
+
+    /// <summary>A copy whose text fits on one line of a terminal or the page.</summary>
+    public AppAnswer Shortened()
+    {
+        var line = string.Concat(Text.Take(ShownLength).Select(letter => char.IsControl(letter) || char.IsSurrogate(letter) ? ' ' : letter));
+        return this with { Text = Text.Length > ShownLength ? $"{line} ..." : line.Trim() };
+    }
+
+    public override string ToString() => $"{Route} on {Node}: {$"{Status} {Text}".Trim()}";
+}

@@ -1,0 +1,180 @@
+using System.Diagnostics;
+using System.Security.Cryptography;
+using ActorDist.Harness.Applications;
+using ActorDist.Harness.Processes;
+using ActorDist.Lab.Applications;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Traffic;
+
+/// <summary>Sends requests to an application at a steady rate, through its running nodes in turn, and counts the answers.</summary>
+internal sealed class AppTrafficRun : IDisposable
+{
+    private const int MaxOpen = 2000;
+    private const int KeptSamples = 120;
+
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan WatchTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(60);
+
+    private readonly string _runId = RandomNumberGenerator.GetHexString(6, lowercase: true);
+    private readonly DateTimeOffset _startedAt = DateTimeOffset.UtcNow;
+    private readonly List<TrafficSample> _samples = [];
+    private readonly ClusterHome _home;
+    private readonly TrafficPlan _plan;
+    private readonly TrafficOptions _options;
+    private readonly AppRoute[] _routes;
+    private readonly AppRoute? _watch;
+    private readonly AppCaller _caller;
+    private readonly AppTally _tally;
+    private volatile NodeSpec[] _nodes = [];
+    private volatile bool _isEnding;
+
+    /// <summary>Checks the plan. Its gaps are filled from the projects' <c>actordist.json</c>.</summary>
+    /// <exception cref="ClusterException">It has no route, or is invalid.</exception>
+    public AppTrafficRun(ClusterHome home, TrafficPlan typed, TrafficOptions options)
+    {
+        _home = home;
+        _options = options;
+        _plan = typed.Over(PlanOf(home.Spec.App!));
+        if (_plan.Routes.Count == 0)
+        {
+            throw new ClusterException("Name a route of the application, as in: cluster.sh traffic --route \"PUT /orders/{id}\". "
+                + $"To make it the default, add it to {AppFile.Name} beside the project.");
+        }
+
+        _routes = [.. _plan.Routes.Select(route => AppRoute.Parse(route, _plan.Body))];
+        _watch = _plan.Watch is null ? null : AppRoute.Parse(_plan.Watch).Fill(new Dictionary<string, string>(StringComparer.Ordinal));
+        if (_watch is not null && _watch.Method != HttpMethod.Get)
+            throw new ClusterException($"The watched route is only read, so '{_plan.Watch}' must be a path.");
+        foreach (var text in _plan.Routes.Append(_plan.Body ?? "").Append(_plan.Expect ?? ""))
+            _ = Placeholders.Fill(text, AppRoute.ValuesOf(_runId, 1));
+
+        _caller = new AppCaller(_plan.Headers);
+        _tally = new AppTally(new AppAnswers(0, 0, 0) { Routes = [.. _routes.Select(route => $"{route}")], Expect = _plan.Expect });
+    }
+
+    /// <summary>The traffic of the project whose file has the most routes.</summary>
+    public static TrafficPlan PlanOf(AppSpec app) =>
+        app.Builds.Select(build => AppFile.Beside(build.Project).Traffic).MaxBy(plan => plan.Routes.Count)!;
+
+    /// <summary>Runs until the time is over or a stop is requested, and then waits for the open requests. It reports every second.</summary>
+    /// <exception cref="ClusterException">No node runs, or traffic is already running.</exception>
+    public async Task<TrafficStatus> RunAsync(Action<TrafficStatus> show, CancellationToken stop)
+    {
+        using var claim = TrafficFiles.Claim(_home);
+        FindNodes();
+        if (_nodes.Length == 0)
+            throw new ClusterException("No node is running. Start them with: cluster.sh up");
+
+        var sending = SendAllAsync(stop);
+        var watching = Task.CompletedTask;
+        using var seconds = new PeriodicTimer(TimeSpan.FromSeconds(1));
+        while (!sending.IsCompleted)
+        {
+            if (watching.IsCompleted)
+                watching = WatchAsync();
+            await seconds.WaitForNextTickAsync(CancellationToken.None);
+            FindNodes();
+            _samples.Add(_tally.Sample(DateTimeOffset.UtcNow));
+            _samples.RemoveRange(0, Math.Max(0, _samples.Count - KeptSamples));
+            show(Publish(_isEnding ? "ending" : "running"));
+        }
+
+        await sending;
+        await watching;
+
+        // Read once more, so that the watched answers include every request.
+        await WatchAsync();
+        return Publish("ended");
+    }
+
+    public void Dispose() => _caller.Dispose();
+
+    private void FindNodes()
+    {
+        _home.Reload();
+        _nodes = [.. _home.Running.Select(node => node.Spec)];
+    }
+
+    private TrafficStatus Publish(string state)
+    {
+        var totals = _tally.Totals;
+        var status = new TrafficStatus(state, _startedAt, _options.Rate, totals.ToAudit(), [.. _samples], []) { Answers = totals };
+        TrafficFiles.Write(_home, status);
+        return status;
+    }
+
+    private async Task SendAllAsync(CancellationToken stop)
+    {
+        var requests = new List<Task>();
+        var total = _options.Duration is { } duration ? (int)Math.Min(duration.TotalSeconds * _options.Rate, int.MaxValue) : int.MaxValue;
+        var clock = Stopwatch.StartNew();
+        var number = 0;
+        while (number < total && !stop.IsCancellationRequested && !TrafficFiles.IsStopRequested(_home) && File.Exists(_home.SpecFile))
+        {
+            var due = Math.Min(total, (clock.Elapsed.TotalSeconds * _options.Rate) + 1);
+            while (number + 1 <= due)
+            {
+                number++;
+                if (_tally.TryOpen(MaxOpen))
+                    requests.Add(SendAsync(number));
+            }
+
+            requests.RemoveAll(request => request.IsCompletedSuccessfully);
+            await Task.Delay(Tick, CancellationToken.None);
+        }
+
+        _isEnding = true;
+        await Task.WhenAll(requests);
+    }
+
+    /// <summary>Each step and each retry goes to the next node.</summary>
+    private async Task SendAsync(int number)
+    {
+        var values = AppRoute.ValuesOf(_runId, number);
+        var clock = Stopwatch.StartNew();
+        var turn = number;
+        AppAnswer answer = null!;
+        foreach (var route in _routes)
+        {
+            answer = await CallAsync(route);
+            while (_plan.Retry && answer.IsTransient && clock.Elapsed < RetryTime && !_isEnding)
+            {
+                await Task.Delay(RetryPause, CancellationToken.None);
+                _tally.CountRetry();
+                answer = await CallAsync(route);
+            }
+
+            if (!answer.IsSuccess)
+                break;
+        }
+
+        _tally.Close(answer, _plan.Expect is null ? null : Placeholders.Fill(_plan.Expect, values), clock.Elapsed);
+
+        // Like a load balancer, this skips nodes that do not listen, such as console workers.
+        async Task<AppAnswer> CallAsync(AppRoute route)
+        {
+            var nodes = _nodes;
+            for (var tried = 0; tried < nodes.Length; tried++)
+            {
+                turn++;
+                if (await _caller.SendAsync(nodes[turn % nodes.Length], route, values, CallTimeout) is { } received)
+                    return received;
+            }
+
+            return new AppAnswer("any node", $"{route.Fill(values)}", Status: null, "No running node listens on its HTTP port.");
+        }
+    }
+
+    private async Task WatchAsync()
+    {
+        if (_watch is null)
+            return;
+
+        var answers = await Task.WhenAll(_nodes.Select(node => _caller.SendAsync(node, _watch, AppRoute.ValuesOf(_runId, 0), WatchTimeout)));
+        _tally.SetWatched(answers.OfType<AppAnswer>());
+    }
+}
