@@ -1,4 +1,5 @@
 using ActorDist.Harness.Processes;
+using ActorDist.SystemTests.Launcher;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -38,6 +39,24 @@ public sealed class InstalledLabSpec : IDisposable
         finally
         {
             await ExpectAsync(0, "ended", "cluster down");
+        }
+    }
+
+    [Fact]
+    public async Task An_application_runs_and_takes_traffic_without_the_checkout()
+    {
+        using var project = SampleApplication.PlainAkka();
+        File.Delete(_tools["actordist"]);
+        try
+        {
+            await ExpectAsync(0, "After an edit: lab cluster restart", $"cluster up 3 --free-ports --app {project.Folder}");
+            await ExpectAsync(0, "5 requests succeeded, 0 failed", "cluster traffic --rate 5 --seconds 1 --route /version --expect first");
+            project.SetVersion("second");
+            await ExpectAsync(0, "Old code runs on n1, n2, n3. To load your changes, run: lab cluster restart", "cluster status");
+        }
+        finally
+        {
+            await ExpectAsync(0, "", "cluster down");
         }
     }
 

@@ -20,7 +20,7 @@ public static class NodeSetup
         akka.log-dead-letters = off
         """;
 
-    /// <summary>Configures one node. Every node hosts shards. The first three are the seeds, and the replicas of the quorum store.</summary>
+    /// <summary>Configures one node. Every node hosts shards. The first three are the seeds and the quorum store's replicas.</summary>
     public static AkkaConfigurationBuilder WithNode(this AkkaConfigurationBuilder akka, int node, int[] ports)
     {
         var addresses = ports.Take(3).Select(port => $"akka.tcp://{SystemName}@127.0.0.1:{port}").ToArray();

@@ -19,6 +19,8 @@ internal sealed record AgentSettings(string Home, string Node, IReadOnlyList<str
     /// <summary>Begins the line that the agent logs when an actor system has taken its settings.</summary>
     public const string FoundLine = "ActorDist found the actor system";
 
-    public const string SetupAdvice = "No actor system has taken the launcher's settings. Without Akka.Hosting, add before ActorSystem.Create: "
-        + $"config = ConfigurationFactory.ParseString(Environment.GetEnvironmentVariable(\"{HoconVariable}\") ?? \"\").WithFallback(config);";
+    public const string SetupAdvice =
+        "No actor system has taken the launcher's settings. Without Akka.Hosting, add before ActorSystem.Create: "
+        + $"config = ConfigurationFactory.ParseString(Environment.GetEnvironmentVariable(\"{HoconVariable}\") ?? \"\")"
+        + ".WithFallback(config);";
 }

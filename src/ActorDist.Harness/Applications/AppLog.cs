@@ -8,7 +8,7 @@ internal static partial class AppLog
     private const int ShownErrors = 6;
     private const int ShownLines = 6;
 
-    /// <summary>The first errors of the latest start, then its last lines. If Akka never took the launcher's settings, also the fix.</summary>
+    /// <summary>The first errors of the latest start, then its last lines. If Akka did not take our settings, also the fix.</summary>
     public static IEnumerable<string> Explain(IReadOnlyList<string> log)
     {
         var start = log.ToList().FindLastIndex(line => line.StartsWith(AgentSettings.StartLine, StringComparison.Ordinal));

@@ -48,6 +48,7 @@ internal sealed class AgentRoutes(AppAgent agent)
         "GET /cluster/phi" => new Answer(view.Phi()),
         "GET /cluster/gossip" => new Answer(new { Report = await view.GossipAsync(After(http), http.RequestAborted) }),
         "GET /v1/health" => new Answer(view.Health()),
+        "GET /v1/doctor" => new Answer(view.Diagnosis()),
         "GET /cluster/overview" => new Answer(new
         {
             SelfNode = agent.Identity.Name,

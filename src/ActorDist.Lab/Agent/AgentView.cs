@@ -53,7 +53,7 @@ internal sealed class AgentView
             .FirstOrDefault();
         return new MembersView(
             $"{_cluster.SelfAddress}",
-            [.. state.Members.Select(each => new MemberView($"{each.Address}", NameOf(each), $"{each.UniqueAddress.Uid}", $"{each.Status}"))],
+            [.. state.Members.Select(ViewOf)],
             [.. state.Unreachable.Select(each => new UnreachableView($"{each.Address}", NameOf(each)))],
             state.Leader?.ToString(),
             oldest?.Address.ToString());
@@ -79,6 +79,14 @@ internal sealed class AgentView
         report["problems"] = JsonSerializer.SerializeToNode(problems, JsonSerializerOptions.Web);
         report["roles"] = new JsonArray([.. _cluster.SelfRoles.Order(StringComparer.Ordinal).Select(role => (JsonNode)role)]);
         return [new { AgeMs = Math.Round(Stopwatch.GetElapsedTime(latest.At).TotalMilliseconds), Report = report }];
+    }
+
+    /// <summary>This node's own problems. <c>pbm cluster doctor</c> lists those of all members.</summary>
+    public object Diagnosis()
+    {
+        var checks = _problems.Problems.Select(problem =>
+            new { problem.Check, Status = "critical", Message = problem.Describe(), problem.Remedy, Node = _faults.Self }).ToList();
+        return new { Status = checks.Count > 0 ? "critical" : "ok", Checks = checks };
     }
 
     public HealthView Health()
@@ -107,6 +115,9 @@ internal sealed class AgentView
             return new HealthView.Seen(NameOf(member), word, IsReplica: false, isSuspected);
         }
     }
+
+    private static MemberView ViewOf(Member member) =>
+        new($"{member.Address}", NameOf(member), $"{member.UniqueAddress.Uid}", $"{member.Status}");
 
     private static string NameOf(Member member) => MemberNames.FromAddress(member.Address);
 

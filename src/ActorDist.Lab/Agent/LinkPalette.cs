@@ -13,7 +13,8 @@ internal sealed class LinkPalette(string home) : CommandPaletteHandler(Definitio
             .WithArgument(b => b.WithName("b").WithDescription("the other side").WithSwitch("-b").IsMandatory(true)).Build(),
         WithEnds(Define("cut", "breaks the link between two nodes: fault cut --from n1 --to n2")).Build(),
         WithEnds(Define("slow", "slows links, all of them without --from and --to: fault slow --delay 100ms --from n1"))
-            .WithArgument(b => b.WithName("delay").WithDescription("the added delay").WithSwitch("-d").WithSwitch("--delay").IsMandatory(true))
+            .WithArgument(b => b.WithName("delay").WithDescription("the added delay")
+                .WithSwitch("-d").WithSwitch("--delay").IsMandatory(true))
             .Build(),
         WithEnds(Define("mend", "heals one link: fault mend --from n1 --to n2")).Build(),
         Define("heal", "heals all links").Build(),
@@ -27,5 +28,6 @@ internal sealed class LinkPalette(string home) : CommandPaletteHandler(Definitio
     private static CommandDefinitionBuilder WithEnds(CommandDefinitionBuilder command) => command
         .WithArgument(b => b.WithName("from").WithDescription("one end").WithSwitch("--from"))
         .WithArgument(b => b.WithName("to").WithDescription("the other end").WithSwitch("--to"))
-        .WithArgument(b => b.WithName("one-way").WithDescription("affects only the frames sent by --from").WithSwitch("--one-way").IsFlag());
+        .WithArgument(b => b.WithName("one-way").WithDescription("affects only the frames sent by --from")
+            .WithSwitch("--one-way").IsFlag());
 }

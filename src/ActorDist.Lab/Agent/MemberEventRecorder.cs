@@ -35,7 +35,8 @@ internal sealed class MemberEventRecorder : ReceiveActor
         });
     }
 
-    public static Props Props(AgentEvents events) => Akka.Actor.Props.Create(() => new MemberEventRecorder(events)).WithDeploy(Deploy.Local);
+    public static Props Props(AgentEvents events) =>
+        Akka.Actor.Props.Create(() => new MemberEventRecorder(events)).WithDeploy(Deploy.Local);
 
     protected override void PreStart() => _cluster.Subscribe(
         Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.IMemberEvent), typeof(ClusterEvent.IReachabilityEvent));

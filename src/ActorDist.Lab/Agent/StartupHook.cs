@@ -29,7 +29,7 @@ internal static class StartupHook
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void StartAgent() => AppAgent.Start();
 
-    /// <summary>The application's own copy wins even if it is older, because a process can hold only one Akka. The lab has the rest.</summary>
+    /// <summary>The application's own copy wins even if it is older, because a process holds only one Akka. The lab has the rest.</summary>
     private static Assembly? Resolve(AssemblyLoadContext context, AssemblyName wanted)
     {
         var file = $"{wanted.Name}.dll";

@@ -78,7 +78,10 @@ internal static class AppBuilds
     private static bool IsCurrent(AppBuild build)
     {
         var config = Path.ChangeExtension(build.Assembly, "runtimeconfig.json");
-        var agent = File.Exists(config) ? JsonNode.Parse(File.ReadAllText(config))!["runtimeOptions"]!["configProperties"]!["STARTUP_HOOKS"] : "";
+        if (!File.Exists(config))
+            return false;
+
+        var agent = JsonNode.Parse(File.ReadAllText(config))!["runtimeOptions"]!["configProperties"]!["STARTUP_HOOKS"];
         return string.Equals($"{agent}", Agent, StringComparison.Ordinal)
             && string.Equals(build.Fingerprint, SourceFiles.FingerprintOf(build.Project), StringComparison.Ordinal);
     }

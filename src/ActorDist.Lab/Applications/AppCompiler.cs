@@ -29,7 +29,8 @@ internal static class AppCompiler
         {
             [var only] => only,
             [] => throw new ClusterException($"{path} has no project file. Pass the folder of the application's .csproj to --app."),
-            _ => throw new ClusterException($"{path} has several projects: {string.Join(", ", projects.Select(Path.GetFileName))}. Pass one."),
+            _ => throw new ClusterException(
+                $"{path} has several projects: {string.Join(", ", projects.Select(Path.GetFileName))}. Pass one."),
         };
     }
 
@@ -38,7 +39,7 @@ internal static class AppCompiler
     public static async Task<AppBuild> BuildAsync(string project, CancellationToken cancellation)
     {
         if (!File.Exists(project))
-            throw new ClusterException($"{project} no longer exists. Start the cluster with another: cluster.sh up 3 --fresh --app PROJECT");
+            throw new ClusterException($"{project} no longer exists. To run another, use: cluster.sh up --fresh --app PROJECT");
 
         var fingerprint = SourceFiles.FingerprintOf(project);
         var file = AppFile.Beside(project);
@@ -47,8 +48,9 @@ internal static class AppCompiler
         var result = await RunAsync(project, [], cancellation);
 
         // A project for several frameworks has an output only for a chosen one.
-        if ($"{result["TargetPath"]}".Length == 0 && $"{result["TargetFrameworks"]}".Trim(' ', ';').Split(';') is [.., { Length: > 0 } last])
-            result = await RunAsync(project, ["--framework", last.Trim()], cancellation);
+        var frameworks = $"{result["TargetFrameworks"]}".Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        if ($"{result["TargetPath"]}".Length == 0 && frameworks.Length > 0)
+            result = await RunAsync(project, ["--framework", frameworks[^1]], cancellation);
 
         var assembly = Path.GetFullPath($"{result["TargetPath"]}", Path.GetDirectoryName(project)!);
         RequireClusterProgram(project, assembly);
@@ -92,7 +94,8 @@ internal static class AppCompiler
             .ToList();
         var errors = lines.FindAll(line => line.Contains(": error ", StringComparison.Ordinal));
         var shown = errors.Count > 0 ? errors.Take(ShownErrors) : lines.TakeLast(ShownErrors);
-        return string.Join($"{Environment.NewLine}  ", shown.Prepend($"{Path.GetFileName(project)} does not build, so no node was changed:"));
+        var heading = $"{Path.GetFileName(project)} does not build, so no node was changed:";
+        return string.Join($"{Environment.NewLine}  ", shown.Prepend(heading));
     }
 
     private static void RequireClusterProgram(string project, string assembly)

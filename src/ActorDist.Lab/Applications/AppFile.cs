@@ -4,7 +4,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Applications;
 
-/// <summary>The optional <c>actordist.json</c> beside a project file, which says how the application takes its ports and its traffic.</summary>
+/// <summary>The optional <c>actordist.json</c> beside a project file, with the application's arguments and traffic.</summary>
 internal sealed record AppFile
 {
     public const string Name = "actordist.json";

@@ -27,7 +27,7 @@ internal static class OldCode
         ? null
         : Installation.Current.Hint($"Old code runs on {Names.Of(nodes)}. To load your changes, run: cluster.sh restart");
 
-    /// <summary>When the ActorDist node's program last changed. An edit that has not been built lies in the future of every process.</summary>
+    /// <summary>When the ActorDist node's program last changed. An edit that is not built yet is later than every start.</summary>
     internal static DateTime NodeChangedAt(string executable, string? checkout)
     {
         var program = new FileInfo(executable);

@@ -21,7 +21,7 @@ internal sealed record TrafficPlan
     /// <summary>A path that is read from every node each second.</summary>
     public string? Watch { get; init; }
 
-    /// <summary>Fills the gaps from the project's file. Other routes discard its body and expectation, which describe its own routes.</summary>
+    /// <summary>Fills the gaps from the project's file. Its body, retry and expectation apply only to its own routes.</summary>
     public TrafficPlan Over(TrafficPlan file)
     {
         var own = Routes.Count > 0 ? new TrafficPlan { Routes = Routes, Headers = file.Headers, Watch = file.Watch } : file;

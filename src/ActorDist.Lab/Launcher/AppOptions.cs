@@ -10,12 +10,15 @@ namespace ActorDist.Lab.Launcher;
 internal sealed class AppOptions
 {
     private readonly Option<string[]> _projects = Repeatable(
-        "--app", "Build and run your own Akka.NET application: a project file or its folder. With several, the nodes take turns.", "PROJECT");
+        "--app",
+        "Build and run your own Akka.NET application: a project file or its folder. If repeated, the nodes take turns.",
+        "PROJECT");
 
     private readonly Option<string[]> _arguments = Repeatable(
         "--arg",
-        "An argument of the application. Here, in --env and in --set, {name}, {number}, {port}, {http}, {ports}, {seeds}, {data} and "
-            + "{shared} are replaced for each node. May be repeated.",
+        "An argument of the application. May be repeated. Here, in --env and in --set, each node gets its own {name} (n2), "
+            + "{number} (2), {port} (Akka), {http}, {seeds} (host:port,...) and {data} (its working directory). "
+            + "{ports} lists all Akka ports, and {shared} is a folder for all nodes.",
         "WORD");
 
     private readonly Option<string[]> _variables = Repeatable(

@@ -118,7 +118,12 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         return Views.Count == home.Running.Count && members.TrueForAll(view =>
             !stopped.Overlaps(view.Reaches())
             && Registers(view) is not "unknown"
-            && (HasCutLinks || view.Reaches().SequenceEqual(members[0].Reaches(), StringComparer.Ordinal)));
+            && (HasCutLinks || Agrees(view, members[0])));
+
+        // An application's summary counts the members that are Up, so their states must agree too.
+        static bool Agrees(HealthView view, HealthView other) => Registers(view) is null
+            ? view.Nodes.SequenceEqual(other.Nodes)
+            : view.Reaches().SequenceEqual(other.Reaches(), StringComparer.Ordinal);
     }
 
     private static string Describe(OwnedProcess process) => process.State switch

@@ -103,6 +103,10 @@ internal sealed class RollingRestart
 
         if (!await starter.WaitAsync(progress, cancellation))
             throw new ClusterException($"Started, but not ready: {Names.Of(step)}. {await ClusterHealth.ReadAsync(_home, cancellation)}");
+
+        // The next node may leave only when all the others send their messages to the new process.
+        var ready = await Task.WhenAll(_home.Running.Select(async node => await node.Client.IsReadyAsync(cancellation) ? node : null));
+        await ClusterControl.WaitUntilUpAsync([.. ready.OfType<NodeProcess>()], new Progress<string>(), cancellation);
     }
 
     private void RequireNoShutdown()
@@ -119,7 +123,8 @@ internal sealed class RollingRestart
 
         async Task<string?> AskAsync()
         {
-            var reply = await NodeHttp.SendAsync(HttpMethod.Get, new Uri(node.Spec.Http, "may-stop"), body: null, ProbeTimeout, cancellation);
+            var at = new Uri(node.Spec.Http, "may-stop");
+            var reply = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ProbeTimeout, cancellation);
             if (reply.IsDone)
                 return null;
 

@@ -19,7 +19,7 @@ internal static class StatusCommand
     public static Command Create()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object instead of the table." };
-        return new Command("status", "Show each node's process, membership, addresses, memory and shards, what works, and any old code.") { json }
+        return new Command("status", "Show each node's process, membership, addresses, shards and health, and any old code.") { json }
             .WithAction(async (parsed, cancellation) =>
             {
                 var home = ClusterCommand.OpenHome(parsed);

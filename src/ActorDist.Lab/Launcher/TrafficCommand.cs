@@ -29,7 +29,8 @@ internal static class TrafficCommand
             "traffic",
             "Add and remove servers at a steady rate, retry through other nodes, and check that each request takes effect once. "
             + "Exit code 0: held, 1: violated or not started, 3: unknown. With --app, call the application's routes instead. Exit code 1 "
-            + "then means a wrong answer or no success, and 3 that some requests failed. Example: cluster.sh traffic --rate 20 --seconds 60")
+            + "then means a wrong answer or no success, and 3 that some requests failed. "
+            + "Example: cluster.sh traffic --rate 20 --seconds 60")
         {
             rate, seconds, stop, json,
         };
@@ -98,7 +99,7 @@ internal static class TrafficCommand
     private static void PrintRow(TrafficStatus status, int row, List<FaultRecord> faults)
     {
         if (row == 1)
-            Console.Error.WriteLine($"Sending {status.Rate} requests per second. Ctrl+C stops and prints the verdict.");
+            Console.Error.WriteLine($"Sending {status.Rate} requests per second{RoutesOf(status)}. Ctrl+C stops and prints the verdict.");
         if (row == 1 || (row % RowsPerHeader == 1 && !Console.IsOutputRedirected))
             Console.WriteLine(status.Answers is null ? Header : AppTrafficOutput.Header);
         var (now, audit) = (status.Samples[^1], status.Audit);
@@ -116,6 +117,9 @@ internal static class TrafficCommand
 
         static string Ms(double? latency) => latency?.ToString("0") ?? "-";
     }
+
+    private static string RoutesOf(TrafficStatus status) =>
+        status.Answers is { } answers ? $": {string.Join(", then ", answers.Routes)}" : "";
 
     private static int Finish(TrafficAudit audit, bool isJson)
     {

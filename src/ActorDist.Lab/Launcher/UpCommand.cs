@@ -97,7 +97,8 @@ internal sealed class UpCommand
         if (isSame || addsNodes || changesApp)
             return;
 
-        throw new ClusterException($"{home.Folder} holds a cluster of {kept?.Name ?? "ActorDist nodes"}. To replace it and delete its data, "
+        throw new ClusterException(
+            $"{home.Folder} holds a cluster of {kept?.Name ?? "ActorDist nodes"}. To replace it and delete its data, "
             + "add --fresh. To start it as it was, run: cluster.sh up");
 
         static IEnumerable<string> ProjectsOf(AppSpec? app) => app?.Builds.Select(build => build.Project) ?? [];

@@ -22,7 +22,7 @@ internal sealed class AppFeed(string folder)
     /// <summary>The last known node of each shard.</summary>
     public IReadOnlyDictionary<string, string> Owners => _owners;
 
-    /// <summary>Returns the events since the last call. Only the members that <paramref name="majority"/> reaches count as owners.</summary>
+    /// <summary>Returns the events since the last call. Only members that <paramref name="majority"/> reaches own shards.</summary>
     public async Task<IReadOnlyList<EventLine>> PollAsync(MembersView? majority, CancellationToken cancellation)
     {
         var nodes = new ClusterHome(folder).Running;
@@ -55,7 +55,10 @@ internal sealed class AppFeed(string folder)
 
             var owner = shard.First();
             _owners[shard.Key] = owner;
-            moves.Add(new EventLine(DateTimeOffset.UtcNow, coordinator ?? owner, "shard-seen", Timeline.Region + shard.Key, before, owner));
+
+            // A shard's first start is no move.
+            var subject = Timeline.Region + shard.Key;
+            moves.Add(new EventLine(DateTimeOffset.UtcNow, coordinator ?? owner, "shard-seen", subject, before ?? owner, owner));
         }
 
         return moves;

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace ActorDist.Lab.Traffic;
 
 /// <summary>What one node answered to one call.</summary>
@@ -17,8 +19,9 @@ internal sealed record AppAnswer(string Node, string Route, int? Status, string 
     /// <summary>A copy whose text fits on one line of a terminal or the page.</summary>
     public AppAnswer Shortened()
     {
-        var line = string.Concat(Text.Take(ShownLength).Select(letter => char.IsControl(letter) || char.IsSurrogate(letter) ? ' ' : letter));
-        return this with { Text = Text.Length > ShownLength ? $"{line} ..." : line.Trim() };
+        var runes = Text.EnumerateRunes().Take(ShownLength);
+        var line = string.Concat(runes.Select(rune => Rune.IsControl(rune) ? " " : rune.ToString()));
+        return this with { Text = Text.Length > line.Length ? $"{line} ..." : line.Trim() };
     }
 
     public override string ToString() => $"{Route} on {Node}: {$"{Status} {Text}".Trim()}";

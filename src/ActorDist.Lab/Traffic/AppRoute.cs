@@ -28,7 +28,7 @@ internal sealed partial record AppRoute(HttpMethod Method, string Path, string? 
         var body = match.Groups["body"].Success ? match.Groups["body"].Value : null;
         var isRead = method is "GET" or "HEAD";
         if (isRead && body is not null)
-            throw new ClusterException($"'{text}' has a body, but its method is {method}. Name another, or write a space in the path as %20.");
+            throw new ClusterException($"'{text}' has a body, but is a {method}. Name another method, or write a space as %20.");
         return new AppRoute(new HttpMethod(method), match.Groups["path"].Value, isRead ? null : body ?? defaultBody);
     }
 

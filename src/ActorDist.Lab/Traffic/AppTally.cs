@@ -44,7 +44,7 @@ internal sealed class AppTally(AppAnswers empty)
             _retries++;
     }
 
-    /// <summary>Ends a request with its last answer. <paramref name="expected"/> is the text that the answer must contain, if any.</summary>
+    /// <summary>Ends a request with its last answer. <paramref name="expected"/> is the text that it must contain, if any.</summary>
     public void Close(AppAnswer answer, string? expected, TimeSpan latency)
     {
         lock (_gate)

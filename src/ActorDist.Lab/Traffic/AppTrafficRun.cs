@@ -60,7 +60,7 @@ internal sealed class AppTrafficRun : IDisposable
     public static TrafficPlan PlanOf(AppSpec app) =>
         app.Builds.Select(build => AppFile.Beside(build.Project).Traffic).MaxBy(plan => plan.Routes.Count)!;
 
-    /// <summary>Runs until the time is over or a stop is requested, and then waits for the open requests. It reports every second.</summary>
+    /// <summary>Runs until the time is over or a stop is requested, then waits for the open requests. Reports every second.</summary>
     /// <exception cref="ClusterException">No node runs, or traffic is already running.</exception>
     public async Task<TrafficStatus> RunAsync(Action<TrafficStatus> show, CancellationToken stop)
     {
@@ -174,7 +174,8 @@ internal sealed class AppTrafficRun : IDisposable
         if (_watch is null)
             return;
 
-        var answers = await Task.WhenAll(_nodes.Select(node => _caller.SendAsync(node, _watch, AppRoute.ValuesOf(_runId, 0), WatchTimeout)));
+        var values = AppRoute.ValuesOf(_runId, 0);
+        var answers = await Task.WhenAll(_nodes.Select(node => _caller.SendAsync(node, _watch, values, WatchTimeout)));
         _tally.SetWatched(answers.OfType<AppAnswer>());
     }
 }

@@ -21,7 +21,8 @@ internal static class DetachedProcess
 
     /// <summary>Starts it; its output is appended to a file. <paramref name="prepare"/> may set its environment and directory.</summary>
     /// <returns>The started process, for its exit code while this process lives.</returns>
-    public static Process Start(string executable, IEnumerable<string> arguments, string outputFile, Action<ProcessStartInfo>? prepare = null)
+    public static Process Start(
+        string executable, IEnumerable<string> arguments, string outputFile, Action<ProcessStartInfo>? prepare = null)
     {
         string[] words = OperatingSystem.IsWindows()
             ? [executable, .. arguments]

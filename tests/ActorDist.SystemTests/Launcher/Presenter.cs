@@ -25,20 +25,24 @@ internal sealed class Presenter : IAsyncDisposable
         $"cluster.sh up {arguments} --free-ports" + string.Concat(TestProfile.Settings(Downing.OnCrash).Select(each => $" --set {each}"));
 
     /// <summary>Runs a command that may be rejected, but must not crash.</summary>
-    public async Task<Script.Result> TryAsync(string line)
+    /// <param name="line">Split at its spaces.</param>
+    /// <param name="quoted">More arguments, which may contain spaces.</param>
+    public async Task<Script.Result> TryAsync(string line, params string[] quoted)
     {
-        var words = line.Split(' ');
+        string[] words = [.. line.Split(' '), .. quoted];
         var variables = new Dictionary<string, string?>(StringComparer.Ordinal) { ["ACTORDIST_HOME"] = Home.Folder };
         var result = await Script.RunAsync($"scripts/{words[0]}", _scratch, variables, words[1..]);
         Log($"$ {line}\n{result.Error}{result.Output}");
-        Assert.DoesNotContain("Unhandled exception", result.Error, StringComparison.Ordinal);
+
+        // A quoted line of an application's log is indented.
+        Assert.DoesNotContain(result.Error.Split('\n'), each => each.StartsWith("Unhandled exception", StringComparison.Ordinal));
         return result;
     }
 
     /// <summary>Runs a command that must succeed, and returns all its output.</summary>
-    public async Task<string> TypeAsync(string line)
+    public async Task<string> TypeAsync(string line, params string[] quoted)
     {
-        var result = await TryAsync(line);
+        var result = await TryAsync(line, quoted);
         Assert.True(result.ExitCode == 0, $"{line}: {result}");
         return result.Error + result.Output;
     }

@@ -26,7 +26,8 @@ export function narrateApplication({ application, steps, seconds, now }, time) {
     const remedy = isLinkFault ? 'Heal' : 'Repair';
     return { fact: /^n\d/.test(fact) ? fact : fact[0].toUpperCase() + fact.slice(1), next: hasFault ? remedy : undefined };
   }
-  if (second?.answers) return { fact: `The nodes of ${application} take turns to answer ${second.answers.routes.join(', then ')}`, next: 'Kill' };
+  const routes = second?.answers?.routes.join(', then ');
+  if (routes) return { fact: `The nodes of ${application} take turns to answer ${routes}`, next: 'Kill' };
   return { fact: `These nodes run ${application}, and each of its shards appears at its first message`, next: 'Start traffic' };
 }
 

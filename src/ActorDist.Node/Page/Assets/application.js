@@ -43,7 +43,11 @@ export class ApplicationView {
     const reports = nodes.filter(node => node.fresh && node.process === 'running').map(node => node.report);
     const silent = nodes.filter(node => node.process !== 'ended' && !reports.includes(node.report)).map(node => node.name);
     const problems = reports.flatMap(report => report.problems);
-    drawProblems({ selfNode: '', problems }, reports.length === 0 ? nodes.map(node => node.name) : silent);
+    const members = nodes.filter(node => node.state !== 'gone')
+      .map(({ name, state }) => ({ node: name, isReachable: state !== 'unreachable' }));
+    const findings = { selfNode: '', members, problems };
+    drawProblems(findings, reports.length === 0 ? nodes.map(node => node.name) : silent);
+    render(find('h1'), [`ActorDist: ${code.app.name}`]);
     this.#drawForm(code.app.routes, next);
     render(find('#application'), [
       h('h2', {}, 'Members'), this.#members(reports, history.last.states),
@@ -63,9 +67,10 @@ export class ApplicationView {
       id: `app-${name}`, value: form[name], disabled: !isIdle, autocomplete: 'off', spellcheck: 'false', ...attributes,
       oninput: (/** @type {Event} */ event) => { form[name] = /** @type {HTMLInputElement} */ (event.target).value; },
     }));
+    const isWaiting = this.#isBusy || state === 'ending';
     const hasDefault = defaultRoutes.length > 0;
     render(find('#app-traffic'), [
-      h('button', { id: 'app-send', type: 'submit', class: next === 'Start traffic' && 'next', disabled: this.#isBusy || state === 'ending' },
+      h('button', { id: 'app-send', type: 'submit', class: next === 'Start traffic' && 'next', disabled: isWaiting },
         isIdle ? 'Start traffic' : 'Stop traffic'),
       field('route', 'Route', {
         placeholder: hasDefault ? defaultRoutes.join(', then ') : 'such as PUT /orders/{id} {"amount": 1}',

@@ -13,7 +13,8 @@ import { Histories } from './history.js';
  */
 /** @typedef {{ state: string, rate: number, audit: Audit, requests: TrafficRequest[], answers?: Answers }} Traffic */
 /** @typedef {import('./answers.js').Answers} Answers */
-/** @typedef {{ oldNodes: string[], restart: string, app: { name: string, routes: string[], addresses: Record<string, string> } | null }} Code */
+/** @typedef {{ name: string, routes: string[], addresses: Record<string, string> }} App */
+/** @typedef {{ oldNodes: string[], restart: string, app: App | null }} Code */
 /**
  * @typedef {{ now: number, frames: import('./history.js').Frame[], seconds: Second[], steps: import('./steps.js').Step[],
  *   traffic: Traffic | null, attempts?: import('./attempts.js').Attempt[], groups?: import('./fleet.js').GroupFrame[],

@@ -153,7 +153,8 @@ export class Screen {
       this.#rewind.go(attempts.find(attempt => attempt.at === at)?.endedAt ?? effect?.at ?? at);
     };
     const list = find('#steps');
-    const hint = this.#run.isLab && !this.#run.application ? 'Requests and faults appear here, from this page, pbm or HTTP.' : 'Faults appear here.';
+    const listsRequests = this.#run.isLab && !this.#run.application;
+    const hint = listsRequests ? 'Requests and faults appear here, from this page, pbm or HTTP.' : 'Faults appear here.';
     render(list, steps.length > 0 ? drawSteps(steps, time, history.start, show) : [h('li', { class: 'quiet' }, hint)]);
     showNewest(list);
   }

@@ -1,0 +1,101 @@
+using System.Net;
+using System.Text;
+using ActorDist.Lab.Applications;
+using ActorDist.Lab.Traffic;
+using ActorDist.Testbed.Processes;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+
+namespace ActorDist.Lab.Tests.Applications;
+
+public sealed class AppTrafficTests
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
+
+    [Theory]
+    [InlineData("/orders/{key}", "GET /orders/3", null)]
+    [InlineData("put /orders/{id}?size={n}", "PUT /orders/run-23?size=23", "default 23")]
+    [InlineData("""POST /orders {"id": "{id}", "lines": {"a": 1}}""", "POST /orders", """{"id": "run-23", "lines": {"a": 1}}""")]
+    public void A_route_has_a_method_a_path_and_a_body_with_placeholders(string text, string call, string? body)
+    {
+        var route = AppRoute.Parse(text, "default {n}").Fill(AppRoute.ValuesOf("run", 23));
+
+        Assert.Equal(call, $"{route}");
+        Assert.Equal(body, route.Body);
+    }
+
+    [Theory]
+    [InlineData("orders", "is not a route")]
+    [InlineData("http://127.0.0.1:1/orders", "a path without a host")]
+    [InlineData("FETCH /orders", "is not a route")]
+    [InlineData("/my orders", "%20")]
+    [InlineData("PUT /orders/{orderId}", "unknown placeholder {orderId}. Use one of: {id}, {n}, {key}")]
+    public void A_mistaken_route_is_rejected_with_the_cause(string text, string cause) => Assert.Contains(
+        cause,
+        Assert.Throws<ClusterException>(() => AppRoute.Parse(text).Fill(AppRoute.ValuesOf("run", 1))).Message,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void Another_route_does_not_inherit_the_expectation_of_the_projects_routes()
+    {
+        var file = new TrafficPlan { Routes = ["PUT /a"], Body = "1", Expect = "ok", Retry = true, Headers = ["Team: a"], Watch = "/sum" };
+
+        Assert.Equal(file with { Expect = "done" }, new TrafficPlan { Expect = "done" }.Over(file));
+        var typed = new TrafficPlan { Routes = ["PUT /b"] };
+        Assert.Equal(typed with { Headers = file.Headers, Watch = "/sum" }, typed.Over(file));
+    }
+
+    [Fact]
+    public void Each_request_counts_once_and_only_a_successful_answer_can_be_wrong()
+    {
+        var tally = new AppTally(new AppAnswers(0, 0, 0) { Expect = "v1" });
+        bool[] opened = [.. Enumerable.Range(0, 6).Select(_ => tally.TryOpen(limit: 5))];
+        tally.Close(new AppAnswer("n1", "GET /a", 200, $"{new string(' ', 500)}v1"), "v1", TimeSpan.FromMilliseconds(5));
+        Assert.Equal("held", tally.Totals.ToAudit().Verdict);
+        tally.Close(new AppAnswer("n2", "GET /a", 200, "v0\u001b[2J"), "v1", TimeSpan.FromMilliseconds(9));
+        tally.Close(new AppAnswer("n3", "GET /a", 504, "v1"), "v1", TimeSpan.FromSeconds(10));
+        tally.Close(new AppAnswer("n3", "GET /a", Status: null, "No answer"), "v1", TimeSpan.FromSeconds(15));
+
+        var at = DateTimeOffset.UnixEpoch;
+        Assert.Equal([true, true, true, true, true, false], opened);
+        Assert.Equal(new TrafficSample(at, 5, 1, 1, 0, 9, 9, Skipped: 1) { Failed = 2, Wrong = 1 }, tally.Sample(at));
+        Assert.Equal(new TrafficSample(at, 0, 0, 1, 0, null, null) { Failed = 0, Wrong = 0 }, tally.Sample(at));
+        Assert.Equal("violated", tally.Totals.ToAudit().Verdict);
+        Assert.Equal("GET /a on n2: 200 v0 [2J", $"{tally.Totals.LastWrong}");
+    }
+
+    [Fact]
+    public void Unchecked_answers_are_no_pass() => Assert.Equal("unknown", new AppAnswers(100, 0, 0).ToAudit().Verdict);
+
+    [Fact]
+    public async Task A_call_carries_its_body_and_headers_and_follows_no_redirect()
+    {
+        var node = NodeSpec.WithFreePorts(1).ForApplication();
+        using var caller = new AppCaller(["Idempotency-Key: {id}", "Content-Type: application/xml"]);
+        var values = AppRoute.ValuesOf("run", 7);
+        Assert.Null(await caller.SendAsync(node, AppRoute.Parse("/"), values, Timeout));
+
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, node.AppPort!.Value));
+        await using var app = builder.Build();
+        app.Run(EchoAsync);
+        await app.StartAsync(TestContext.Current.CancellationToken);
+
+        var answer = await caller.SendAsync(node, AppRoute.Parse("PUT /orders/{n} <order>{n}</order>"), values, Timeout);
+        Assert.Equal("PUT /orders/7 run-7 application/xml <order>7</order>", answer?.Text);
+        Assert.Equal(302, (await caller.SendAsync(node, AppRoute.Parse("/moved"), values, Timeout))?.Status);
+    }
+
+    private static async Task EchoAsync(HttpContext http)
+    {
+        var request = http.Request;
+        if (request.Path.Value is "/moved")
+            http.Response.Redirect("/orders");
+        using var reader = new StreamReader(request.Body, Encoding.UTF8);
+        var body = await reader.ReadToEndAsync(http.RequestAborted);
+        var text = $"{request.Method} {request.Path} {request.Headers["Idempotency-Key"]} {request.ContentType} {body}";
+        await http.Response.WriteAsync(text, http.RequestAborted);
+    }
+}

@@ -1,0 +1,112 @@
+namespace ActorDist.SystemTests.Launcher;
+
+/// <summary>A user's project outside the checkout. It has no ActorDist package, and an older Akka.NET than the lab.</summary>
+internal sealed class SampleApplication : IDisposable
+{
+    private const string AkkaVersion = "1.5.73";
+
+    private readonly TemporaryDirectory _root = new();
+
+    private SampleApplication(string name, string sdk, string package)
+    {
+        Folder = Directory.CreateDirectory(_root[name]).FullName;
+
+        // A compiler server would outlive the test.
+        Write($"{name}.csproj", $"""
+            <Project Sdk="{sdk}">
+              <PropertyGroup>
+                <OutputType>Exe</OutputType>
+                <TargetFramework>net10.0</TargetFramework>
+                <Nullable>enable</Nullable>
+                <ImplicitUsings>enable</ImplicitUsings>
+                <InvariantGlobalization>true</InvariantGlobalization>
+                <NuGetAudit>false</NuGetAudit>
+                <RunAnalyzers>false</RunAnalyzers>
+                <UseSharedCompilation>false</UseSharedCompilation>
+              </PropertyGroup>
+              <ItemGroup>
+                <PackageReference Include="{package}" Version="{AkkaVersion}" />
+              </ItemGroup>
+            </Project>
+            """);
+    }
+
+    public string Folder { get; }
+
+    /// <summary>A copy of examples/plain-akka. GET /version answers "first", and POST /poison makes an actor fail.</summary>
+    public static SampleApplication PlainAkka()
+    {
+        var app = new SampleApplication("Sample", "Microsoft.NET.Sdk.Web", "Akka.Cluster.Hosting");
+        var files = Directory.GetFiles(Path.Combine(Script.Root, "examples/plain-akka/app"));
+        foreach (var file in files.Where(file => Path.GetExtension(file) is ".cs" || Path.GetFileName(file) is "actordist.json"))
+        {
+            var text = File.ReadAllText(file).Replace("app.MapRoutes();", "app.MapRoutes(); Extra.Map(app);", StringComparison.Ordinal);
+            app.Write(Path.GetFileName(file), text);
+        }
+
+        app.SetVersion("first");
+        return app;
+    }
+
+    /// <summary>A console program without Akka.Hosting, sharding or HTTP. It takes the lab's settings unless IGNORES_LAB is set.</summary>
+    public static SampleApplication Worker(int ownPort)
+    {
+        var app = new SampleApplication("Worker", "Microsoft.NET.Sdk", "Akka.Cluster");
+        app.Write("Program.cs", $$"""
+            using Akka.Actor;
+            using Akka.Configuration;
+
+            var config = ConfigurationFactory.ParseString(@"
+                akka.actor.provider = cluster
+                akka.extensions = [""Own, Worker""]
+                akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = {{ownPort}} }
+                akka.cluster.roles = [own]
+                akka.cluster.failure-detector.acceptable-heartbeat-pause = 10m");
+            if (Environment.GetEnvironmentVariable("IGNORES_LAB") is null)
+                config = ConfigurationFactory.ParseString(Environment.GetEnvironmentVariable("ACTORDIST_HOCON") ?? "").WithFallback(config);
+            var system = ActorSystem.Create("worker", config);
+            var greeting = system.Settings.Config.GetString("worker.greeting", "none");
+            var colour = Environment.GetEnvironmentVariable("COLOUR");
+            File.WriteAllText("seen.txt", $"{string.Join(' ', args)} {colour} {greeting} {Own.IsLoaded}");
+            await Task.Delay(Timeout.Infinite);
+
+            public sealed class Own : ExtensionIdProvider<Own>, IExtension
+            {
+                public static bool IsLoaded { get; private set; }
+
+                public override Own CreateExtension(ExtendedActorSystem system)
+                {
+                    IsLoaded = true;
+                    return this;
+                }
+            }
+            """);
+        return app;
+    }
+
+    /// <summary>Edits the copy of examples/plain-akka. <paramref name="startCode"/> runs before its host starts.</summary>
+    public void SetVersion(string version, string startCode = "") => Write("Extra.cs", $$"""
+        using Akka.Actor;
+
+        static class Extra
+        {
+            public static void Map(WebApplication app)
+            {
+                {{startCode}}
+                app.MapGet("/version", () => "{{version}}");
+                var fragile = new Lazy<IActorRef>(() =>
+                    app.Services.GetRequiredService<ActorSystem>().ActorOf(Props.Create<Fragile>(), "fragile"));
+                app.MapPost("/poison", () => fragile.Value.Tell("poison"));
+            }
+        }
+
+        sealed class Fragile : UntypedActor
+        {
+            protected override void OnReceive(object message) => throw new InvalidOperationException("It was poisoned.");
+        }
+        """);
+
+    public void Dispose() => _root.Dispose();
+
+    private void Write(string file, string text) => File.WriteAllText(Path.Combine(Folder, file), text);
+}

@@ -1,0 +1,137 @@
+using System.Diagnostics;
+using ActorDist.SystemTests.Launcher;
+using Microsoft.Playwright;
+using Xunit;
+
+namespace ActorDist.SystemTests.Page;
+
+/// <summary>The page of <c>cluster.sh up --app</c>. Each button is checked by its effect on the application.</summary>
+[FullTier]
+public sealed class ApplicationButtonsSpec : IAsyncDisposable
+{
+    /// <summary>A busy machine must not down a node, and a pause or partition must not either until the test has looked.</summary>
+    private const string Settings =
+        "--set akka.cluster.failure-detector.acceptable-heartbeat-pause=6s --set akka.cluster.split-brain-resolver.stable-after=10s";
+
+    private readonly Presenter _user = new();
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private IPage _page = null!;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public async ValueTask DisposeAsync()
+    {
+        _http.Dispose();
+        await _user.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task The_page_shows_and_breaks_an_application()
+    {
+        using var app = SampleApplication.PlainAkka();
+        await using var browser = await Browser.StartAsync();
+        await _user.TypeAsync($"cluster.sh up 3 --free-ports {Settings} --app", app.Folder);
+        _page = await browser.OpenAsync(_user.Home.Dashboard!.Http);
+        await ShowsAsync("#problems :text('No problems found')");
+        await Browser.PictureAsync(_page, "app-start");
+
+        await BreakLinksAsync();
+        await _page.ClickAsync("#app-send");
+        await ShowsAsync("#answers [data-watched]:has-text('GET /servers')");
+        await ShowsAsync("#application h3:has-text('request: 30 shards')");
+        await ShowsAsync("#app-singletons tr:has-text('requestCoordinator'):has-text('n1')");
+        await BreakProcessesAsync();
+        await _page.ClickAsync("#app-send");
+        await ShowsAsync("#app-send:enabled:text('Start traffic')");
+
+        app.SetVersion("second");
+        await ShowsAsync("#old-code:has-text('Old code runs on n1, n2, n3, n4')");
+        await _page.FillAsync("#app-route", "POST /poison");
+        await _page.FillAsync("#app-expect", "cured");
+        await _page.ClickAsync("#app-send");
+        await ShowsAsync("#problems [data-check=restarts]:has-text('/user/fragile'):has-text('It was poisoned')");
+        await ShowsAsync("[data-figure=wrong].violated");
+        await Browser.PictureAsync(_page, "app-problem");
+        Assert.Empty(await Browser.AccessibilityFaultsAsync(_page, Cancellation));
+        Assert.Contains("It was poisoned", await _user.TypeAsync("cluster.sh logs n4"), StringComparison.Ordinal);
+        Assert.Contains("/user/fragile", (await _user.TryAsync("pbm cluster doctor")).Output, StringComparison.Ordinal);
+
+        await ReplayAsync(browser, app);
+        Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of 50", complaint));
+    }
+
+    /// <summary>A write needs two of the three replicas.</summary>
+    private async Task BreakLinksAsync()
+    {
+        await _page.ClickAsync("#fault-partition");
+        await ShowsAsync("#steps [data-kind=partitioned]:has-text('n2 is cut off from n1, n3')");
+        Assert.False(await WriteAsync("n2"));
+        await _page.ClickAsync("#fault-heal");
+        await ShowsAsync("#steps [data-kind=healed]");
+        await Eventually.HoldsAsync(() => WriteAsync("n2"), () => "n2 reaches a replica again", TimeSpan.FromMinutes(1));
+
+        await _user.TypeAsync("pbm fault slow --delay 200ms --from n2 --to n3");
+        await _page.ClickAsync("#more-faults summary");
+        await _page.ClickAsync("#fault-slow");
+        await ShowsAsync("#steps [data-kind=slowed]:has-text('between n1 and n2')");
+        var clock = Stopwatch.StartNew();
+        Assert.True(await WriteAsync("n2"));
+        Assert.True(clock.Elapsed >= TimeSpan.FromMilliseconds(400), $"A round trip over slow links took only {clock.Elapsed}.");
+        await _user.TypeAsync("pbm fault heal");
+    }
+
+    private async Task BreakProcessesAsync()
+    {
+        await _page.ClickAsync("#fault-pause");
+        await ShowsAsync(".card[data-node=n2][data-state=paused]");
+        await _page.ClickAsync("#fault-kill");
+        await ShowsAsync("#steps [data-kind=removed]:has-text('n2')");
+        await ShowsAsync("#steps [data-kind=moved]:has-text('from n2')");
+        await Browser.PictureAsync(_page, "app-killed");
+
+        await _page.ClickAsync("#fault-repair");
+        await ShowsAsync(".card[data-node=n2][data-state=up]");
+        await _page.ClickAsync("#fault-add");
+        await ShowsAsync(".card[data-node=n4][data-state=up]");
+        await Eventually.HoldsAsync(() => WriteAsync("n4"), () => "the added node serves", TimeSpan.FromMinutes(1));
+        await _page.ClickAsync("#fault-stop");
+        await ShowsAsync("#steps [data-kind=leaving]:has-text('n2')");
+        await _page.ClickAsync("#fault-start");
+        await ShowsAsync(".card[data-node=n2][data-state=up]");
+    }
+
+    private async Task ReplayAsync(Browser browser, SampleApplication app)
+    {
+        var file = Path.Combine(_user.Home.Folder, "run.html");
+        await (await _page.RunAndWaitForDownloadAsync(() => _page.ClickAsync("#save"))).SaveAsAsync(file);
+        await _page.CloseAsync();
+        var saved = await File.ReadAllTextAsync(file, Cancellation);
+        Assert.All([_user.Home.Folder, Script.Root, app.Folder], local => Assert.DoesNotContain(local, saved, StringComparison.Ordinal));
+
+        _page = await browser.OpenAsync(new Uri(file));
+        await _page.ClickAsync("#steps [data-kind=moved]:has-text('from n2') button");
+        await ShowsAsync(".card[data-node=n2][data-state=dead]");
+        await ShowsAsync("#answers [data-watched]:has-text('GET /servers')");
+        await Browser.PictureAsync(_page, "app-saved");
+    }
+
+    private async Task<bool> WriteAsync(string node)
+    {
+        var at = new Uri(_user.Home.Node(node).Spec.AppHttp!, "values/a?value=1");
+        using var reply = await _http.PutAsync(at, content: null, Cancellation);
+        return reply.IsSuccessStatusCode;
+    }
+
+    private async Task ShowsAsync(string selector)
+    {
+        try
+        {
+            await _page.Locator(selector).First.WaitForAsync(new() { Timeout = 90_000 });
+        }
+        catch (TimeoutException)
+        {
+            await Browser.PictureAsync(_page, "failed");
+            Assert.Fail($"The page does not show {selector}. It shows: {await _page.InnerTextAsync("body")}");
+        }
+    }
+}
