@@ -28,7 +28,6 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     private volatile ImmutableList<Second> _seconds = [];
     private volatile TrafficStatus? _traffic;
     private volatile int _shardCount;
-    private readonly CodeWatch _code = new();
 
     public Scene Scene { get; } = new(new ClusterHome(folder), Environment.ProcessId);
 
@@ -82,7 +81,8 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     }
 
     /// <summary>The frames, traffic and servers after three Unix times in milliseconds, with all steps, requests and the audit.</summary>
-    public object After(long frame, long second, long group) => new
+    /// <remarks>Only a live page gets <paramref name="code"/>, the report of a <see cref="CodeWatch"/>, which has local paths.</remarks>
+    public object After(long frame, long second, long group, object? code = null) => new
     {
         Frames = _frames.Where(each => each.At > frame),
         Seconds = _seconds.Where(each => each.At > second),
@@ -103,7 +103,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             Original = Originals.GetValueOrDefault(attempt.Id),
         }),
         Traffic = _traffic is { } traffic ? new { traffic.State, traffic.Rate, traffic.Audit, traffic.Requests, traffic.Answers } : null,
-        Code = _code.Read(Scene.Home),
+        Code = code,
         Now,
     };
 

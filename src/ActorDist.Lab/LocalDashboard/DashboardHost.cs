@@ -33,8 +33,9 @@ internal static class DashboardHost
             overview["doors"] = new JsonArray();
             await StageJson.WriteAsync(http, overview);
         });
+        var code = new CodeWatch();
         app.MapGet("/lab/history", http => StageJson.WriteAsync(
-            http, recorder.After(Time(http, "frames"), Time(http, "seconds"), Time(http, "groups"))));
+            http, recorder.After(Time(http, "frames"), Time(http, "seconds"), Time(http, "groups"), code.Read(recorder.Scene.Home))));
         var story = new StoryButtons(recorder, buttons, app.Lifetime.ApplicationStopping);
         app.MapPost("/lab/story/{button}", http => StageJson.DoAsync(
             http, () => story.PressAsync($"{http.Request.RouteValues["button"]}")));

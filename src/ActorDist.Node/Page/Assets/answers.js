@@ -50,7 +50,7 @@ export function drawAnswers({ traffic, seconds }, time) {
       expect !== null && figure('wrong', wrong, wrong > 0 && 'violated')),
     h('ul', { id: 'answers' },
       !lastWrong && !lastFailure && lastSuccess && drawAnswer('Last answer', lastSuccess),
-      lastWrong && drawAnswer(`Without ${expect}`, lastWrong, 'violated'),
+      lastWrong && drawAnswer(`Lacks “${expect}”`, lastWrong, 'violated'),
       lastFailure && drawAnswer('Last failure', lastFailure, 'violated'),
       drawWatched(watched)),
   ]);

@@ -74,7 +74,7 @@ function drawCaption(figure, title, solid, dashed, failures = '') {
 function drawChart(place, samples, fields, [min, max], marks, format) {
   const size = { width: place.clientWidth, height: place.clientHeight };
   if (size.width === 0) return;
-  const chart = charts.get(place) ?? createChart(place, size, format, fields.length);
+  const chart = charts.get(place) ?? createChart(place, size, format);
   render(chart.marks, marks);
   const state = JSON.stringify([size, min, max, samples.length, colourOf('--accent')()]);
   if (state === chart.drawn) return;
@@ -83,17 +83,16 @@ function drawChart(place, samples, fields, [min, max], marks, format) {
   const points = samples.flatMap((each, i) => (i > 0 && each.at - samples[i - 1].at > longestGap ? [{ at: each.at - 1 }, each] : [each]));
   const padded = [{ at: min }, ...points, { at: max }];
   chart.plot.setSize(size);
-  chart.plot.setData([padded.map(point => point.at), ...fields.map(field => padded.map(point => point[field] ?? null))]);
+  // Without a third field, the third line stays empty.
+  const lines = [0, 1, 2].map(line => padded.map(point => point[fields[line]] ?? null));
+  chart.plot.setData([padded.map(point => point.at), ...lines]);
 }
 
 /** @param {string} name */
 const colourOf = name => () => getComputedStyle(document.documentElement).getPropertyValue(name);
 
-/**
- * @param {HTMLElement} place @param {{ width: number, height: number }} size @param {(value: number) => string} format
- * @param {number} lines
- */
-function createChart(place, size, format, lines) {
+/** @param {HTMLElement} place @param {{ width: number, height: number }} size @param {(value: number) => string} format */
+function createChart(place, size, format) {
   /** @type {(label: (value: number) => string) => object} */
   const axis = label => ({
     stroke: colourOf('--quiet'), grid: { stroke: colourOf('--line'), width: 0.5 }, ticks: { show: false }, gap: 3, font: '12px sans-serif',
@@ -110,8 +109,8 @@ function createChart(place, size, format, lines) {
     series: [
       {}, { ...line, stroke: colourOf('--accent') }, { ...line, stroke: colourOf('--warn'), dash: [5, 3] },
       { ...line, stroke: colourOf('--bad') },
-    ].slice(0, lines + 1),
-  }, Array.from({ length: lines + 1 }, () => []), place);
+    ],
+  }, [[], [], [], []], place);
   const chart = { plot, marks: plot.over.appendChild(Object.assign(document.createElement('div'), { className: 'marks' })), drawn: '' };
   charts.set(place, chart);
   return chart;

@@ -18,7 +18,7 @@ import { Histories } from './history.js';
 /**
  * @typedef {{ now: number, frames: import('./history.js').Frame[], seconds: Second[], steps: import('./steps.js').Step[],
  *   traffic: Traffic | null, attempts?: import('./attempts.js').Attempt[], groups?: import('./fleet.js').GroupFrame[],
- *   code?: Code }} History
+ *   code?: Code | null }} History
  * The lab's answer to /lab/history, and the main part of a saved run.
  */
 
@@ -48,7 +48,7 @@ export class Run {
   isLab = false;
   /** The name of the user's application that the nodes run, or '' for ActorDist nodes. */
   application = '';
-  /** What the lab knows about the nodes' program. @type {Code | undefined} */
+  /** What the lab knows about the nodes' program. @type {Code | null | undefined} */
   code;
 
   get history() { return this.histories.of('request'); }
