@@ -4,6 +4,7 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ActorDist.Cluster.Commands;
+using ActorDist.Lab.Agent;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
 using ActorDist.Testing.Http;
@@ -26,11 +27,14 @@ internal static partial class ProgramSurfaces
         return surface;
     }
 
-    /// <summary>Every palette that a packed assembly defines. A nested handler only wraps another one.</summary>
+    /// <summary>
+    /// Every palette that a packed assembly defines. A nested handler only wraps another one. The lab serves a part of the node's
+    /// <c>fault</c> palette to applications, and <see cref="RecordedCommandsSpec"/> checks that it adds nothing.
+    /// </summary>
     public static IEnumerable<CommandPalette> Palettes() => PackedProject.All
         .Where(project => project.HasAssembly)
         .SelectMany(project => Assembly.Load(project.AssemblyName).GetTypes())
-        .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)) && !type.IsNested)
+        .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)) && !type.IsNested && type != typeof(LinkPalette))
         .Select(type => (CommandPalette)type.GetProperty("Definition")!.GetValue(null)!);
 
     public static Surface Pbm()

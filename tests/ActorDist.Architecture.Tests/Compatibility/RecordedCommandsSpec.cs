@@ -1,3 +1,5 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Lab.Agent;
 using Xunit;
 
 namespace ActorDist.Architecture.Tests.Compatibility;
@@ -23,6 +25,21 @@ public sealed class RecordedCommandsSpec
             unrecorded.Count == 0,
             $"Add a step for each of these to a script in {Scripts}, and record it as CONTRIBUTING.md describes:\n"
             + string.Join('\n', unrecorded.Order(StringComparer.Ordinal)));
+    }
+
+    [Fact]
+    public void The_fault_commands_of_an_application_are_written_like_those_of_a_node()
+    {
+        var node = ProgramSurfaces.Palettes().Single(palette => palette.ModuleName is "fault");
+
+        Assert.Equal("fault", LinkPalette.Definition.ModuleName);
+        Assert.Subset(FormsOf(node), FormsOf(LinkPalette.Definition));
+
+        static HashSet<string> FormsOf(CommandPalette palette) => palette.Commands
+            .SelectMany(command => command.Arguments
+                .SelectMany(argument => argument.Switch.Select(name => $"{command.Name} {name} {argument.Name} {argument.TakesValue}"))
+                .Append(command.Name))
+            .ToHashSet(StringComparer.Ordinal);
     }
 
     /// <summary>An invalid command line never reaches its command, so it does not count.</summary>
