@@ -76,6 +76,8 @@ internal static class ExperimentCommand
         new WorkloadUnderFaults(
             "streams",
             "If its node dies, an event watcher resumes on another node. It receives every event once and in order, or an explicit gap.",
+            "Each event carries a position, and the watcher resumes after the last one that it got. A node reports the events that "
+            + "it no longer has as a gap.",
             place => new StreamClients(place)),
         new PhiThresholds(),
         new EventLoop(),

@@ -53,6 +53,7 @@ internal sealed class ExperimentRun(IExperiment experiment, string world, int se
                 Tables = Recorder.Tables,
                 Marks = Recorder.Timeline.After(0),
                 Summary = finding.Summary,
+                Explanation = experiment.Explanation,
             },
             Recorder.Histories());
         return finding;

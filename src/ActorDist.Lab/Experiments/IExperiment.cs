@@ -11,4 +11,7 @@ internal interface IExperiment
 
     /// <summary>The falsifiable statement under test.</summary>
     string Claim { get; }
+
+    /// <summary>The mechanism that should make the claim hold, for the report.</summary>
+    string Explanation { get; }
 }

@@ -9,7 +9,8 @@ using ActorDist.Verification.Verdicts;
 namespace ActorDist.Lab.Experiments;
 
 /// <summary>Runs one soak workload while each node is paused in turn and one is killed.</summary>
-internal sealed class WorkloadUnderFaults(string name, string claim, Func<WorkloadPlace, ISoakWorkload> workload) : IClusterExperiment
+internal sealed class WorkloadUnderFaults(string name, string claim, string explanation, Func<WorkloadPlace, ISoakWorkload> workload)
+    : IClusterExperiment
 {
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
@@ -22,6 +23,9 @@ internal sealed class WorkloadUnderFaults(string name, string claim, Func<Worklo
 
     /// <inheritdoc/>
     public string Claim => claim;
+
+    /// <inheritdoc/>
+    public string Explanation => explanation;
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(3);

@@ -10,18 +10,20 @@ namespace ActorDist.Lab.Reports;
 /// <summary>A run as one self-contained page: the conclusion, the player, then the sections for which the run has data.</summary>
 internal static partial class ReportPage
 {
+    private const string ChecksNote = "<p class=\"quiet\">&#10007; marks a model that the store's history violates. That is expected "
+        + "if the store does not promise the model, so only the verdict at the top is about the claim.</p>";
+
     /// <summary>Writes the page.</summary>
     public static string Of(RunRecord run, IReadOnlyList<CheckedHistory> histories)
     {
         var page = new StringBuilder();
-        var (word, conclusion) = (run.Verdict.ToString().ToLowerInvariant(), run.Reason ?? run.Summary);
+        var word = run.Verdict.ToString().ToLowerInvariant();
         page.Append(CultureInfo.InvariantCulture, $"""
             <main class="report"><div class="headline"><h1>{T(run.Experiment)}</h1><p class="verdict {word}">{word}</p>
             <span class="source">{(run.World is "simulated" ? "Simulation" : "Real processes")}</span></div>
-            <p class="conclusion">{T(InSeconds(conclusion ?? run.Claim))}</p>
-            {(conclusion is null ? "" : $"<p class=\"quiet\">Claim: {T(run.Claim)}</p>")}
+            {ReportOpening.Of(run)}
             <div id="player"></div><div id="messages"></div>
-            {(histories.Count == 0 ? "" : $"<h2>Consistency checks</h2>{string.Concat(histories.Select(Promised))}")}
+            {(histories.Count == 0 ? "" : $"<h2>Consistency checks</h2>{ChecksNote}{string.Concat(histories.Select(Promised))}")}
             {AvailabilityTable.Of(run)}
             """);
         Table(page, "Totals", ["measure", "value"], run.Counts.Select(each =>

@@ -46,4 +46,7 @@ internal sealed record RunRecord(
 
     /// <summary>The result in one sentence, with its numbers.</summary>
     public string? Summary { get; init; }
+
+    /// <summary>The mechanism that should make the claim hold. Only experiments have one.</summary>
+    public string? Explanation { get; init; }
 }

@@ -25,6 +25,7 @@ public sealed class ExperimentCommandSpec : IDisposable
         Assert.All(table.Rows, row => Assert.Equal(table.Columns.Count, row.Count));
 
         var report = await File.ReadAllTextAsync(Path.Combine(_folder, "report.html"), TestContext.Current.CancellationToken);
+        Assert.Contains("<dt>Why it held</dt>", report, StringComparison.Ordinal);
         new RunFolder(_folder).Write(run, histories);
         Assert.Contains("detection, mean ms", report, StringComparison.Ordinal);
         Assert.Equal(report, await File.ReadAllTextAsync(Path.Combine(_folder, "report.html"), TestContext.Current.CancellationToken));

@@ -29,6 +29,11 @@ internal sealed class ClockSkew : IClusterExperiment
     public string Claim => "If a node's clock is 5 s behind, last-write-wins loses its acknowledged writes. Registers lose none.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "Last-write-wins keeps the write with the highest timestamp, and a slow clock stamps a new write as older than the value "
+        + "that it replaces. A register orders its writes by consensus, without a clock.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -27,6 +27,11 @@ internal sealed class VectorClocks : IClusterExperiment
         + "writes.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A vector clock records which writes its writer had seen, so it orders two writes only if one knew of the other. A wall "
+        + "clock orders any two writes, by times that differ between nodes.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

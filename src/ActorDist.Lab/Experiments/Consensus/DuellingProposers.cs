@@ -34,6 +34,11 @@ internal sealed class DuellingProposers : ISimulatedExperiment
         "Under a fair but unlucky schedule two proposers pre-empt each other for 1,000 ballots and none is chosen; with randomised backoff they decide.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "Each new ballot makes the acceptors reject the other proposer's earlier one, and an unlucky schedule can repeat that for "
+        + "ever. A random wait eventually gives one proposer the time to finish.";
+
+    /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
     {
         ["backoff not randomised"] = new DuellingProposers(_ => new AtOnce()),

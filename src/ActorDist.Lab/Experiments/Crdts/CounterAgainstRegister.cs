@@ -25,6 +25,11 @@ internal sealed class CounterAgainstRegister : IClusterExperiment
         + "register. A CRDT counter loses none.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "Two nodes that read the same value both write that value plus one, and only one write survives. A CRDT counter keeps a "
+        + "count for each node and adds them up, so no increment replaces another.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

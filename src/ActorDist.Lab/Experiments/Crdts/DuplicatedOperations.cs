@@ -26,6 +26,11 @@ internal sealed class DuplicatedOperations : IClusterExperiment
         "An operation-based counter stays wrong if an operation is duplicated or lost. A state-based counter is correct on every node.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "An operation changes the count each time that it is applied, so it must arrive exactly once. Merging a state twice changes "
+        + "nothing, and a later state includes a lost one.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []).WithSettings("n2", $"{Fault}=twice").WithSettings("n3", $"{Fault}=never");
 
     /// <inheritdoc/>

@@ -27,6 +27,11 @@ internal sealed class LongOutage : IClusterExperiment
         "After a long outage of one node or of all nodes, no CRDT increment counts twice and no removed element returns.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "Markers tell the replicas which entries were pruned, and expire only while the cluster runs. A node that has missed them "
+        + "replaces its CRDTs with the copies of its peers.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true,
     [
         "akka.cluster.failure-detector.acceptable-heartbeat-pause=3s",

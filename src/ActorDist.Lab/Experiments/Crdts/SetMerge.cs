@@ -22,6 +22,11 @@ internal sealed class SetMerge : IClusterExperiment
     public string Claim => "The sets {1}, {1,2} and {1,3} converge to {1,2,3} in any merge order, despite repeated network partitions.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The merge of two sets is their union, which does not depend on order or repetition. Replicas that have received the same "
+        + "additions are therefore equal.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(3);
 
     /// <inheritdoc/>

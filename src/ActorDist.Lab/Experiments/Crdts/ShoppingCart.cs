@@ -25,6 +25,11 @@ internal sealed class ShoppingCart : IClusterExperiment
         + "the milk and a remove-wins set does not. Both keep the changes that did not conflict.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "Neither side had seen the other's change, so the addition and the removal are concurrent. Each type of set has a fixed rule "
+        + "for that case, and every replica applies the same rule.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(3);
 
     /// <inheritdoc/>

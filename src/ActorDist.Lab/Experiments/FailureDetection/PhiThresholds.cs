@@ -37,6 +37,10 @@ internal sealed class PhiThresholds : ISimulatedExperiment
     public string Claim => "A higher phi threshold causes fewer false suspicions but detects a crash later. No threshold is best at both.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A late heartbeat and a crash look the same until the heartbeat arrives. A higher threshold waits longer in both cases.";
+
+    /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
     {
         ["fixed timeout instead of phi"] = new PhiThresholds((_, clock) => new DeadlineFailureDetector(HeartbeatInterval, HeartbeatInterval, clock)),

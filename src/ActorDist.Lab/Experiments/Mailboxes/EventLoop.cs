@@ -31,6 +31,11 @@ internal sealed class EventLoop : ISimulatedExperiment
     public string Claim => "A counter incremented by many senders through an actor is exact; the same code on shared state loses increments.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "On shared state, another sender can run between the read and the write of an increment. An actor finishes one message "
+        + "before it starts the next.";
+
+    /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
     {
         ["next message before the last one's task has ended"] = new EventLoop(RacyCounterActor.Props),

@@ -21,6 +21,11 @@ internal sealed class BusyMachine : IClusterExperiment
     public string Claim => "No node is downed while six busy loops compete for the CPU for ten minutes.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A node is downed only after a long silence, or if its process is proven to be gone. A busy node's heartbeats are late, but "
+        + "they keep arriving.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(5, "demo", freePorts: true, []);
 
     /// <inheritdoc/>

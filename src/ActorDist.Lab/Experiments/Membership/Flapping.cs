@@ -19,6 +19,10 @@ internal sealed class Flapping : SplitExperiment
         "Under a flapping 3 / 2 partition, the majority survives and every surviving node belongs to it. There is no split brain.";
 
     /// <inheritdoc/>
+    public override string Explanation =>
+        "The split brain resolver stops a side only if one break outlasts its timeout, and it always keeps the larger side.";
+
+    /// <inheritdoc/>
     protected override IReadOnlyList<NodeProcess> Survivors(IReadOnlyList<NodeProcess> nodes) => [.. nodes.Take(3)];
 
     /// <inheritdoc/>

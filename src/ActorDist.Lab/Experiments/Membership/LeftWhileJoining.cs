@@ -21,6 +21,11 @@ internal sealed class LeftWhileJoining : IClusterExperiment
         "A node that loses contact with the cluster while joining shuts down, so other nodes cannot form a second cluster with it.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "Akka's split brain resolver ignores a node that is still joining. The node therefore has its own timeout for losing contact "
+        + "with the members.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(1, "lab", freePorts: true, ["akka.cluster.leader-actions-interval=1h"]);
 
     /// <inheritdoc/>

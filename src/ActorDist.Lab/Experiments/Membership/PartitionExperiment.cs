@@ -23,6 +23,11 @@ internal sealed class PartitionExperiment(int first, bool oneWay = false) : Spli
         + ". The other side shuts down before it is removed, so there is no split brain.";
 
     /// <inheritdoc/>
+    public override string Explanation =>
+        "Both sides apply the same rule to the same member list, so only one side continues. It waits until the other side has had "
+        + "time to shut down. Requests still need a majority of the replicas.";
+
+    /// <inheritdoc/>
     public override ClusterSpec Cluster => ClusterSpec.Of(first + Last, "demo", freePorts: true, ["actordist.faults.enabled=on"]);
 
     /// <inheritdoc/>

@@ -26,6 +26,11 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
         + "exactly once.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A shard that moves can lose or repeat a message. The client retries with the same request ID, and a register records that "
+        + "the request was executed, whichever node owns the shard.";
+
+    /// <inheritdoc/>
     /// <remarks>A bypass would hide requests that a hand-off leaves without an owner.</remarks>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, ["actordist.requests.bypass-silent-owner=off"]);
 

@@ -20,6 +20,11 @@ internal sealed class SecondCluster : IClusterExperiment
         "A node whose disk belongs to a cluster never bootstraps a second one. It waits for the other nodes and rejoins them.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The node's disk records the cluster that it belongs to. A node with such a disk only joins, even if it is its own seed "
+        + "node.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

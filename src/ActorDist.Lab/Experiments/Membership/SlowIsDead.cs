@@ -17,6 +17,11 @@ internal sealed class SlowIsDead : SplitExperiment
         "A paused node is indistinguishable from a dead one and is removed. When it resumes, it shuts down without taking over any shard.";
 
     /// <inheritdoc/>
+    public override string Explanation =>
+        "The other nodes see only missing heartbeats, so they remove the node after a timeout. Removal is final, and the node stops "
+        + "when it finds that it was removed.";
+
+    /// <inheritdoc/>
     protected override IReadOnlyList<NodeProcess> Survivors(IReadOnlyList<NodeProcess> nodes) => [.. nodes.SkipLast(1)];
 
     /// <inheritdoc/>

@@ -25,6 +25,9 @@ internal abstract class SplitExperiment : IClusterExperiment
     public abstract string Claim { get; }
 
     /// <inheritdoc/>
+    public abstract string Explanation { get; }
+
+    /// <inheritdoc/>
     public virtual ClusterSpec Cluster => ClusterSpec.Of(5, "demo", freePorts: true, ["actordist.faults.enabled=on"]);
 
     /// <summary>The nodes that must survive. Any other survivor must be in their cluster.</summary>

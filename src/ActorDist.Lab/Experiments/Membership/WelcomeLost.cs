@@ -25,6 +25,11 @@ internal sealed class WelcomeLost : IClusterExperiment
         "A joining node that is removed before its Welcome message arrives still becomes a member, without operator action.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The cluster never readmits a removed incarnation, so waiting cannot help. A node whose join has failed restarts by itself, "
+        + "and joins as a new incarnation.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(1, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

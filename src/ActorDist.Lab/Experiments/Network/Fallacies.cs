@@ -29,6 +29,11 @@ internal sealed class Fallacies : IClusterExperiment
         "Injected latency, loss, bandwidth limits and a partition each show up in round-trip times, which recover after the heal.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A request waits for messages between the nodes, so any delay, loss or limit on their links adds to its time. Nothing but "
+        + "that time tells the client about the fault.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(3);
 
     /// <inheritdoc/>

@@ -35,6 +35,11 @@ internal sealed class Cascade : ISimulatedExperiment
         "The load of one dead server overloads the survivors one after another. With bounded queues they reject the excess and keep serving.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A server that accepts more work than it can finish builds a queue until it fails, and its load then moves to the rest. A "
+        + "bounded queue rejects the excess instead.";
+
+    /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
     {
         ["queues without a bound"] = new Cascade(limit: null),

@@ -20,6 +20,10 @@ internal sealed class NodeCascade : IClusterExperiment
 
     public string Claim => "Without admission control, overloaded nodes finish almost nothing in time. With it, they reject the excess and keep serving.";
 
+    public string Explanation =>
+        "In a long queue, requests time out before they are finished, so their work is wasted. Admission control rejects a request "
+        + "before the node spends work on it.";
+
     public ClusterSpec Cluster => ClusterSpec.Of(3, "production", freePorts: true, []).WithTls();
 
     public bool NeedsSharedNetwork => true;

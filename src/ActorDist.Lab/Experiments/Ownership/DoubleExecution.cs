@@ -33,6 +33,11 @@ internal sealed class DoubleExecution : IClusterExperiment
         + "alone execute it twice.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "Each side of a partition can choose its own owner for a request. Only one side can have a majority of the replicas, so only "
+        + "one owner can record the request in its register.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(5);
 
     /// <inheritdoc/>

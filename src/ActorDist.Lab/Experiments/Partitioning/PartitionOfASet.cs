@@ -32,6 +32,11 @@ internal sealed class PartitionOfASet : IClusterExperiment
         + "number ever has two owners with valid sessions.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The assignment is stored in a register, and each owner holds its number through a session. A number is reassigned only "
+        + "after the session of its owner has ended.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(Numbers.Length, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -31,6 +31,11 @@ internal sealed class Bridge : IClusterExperiment
         + "and a register rejects one.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The bridge is in both majorities. The quorum store only counts replies, so both writes succeed. In consensus the bridge "
+        + "remembers the first write, and that makes the second one fail.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(
         5, "actordist.quorum.exchange-every=2s", "actordist.quorum.buckets.bridge.n=5");
 

@@ -22,6 +22,11 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
     public string Claim => "With one clock 5 s behind, last-write-wins loses newer acknowledged writes. Keeping siblings loses none.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The slow clock gives a later write an earlier timestamp, so the replicas discard it. Vector clocks use no time, and keep "
+        + "both writes unless one has seen the other.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []).WithClockSkew(Slow, Skew);
 
     /// <inheritdoc/>

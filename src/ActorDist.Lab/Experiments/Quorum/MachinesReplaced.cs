@@ -22,6 +22,10 @@ internal sealed class MachinesReplaced : IClusterExperiment
     public string Claim => "The quorum store loses no acknowledged write when three of five machines are replaced, one at a time.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "When the replica set changes, each object is handed to its new primaries before the old ones leave.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(Nodes, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -33,6 +33,11 @@ internal sealed class QuorumMajority : IClusterExperiment
         + "has the writes of both sides.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A strict quorum counts only the key's primaries, and the minority has too few. A sloppy quorum also counts fallback nodes, "
+        + "which hand their writes to the primaries after the heal.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(5, "actordist.quorum.exchange-every=2s");
 
     /// <inheritdoc/>

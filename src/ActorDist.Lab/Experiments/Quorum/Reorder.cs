@@ -28,6 +28,11 @@ internal sealed class Reorder : IClusterExperiment
         "Quorum store nodes can see two concurrent writes in different orders. All nodes see the appends to a register in the same order.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A quorum replica applies writes in the order in which they reach it. The replicas of a register agree on each change before "
+        + "the next one.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -21,6 +21,11 @@ internal sealed class StaleRead : IClusterExperiment
     public string Claim => "A get with r=1 on another node can miss acknowledged puts. With n=3, r=2 and w=2 it misses none.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "With r=1, the only replica that is asked may be the one that missed the put. If r + w exceeds n, every get asks at least "
+        + "one replica that has stored the put.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, ["actordist.quorum.exchange-every=1h"]);
 
     /// <inheritdoc/>

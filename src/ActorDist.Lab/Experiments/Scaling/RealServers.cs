@@ -17,6 +17,11 @@ internal sealed class RealServers : IClusterExperiment
         + "and no web request fails.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The desired size is stored in a register, so a new owner continues from it and compares it with the servers that exist. A "
+        + "server is drained from the load balancer before it is deleted.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []) with
     {
         Cloud = CloudSpec.Of(freePort: true, "0") with

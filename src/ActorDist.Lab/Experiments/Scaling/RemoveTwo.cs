@@ -29,6 +29,11 @@ internal sealed class RemoveTwo : IClusterExperiment
         + "With a new ID, each retry removes two more.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The request ID is recorded by consensus, so any owner recognizes a retry and returns the first result. A retry with a new "
+        + "ID looks like a new request.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(5, "lab", freePorts: true, []) with { Cloud = CloudSpec.Of(freePort: true, "100ms") };
 
     /// <inheritdoc/>

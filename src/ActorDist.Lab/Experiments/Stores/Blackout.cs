@@ -30,6 +30,11 @@ internal sealed class Blackout : IClusterExperiment
     public string Claim => "Every acknowledged write survives a simultaneous power loss on all nodes.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A replica syncs a write to its disk before it acknowledges it, so a power loss drops only writes that were not "
+        + "acknowledged.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -19,6 +19,11 @@ internal sealed class CapTheorem : IClusterExperiment
         + "the quorum store stays available on both sides but is not linearizable.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The minority cannot learn of the majority's writes. A register refuses to answer without a majority. The quorum store "
+        + "answers from the replicas that it can reach, so it returns stale values.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => TwoSides.Cluster;
 
     /// <inheritdoc/>

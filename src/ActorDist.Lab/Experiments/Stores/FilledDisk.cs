@@ -27,6 +27,11 @@ internal sealed class FilledDisk : IClusterExperiment
         "A node with a full disk stops storing writes but keeps running, and recovers automatically when space is freed.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A node that cannot store a write does not acknowledge it, and the other replicas still form a majority. The node keeps "
+        + "checking its disk, and stores writes again when there is space.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

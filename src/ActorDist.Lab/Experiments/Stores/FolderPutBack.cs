@@ -27,6 +27,11 @@ internal sealed class FolderPutBack : IClusterExperiment
     public string Claim => "A node whose data directory was restored from an old copy does not vote, so no acknowledged write is lost.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The copy has forgotten writes that its node acknowledged. The other nodes remember a later state of that disk, so the copy "
+        + "is recognized and does not count towards a majority.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -28,6 +28,11 @@ internal sealed class LateRetry : IClusterExperiment
         + "nothing. A retried group deletion does not delete a newer group with the same name.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The result of a write is kept under its idempotency key, also after the register's own short history has dropped it. A "
+        + "retry gets that result instead of running again.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -20,6 +20,11 @@ internal sealed class LostUpdate : IClusterExperiment
         "Read-modify-write increments lose acknowledged updates, even on a linearizable register. With compare-and-swap, none is lost.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The read and the write are each linearizable, but another client can write between them. Compare-and-swap fails in that "
+        + "case, and the client reads again.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -24,6 +24,11 @@ internal sealed class OneOfThree : IClusterExperiment
         + "compare-and-swaps, exactly one succeeds.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The register puts concurrent operations into one order. A plain write replaces whatever came before it. The first "
+        + "compare-and-swap changes the value that the other two expect.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -24,6 +24,11 @@ internal sealed class SerializableRead : IClusterExperiment
         + "on its age.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A linearizable read must ask a majority, because a newer write may exist elsewhere. A stale read uses only the node's own "
+        + "copy.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(5, "actordist.registers.operation-timeout=800ms");
 
     /// <inheritdoc/>

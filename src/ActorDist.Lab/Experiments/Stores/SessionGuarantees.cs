@@ -17,6 +17,11 @@ internal sealed class SessionGuarantees : IClusterExperiment
     public string Claim => "Clients that move between the sides of a partition lose read-your-writes and monotonic reads with r=1 and w=1, and keep them with registers.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "With r=1 and w=1, a read after the move can go to a replica that the write has not reached. A register's reads and writes "
+        + "both use a majority, and any two majorities overlap.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => TwoSides.Cluster;
 
     /// <inheritdoc/>

@@ -20,6 +20,11 @@ internal sealed class Anomaly(string name, string claim, Isolation first, Isolat
     public string Claim => claim;
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "Each weaker level leaves out a check of the stronger ones. The run forces the interleaving that this check would stop, so "
+        + "the anomaly appears only at the levels without it.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

@@ -26,6 +26,11 @@ internal sealed class CommitWait : IClusterExperiment
         "With commit wait, transaction timestamps follow real-time order, provided that clock error stays within the configured bound.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A transaction returns only after its timestamp is certainly in the past on every clock. A transaction that starts later "
+        + "therefore gets a later timestamp.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
 
     /// <inheritdoc/>

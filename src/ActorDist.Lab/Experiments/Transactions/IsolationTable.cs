@@ -15,6 +15,11 @@ internal sealed class IsolationTable(IReadOnlyList<Anomaly> anomalies) : IIsolat
     public string Claim => "Each isolation level shows exactly the anomalies that it allows.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "Each weaker level leaves out a check of the stronger ones. Each anomaly is an interleaving that one of those checks would "
+        + "stop.";
+
+    /// <inheritdoc/>
     public ClusterSpec Cluster => anomalies[0].Cluster;
 
     /// <inheritdoc/>

@@ -14,18 +14,26 @@ internal static class TransactionExperiments
         new WorkloadUnderFaults(
             "bank",
             "While nodes are paused and killed, bank transfers preserve the total and each applies once.",
+            "Both balances change in one transaction, whose outcome is decided once by consensus. A transfer is therefore applied "
+            + "whole or not at all.",
             place => new BankClients(place)),
         new WorkloadUnderFaults(
             "txn-lists",
             "List-append transactions stay strict serializable while nodes are paused and killed.",
+            "A transaction commits only if the lists that it read are unchanged, and a majority stores that decision before the "
+            + "client gets it.",
             place => new ListTransactions(place)),
         new WorkloadUnderFaults(
             "txn-registers",
             "Read-write register transactions stay strict serializable while nodes are paused and killed.",
+            "A transaction commits only if the registers that it read are unchanged, and a majority stores that decision before the "
+            + "client gets it.",
             place => new RegisterTransactions(place)),
         new WorkloadUnderFaults(
             "duty",
             "No write skew: one of two people must stay on call, and although each updates only their own register, they never both leave.",
+            "A serializable transaction also checks the registers that it only read. If both people try to leave, one of them finds "
+            + "a change.",
             place => new DutyClients(place)),
     ];
 }

@@ -17,6 +17,11 @@ internal sealed class TransactionOrders(TransactionRules rules) : ISimulatedExpe
         "Transactions stay atomic and serializable in every interleaving, even if a node finishes one late, twice or only in part.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "The outcome of a transaction is decided once, in one register. Any node can finish the transaction from that decision, and "
+        + "doing so again changes nothing.";
+
+    /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
     {
         ["deny-without-fence"] = new TransactionOrders(new TransactionRules { DenialsStand = false }),
