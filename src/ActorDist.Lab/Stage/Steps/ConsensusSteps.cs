@@ -187,7 +187,8 @@ internal static class ConsensusSteps
         timeline.Caption("Ada still believes that she holds the lock. The resource has seen a higher token.");
         var rejected = await WriteAsync(ada, "Ada", old);
         return Finding.Of(
-            (accepted, rejected) is ("accepted", "rejected"), $"The resource {accepted} Bob's write with token {current} and {rejected} Ada's with token {old}.");
+            (accepted, rejected) is ("accepted", "rejected") && current > old,
+            $"The resource {accepted} Bob's write with token {current} and {rejected} Ada's with token {old}.");
 
         RecipeHttpClient Recipes(string node) => new(cluster.Lab.Node(node).Spec.Http);
 

@@ -11,18 +11,22 @@ internal static class NetworkSteps
     /// <summary>The stage starts its nodes with this threshold.</summary>
     public const int PhiThreshold = 8;
 
+    private const int Delay = 150;
+
     public static async Task<Finding> LatencyAsync(StepCluster cluster)
     {
         const string Chart = "Time for a read from all replicas (ms)";
-        const int Delay = 150, Timeout = 1000, Samples = 5;
+        const int Timeout = 1000, Samples = 5, MostWarmUpReads = 40;
         var (timeline, run) = (cluster.Timeline, cluster.Lab.Run);
-        var reads = new ConcurrentQueue<(string Phase, double Ms, bool IsAnswered)>();
+        var reads = new ConcurrentQueue<(string? Phase, double Ms, bool IsAnswered)>();
         timeline.Add(new Mark(timeline.Now, MarkKind.Threshold, Chart, Text: "timeout or failure", Value: Timeout));
         timeline.Caption($"A client of {cluster.First} keeps reading a key from all replicas.");
         run.Phase("healthy");
         await using (BackgroundLoop.Sampling(StepCluster.SampleInterval / 2, ReadAsync))
         {
-            await cluster.UntilAsync("reads succeed", () => Times("healthy", answered: true).Length >= Samples);
+            // The first reads of a cold node are slow.
+            await cluster.UntilAsync("reads succeed", () => Times("healthy", answered: true).Length is >= Samples and var count
+                && (Median("healthy") < Delay || count >= MostWarmUpReads));
             await cluster.Lab.BreakAsync(new LinkFault.Slow(Delay: $"{Delay}ms"), $"Every link is delayed by {Delay} ms", cluster.Stop);
             run.Phase("delayed");
             timeline.Caption($"Every link now adds {Delay} ms each way. Nothing reports an error.");
@@ -35,27 +39,42 @@ internal static class NetworkSteps
             await cluster.UntilAsync("reads succeed again", () => Times("healing", answered: true).Length >= Samples);
         }
 
-        var (fast, slow, failed) = (Times("healthy", answered: true), Times("delayed", answered: true), Times("dropped", answered: false).Length);
-        var answered = Times("dropped", answered: true).Length;
-        return Finding.Of(
-            slow[slow.Length / 2] >= 2 * Delay && answered == 0,
-            $"The median read took {fast[fast.Length / 2]:0} ms, then {slow[slow.Length / 2]:0} ms on slow links, "
-            + $"and {failed} of {failed + answered} reads failed while messages were dropped.");
+        var failed = reads.Count(read => !read.IsAnswered);
+        return CompareLatencies(Median("healthy"), Median("delayed"), Times("dropped", answered: true).Length, failed);
+
+        double Median(string phase) => Times(phase, answered: true).TakeLast(Samples).Order().ElementAt(Samples / 2);
 
         double[] Times(string phase, bool answered) =>
-            [.. reads.Where(read => (read.Phase, read.IsAnswered) == (phase, answered)).Select(read => read.Ms).Order()];
+            [.. reads.Where(read => (read.Phase, read.IsAnswered) == (phase, answered)).Select(read => read.Ms)];
 
         async Task ReadAsync(CancellationToken stop)
         {
             var (phase, began) = (run.CurrentPhase, timeline.Now);
             var read = await cluster.Lab.Quorum(cluster.First).GetAsync($"tour/{cluster.Key}", $"{cluster.Everywhere}&r=all&timeout={Timeout}ms", stop);
             var ms = Math.Round((timeline.Now - began) * 1000);
-            if (string.Equals(phase, run.CurrentPhase, StringComparison.Ordinal))
-                reads.Enqueue((phase, ms, read.IsAnswered));
+            var isInOnePhase = string.Equals(phase, run.CurrentPhase, StringComparison.Ordinal);
+            reads.Enqueue((isInOnePhase ? phase : null, ms, read.IsAnswered));
             timeline.Point(Chart, "read", read.IsAnswered ? ms : Timeout);
             timeline.Holds(cluster.First, read.IsAnswered ? $"read: {ms} ms" : "read failed", gauge: read.IsAnswered ? ms / Timeout : 1);
             timeline.Add(new Mark(began, MarkKind.Operation, "reads", cluster.First, "read", read.IsAnswered ? "ok" : "failed", Until: timeline.Now));
         }
+    }
+
+    /// <summary>The step claims that the slow links made reads slower, and that no read got through the cut ones.</summary>
+    /// <param name="healthyMs">The median read on healthy links.</param>
+    /// <param name="delayedMs">The median read on slow links.</param>
+    /// <param name="answeredWhileDropped">The reads that succeeded while messages were dropped.</param>
+    /// <param name="failed">The failed reads of the whole step, as its chart counts them.</param>
+    internal static Finding CompareLatencies(double healthyMs, double delayedMs, int answeredWhileDropped, int failed)
+    {
+        var medians = $"The median read took {healthyMs:0} ms, then {delayedMs:0} ms on slow links";
+        if (answeredWhileDropped > 0)
+            return Finding.Violated($"{answeredWhileDropped} reads from all replicas succeeded while messages were dropped.");
+        if (delayedMs < 2 * Delay)
+            return Finding.Violated($"{medians}, which is less than the delay of a round trip.");
+        if (delayedMs - healthyMs < Delay)
+            return Finding.Unknown($"{medians}. The machine is too busy to show the delay.");
+        return Finding.Held() with { Summary = $"{medians}. None got through the cut links, and {failed} failed in all." };
     }
 
     public static async Task<Finding> PhiAsync(StepCluster cluster)

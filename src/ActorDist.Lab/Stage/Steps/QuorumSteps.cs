@@ -9,11 +9,11 @@ namespace ActorDist.Lab.Stage.Steps;
 internal static class QuorumSteps
 {
     private const string Requests = "Requests and replies";
+    private const int Farthest = 600;
 
     /// <summary>Times one write for each w, then traces a majority write.</summary>
     public static async Task<Finding> AcknowledgementsAsync(StepCluster cluster)
     {
-        const int Farthest = 600;
         var (timeline, replicas, first) = (cluster.Timeline, cluster.Nodes, cluster.First);
         var gap = Farthest / (replicas.Length - 1);
         timeline.Caption($"{first} sends one write for each w to near and far replicas.");
@@ -35,12 +35,25 @@ internal static class QuorumSteps
         }));
         await ReplayAsync(cluster, await cluster.TracePutAsync(first, $"tour/{cluster.Key}-traced", "A", "quorum"), majority);
         await cluster.FreezeAsync("A larger w survives more lost disks. It also waits longer, and fails if fewer than w replicas answer.");
-        if (times[majority - 1] >= 2 * Farthest)
-            return Finding.Unknown($"The majority write took {times[majority - 1]} ms. It waited for every replica, or the machine is too busy.");
+        return CompareWrites(times);
+    }
+
+    /// <summary>The step claims that a write waits for the nearest w replicas, and not for the others.</summary>
+    /// <param name="times">The milliseconds that a write took for each w, from 1.</param>
+    internal static Finding CompareWrites(double[] times)
+    {
+        var gap = Farthest / (times.Length - 1);
+        var majority = times[times.Length / 2];
+        var observed = $"The write returned after {times[0]} ms with w=1, {majority} ms with a majority "
+            + $"and {times[^1]} ms with all {times.Length} replicas.";
+
         // A write that waits for w replicas must take longer than the midpoint between the round trips to replicas w - 1 and w.
-        return Finding.Of(
-            times.Index().All(each => each.Item >= ((2 * each.Index) - 1) * gap) && times[0] < 2 * Farthest,
-            $"The write returned after {times[0]} ms with w=1, {times[majority - 1]} ms with a majority and {times[^1]} ms with all {replicas.Length} replicas.");
+        if (times.Index().Any(each => each.Item < ((2 * each.Index) - 1) * gap))
+            return Finding.Violated(observed);
+        var isOrdered = majority - times[0] >= gap / 2.0 && times[^1] - majority >= gap / 2.0;
+        if (!isOrdered || majority >= 2 * Farthest)
+            return Finding.Unknown($"{observed} It waited for too many, or the machine is too busy.");
+        return Finding.Held() with { Summary = observed };
     }
 
     public static async Task<Finding> StaleReadAsync(StepCluster cluster)
