@@ -18,6 +18,10 @@ internal static class PhiAccess
     public static (double? Phi, double? SinceLastHeartbeatMs) Read(DefaultFailureDetectorRegistry<Address> detectors, Address address) =>
         BindingError is null ? ReadBound(detectors, address) : (null, null);
 
+    /// <summary>A member's detector as it is now, or null unless its last heartbeat is older than <paramref name="lateMs"/>.</summary>
+    public static SilentDetector? Freeze(DefaultFailureDetectorRegistry<Address> detectors, Address address, double lateMs) =>
+        BindingError is null ? FreezeBound(detectors, address, lateMs) : null;
+
     private static string? Probe()
     {
         try
@@ -26,6 +30,7 @@ internal static class PhiAccess
             var detectors = new DefaultFailureDetectorRegistry<Address>(() => new PhiAccrualFailureDetector(8, 1, second, second, second));
             detectors.Heartbeat(Address.AllSystems);
             ReadBound(detectors, Address.AllSystems);
+            FreezeBound(detectors, Address.AllSystems, lateMs: -1)?.PhiAfter(0);
             return null;
         }
         catch (Exception e) when (e is MissingMemberException or InvalidCastException)
@@ -41,6 +46,24 @@ internal static class PhiAccess
         var last = (long?)Call(Call(detector, "get_State")!, "get_TimeStamp");
         // Right after a heartbeat, phi is -log10(1), which is negative zero. Adding zero drops the sign.
         return ((double)Call(detector, "get_CurrentPhi")! + 0.0, last is null ? null : FailureDetector.DefaultClock() - last);
+    }
+
+    private static SilentDetector? FreezeBound(DefaultFailureDetectorRegistry<Address> detectors, Address address, double lateMs)
+    {
+        if (Call(detectors, "GetFailureDetector", address) is not PhiAccrualFailureDetector detector)
+            return null;
+        var state = Call(detector, "get_State")!;
+        if (Call(state, "get_TimeStamp") is not long last)
+            return null;
+        var silentMs = FailureDetector.DefaultClock() - last;
+        if (silentMs <= lateMs)
+            return null;
+
+        // A heartbeat can arrive at any time, so phi is computed from this state and not from the detector's.
+        var history = Call(state, "get_History")!;
+        var mean = (double)Call(history, "get_Mean")! + (double)Call(detector, "get_AcceptableHeartbeatPauseMillis")!;
+        var deviation = Call(detector, "EnsureValidStdDeviation", Call(history, "get_StdDeviation")!)!;
+        return new SilentDetector(last, silentMs, after => Math.Max(0, (double)Call(detector, "Phi", after, mean, deviation)!));
     }
 
     /// <summary>

@@ -1,11 +1,16 @@
 import { NodePoller, Observations } from './observations.js';
 
-// The data of the Membership layer: each node's own views, as the node recorded them, and samples of its failure detector.
+// The data of the Membership layer: each node's own views and silences, as the node recorded them, and samples of its failure detector.
 
 /** @typedef {{ node: string, status: string, isReachable: boolean, hasSeen: boolean }} GossipMember */
 /** @typedef {{ at: number, leader: string, members: GossipMember[], isConverged: boolean, explanation: string }} View */
 /** @typedef {{ node: string, phi: number, silentMs: number, isLate: boolean }} Heartbeat */
-/** @typedef {{ node: string, now: number, views: View[], phiThreshold: number, heartbeats: Heartbeat[] }} GossipReport */
+/** @typedef {{ node: string, since: number, until: number, curve: { silentMs: number, phi: number }[] }} ReportedSilence */
+/**
+ * @typedef {{ node: string, now: number, views: View[], phiThreshold: number, heartbeats: Heartbeat[],
+ *   silences?: ReportedSilence[] }} GossipReport
+ */
+/** @typedef {ReportedSilence & { id: string, observer: string, threshold: number }} Silence On the page's clock. */
 /** @typedef {Heartbeat & { observer: string, threshold: number }} Suspicion */
 /** @typedef {{ at: number, node: string, text: string }} ViewChange */
 
@@ -14,12 +19,15 @@ const calmInterval = 700;
 const risingInterval = 100;
 /** A cluster that tolerates a longer silence is not polled quickly for all of it. */
 const longestRise = 8000;
+const keptSilences = 500;
 
 export class GossipRecord {
   /** @type {Observations<View>} */
   views = new Observations();
   /** @type {Observations<Suspicion[]>} */
   detectors = new Observations();
+  /** @type {Silence[]} */
+  silences = [];
   #poller = new NodePoller();
   #risingAt = -Infinity;
   #request;
@@ -68,6 +76,11 @@ export class GossipRecord {
     report.views.forEach((view, i) => this.views.add(node, view, view.at + shift, (report.views[i + 1]?.at ?? report.now) + shift));
     const suspicions = report.heartbeats.map(heartbeat => suspicionOf(node, heartbeat, report.phiThreshold));
     this.detectors.add(node, suspicions, now);
+    const silences = (report.silences ?? []).map(each => ({
+      ...each, id: `${node} ${each.node} ${each.since}`, observer: node, threshold: report.phiThreshold,
+      since: each.since + shift, until: each.until + shift,
+    }));
+    this.silences = [...this.silences.filter(old => !silences.some(({ id }) => id === old.id)), ...silences].slice(-keptSilences);
     if (suspicions.some(({ silentMs }) => silentMs > 0 && silentMs < longestRise)) this.#risingAt = Date.now();
   }
 }

@@ -54,7 +54,7 @@ export function drawMembership(record, states, { time, start, selected, show }) 
       h('span', {}, '✓ has seen this gossip')),
     caption: drawVerdicts(fresh),
     panel: [
-      drawPhiCurves(record.detectors, time, selected),
+      drawPhiCurves(record.silences, time, selected),
       drawMatrix(selected, views.get(selected), ownSuspicions),
       h('h2', { id: 'gossip-heading' }, 'Gossip, node by node'),
       h('ol', { id: 'gossip', class: 'steps', tabindex: 0, 'aria-labelledby': 'gossip-heading' }, drawChanges(changes, time, show)),

@@ -10,6 +10,7 @@ internal static class GossipCodec
         Views = { report.Views.Select(EncodeView) },
         PhiThreshold = report.PhiThreshold,
         Heartbeats = { report.Heartbeats.Select(EncodeReading) },
+        Silences = { report.Silences.Select(EncodeSilence) },
     };
 
     public static GossipReport Decode(Schema.GossipReport report) => new(
@@ -17,7 +18,21 @@ internal static class GossipCodec
         report.Now,
         [.. report.Views.Select(DecodeView)],
         report.PhiThreshold,
-        [.. report.Heartbeats.Select(reading => new HeartbeatReading(reading.Node, reading.Phi, reading.SilentMs, reading.Late))]);
+        [.. report.Heartbeats.Select(reading => new HeartbeatReading(reading.Node, reading.Phi, reading.SilentMs, reading.Late))])
+    {
+        Silences = [.. report.Silences.Select(DecodeSilence)],
+    };
+
+    private static Schema.Silence EncodeSilence(Silence silence) => new()
+    {
+        Node = silence.Node,
+        Since = silence.Since,
+        Until = silence.Until,
+        Curve = { silence.Curve.Select(point => new Schema.PhiPoint { SilentMs = point.SilentMs, Phi = point.Phi }) },
+    };
+
+    private static Silence DecodeSilence(Schema.Silence silence) =>
+        new(silence.Node, silence.Since, silence.Until, [.. silence.Curve.Select(point => new PhiPoint(point.SilentMs, point.Phi))]);
 
     private static Schema.GossipView EncodeView(GossipView view) => new()
     {

@@ -1,3 +1,4 @@
+using ActorDist.Management.AkkaBindings;
 using ActorDist.Management.Membership;
 using Akka.Actor;
 using Akka.Cluster;
@@ -26,12 +27,14 @@ internal sealed class GossipLog : ReceiveActor
     private readonly PhiReadings _phi = new(Context.System);
     private readonly List<GossipView> _views = [];
     private readonly Func<Member, string> _nameOf;
+    private readonly SilenceLog _silences;
     private bool _isAwaitingState;
     private bool _hasJoined;
 
     public GossipLog(Func<Member, string> nameOf)
     {
         _nameOf = nameOf;
+        _silences = new SilenceLog(_phi.Threshold);
         Receive<CurrentClusterState>(Record);
         Receive<ClusterShuttingDown>(_ => Context.Stop(Self));
         Receive<IClusterDomainEvent>(_ => RequestState());
@@ -39,6 +42,8 @@ internal sealed class GossipLog : ReceiveActor
     }
 
     private static long Now => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+
+    private double LateMs => 2 * _cluster.Settings.HeartbeatInterval.TotalMilliseconds;
 
     public static Props Props(Func<Member, string> nameOf) => Akka.Actor.Props.Create(() => new GossipLog(nameOf)).WithDeploy(Deploy.Local);
 
@@ -61,6 +66,9 @@ internal sealed class GossipLog : ReceiveActor
     private void Record(CurrentClusterState state)
     {
         _isAwaitingState = false;
+
+        // Phi that passes the threshold changes the state, so each such silence is seen here.
+        RecordSilences(state.Members);
         _hasJoined |= !state.Members.IsEmpty;
         var members = state.Members
             .Select(member => new GossipMember(
@@ -77,6 +85,15 @@ internal sealed class GossipLog : ReceiveActor
         _views.Add(Convergence.ViewOf(at, leader, members, HasMinimumMembers(state)));
         if (_views.Count > KeptViews)
             _views.RemoveAt(0);
+    }
+
+    private void RecordSilences(IEnumerable<Member> members)
+    {
+        foreach (var member in members)
+        {
+            if (PhiAccess.Freeze(_cluster.FailureDetector, member.Address, LateMs) is { } detector)
+                _silences.Observe(_nameOf(member), detector.LastHeartbeat, detector.SilentMs, Now, detector.PhiAfter);
+        }
     }
 
     private bool HasMinimumMembers(CurrentClusterState state) =>
@@ -102,17 +119,17 @@ internal sealed class GossipLog : ReceiveActor
             views[^1] = views[^1] with { Explanation = reason };
         }
 
-        return new GossipReport(_nameOf(_cluster.SelfMember), Now, views, _phi.Threshold, [.. Heartbeats()]);
+        RecordSilences(_cluster.State.Members);
+        return new GossipReport(_nameOf(_cluster.SelfMember), Now, views, _phi.Threshold, [.. Heartbeats()]) { Silences = _silences.All };
     }
 
     private IEnumerable<HeartbeatReading> Heartbeats()
     {
         var readings = _phi.Read().ToLookup(reading => reading.Address, StringComparer.Ordinal);
-        var lateMs = 2 * _cluster.Settings.HeartbeatInterval.TotalMilliseconds;
         foreach (var member in _cluster.State.Members)
         {
             if (readings[member.Address.ToString()].FirstOrDefault() is { Phi: { } phi, SinceLastHeartbeatMs: { } silentMs })
-                yield return new HeartbeatReading(_nameOf(member), Math.Min(phi, MaxPhi), silentMs, IsLate: silentMs > lateMs);
+                yield return new HeartbeatReading(_nameOf(member), Math.Min(phi, MaxPhi), silentMs, IsLate: silentMs > LateMs);
         }
     }
 }

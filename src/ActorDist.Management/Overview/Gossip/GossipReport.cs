@@ -8,7 +8,21 @@ namespace ActorDist.Management.Overview.Gossip;
 /// <param name="Heartbeats">The members that it monitors.</param>
 internal sealed record GossipReport(
     string Node, long Now, IReadOnlyList<GossipView> Views, double PhiThreshold, IReadOnlyList<HeartbeatReading> Heartbeats)
-    : OverviewProtocol.IOverviewMessage;
+    : OverviewProtocol.IOverviewMessage
+{
+    /// <summary>The recent times at which it missed a member's heartbeats, oldest first. Nodes of 0.1.1652 report none.</summary>
+    public IReadOnlyList<Silence> Silences { get; init; } = [];
+}
+
+/// <summary>A time without heartbeats from a member.</summary>
+/// <param name="Node">The silent member.</param>
+/// <param name="Since">Its last heartbeat, in Unix milliseconds.</param>
+/// <param name="Until">The last time at which it was known to be silent.</param>
+/// <param name="Curve">The rise of phi, up to the threshold at most.</param>
+internal sealed record Silence(string Node, long Since, long Until, IReadOnlyList<PhiPoint> Curve);
+
+/// <summary>Phi at a time after the last heartbeat.</summary>
+internal sealed record PhiPoint(long SilentMs, double Phi);
 
 /// <summary>The membership as one node knew it.</summary>
 /// <param name="At">When the node got this view, in Unix milliseconds.</param>

@@ -59,6 +59,7 @@ function play(saved) {
   const gossip = new GossipRecord(() => Promise.reject(new Error('A saved run asks no node.')));
   gossip.views = observationsOf(saved.views ?? []);
   gossip.detectors = observationsOf(saved.detectors ?? []);
+  gossip.silences = saved.silences ?? [];
   for (const report of saved.gossipReports ?? []) gossip.take(report.node, report, report.now);
 
   const nodes = Object.keys(run.history.last.states);

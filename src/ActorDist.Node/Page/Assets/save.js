@@ -11,7 +11,8 @@
  * @property {import('./steps.js').Step[]} [writes]
  * @property {[string, Spans][]} [views]
  * @property {[string, Spans][]} [detectors]
- * @property {import('./gossip.js').GossipReport[]} [gossipReports] from the demo, instead of the two above
+ * @property {import('./gossip.js').Silence[]} [silences]
+ * @property {import('./gossip.js').GossipReport[]} [gossipReports] from the demo, instead of the three above
  * @property {SavedKey[]} [keys]
  */
 
@@ -35,6 +36,7 @@ export async function saveRun(run, gossip, keys) {
     shardCount, isLab, replicaSets, writes, keys,
     views: [...gossip.views.spans],
     detectors: [...gossip.detectors.spans],
+    silences: gossip.silences,
   };
   const emptyPage = await preloadedPage ?? await loadPage();
 
