@@ -88,8 +88,8 @@ internal static class NodeHost
         var app = builder.Build();
         app.UseUncachedAnswers();
         app.UseAbortWithActorSystem();
-        app.UseOriginGuard(settings.Http.Address, settings.PublicUrl);
         app.UseMemberOrigins();
+        app.UseOriginGuard(settings.Http.Address, settings.PublicUrl);
         app.UseClusterGuard(() => node.Directory.Identity.ClusterId);
         app.UseNodeCondition();
         app.UseKeyHeaders();

@@ -4,8 +4,9 @@ using ActorDist.Dashboard.Page;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// Protects against cross-site requests, which browsers also send to 127.0.0.1. Writes must be same-origin or come from a non-browser
-/// client. On a loopback listener, the Host header must be loopback or the public URL's host, to prevent DNS rebinding.
+/// Protects against cross-site requests, which browsers also send to 127.0.0.1. Writes must be same-origin, come from a non-browser
+/// client, or be allowed by <see cref="MemberOrigins"/>. On a loopback listener, the Host header must be loopback or the public URL's host,
+/// to prevent DNS rebinding.
 /// </summary>
 internal static class OriginGuard
 {
@@ -28,7 +29,7 @@ internal static class OriginGuard
                 return NodeJson.WriteErrorAsync(http, StatusCodes.Status421MisdirectedRequest, error);
             }
 
-            if (TokenGuard.IsRead(http.Request.Method) || IsOwn(http.Request))
+            if (TokenGuard.IsRead(http.Request.Method) || MemberOrigins.IsMember(http))
                 return next(http);
 
             return NodeJson.WriteErrorAsync(http, StatusCodes.Status403Forbidden, "Cross-origin requests may not change state.");

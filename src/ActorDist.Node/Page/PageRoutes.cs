@@ -36,9 +36,11 @@ internal static class PageRoutes
     /// </summary>
     private static Task ServeAsync(HttpContext http, string name)
     {
-        var doors = http.RequestServices.GetRequiredService<NodeDirectory>().Nodes.Select(node => node.HttpAddress)
+        var directory = http.RequestServices.GetRequiredService<NodeDirectory>();
+        var doors = directory.Nodes.Concat(directory.Former).Select(node => node.HttpAddress)
             .Append(new Uri($"{http.Request.Scheme}://{http.Request.Host}"))
             .Select(door => door.GetLeftPart(UriPartial.Authority))
+            .Distinct(StringComparer.Ordinal)
             .Select(door => $" {door} ws{door["http".Length..]}");
         return Assets.ServeAsync(http, name, string.Concat(doors));
     }

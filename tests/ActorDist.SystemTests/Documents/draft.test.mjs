@@ -182,6 +182,104 @@ test('every character that was not deleted is stored once, even if restarts lose
   for (let seed = 1; seed <= 300; seed++) await assert.doesNotReject(simulate(seed, true), `seed ${seed}`);
 });
 
+/** Nodes that exchange nothing unless they are told to. */
+class Replicas {
+  #nodes = [0, 1, 2].map(epoch => ({ epoch, number: 0, order: [], deleted: new Set() }));
+  #streams = 0;
+
+  textOf(index) { return this.#visible(this.#nodes[index]).map(each => each.unit).join(''); }
+
+  /** Opens a stream to a node. Its `post` applies an edit there. */
+  connect(index, draft) {
+    const node = this.#nodes[index];
+    const ids = this.#visible(node).map(each => `${each.id}:1`);
+    draft.takeText({ revision: this.#revision(node), text: this.textOf(index), ids, author: `author${++this.#streams}` });
+    return edit => this.#edit(node, edit, draft);
+  }
+
+  merge(from, to) {
+    const target = this.#nodes[to];
+    let place = -1;
+    for (const each of [...this.#nodes[from].order]) {
+      const found = target.order.findIndex(({ id }) => id === each.id);
+      place = found >= 0 ? found : place + 1;
+      if (found < 0) target.order.splice(place, 0, each);
+    }
+    for (const id of this.#nodes[from].deleted) target.deleted.add(id);
+    target.number++;
+  }
+
+  #revision(node) { return `${node.epoch}.${node.number}`; }
+
+  #visible(node) { return node.order.filter(({ id }) => !node.deleted.has(id)); }
+
+  #edit(node, edit, draft) {
+    const has = id => node.order.some(each => each.id === id);
+    if (edit.delete > 0 || (edit.insert && !has(edit.id))) {
+      assert.equal(edit.revision, this.#revision(node));
+      const [author, first] = edit.id?.split(':') ?? [];
+      assert.ok(!edit.insert || +first === 1 || has(`${author}:${first - 1}`), `${edit.id} follows a gap`);
+      const before = this.#visible(node);
+      const added = [...edit.insert].map((unit, i) => ({ id: `${author}:${+first + i}`, unit }));
+      node.order.splice(node.order.indexOf(before[edit.index - 1]) + 1, 0, ...added);
+      for (const { id } of before.slice(edit.index, edit.index + edit.delete)) node.deleted.add(id);
+      node.number++;
+      draft.takeChange({ revision: this.#revision(node), splices: [edit], ids: edit.insert ? [`${edit.id}:${edit.insert.length}`] : [] });
+    }
+    return reply(200, { outcome: 'accepted', revision: this.#revision(node) });
+  }
+}
+
+test('the typing stays on the screen and reaches the last node, whichever nodes the editor has used', async () => {
+  for (let seed = 1; seed <= 300; seed++) {
+    const random = seeded(seed);
+    const replicas = new Replicas();
+    const draft = new Draft();
+    let node = 0;
+    let post = replicas.connect(node, draft);
+    let isFaulty = true;
+    const outbox = outboxOf(draft, async edit => {
+      const fault = isFaulty && ['lost', 'unanswered'][random(8)];
+      const answer = fault !== 'lost' && post(edit);
+      return fault ? Promise.reject(new Error(fault)) : answer;
+    });
+    let expected = '';
+    for (let step = 0; isFaulty || !draft.isSaved; step++) {
+      assert.ok(step < 2000, `seed ${seed}: the editor never finishes saving`);
+      isFaulty = step < 120;
+      if (isFaulty && random(3) === 0) {
+        const index = random(expected.length + 1);
+        const splice = at(index, Math.min(random(2) * random(3), expected.length - index), `${step},`.slice(0, random(4)));
+        draft.type(splice);
+        expected = spliced(expected, splice);
+      }
+      if (isFaulty && random(15) === 0) {
+        node = random(3);
+        if (random(2) === 0) replicas.merge(random(3), node);
+        post = replicas.connect(node, draft);
+      }
+      await outbox.send();
+      assert.equal(draft.text, expected, `seed ${seed}, step ${step}`);
+    }
+    assert.equal(replicas.textOf(node), expected, `seed ${seed}`);
+    for (const other of [0, 1, 2]) replicas.merge(other, node);
+    assert.equal(replicas.textOf(node), expected, `seed ${seed}, after the other nodes have returned`);
+  }
+});
+
+test('stored typing that no replica has any more gets new IDs if the next node rejects the old ones', async () => {
+  const draft = opened('ac', at(1, 0, 'b'));
+  const accepted = reply(200, { outcome: 'accepted', revision: '0.1' });
+  await outboxOf(draft, async () => draft.takeChange(change(at(1, 0, 'b'), 'me')) && accepted).send();
+  draft.takeText({ revision: '1.0', text: '<ac', ids: ['other:1:1', 'first:1:2'], author: 'new' });
+  const posted = [];
+  const outbox = outboxOf(draft, async edit => posted.push(edit) && reply(409, { error: 'cannot use that id' }));
+  await outbox.send();
+  await outbox.send();
+  assert.deepEqual(posted, ['me:1', 'new:1'].map(id => ({ revision: '1.0', ...at(2, 0, 'b'), id })));
+  assert.equal(draft.text, '<abc');
+});
+
 test('concurrent edits of one place both take effect', () => {
   for (const [text, own, other, expected] of [
     ['abc', at(1, 0, 'X'), at(1, 0, 'Y'), 'aXYbc'],

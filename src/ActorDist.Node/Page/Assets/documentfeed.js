@@ -2,6 +2,7 @@ import { request } from './access.js';
 
 /** The changes of a document for a connection: from the revision where the last one ended. */
 export class DocumentFeed {
+  onreopen = null;
   #path;
   #session;
   #nameOf;
@@ -26,6 +27,7 @@ export class DocumentFeed {
   get path() { return `${this.#path}/changes?${new URLSearchParams({ session: this.#session, as: this.#nameOf(), ...this.#seen() })}`; }
 
   attach(source) {
+    this.onreopen?.();
     source.onmessage = message => this.#take(JSON.parse(message.data));
   }
 

@@ -1,3 +1,4 @@
+import { Backlog } from './backlog.js';
 import { apply, changesOf, invert, splicesOf } from './changes.js';
 import { changesBetween, identify, patch, textOf } from './characters.js';
 import { UndoStack } from './undo.js';
@@ -12,6 +13,8 @@ import { UndoStack } from './undo.js';
  * @property {Character[]} deleted
  * @property {string} [id]
  * @property {Insertion} [insertion]
+ * @property {string} [leftId] The character before the edit.
+ * @property {import('./backlog.js').Entry} [resends] Set if an earlier node has stored this insertion.
  * @property {Character[]} [confirms] Set if the edit is empty, and only asks the node to store these deletions.
  * @property {string} [storedAt]
  */
@@ -28,18 +31,21 @@ const deletedBy = (characters, changes) => splicesOf(changes).flatMap(each => ch
 /**
  * One editor's text: a node's text, then the edits that the node has not confirmed, then the unsent changes.
  *
- * The editor chooses the IDs of the characters that it inserts, and remembers deletions by ID. So it can resend both safely.
- * An idempotency key would require a majority, and stop typing on the minority side of a partition.
+ * The editor chooses the IDs of the characters that it inserts, and remembers deletions by ID. So it can resend both safely,
+ * also to another node. An idempotency key would require a majority, and stop typing on the minority side of a partition.
  */
 export class Draft {
   revision = '';
   text = '';
   #author = { name: '', next: 1 };
-  /** @type {Character[]} */
+  /** @type {Character[]} The text that the node has sent. */
+  #received = [];
+  #backlog = new Backlog();
+  /** @type {Character[]} The received text with the backlog. */
   #node = [];
   /** @type {Insertion | null} */
   #insertion = null;
-  /** @type {Set<string>} */
+  /** @type {Set<string>} Kept for good, because the next node may still show these characters. */
   #deleted = new Set();
   /** @type {Map<string, Character>} The deleted characters that may still be on the node's disk. */
   #unstored = new Map();
@@ -53,15 +59,7 @@ export class Draft {
   #undo = new UndoStack();
   #redo = new UndoStack();
 
-  get isSaved() { return this.#isApplied && this.#unsent.empty && this.#unstored.size === 0; }
-
-  /** A copy without undo history, to follow another node. */
-  fork() {
-    const copy = new Draft();
-    [copy.text, copy.#node, copy.#base, copy.#unsent] = [this.text, this.#node, this.#base, this.#unsent];
-    [copy.#insertion, copy.#deleted] = [this.#insertion && { ...this.#insertion }, new Set(this.#deleted)];
-    return copy;
-  }
+  get isSaved() { return !this.#backlog.first && this.#isApplied && this.#unsent.empty && this.#unstored.size === 0; }
 
   /**
    * @param {Splice} splice The user's edit.
@@ -81,6 +79,7 @@ export class Draft {
   /** The edit to send. It is a new object whenever it must be sent again for a new revision. */
   next() {
     if (this.isSaved) return null;
+    if (this.#backlog.first) return this.#sending ??= this.#resend(this.#backlog.first);
     if (this.#isApplied && !this.#unsent.empty) this.#takeUnsent();
     return this.#sending ??= this.#isApplied ? this.#confirmation() : this.#firstUnconfirmed();
   }
@@ -100,9 +99,16 @@ export class Draft {
 
   /** Returns the edit that the node rejected to the unsent changes. */
   withdraw() {
-    if (this.#insertion?.isOnNode) return;
-    for (const { id } of this.#sending?.deleted ?? []) this.#forgetDeletion(id);
-    this.#insertion = this.#sending = null;
+    const resends = this.#sending?.resends;
+    if (resends) {
+      this.#backlog.abandon(resends);
+      this.#completeNode();
+    } else {
+      if (this.#insertion?.isOnNode) return;
+      for (const { id } of this.#sending?.deleted ?? []) this.#forgetDeletion(id);
+      this.#insertion = null;
+    }
+    this.#sending = null;
     const base = this.#withUnconfirmed();
     this.#unsent = changesBetween(base, this.#base).compose(this.#unsent);
     this.#base = base;
@@ -112,17 +118,19 @@ export class Draft {
    * Takes the next revision, and returns the changes to `text`.
    * @param {{ revision: string, splices: Splice[], ids: string[] }} change
    */
-  takeChange({ revision, splices, ids }) { return this.#take(revision, patch(this.#node, splices, ids)); }
+  takeChange({ revision, splices, ids }) { return this.#take(revision, patch(this.#received, splices, ids)); }
 
   /**
-   * Takes the whole text, and returns the changes to `text`. The node may have restarted and lost unconfirmed edits.
+   * Takes the whole text, and returns the changes to `text`. It may be from another node, or from one that lost edits in a crash.
    * @param {{ revision: string, text: string, ids: string[], author: string }} whole
    */
   takeText({ revision, text, ids, author }) {
     this.#author = { name: author, next: 1 };
     this.#sending = null;
     if (this.#insertion) this.#insertion.isOnNode = false;
-    return this.#take(revision, identify(text, ids));
+    const received = identify(text, ids);
+    for (const { id } of this.#backlog.restart(this.#node, received, this.#insertion?.author.name)) this.#deleted.add(id);
+    return this.#take(revision, received);
   }
 
   /** Forgets the confirmed edits, rebases the unsent ones, and returns the changes to `text`. */
@@ -148,20 +156,39 @@ export class Draft {
 
   /**
    * @param {string} revision
-   * @param {Character[]} node
+   * @param {Character[]} received
    */
-  #take(revision, node) {
+  #take(revision, received) {
+    this.revision = revision;
+    this.#received = received;
+    this.#completeNode();
+    if (!this.#insertion?.isOnNode || this.#sending?.resends) this.#sending = null;
+    for (const each of this.#node) if (this.#deleted.has(each.id)) this.#delete(each);
+    return this.refresh();
+  }
+
+  /** Adds the backlog to the received text, and finds the place of the unconfirmed insertion in the result. */
+  #completeNode() {
+    const node = this.#backlog.complete(this.#node, this.#received);
     const insertion = this.#insertion;
     if (insertion) {
       const own = new Set(insertion.characters.map(each => each.id));
       const found = node.findIndex(each => own.has(each.id));
       insertion.isOnNode ||= found >= 0;
-      insertion.index = found >= 0 ? found : changesBetween(this.#node, node).mapPos(insertion.index, -1);
+      insertion.index = found >= 0 ? found : this.#indexIn(node, insertion.index);
     }
-    if (!insertion?.isOnNode) this.#sending = null;
-    for (const each of node) if (this.#deleted.has(each.id)) this.#delete(each);
-    [this.revision, this.#node] = [revision, node];
-    return this.refresh();
+    this.#node = node;
+  }
+
+  /**
+   * Moves a position to the next text, behind the nearest earlier character that remains. Deleted characters are no guide, because two
+   * nodes may have them in different places.
+   * @param {Character[]} next @param {number} index
+   */
+  #indexIn(next, index) {
+    const places = new Map(next.map(({ id }, i) => [id, i]));
+    const left = this.#node.slice(0, index).findLast(({ id }) => places.has(id) && !this.#deleted.has(id));
+    return (places.get(left?.id ?? '') ?? -1) + 1;
   }
 
   #withUnconfirmed() {
@@ -183,6 +210,12 @@ export class Draft {
     this.#base = this.#withUnconfirmed();
   }
 
+  /** @param {import('./backlog.js').Entry} entry @returns {Edit} */
+  #resend(entry) {
+    const splice = { index: this.#backlog.indexOfFirst(this.#node, this.#deleted), delete: 0, insert: textOf(entry.characters) };
+    return { revision: this.revision, splice, id: entry.characters[0].id, deleted: [], resends: entry };
+  }
+
   /** @returns {Edit} */
   #firstUnconfirmed() {
     const [revision, insertion] = [this.revision, this.#insertion ?? undefined];
@@ -190,7 +223,7 @@ export class Draft {
       ? { index: insertion.index, delete: 0, insert: textOf(insertion.characters) }
       : splicesOf(changesBetween(this.#node, this.#base))[0];
     const deleted = this.#node.slice(splice.index, splice.index + splice.delete);
-    return { revision, splice, insertion, id: insertion?.characters[0].id, deleted };
+    return { revision, splice, insertion, id: insertion?.characters[0].id, deleted, leftId: this.#node[splice.index - 1]?.id };
   }
 
   /** @returns {Edit} A deletion that the stream has shown cannot be resent, because its characters have no position any more. */
@@ -214,11 +247,16 @@ export class Draft {
   /** @param {Edit} edit */
   #forget(edit) {
     this.#accepted.delete(edit);
-    for (const { id } of edit.deleted) this.#forgetDeletion(id);
+    for (const { id } of edit.deleted) this.#unstored.delete(id);
     // A character that has come back since then is another object.
     for (const each of edit.confirms ?? []) if (this.#unstored.get(each.id) === each) this.#unstored.delete(each.id);
     if (edit === this.#sending) this.#sending = null;
+    if (edit.resends) {
+      this.#backlog.settle(edit.resends);
+      this.#completeNode();
+    }
     if (!edit.insertion || edit.insertion !== this.#insertion) return;
+    this.#backlog.record(edit.insertion.characters, edit.leftId ?? '');
     edit.insertion.author.next += edit.insertion.characters.length;
     this.#insertion = this.#sending = null;
   }
