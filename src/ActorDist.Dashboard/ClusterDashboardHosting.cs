@@ -7,6 +7,7 @@ using Akka.Hosting;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -37,6 +38,7 @@ public static class ClusterDashboardHosting
         pages["/"] = http => ServePageAsync(http, assets);
         pages["/overview"] = ServeOverviewAsync;
         pages["/gossip"] = ServeGossipAsync;
+        Uri? entry = null;
         var privateUrl = new Lazy<Task<string>>(new PrivatePort(routes.ServiceProvider, Uncached(ServePrivatelyAsync)).StartAsync);
         var group = routes.MapGroup(prefix).ExcludeFromDescription();
         foreach (var (path, serve) in pages)
@@ -50,12 +52,31 @@ public static class ClusterDashboardHosting
             else if (http.RequestServices.GetRequiredService<IHostEnvironment>().IsDevelopment() || RequiresAuthorization(http))
                 await pages[path](http);
             else
-                http.Response.Redirect($"{await privateUrl.Value}{path}{http.Request.QueryString}");
+                await RedirectAsync(http, path);
         }
 
-        Task ServePrivatelyAsync(HttpContext http) => !LocalRequests.IsLocal(http) ? RefuseAsync(http)
-            : pages.TryGetValue($"{http.Request.Path}", out var serve) ? serve(http)
-            : WriteErrorAsync(http, StatusCodes.Status404NotFound, "This port serves only the dashboard.");
+        async Task RedirectAsync(HttpContext http, string path)
+        {
+            var request = http.Request;
+            if (path is "/")
+                entry = new Uri(UriHelper.BuildAbsolute(request.Scheme, request.Host, request.PathBase, request.Path));
+            http.Response.Redirect($"{await privateUrl.Value}{path}{request.QueryString}");
+        }
+
+        Task ServePrivatelyAsync(HttpContext http)
+        {
+            if (!LocalRequests.IsLocal(http))
+                return RefuseAsync(http);
+            var path = $"{http.Request.Path}";
+            if (!pages.TryGetValue(path, out var serve))
+                return WriteErrorAsync(http, StatusCodes.Status404NotFound, "This port serves only the dashboard.");
+            if (entry is not { } url)
+                return serve(http);
+
+            // This port changes with each restart. The page then returns to the address at which it was opened.
+            http.Response.Headers["Dashboard-Entry"] = url.AbsoluteUri;
+            return path is "/" ? assets.ServeAsync(http, "index.html", $" {url.GetLeftPart(UriPartial.Authority)}") : serve(http);
+        }
     }
 
     /// <summary>Forbids caches to store the answer. The page's files replace the header with their own.</summary>

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
+using ActorDist.Harness.Links;
 using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Page;
 using Microsoft.Playwright;
@@ -50,16 +51,30 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
 
         await FaultAsync(HttpMethod.Delete, body: null);
         await SameAsync(one, other, "apple banana cherry date ", "GRAPE LEMON MELON PEACH ");
-        await Eventually.HoldsAsync(async () => string.Equals(await TextAsync("n3"), await one.InputValueAsync("#text"), StringComparison.Ordinal), "the third node has the same text");
+        await Eventually.HoldsAsync(async () => string.Equals(await TextAsync("n3", "local"), await one.InputValueAsync("#text"), StringComparison.Ordinal), "the third node has the same text");
         // A stale edit gets 409 and a minority 503, which the browser logs as errors.
         Assert.All(browser.Complaints, complaint => Assert.Matches("status of (409|503)", complaint));
 
+        // Only n1 has these words when it dies.
+        await FaultAsync(HttpMethod.Post, """{"shape": "partition", "a": ["n1"], "b": ["n2", "n3"]}""");
+        await WriteAsync(one, "elder fig ");
+        await Browser.ShowsAsync(one, "the words are stored on n1", "() => document.getElementById('kept').dataset.state === 'local'");
         await Home.Node("n1").KillAsync(Cancellation);
+        await WriteAsync(one, "guava ");
         await Browser.ShowsAsync(one, "the page goes on with another node", "() => document.getElementById('connection').dataset.state === 'elsewhere'");
         await WriteAsync(other, "QUINCE");
-        await SameAsync(one, other, "GRAPE LEMON MELON PEACH QUINCE");
-        Assert.False(await one.IsEditableAsync("#text"));
-        Assert.Contains("/document?name=note", await one.GetAttributeAsync("#elsewhere", "href") ?? "", StringComparison.Ordinal);
+        await WriteAsync(one, "hazel ");
+        await SameAsync(one, other, "apple banana cherry date elder fig guava hazel ", "GRAPE LEMON MELON PEACH QUINCE");
+        var text = await one.InputValueAsync("#text");
+        Assert.Equal(text, await TextAsync("n3"));
+
+        // Its own copy of those words must not appear a second time.
+        foreach (var survivor in Home.Running)
+            await new NodeSwitch(survivor).HealAsync(Cancellation);
+        await new ClusterControl(Home).StartAsync("n1", new Progress<string>(), Cancellation);
+        await Browser.ShowsAsync(one, "the page is back on n1", "() => document.getElementById('connection').dataset.state === 'here'");
+        await SameAsync(one, other, text);
+        Assert.Equal(text, await TextAsync("n1", "all"));
         Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of (409|503)", complaint));
     }
 
@@ -177,8 +192,11 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await Browser.ShowsAsync(other, "all is kept", Kept);
     }
 
-    private async Task<string> TextAsync(string node) =>
-        (await _http.GetFromJsonAsync<JsonElement>(new Uri(Home.Node(node).Spec.Http, "v1/crdts/text/note?r=local"), Cancellation)).GetProperty("value").GetString()!;
+    private async Task<string> TextAsync(string node, string level = "majority")
+    {
+        var route = new Uri(Home.Node(node).Spec.Http, $"v1/crdts/text/note?r={level}");
+        return (await _http.GetFromJsonAsync<JsonElement>(route, Cancellation)).GetProperty("value").GetString()!;
+    }
 
     private async Task FaultAsync(HttpMethod method, string? body)
     {

@@ -100,11 +100,12 @@ public sealed class SafeRetrySpec() : ClusterTest(RealCluster.Of(3, Downing.Off)
             await page.ClickAsync("#work-submit");
             return await page.WaitForFunctionAsync($"() => {Outcome} === 'unknown'");
         });
-        await Eventually.HoldsAsync(async () => (await GetAsync("v1/registers/stage")).BodyText is "2", "the increment takes effect");
+        await Eventually.HoldsAsync(
+            async () => (await GetAsync("v1/registers/dashboard-demo.stage")).BodyText is "2", "the increment takes effect");
         await page.ClickAsync("#answer-registers button");
 
         await Browser.ShowsAsync(page, "the retry succeeds", $"() => {Outcome} === 'ok'");
-        Assert.Equal("2", (await GetAsync("v1/registers/stage")).BodyText);
+        Assert.Equal("2", (await GetAsync("v1/registers/dashboard-demo.stage")).BodyText);
     }
 
     private async Task<T> WhilePeersStallAsync<T>(Func<Task<T>> send)

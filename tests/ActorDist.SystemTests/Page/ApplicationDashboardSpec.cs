@@ -1,4 +1,5 @@
 using ActorDist.Dashboard;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.Playwright;
 using Xunit;
 
@@ -40,6 +41,7 @@ public sealed class ApplicationDashboardSpec
         await plain.System.Terminate();
         await ShowsAsync("#regions-note", $"Shards on {plain.Name} are missing");
         await ShowsAsync("#singletons", "/user/billingno instance found");
+        Assert.NotEqual("No problems found", await page.InnerTextAsync("#problems h2"), StringComparer.Ordinal);
 
         await page.ClickAsync("#layers :text-is('Membership')");
         await using var stuck = await ShopMember.StartAsync("web", web, new() { PbmEnabled = false }, awaitsUp: false);
@@ -89,6 +91,38 @@ public sealed class ApplicationDashboardSpec
         Assert.Empty(browser.Complaints);
 
         Task<string> ColourAsync() => status.EvaluateAsync<string>("line => getComputedStyle(line).borderLeftColor");
+    }
+
+    [Fact]
+    public async Task A_page_on_the_private_port_says_that_its_member_is_lost_and_reconnects_after_the_restart()
+    {
+        await using var browser = await Browser.StartAsync();
+        var url = $"http://127.0.0.1:{TestPorts.Next()}";
+        WebApplication? running = null;
+        await using var first = await StartAsync();
+        var page = await browser.OpenAsync(new Uri($"{url}/ops/akka"));
+        await page.Locator("#problems[data-look=good]").WaitForAsync();
+        Assert.DoesNotContain(url, page.Url, StringComparison.Ordinal);
+
+        await running!.StopAsync(TestContext.Current.CancellationToken);
+
+        await page.Locator($"#problems h2:has-text('Not up to date. {first.Name} does not answer')").WaitForAsync();
+        Assert.Equal("The state of the members is unknown.", await page.InnerTextAsync("#story"));
+        await Browser.PictureAsync(page, "application-lost");
+
+        await using var second = await StartAsync();
+
+        await page.Locator($"#connection:has-text('Connected to {second.Name}')").WaitForAsync();
+        await page.Locator("#problems[data-look=good]").WaitForAsync();
+
+        Task<ShopMember> StartAsync() => ShopMember.StartAsync("worker", seed: null, new() { PbmEnabled = false }, Map, "Production");
+
+        void Map(WebApplication app)
+        {
+            running = app;
+            app.Urls.Add(url);
+            app.MapClusterDashboard("/ops/akka");
+        }
     }
 
     /// <summary>A real phi may reach its threshold between two samples, so this replaces the members' reports from now on.</summary>

@@ -2,16 +2,18 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Page;
 
-/// <summary>Runs the JavaScript tests of the dashboard's caption and timeline.</summary>
+/// <summary>Runs the JavaScript tests of what the dashboards say.</summary>
 [FullTier]
 public sealed class CaptionSpec
 {
     private const int CommandNotFound = 127;
 
-    [Fact]
-    public async Task The_caption_and_the_timeline_say_what_happened()
+    [Theory]
+    [InlineData("story.test.mjs")]
+    [InlineData("truth.test.mjs")]
+    public async Task The_pages_say_what_happened(string file)
     {
-        var tests = Path.Combine(Script.Root, "tests/ActorDist.SystemTests/Page/story.test.mjs");
+        var tests = Path.Combine(Script.Root, "tests/ActorDist.SystemTests/Page", file);
 
         var result = await Script.RunAsync("/usr/bin/env", Path.GetTempPath(), "node", tests);
 

@@ -45,14 +45,20 @@ public sealed class LayersSpec : IAsyncDisposable
         await CompareViewsAsync(isConverged: false);
         await ShowsAsync("#layer-caption:has-text('gossip cannot reach n3'):has-text('gossip cannot reach n1, n2')");
         await ShowsAsync(".card[data-node=n3] .phi[data-phi='8']");
-        await ShowsAsync("#phi-curves[data-node=n3] polyline");
+        await CheckPhiRiseAsync("n3");
         await CheckLookAsync("layer-membership");
         await WriteOnBothSidesAsync();
         await HealAndResolveAsync();
         await StepThroughJoinAsync();
 
-        await Home.Node("n2").PauseAsync(Cancellation);
         await _page.ClickAsync("#live");
+        await Browser.ViewAsync(_page, "data");
+        await Home.Node("n2").PauseAsync(Cancellation);
+        await ShowsAsync("#nodes tr[data-node=n2][data-state=unreachable]");
+        await Browser.ViewAsync(_page, "cluster");
+        await _page.ClickAsync("#layers :text-is('Membership')");
+        await CheckPhiRiseAsync("n2");
+        await Browser.PictureAsync(_page, "phi-during-a-pause");
         await ShowsAsync(".card[data-node=n2] [data-stale]");
         await _page.ClickAsync("#layers :text-is('Key')");
         await ShowsAsync("#agreement:has-text('The same copy is on n1, n3, n4')");
@@ -97,6 +103,15 @@ public sealed class LayersSpec : IAsyncDisposable
                 $"the card of {node.Name} shows its view");
         }
     }
+
+    /// <summary>The layer was closed while the node fell silent. Each curve must still climb from zero to the threshold.</summary>
+    private Task CheckPhiRiseAsync(string node) => Browser.ShowsAsync(_page, $"the rise of {node}'s phi", $$"""
+        () => {
+          const top = document.querySelector('#phi-curves path.limit').getBBox().y;
+          const curves = [...document.querySelectorAll('#phi-curves[data-node={{node}}] polyline')].map(line => [...line.points]);
+          return curves.length > 1 && curves.every(points => points.at(-1).y === top && new Set(points.map(point => point.y)).size > 4);
+        }
+        """);
 
     private async Task WriteOnBothSidesAsync()
     {
@@ -148,7 +163,9 @@ public sealed class LayersSpec : IAsyncDisposable
         await _page.ClickAsync("#key-read");
         await CompareObjectAsync("n3", "milk", siblings: 2);
         await CheckLookAsync("layer-key");
-        await WriteAsync("n3", "value", "both", "refused");
+        await _page.FillAsync("#key-value", "both");
+        await _page.ClickAsync("#key-write");
+        await ShowsAsync("#key-results [data-outcome=refused]:has-text('Press Resolve')");
         await _page.ClickAsync("#key-resolve");
         await CompareObjectAsync("n1", "both", siblings: 1);
 

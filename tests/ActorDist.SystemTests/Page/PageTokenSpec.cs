@@ -1,5 +1,6 @@
 using System.Net;
 using ActorDist.Harness.Processes;
+using Microsoft.Playwright;
 using Xunit;
 
 namespace ActorDist.SystemTests.Page;
@@ -13,29 +14,43 @@ public sealed class PageTokenSpec : IAsyncDisposable
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-page-token-").FullName);
 
     [Fact]
-    public async Task Should_ask_for_the_token_and_then_read_write_and_stream()
+    public async Task The_pages_of_a_node_work_between_signing_in_and_out_and_through_its_restart()
     {
         await using var browser = await Browser.StartAsync();
         _home.Save(RealCluster.Of(1, settings: [$"actordist.http.token={Token}"]));
         await new ClusterControl(_home).StartAsync("n1", new Progress<string>(), TestContext.Current.CancellationToken);
 
         var page = await browser.OpenAsync(_home.Nodes[0].Spec.Http);
-        await Browser.ShowsAsync(page, "a token is requested", "() => document.getElementById('connection').textContent.includes('token')");
-        foreach (var typed in (string[])["wrong", $" {Token} "])
-        {
-            await page.FillAsync("#token", typed);
-            await page.PressAsync("#token", "Enter");
-        }
+        await AssertSignedOutAsync(page);
+        await SignInAsync(page, "wrong");
+        await page.Locator("#token-error:has-text('rejected this token')").WaitForAsync();
+        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, TestContext.Current.CancellationToken));
+        await Browser.PictureAsync(page, "sign-in");
+        await SignInAsync(page, $" {Token} ");
 
         await Browser.ShowsAsync(page, "events arrive", "() => document.querySelector('#timeline tbody tr')");
         await page.ReloadAsync();
-        await Browser.ViewAsync(page, "data");
-        await page.ClickAsync("#work-details summary");
-        await page.SelectOptionAsync("#work-do", "write");
-        await page.ClickAsync("#work-submit");
-        await Browser.ShowsAsync(page, "the write succeeds", "() => document.getElementById('answer-registers').dataset.outcome === 'ok'");
+        await DemonstrationChecks.RunAsync(page);
         await page.GotoAsync($"{_home.Nodes[0].Spec.Http}document?name=note");
         await Browser.ShowsAsync(page, "a document opens", "() => !document.getElementById('text').readOnly");
+        await page.FillAsync("#text", "private words");
+        await page.Locator("#kept[data-state=kept]").WaitForAsync();
+        await page.ClickAsync("#account");
+        await AssertSignedOutAsync(page);
+        Assert.Empty(await page.InputValueAsync("#text"));
+        await page.GoBackAsync();
+        await AssertSignedOutAsync(page);
+
+        await SignInAsync(page, Token);
+        await page.GotoAsync($"{_home.Nodes[0].Spec.Http}#key/register/diary");
+        await page.Locator("[data-type=register] #key-write:enabled").WaitForAsync();
+        await page.FillAsync("#key-value", "private words");
+        await page.ClickAsync("#key-write");
+        await page.Locator("#key-results [data-outcome=done]").WaitForAsync();
+        await CheckOutageAsync(page);
+        await page.ClickAsync("#account");
+        await AssertSignedOutAsync(page);
+        Assert.DoesNotMatch("private words|diary", page.Url + await page.ContentAsync());
     }
 
     [Fact]
@@ -56,9 +71,7 @@ public sealed class PageTokenSpec : IAsyncDisposable
         }
 
         var page = await browser.OpenAsync(dashboard);
-        await Browser.ShowsAsync(page, "a token is requested", "() => document.getElementById('access').open");
-        await page.FillAsync("#token", Token);
-        await page.PressAsync("#token", "Enter");
+        await SignInAsync(page, Token);
 
         await Browser.ShowsAsync(page, "the node is drawn", "() => document.querySelector('.card[data-node=n1]')");
         await page.ClickAsync("#fault-traffic");
@@ -69,5 +82,42 @@ public sealed class PageTokenSpec : IAsyncDisposable
     {
         await new ClusterControl(new ClusterHome(_home.Folder)).KillAllAsync();
         Directory.Delete(_home.Folder, recursive: true);
+    }
+
+    private static async Task SignInAsync(IPage page, string token)
+    {
+        await page.FillAsync("#token", token);
+        await page.PressAsync("#token", "Enter");
+        if (token.Contains(Token, StringComparison.Ordinal))
+            await page.Locator("#account:text-is('Sign out')").WaitForAsync();
+    }
+
+    private static async Task AssertSignedOutAsync(IPage page)
+    {
+        await page.Locator("#sign-in").WaitForAsync();
+        Assert.Equal(1, await page.Locator("body > :visible").CountAsync());
+        Assert.Empty(await page.InnerTextAsync("#token-error"));
+        Assert.Equal(0, await page.Locator("#timeline tbody tr, #nodes tbody tr").CountAsync());
+        Assert.Equal(0, await page.EvaluateAsync<int>("() => sessionStorage.length"));
+    }
+
+    /// <summary>The cluster has one node, so the page cannot fail over.</summary>
+    private async Task CheckOutageAsync(IPage page)
+    {
+        const string Headline = ":has-text('Not up to date: n1 does not answer')";
+        await _home.Nodes[0].KillAsync(TestContext.Current.CancellationToken);
+        await page.Locator($"#caption{Headline}").WaitForAsync();
+        await page.ClickAsync("#layers :text-is('Shards')");
+        await page.Locator("#story :text('Health is unknown')").WaitForAsync();
+        Assert.Equal("The state of the replicas is unknown", await page.TextContentAsync("#replicas"));
+        await Browser.PictureAsync(page, "lost-node");
+        await Browser.ViewAsync(page, "autoscaling");
+        await page.Locator($"#outage{Headline}").WaitForAsync();
+        await page.Locator("#groups-note:has-text('unknown')").WaitForAsync();
+        await Browser.PictureAsync(page, "lost-node-groups");
+
+        await new ClusterControl(_home).StartAsync("n1", new Progress<string>(), TestContext.Current.CancellationToken);
+        await page.Locator("#connection[data-state=here]").WaitForAsync();
+        await page.Locator("#outage").WaitForAsync(new() { State = WaitForSelectorState.Hidden });
     }
 }

@@ -1,19 +1,8 @@
 // Tests the dashboard's caption and timeline without a browser: node story.test.mjs
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { test } from 'node:test';
-import { pathToFileURL } from 'node:url';
+import { load } from './served.mjs';
 
-// A node serves these folders under one path.
-const served = mkdtempSync(join(tmpdir(), 'story-'));
-process.on('exit', () => rmSync(served, { recursive: true }));
-for (const folder of ['Dashboard/Page/Assets', 'Node/Page/Assets', 'Node/Page/Vendor']) {
-  cpSync(new URL(`../../../src/ActorDist.${folder}`, import.meta.url), served, { recursive: true });
-}
-writeFileSync(join(served, 'package.json'), '{"type": "module"}');
-const load = name => import(pathToFileURL(join(served, name)).href);
 const { narrate } = await load('narration.js');
 const { mergeSteps } = await load('steps.js');
 

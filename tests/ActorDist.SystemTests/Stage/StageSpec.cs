@@ -56,7 +56,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         await Browser.ShowsAsync(page, "the cluster is healthy", "() => document.getElementById('story').textContent.includes('3 of 3 replicas are available. Available')");
         await FenceAsync(page);
         await page.ClickAsync("#key-kinds :text-is('Locks')");
-        await InspectAsync(page, "stage", "holders");
+        await InspectAsync(page, "dashboard-demo.stage", "holders");
     }
 
     [Theory]

@@ -5,7 +5,7 @@ import { LayerTabs, nodesToAsk, showNewest } from './layers.js';
 import { drawMembership } from './membership.js';
 import { byName, Model } from './model.js';
 import { drawMoment } from './moment.js';
-import { drawProblems } from './problems.js';
+import { drawOutage, drawProblems } from './problems.js';
 import { find, h, render } from './render.js';
 import { clockOf, Rewind } from './rewind.js';
 import { drawLegend } from './ring.js';
@@ -35,6 +35,10 @@ const gossip = new GossipRecord((_, query) => fetch(`gossip?${query}`, { signal:
 /** The member whose view is listed. */
 let selected = '';
 let leader = '';
+/** The application's own address of the dashboard, if it has redirected this page to a private port. */
+let entryUrl = '';
+/** @type {{ node: string, at: number } | undefined} */
+let lastAnswer;
 
 poll();
 addEventListener('hashchange', drawPicture);
@@ -56,21 +60,39 @@ async function poll() {
   }
 }
 
-/** @returns {Promise<Overview | null>} null after a failure, which the header then shows */
+/** @returns {Promise<Overview | null>} null after a failure, which the page then shows */
 async function load() {
   let overview = null;
   let failure = '';
   try {
     const reply = await fetch('overview', { signal: AbortSignal.timeout(5000), redirect: 'manual' });
+    entryUrl = reply.headers.get('Dashboard-Entry') ?? '';
     if (reply.ok) overview = await reply.json();
     else if (reply.status === 401 || reply.type === 'opaqueredirect') failure = 'Reload the page to sign in.';
     else failure = `Status ${reply.status}. ${(await reply.text()).slice(0, 300)}`;
-  } catch {
-    failure = 'The member does not answer. Retrying …';
+  } catch (error) {
+    failure = `${lastAnswer?.node ?? 'The member'} does not answer. The page reconnects by itself.`;
+    const isRefused = error instanceof TypeError;
+    if (isRefused && entryUrl) await enterAgain();
   }
+  if (overview) lastAnswer = { node: overview.selfNode, at: Date.now() };
+  else drawLoss(failure);
   find('#connection').dataset.state = overview ? 'here' : 'lost';
-  setText(find('#connection'), overview ? `Connected to ${overview.selfNode}.` : `Not up to date. ${failure}`);
+  setText(find('#connection'), overview ? `Connected to ${overview.selfNode}.` : 'Not up to date.');
   return overview;
+}
+
+/** A restarted member has another private port, and only the application's own address redirects to it. */
+async function enterAgain() {
+  // A HEAD request is not redirected. Its answer cannot be read from here, but it shows that the application listens again.
+  const reply = await fetch(entryUrl, { method: 'HEAD', mode: 'no-cors', signal: AbortSignal.timeout(2000) }).catch(() => null);
+  if (reply) location.replace(entryUrl + location.hash);
+}
+
+/** @param {string} failure */
+function drawLoss(failure) {
+  drawOutage(`Not up to date. ${failure}`, lastAnswer ? `The rest of the page shows the cluster at ${clockOf(lastAnswer.at)}.` : '');
+  render(find('#story'), [h('p', { 'data-look': 'unknown' }, 'The state of the members is unknown.')]);
 }
 
 /** @param {Overview} overview */
@@ -89,7 +111,8 @@ function draw(overview) {
   histories.of(shownRegion);
   for (const [region, history] of histories) history.observe(model, region);
   drawPicture();
-  drawProblems(overview, silent);
+  const shards = [...histories.values()].flatMap(history => history.at().shards);
+  drawProblems(overview, silent, shards.filter(shard => shard.look === 'orphan').length);
   drawSummary(overview.members, silent, reports);
   drawMembers(overview.members, reports);
   drawSingletons(reports);

@@ -22,24 +22,53 @@ const titles = {
   monitoring: 'Monitoring fails',
 };
 
+/** @typedef {{ members: { node: string, isReachable: boolean }[], problems?: Problem[], unchecked?: string[] }} Findings */
+
+/**
+ * The heading of the list. As in the doctor, a member that does not answer is never healthy.
+ * @param {Findings} overview
+ * @param {string[]} silent the members without a recent report
+ * @returns {{ look: string, heading: string, note: string }}
+ */
+export function describeProblems({ members, problems = [] }, silent) {
+  const count = groupAlike(problems).length;
+  const unknown = members.filter(({ node, isReachable }) => !isReachable || silent.includes(node)).map(({ node }) => node).join(', ');
+  if (count > 0) {
+    const note = unknown && `Unknown on ${unknown}: no recent report.`;
+    return { look: 'bad', heading: `${count} problem${count === 1 ? '' : 's'}`, note };
+  }
+  if (members.length === 0) return { look: 'unknown', heading: 'Health is unknown: this node is not in a cluster', note: '' };
+  if (unknown) return { look: 'unknown', heading: `Health is unknown: no answer from ${unknown}`, note: '' };
+  return { look: 'good', heading: 'No problems found', note: '' };
+}
+
 /**
  * Fills #problems. Its data-look also keeps the status lines from being green: see problems.css.
- * @param {{ selfNode: string, problems?: Problem[], unchecked?: string[] }} overview
+ * @param {Findings} overview
  * @param {string[]} silent the members without a recent report
+ * @param {number} orphans the number of shards that have lost their member
  */
-export function drawProblems({ selfNode, problems = [], unchecked = [] }, silent) {
+export function drawProblems(overview, silent, orphans) {
+  const { problems = [], unchecked = [] } = overview;
+  const { look, heading, note } = describeProblems(overview, silent);
   const groups = groupAlike(problems);
-  const unknown = silent.filter(node => node !== selfNode);
-  const section = find('#problems');
-  section.hidden = false;
-  section.dataset.look = groups.length > 0 ? 'bad' : unknown.length > 0 ? 'unknown' : 'good';
-  const heading = groups.length === 0 ? 'No problems found' : `${groups.length} problem${groups.length === 1 ? '' : 's'}`;
-  render(section, [
-    h('h2', { 'aria-live': 'polite' }, heading),
-    unknown.length > 0 && h('p', { class: 'quiet' }, `Unknown on ${unknown.join(', ')}: no recent report.`),
+  drawSection(look, heading, [
+    note && h('p', { class: 'quiet' }, note),
+    look === 'good' && orphans > 0 && h('p', { class: 'quiet' }, 'An orphaned shard starts again when it gets its next message.'),
     unchecked.length > 0 && h('p', { class: 'quiet' }, `Not checked on ${unchecked.join(', ')}: add or upgrade the package there.`),
     groups.length > 0 && h('ul', { tabindex: '0', 'aria-label': 'Problems' }, groups.map(drawGroup)),
   ]);
+}
+
+/** Replaces the list while the page has lost its member. @param {string} heading @param {string} note */
+export function drawOutage(heading, note) { drawSection('lost', heading, [h('p', { class: 'quiet' }, note)]); }
+
+/** @param {string} look @param {string} heading @param {import('./render.js').Child[]} content */
+function drawSection(look, heading, content) {
+  const section = find('#problems');
+  section.hidden = false;
+  section.dataset.look = look;
+  render(section, [h('h2', { 'aria-live': 'polite' }, heading), ...content]);
 }
 
 /** Several members often report the same actor. Each group starts with its oldest problem. @param {Problem[]} problems */

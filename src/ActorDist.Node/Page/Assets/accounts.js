@@ -1,9 +1,11 @@
 import { request } from './access.js';
+import { demoPrefix } from './demokeys.js';
 import { byId, element, setText } from './dom.js';
+import { oncePerPress } from './press.js';
 import { newKeyHeader } from './retries.js';
 
 const interval = 1000;
-const accounts = ['checking', 'savings'];
+const accounts = ['checking', 'savings'].map(name => demoPrefix + name);
 
 /**
  * Two accounts, and transfers between them: one transaction each, with an idempotency key.
@@ -11,7 +13,7 @@ const accounts = ['checking', 'savings'];
  * Shown while its panel is open.
  */
 export function startAccounts() {
-  const button = (text, act) => element('button', { type: 'button', onclick: act }, text);
+  const button = (text, act) => element('button', { type: 'button', onclick: oncePerPress(act) }, text);
   byId('accounts').replaceChildren(
     button('Open with 100 each', () => tell('Open.', { success: accounts.map(put => ({ put, value: '100' })) })), ' ',
     button('Move 10 to savings', () => transfer(0, 1)), ' ', button('Move 10 to checking', () => transfer(1, 0)));
@@ -25,16 +27,16 @@ export function startAccounts() {
 async function show() {
   try {
     const { responses } = await send({ success: accounts.map(get => ({ get })) });
-    const told = responses.map(({ key, exists, value }) => `${key} ${exists ? value : 'is not open'}`).join(', ');
+    const told = responses.map(({ key, exists, value }) => `${key.slice(demoPrefix.length)} ${exists ? value : 'is not open'}`).join(', ');
     const sum = responses.every(({ exists }) => exists) ? `, together ${responses.reduce((all, { value }) => all + Number(value), 0)}` : '';
     setText(byId('accounts-state'), `${told}${sum}.`);
   } catch (error) {
-    setText(byId('accounts-state'), error.message);
+    setText(byId('accounts-state'), error.name === 'Error' ? error.message : 'The balances are unknown: the node did not answer.');
   }
 }
 
 function transfer(from, to) {
-  return tell(`10 moved to ${accounts[to]}.`, {
+  return tell(`10 moved to ${accounts[to].slice(demoPrefix.length)}.`, {
     success: [{ increment: accounts[from], delta: -10 }, { increment: accounts[to], delta: 10 }],
   });
 }
@@ -47,13 +49,13 @@ async function tell(done, transaction, key = newKeyHeader()) {
       setText(result, attempt === 1 ? done : `${done} It was sent ${attempt} times, and done once.`);
       return await show();
     } catch (error) {
-      setText(result, error.message);
+      setText(result, error.name === 'Error' ? error.message : 'The node did not answer. Retrying …');
       if (error.isFinal) return;
       await new Promise(wait => setTimeout(wait, interval));
     }
   }
   setText(result, 'The outcome is unknown. ');
-  result.append(element('button', { type: 'button', onclick: () => tell(done, transaction, key) }, 'Retry safely'));
+  result.append(element('button', { type: 'button', onclick: oncePerPress(() => tell(done, transaction, key)) }, 'Retry safely'));
 }
 
 async function send(transaction, key = {}) {

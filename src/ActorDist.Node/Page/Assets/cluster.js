@@ -58,6 +58,7 @@ export class ClusterView {
       followed: this.#follower,
       notes: isLive ? this.#liveNotes() : undefined,
       warning: needsWarning && drawMinorityWarning(source.model.nodes.size),
+      outage: source.problem,
       offersButtons: source.isLab && !source.problem && !this.#scaling.isBusy,
     });
     this.#scaling.draw(source, next);

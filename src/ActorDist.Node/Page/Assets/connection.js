@@ -1,4 +1,4 @@
-import { request } from './access.js';
+import { askForToken, noteSignedIn, request } from './access.js';
 import { Stream } from './stream.js';
 
 // Follows the cluster through one node at a time: polls its overview and reads a stream of its own. When the node dies another one is
@@ -16,6 +16,10 @@ const loopback = /^(localhost|127\..*|\[::1\])$/;
 export class Connection {
   base = '';
   node = '';
+  /** Whether the last request for the overview got no answer. */
+  isUnanswered = false;
+  /** Every node's address so far. A node that is cut off forgets the others before it shuts down. */
+  #doors = new Map();
   #source = null;
   #openedAt = -Infinity;
   #failing = false;
@@ -28,7 +32,7 @@ export class Connection {
    * @param model what is known of the cluster
    * @param feed the stream: `path` where it goes on, `attach(source)` to read it, and where it may be refused for good, `refusal(base)`,
    * which gives the reason
-   * @param tell called with a state (here, elsewhere, lost) and a sentence when the connection changes
+   * @param tell called with a state (connecting, here, elsewhere, lost) and a sentence when the connection changes
    */
   constructor(model, feed, tell) {
     this.#model = model;
@@ -37,6 +41,8 @@ export class Connection {
   }
 
   get isElsewhere() { return this.base !== ''; }
+
+  get isLost() { return this.#failing; }
 
   get isSilent() { return !this.#failing && !this.#source.isAlive; }
 
@@ -60,15 +66,22 @@ export class Connection {
 
   async #poll() {
     for (;;) {
+      const { base } = this;
       const overview = await this.#overview();
+      // The stream has meanwhile moved to another node.
+      if (base !== this.base) continue;
+      this.isUnanswered = !overview && !this.#needsToken;
       if (overview) {
+        for (const { node, http } of overview.doors) this.#doors.set(node, `${location.protocol}//${http}`);
+        if (this.#needsToken) noteSignedIn();
         this.node = overview.selfNode;
         if (this.#model.takeOverview(overview, performance.now()) || this.#needsToken) this.reopen();
         this.#needsToken = false;
         if (!this.#failing) this.#say();
         if (this.isElsewhere) await this.#returnHome();
       } else if (overview === null) {
-        await this.#fail();
+        // The search must not stop the polling, because the lab answers for the overview even without a node.
+        this.#fail();
       }
       await new Promise(done => setTimeout(done, pollInterval));
     }
@@ -81,7 +94,9 @@ export class Connection {
       const answer = await request(`${this.base}/cluster/overview${peers}`, { signal: AbortSignal.timeout(3000), cache: 'no-store' });
       if (answer.status === 401) {
         this.#needsToken = true;
-        this.#tell('lost', 'Enter a valid access token.');
+        this.#source.close();
+        this.#tell('connecting', 'Signing in …');
+        askForToken(this.base);
         return undefined;
       }
       return answer.ok ? await answer.json() : null;
@@ -103,9 +118,8 @@ export class Connection {
     this.#tell('lost', `${lost} does not answer. Looking for another node …`);
     if (performance.now() - this.#openedAt < retryPause) await new Promise(done => setTimeout(done, retryPause));
     for (let timeout = firstProbeTimeout; ; timeout = Math.min(2 * timeout, lastProbeTimeout)) {
-      const others = [...(this.#model.doors ?? new Map())].filter(([name]) => name !== this.node).map(([, http]) => `${location.protocol}//${http}`);
-      for (const base of [this.base, ...others, '']) {
-        if (!await answers(base, timeout)) continue;
+      const base = await this.#findNode(timeout);
+      if (base !== null) {
         this.base = isOwn(base) ? '' : base;
         this.reopen();
         this.#failing = false;
@@ -113,6 +127,15 @@ export class Connection {
       }
       await new Promise(done => setTimeout(done, retryPause));
     }
+  }
+
+  /** The present node if it answers, or else the first other one that does. Null if none does. */
+  async #findNode(timeout) {
+    if (await answers(this.base, timeout)) return this.base;
+    // The lab is the only way to its nodes.
+    const doors = this.#model.processes ? [] : [...this.#doors].filter(([name]) => name !== this.node).map(([, base]) => base);
+    const others = this.isElsewhere ? [...doors, ''] : doors;
+    return await Promise.any(others.map(async base => (await answers(base, timeout) ? base : Promise.reject(base)))).catch(() => null);
   }
 
   /** The buttons work again once the page's own node is back. */

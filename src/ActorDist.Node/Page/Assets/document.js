@@ -1,5 +1,4 @@
-import { request } from './access.js';
-import { changesOf, difference } from './changes.js';
+import { isSigningOut, request } from './access.js';
 import { Connection } from './connection.js';
 import { DocumentFeed } from './documentfeed.js';
 import { byId, setText } from './dom.js';
@@ -35,17 +34,17 @@ function open() {
   const writers = new Writers(session);
   const nameOf = startOwnName(() => tellCursor());
   const box = new TextBox(area, draft, send);
-  // The last revision received from this page's node. The draft lags behind it while an input method is composing.
+  // The last revision received. The draft lags behind it while an input method is composing. Another node answers it with its whole text.
   let after = '';
-  const seen = () => (connection.isElsewhere ? {} : { after });
-  const feed = new DocumentFeed(path, session, nameOf, seen, message => {
-    const { isElsewhere } = connection;
-    if (message.ids && !isElsewhere) after = message.revision;
-    box.whenIdle(() => take(message, isElsewhere));
+  const feed = new DocumentFeed(path, session, nameOf, () => ({ after }), message => {
+    if (message.ids) after = message.revision;
+    box.whenIdle(() => take(message));
   });
+  // A node accepts edits only from a session whose stream is open.
+  feed.onreopen = () => { isListening = false; };
   // Creating a CRDT that exists changes nothing, but writes its state at the level.
-  const majority = new Majority(() =>
-    request(`/v1/crdts/text/${encodeURIComponent(name)}?w=majority`, { method: 'PUT', signal: AbortSignal.timeout(postTimeout) }));
+  const majority = new Majority(() => request(`${connection.base}/v1/crdts/text/${encodeURIComponent(name)}?w=majority`,
+    { method: 'PUT', signal: AbortSignal.timeout(postTimeout) }));
   const outbox = new Outbox(draft, edit => post('edits?w=local', { ...edit, session, cursor: area.selectionStart }), () => {
     majority.noteStored();
     box.whenIdle(refresh);
@@ -63,11 +62,9 @@ function open() {
     const status = byId('connection');
     status.dataset.state = state;
     setText(status, sentence);
-    if (state === 'lost') isListening = false;
+    if (state === 'lost' || state === 'connecting') isListening = false;
     show();
   });
-  // Another node may lack edits that this page's node has saved, so it is followed with a read-only copy of the draft.
-  let visible = draft;
   let isListening = false;
   let isDeleted = false;
   let present = [];
@@ -77,38 +74,40 @@ function open() {
   setText(byId('title'), name);
   setText(byId('object'), `text/${name}`);
   byId('editor').hidden = false;
-  window.addEventListener('beforeunload', event => { if (!draft.isSaved) event.preventDefault(); });
+  window.addEventListener('beforeunload', event => { if (mayLoseTyping() && !isSigningOut) event.preventDefault(); });
+  window.addEventListener('beforesignout', event => {
+    if (mayLoseTyping() && !confirm('Some of your typing is not saved. Sign out and discard it?')) event.preventDefault();
+  });
   setInterval(send, retryInterval);
   followCursor();
   connection.start();
 
-  function take(message, isElsewhere) {
-    isListening = !isElsewhere;
-    const next = !isElsewhere ? draft : message.text === undefined ? visible : draft.fork();
+  function take(message) {
+    isListening = true;
     let changes;
     if (message.present) present = message.present;
     else if (message.deleted) isDeleted = true;
-    else if (message.splices) changes = next.takeChange(message);
+    else if (message.splices) changes = draft.takeChange(message);
     else {
-      changes = next.takeText(message);
+      changes = draft.takeText(message);
       toldCursor = -1;
       // An earlier page may have left edits that only this node has.
-      if (message.text && !isElsewhere) majority.noteStored();
+      if (message.text) majority.noteStored();
     }
-    if (next !== visible) changes = changesOf(visible.text, [difference(visible.text, next.text)]);
-    visible = next;
-    if (changes) box.show(visible.text, changes);
-    writers.draw(present, visible.text);
+    if (changes) box.show(draft.text, changes);
+    writers.draw(present, draft.text);
     send();
   }
 
   function refresh() {
     const changes = draft.refresh();
-    if (visible === draft) box.show(draft.text, changes);
+    box.show(draft.text, changes);
     send();
   }
 
-  function isEditable() { return draft.revision !== '' && !isDeleted && visible === draft; }
+  function isEditable() { return draft.revision !== '' && !isDeleted; }
+
+  function mayLoseTyping() { return !draft.isSaved || (!majority.hasAll && !isConnected()); }
 
   function isConnected() { return isEditable() && isListening; }
 
@@ -120,9 +119,9 @@ function open() {
 
   function saveState() {
     if (isDeleted) return ['failed', 'Not saved.'];
-    if (!visible.revision) return ['opening', 'Opening …'];
+    if (!draft.revision) return ['opening', 'Opening …'];
     if (draft.isSaved && majority.hasAll) return ['kept', 'Saved.'];
-    if (!isConnected()) return ['unsent', 'Not saved yet. Keep this page open until its node answers again.'];
+    if (!isConnected()) return ['unsent', 'Not saved yet. Keep typing, and keep this page open until a node answers.'];
     if (draft.isSaved && majority.isMissing) return ['local', 'On this node only, until a majority of the replicas answers.'];
     return outbox.error ? ['failed', 'Not saved.'] : ['unsent', 'Saving …'];
   }
@@ -133,10 +132,7 @@ function open() {
     byId('kept').dataset.state = state;
     setText(byId('kept'), sentence);
     setText(byId('refused'), isDeleted ? 'The document was deleted.' : outbox.error);
-    const link = byId('elsewhere');
-    link.hidden = !connection.isElsewhere;
-    link.href = `${connection.base}/document?${new URLSearchParams({ name })}`;
-    setText(link, `Continue editing on ${connection.node}`);
+    byId('dashboard').href = connection.isElsewhere ? `${connection.base}/` : './';
   }
 
   function followCursor() {
@@ -157,7 +153,7 @@ function open() {
   }
 
   function post(what, body) {
-    return request(`${path}/${what}`, {
+    return request(`${connection.base}${path}/${what}`, {
       method: 'POST',
       signal: AbortSignal.timeout(postTimeout),
       headers: { 'Content-Type': 'application/json' },

@@ -1,5 +1,6 @@
 import { request } from './access.js';
 import { byName } from './model.js';
+import { isRepeatedClick } from './press.js';
 import { find, h, render } from './render.js';
 import { isAbsent } from './ring.js';
 import { whileShown } from './views.js';
@@ -41,7 +42,7 @@ export class Faults {
   get #hasFaults() { return this.#source.model.features.includes('faults'); }
 
   draw() {
-    const { isLab, problem, history: { last: { states } } } = this.#source;
+    const { isLab, history: { last: { states } } } = this.#source;
     if (Date.now() - this.#errorAt > errorShownMs) this.#error = '';
     const names = Object.keys(states).sort(byName);
     if (!names.includes(this.selected)) this.selected = names[1] ?? names[0] ?? '';
@@ -54,8 +55,8 @@ export class Faults {
         this.#button('repair', 'Repair', 'Healing all faults and restarting all processes', ['POST', '/lab/repair']),
       ]),
       this.#hasFaults && group(this.#networkButtons(names.filter(name => !isAbsent(states[name])))),
-      h('p', { id: 'fault-result', role: 'status', class: problem || this.#error ? 'violated' : 'quiet' },
-        problem || this.#error || [...this.#pending.values()].map(doing => `${doing} …`).join(' ')),
+      h('p', { id: 'fault-result', role: 'status', class: this.#error ? 'violated' : 'quiet' },
+        this.#error || [...this.#pending.values()].map(doing => `${doing} …`).join(' ')),
     ]);
   }
 
@@ -118,8 +119,7 @@ export class Faults {
   /** @param {string} id @param {string} label @param {string} doing @param {Call} call */
   #button(id, label, doing, call, isPossible = true) {
     const disabled = !isPossible || this.#pending.has(JSON.stringify(call)) || this.#connection.isElsewhere;
-    // The reply can come before the second half of a double click, which must not add a second node.
-    const onclick = (/** @type {MouseEvent} */ event) => event.detail < 2 && this.#send(JSON.stringify(call), doing, call);
+    const onclick = (/** @type {MouseEvent} */ event) => !isRepeatedClick(event) && this.#send(JSON.stringify(call), doing, call);
     return h('button', { id: `fault-${id}`, type: 'button', title: doing, disabled, onclick }, label);
   }
 

@@ -1,5 +1,6 @@
 import { request } from './access.js';
 import { byId, element, keyed, setText } from './dom.js';
+import { oncePerPress } from './press.js';
 import { whileShown } from './views.js';
 
 const interval = 2000;
@@ -16,7 +17,9 @@ export function startGroups(connection) {
       if (!answer.ok) throw new Error(body.error);
       draw(body.groups, body.limit);
     } catch (error) {
-      setText(byId('groups-note'), error.name === 'Error' ? error.message : 'The node did not answer in time.');
+      byId('groups').hidden = true;
+      const reason = error.name === 'Error' ? error.message : 'The node did not answer in time.';
+      setText(byId('groups-note'), `The groups are unknown. ${reason}`);
     }
   }
 
@@ -50,7 +53,8 @@ export function startGroups(connection) {
       element('td', {}, element('span')), element('td', {}, element('span')),
       element('td', {}, element('meter', { min: 0, ariaLabel: `Active servers of ${name}` }), ' ', element('span')),
       element('td'), element('td'),
-      element('td', {}, element('button', { type: 'button', ariaLabel: `Converge ${name}`, onclick: () => converge(name) }, 'Converge')));
+      element('td', {}, element('button',
+        { type: 'button', ariaLabel: `Converge ${name}`, onclick: oncePerPress(() => converge(name)) }, 'Converge')));
   }
 
   async function converge(name) {
@@ -60,7 +64,8 @@ export function startGroups(connection) {
       const answer = await request(`/v1.0/${encodeURIComponent(tenant)}/groups/${group}/converge`, {
         method: 'POST',
       });
-      result.textContent = answer.ok ? `Reconciling ${name} with the cloud.` : (await answer.json()).error?.message ?? `The node answered ${answer.status}.`;
+      result.textContent = answer.ok ? `Reconciliation of ${name} was requested. The table shows its result.`
+        : (await answer.json()).error?.message ?? `The node answered ${answer.status}.`;
     } catch {
       result.textContent = 'No reply. It is safe to try again.';
     }

@@ -1,5 +1,6 @@
 import { resultOf } from './keyclient.js';
 import { shorten } from './layers.js';
+import { isRepeatedClick } from './press.js';
 import { h } from './render.js';
 
 // The controls that read and write the Key layer's key through the selected node, and their results.
@@ -16,6 +17,8 @@ const argumentsOf = {
   edit: ['index', 'delete', 'insert'],
 };
 const numbers = ['by', 'index', 'delete'];
+/** The node has a harmless default for these. */
+const optional = [...numbers, 'insert'];
 /** @type {Record<string, string>} */
 const headlines = { refused: 'refused – ', unknown: 'outcome unknown – ' };
 /** @type {Record<string, string>} */
@@ -30,6 +33,8 @@ export class KeyForm {
   #fields = {};
   /** Newest first. @type {{ at: number, title: string, outcome: string, text: string }[]} */
   #results = [];
+  /** The nodes that have not answered the last press yet. @type {Set<string>} */
+  #busyNodes = new Set();
   #type;
   #name;
   #onAction;
@@ -60,7 +65,7 @@ export class KeyForm {
     const value = () => this.#fields.value ?? '';
     return [
       this.#input('value'),
-      this.#button(target, 'Write', () => `write “${value()}”`, client => client.writeRegister(value())),
+      this.#button(target, 'Write', () => `write “${value()}”`, client => client.writeRegister(value()), true),
       this.#button(target, 'Read', () => 'read', client => client.readRegister()),
     ];
   }
@@ -78,15 +83,15 @@ export class KeyForm {
     const quorums = () => ({ r: fields.r, w: fields.w, sloppy: fields.quorum === 'sloppy' });
     const shownDots = target.copies.flatMap(copy => copy.values.map(({ dot }) => dot));
     const describe = () => `write “${fields.value}”, r=${fields.r}, w=${fields.w}`;
+    const hasSiblings = target.copies.some(copy => copy.values.length > 1);
     return [
       this.#choice('r', 'r', sizes),
       this.#choice('w', 'w', sizes),
       this.#choice('quorum', 'Quorum', ['strict', 'sloppy']),
       this.#input('value'),
-      this.#button(target, 'Write', describe, client => client.writeObject(fields.value, quorums(), [])),
+      this.#button(target, 'Write', describe, client => client.writeObject(fields.value, quorums(), []), !hasSiblings),
       this.#button(target, 'Read', () => `read, r=${fields.r}`, client => client.readObject(quorums())),
-      target.copies.some(copy => copy.values.length > 1)
-        && this.#button(target, 'Resolve', describe, client => client.writeObject(fields.value, quorums(), shownDots)),
+      hasSiblings && this.#button(target, 'Resolve', describe, client => client.writeObject(fields.value, quorums(), shownDots), true),
     ];
   }
 
@@ -94,16 +99,26 @@ export class KeyForm {
   #crdtControls(target) {
     if (target.acts.length === 0) return [];
     this.#fields.act ??= target.acts[0];
+    const describe = () => Object.values(this.#crdtChange()).join(' ');
     return [
       this.#choice('act', 'Operation', target.acts),
       ...this.#crdtArguments().map(name => this.#input(name)),
-      this.#button(target, 'Write', () => Object.values(this.#crdtChange()).join(' '), client => client.changeCrdt(this.#crdtChange())),
+      this.#button(target, 'Write', describe, client => client.changeCrdt(this.#crdtChange()), true),
     ];
   }
 
   #crdtArguments() {
     const own = argumentsOf[this.#fields.act] ?? [];
     return this.#type.endsWith('map') ? ['path', ...own] : own;
+  }
+
+  /** In a map, `remove` without an element removes the whole entry. */
+  get #isMapRemoval() { return this.#type.endsWith('map') && this.#fields.act === 'remove'; }
+
+  /** Asks the user for what the write lacks. @param {HTMLFormElement | null} form */
+  #isComplete(form) {
+    if (!form?.reportValidity()) return false;
+    return !this.#isMapRemoval || Boolean(this.#fields.element) || confirm(`Remove everything under “${this.#fields.path}”?`);
   }
 
   #crdtChange() {
@@ -122,7 +137,8 @@ export class KeyForm {
   #input(name) {
     const pattern = numbers.includes(name) && '-?[0-9]{1,15}';
     const title = pattern && 'A whole number';
-    return h('input', { ...this.#bind(name), pattern, title, placeholder: name, 'aria-label': name, autocomplete: 'off' });
+    const required = !optional.includes(name) && !(name === 'element' && this.#isMapRemoval);
+    return h('input', { ...this.#bind(name), pattern, title, required, placeholder: name, 'aria-label': name, autocomplete: 'off' });
   }
 
   /** @param {string} name @param {string} label @param {string[]} options */
@@ -130,21 +146,27 @@ export class KeyForm {
     return h('label', {}, `${label} `, h('select', this.#bind(name), options.map(option => h('option', {}, option))));
   }
 
-  /** @param {Target} target @param {string} label @param {() => string} describe @param {(client: KeyClient) => Promise<string>} run */
-  #button({ node, client }, label, describe, run) {
-    const onclick = async (/** @type {Event} */ event) => {
+  /**
+   * @param {Target} target @param {string} label @param {() => string} describe @param {(client: KeyClient) => Promise<string>} run
+   * @param {boolean} isDefault whether Enter presses it
+   */
+  #button({ node, client }, label, describe, run, isDefault = false) {
+    const onclick = async (/** @type {MouseEvent} */ event) => {
       event.preventDefault();
-      if (!client || !/** @type {HTMLButtonElement} */ (event.target).form?.reportValidity()) return;
+      if (!client || isRepeatedClick(event) || this.#busyNodes.has(node)) return;
+      if (label !== 'Read' && !this.#isComplete(/** @type {HTMLButtonElement} */ (event.target).form)) return;
+      this.#busyNodes.add(node);
       const entry = { at: Date.now(), title: `${node}, ${shorten(describe(), 60)}`, outcome: 'pending', text: 'waiting …' };
       this.#results = [entry, ...this.#results].slice(0, keptResults);
       const subject = `${shorten(this.#name, 40)} via ${entry.title}`;
       const step = { at: entry.at, kind: 'write', node, text: subject, isFault: false, outcome: entry.outcome };
       this.#onAction(label === 'Read' ? undefined : step);
-      Object.assign(entry, await resultOf(run(client)));
+      Object.assign(entry, await resultOf(run(client)).finally(() => this.#busyNodes.delete(node)));
       // An error's text may name local files, which a saved run must not contain.
       const result = entry.outcome === 'done' ? shorten(entry.text.split(', without')[0], 100) : entry.outcome;
       Object.assign(step, { outcome: entry.outcome, text: `${subject}: ${result}` });
     };
-    return h('button', { id: `key-${label.toLowerCase()}`, type: 'submit', disabled: !client, onclick }, label);
+    const state = { disabled: !client, 'aria-disabled': this.#busyNodes.has(node) && 'true' };
+    return h('button', { id: `key-${label.toLowerCase()}`, type: isDefault ? 'submit' : 'button', ...state, onclick }, label);
   }
 }

@@ -1,11 +1,13 @@
 import { request } from './access.js';
+import { demoPrefix } from './demokeys.js';
 import { byId, element, setText } from './dom.js';
+import { oncePerPress } from './press.js';
 
 // A lock, two who want it, and a value that only the newest holder may write.
 
 const lease = 5000;
 const renewal = 1500;
-const name = 'stage';
+const name = `${demoPrefix}stage`;
 
 const people = ['Ada', 'Bob'].map(makePerson);
 
@@ -21,7 +23,7 @@ export function startLock() {
 
 function makePerson(called) {
   const person = { called, session: '', token: 0, said: element('p', { role: 'status' }), stands: element('input', { type: 'checkbox' }) };
-  const button = (text, act) => element('button', { type: 'button', onclick: () => act(person) }, text);
+  const button = (text, act) => element('button', { type: 'button', onclick: oncePerPress(() => act(person)) }, text);
   person.drawn = element('fieldset', {}, element('legend', {}, called),
     button('Take the lock', take), ' ', button('Write', write), ' ', button('Release', release), ' ',
     element('label', {}, person.stands, ' stalled'), person.said);
@@ -60,7 +62,7 @@ async function renew(person) {
 }
 
 async function show() {
-  const [{ state: lock, error }, { state: value }] = await Promise.all([ask(`lock/${name}`), ask(`fenced/${name}`)]);
+  const [{ state: lock, error }, { state: value, isUnanswered }] = await Promise.all([ask(`lock/${name}`), ask(`fenced/${name}`)]);
   if (!lock) return setText(byId('lock-state'), `The lock: ${error ?? 'not used yet'}.`);
   const who = session => people.find(person => person.session === session)?.called ?? 'another client';
   for (const { session, token } of lock.holders) {
@@ -73,7 +75,8 @@ async function show() {
   const holders = lock.holders.map(({ session, token }) => `${who(session)} holds the lock with token ${token}`);
   const waiters = lock.waiters.map(({ session }) => `${who(session)} waits`);
   const written = value?.value === undefined ? 'Nothing has been written' : `'${value.value}' was written with token ${value.token}`;
-  setText(byId('lock-state'), `${[...holders, ...waiters].join(', ') || 'Nobody holds the lock'}. ${written}.`);
+  const users = [...holders, ...waiters].join(', ') || 'Nobody holds the lock';
+  setText(byId('lock-state'), `${users}. ${isUnanswered ? 'The value is unknown' : written}.`);
 }
 
 function say(person, { outcome, error }, done) {
@@ -87,8 +90,8 @@ async function ask(path, body) {
       headers: body ? { 'Content-Type': 'application/json' } : {},
       body: body ? JSON.stringify(body) : undefined,
     });
-    return await reply.json();
+    return { ...await reply.json(), isUnanswered: reply.status >= 500 };
   } catch {
-    return { error: 'no reply, so the outcome is unknown' };
+    return { error: 'no reply, so the outcome is unknown', isUnanswered: true };
   }
 }

@@ -1,6 +1,7 @@
 import { attemptsAt, isRetry } from './attempts.js';
 import { groupAt } from './fleet.js';
 import { shorten } from './layers.js';
+import { countRunning } from './replicacount.js';
 import { secondAt } from './requests.js';
 import { isAbsent } from './ring.js';
 
@@ -23,7 +24,7 @@ const remedies = {
 export function narrate(run, moment, time) {
   const narration = narrateLatest(run, moment, time);
   const replicas = run.replicasAt(time);
-  const running = replicas.filter(name => !isAbsent(moment.states[name]) && moment.states[name] !== 'paused').length;
+  const running = countRunning(replicas, moment.states);
   if (replicas.length === 0 || running * 2 > replicas.length) return narration;
   const fact = `With ${running} of ${replicas.length} replicas running there is no majority, so no request can complete`;
   return { ...narration, fact, next: 'Repair' };

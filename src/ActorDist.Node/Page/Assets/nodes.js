@@ -1,6 +1,7 @@
 import { request } from './access.js';
 import { byId, element, keyed, seconds, setText } from './dom.js';
 import { isSilent } from './model.js';
+import { oncePerPress } from './press.js';
 
 const looks = { up: 'good', unreachable: 'bad', down: 'bad', gone: 'bad', unknown: 'warn' };
 
@@ -33,8 +34,9 @@ function makeRow(name) {
     element('td', {}, element('span')),
     ...Array.from({ length: 6 }, () => element('td')),
     element('td', {},
-      element('button', { type: 'button', ariaLabel: `Let ${name} leave`, onclick: () => change(name, 'leave') }, 'Leave'), ' ',
-      element('button', { type: 'button', ariaLabel: `Declare ${name} down`, onclick: () => change(name, 'down') }, 'Down')));
+      element('button', { type: 'button', ariaLabel: `Let ${name} leave`, onclick: oncePerPress(() => change(name, 'leave')) }, 'Leave'),
+      ' ',
+      element('button', { type: 'button', ariaLabel: `Declare ${name} down`, onclick: oncePerPress(() => change(name, 'down')) }, 'Down')));
   return row;
 }
 

@@ -1,6 +1,7 @@
 import { startAccounts } from './accounts.js';
 import { ClusterView } from './cluster.js';
 import { Connection } from './connection.js';
+import { demoPrefix } from './demokeys.js';
 import { byId, element, setText } from './dom.js';
 import { EventFeed } from './eventfeed.js';
 import { startGroups } from './groups.js';
@@ -56,7 +57,8 @@ startLook();
 byId('lock-details').addEventListener('toggle', startLock, { once: true });
 byId('accounts-details').addEventListener('toggle', startAccounts, { once: true });
 byId('writers-details').addEventListener('toggle', () => byId('two-writers').replaceChildren(
-  ...['One', 'Other'].map(title => element('iframe', { title: `${title} writer`, src: 'document?name=stage' }))), { once: true });
+  ...['One', 'Other'].map(title => element('iframe', { title: `${title} writer`, src: `document?name=${demoPrefix}stage` }))),
+{ once: true });
 connection.start();
 startHealth(model, connection);
 
@@ -67,7 +69,10 @@ let drawnAt = -Infinity;
 addEventListener('hashchange', () => { drawnVersion = -1; });
 // Not by animation frames: asking for one keeps the browser drawing, also where nothing changes.
 setInterval(() => {
-  if (document.hidden || (isDirected && document.body.dataset.shows === 'tour')) return;
+  if (document.hidden) return;
+  byId('outage').hidden = !source.problem;
+  setText(byId('outage'), source.problem);
+  if (isDirected && document.body.dataset.shows === 'tour') return;
   const now = performance.now();
   if (byId('work-form').checkVisibility()) stores.draw();
   if (now - drawnAt < drawInterval) return;

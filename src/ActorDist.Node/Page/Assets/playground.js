@@ -41,7 +41,7 @@ const labels = {
 /** @param {import('./connection.js').Connection} connection */
 export function startPlayground(connection) {
   addEventListener('hashchange', () => show(connection));
-  find('#token-form').addEventListener('submit', () => show(connection));
+  addEventListener('signedin', () => show(connection));
   show(connection);
 }
 

@@ -1,4 +1,5 @@
 import { request } from './access.js';
+import { isRepeatedClick } from './press.js';
 import { find, h, render } from './render.js';
 
 // The four buttons of "remove two servers". The lab sends the requests, and the page learns their outcomes from the nodes' events.
@@ -29,7 +30,8 @@ export class ScalingButtons {
       // Not `disabled`, which would drop the keyboard focus between two presses.
       return h('button', {
         id: `story-${name}`, type: 'button', class: isNext && 'next', 'aria-disabled': String(!isPossible),
-        'aria-busy': name === this.#pressed && 'true', onclick: () => isPossible && this.#press(name),
+        'aria-busy': name === this.#pressed && 'true',
+        onclick: (/** @type {MouseEvent} */ event) => isPossible && !this.isBusy && !isRepeatedClick(event) && this.#press(name),
       }, h('i', { 'aria-hidden': 'true' }, String(i + 1)), label);
     });
     const onchange = (/** @type {Event} */ event) => { this.#killsEarly = /** @type {HTMLInputElement} */ (event.target).checked; };

@@ -6,6 +6,7 @@ import { drawMembership } from './membership.js';
 import { drawMoment, replicaIcon } from './moment.js';
 import { narrate } from './narration.js';
 import { find, h, render } from './render.js';
+import { describeReplicas } from './replicacount.js';
 import { drawRequests } from './requests.js';
 import { drawLegend } from './ring.js';
 import { drawRoute } from './route.js';
@@ -22,6 +23,7 @@ import { drawSteps, isRepair, mergeSteps } from './steps.js';
  * @property {{ id: string, shard?: string }} [followed] replaces the latest request
  * @property {Map<string, string>} [notes]
  * @property {import('./render.js').Child} [warning]
+ * @property {string} [outage] why the data is not up to date. It replaces the caption.
  * @property {boolean} [offersButtons] whether the caption may suggest one
  */
 
@@ -54,13 +56,16 @@ export class Screen {
     const { fact, next, attempt } = narrate(run, moment, time);
     const suggested = showsShards && scene.offersButtons && this.#rewind.isLive ? next : undefined;
     find('#screen').dataset.layer = layer;
-    render(find('#layers'), [this.tabs.draw(), drawReplicaCount(run.replicasAt(time), moment)]);
-    render(find('#caption'), [fact, suggested ? '; now press ' : '', suggested && h('b', {}, suggested), '.']);
-    find('#caption').hidden = !showsShards;
+    const isCountKnown = !scene.outage || !this.#rewind.isLive;
+    render(find('#layers'), [this.tabs.draw(), drawReplicaCount(run.replicasAt(time), isCountKnown ? moment.states : {})]);
+    const caption = [fact, suggested ? '; now press ' : '', suggested && h('b', {}, suggested), '.'];
+    render(find('#caption'), scene.outage ? [scene.outage] : caption);
+    find('#caption').hidden = !showsShards && !scene.outage;
     find('#fleet').hidden = !showsShards || run.groups.length === 0;
     find('#traffic').hidden = !showsShards || !this.#showsTraffic(time);
     find('#changes').hidden = layer === 'membership';
-    for (const part of ['#layer-caption', '#layer-panel']) find(part).hidden = showsShards;
+    find('#layer-caption').hidden = !find('#caption').hidden;
+    find('#layer-panel').hidden = showsShards;
     if (showsShards) this.#drawShards(scene, moment, time, attempt);
     else this.#drawLayer(scene, moment, time);
     this.#drawSteps(time);
@@ -156,17 +161,10 @@ export class Screen {
   }
 }
 
-/** @param {string[]} replicas @param {Moment} moment */
-function drawReplicaCount(replicas, { states }) {
-  const count = (/** @type {string[]} */ ...wanted) => replicas.filter(name => wanted.includes(states[name])).length;
-  const upCount = count('up', 'leaving');
-  const unknownCount = count('unknown');
-  // A restarted replica votes before Akka admits it.
-  const joiningCount = count('starting', 'joining', 'weaklyup');
-  const lacksMajority = (upCount + joiningCount + unknownCount) * 2 <= replicas.length;
+/** @param {string[]} replicas @param {Record<string, string>} states */
+function drawReplicaCount(replicas, states) {
+  const { text, lacksMajority } = describeReplicas(replicas, states);
   const title = 'Only replicas store registers and count towards a majority. To make a node a replica, run: pbm replicas add';
   return replicas.length > 0 && h('span', { id: 'replicas', class: lacksMajority && 'state-bad', title },
-    h('svg', { viewBox: '-9 -9 18 18', 'aria-hidden': 'true' }, h('path', { class: 'replica', d: replicaIcon })),
-    `${upCount} of ${replicas.length} replicas up`, joiningCount > 0 && `, ${joiningCount} joining`,
-    unknownCount > 0 && `, ${unknownCount} unknown`, lacksMajority && ': no majority');
+    h('svg', { viewBox: '-9 -9 18 18', 'aria-hidden': 'true' }, h('path', { class: 'replica', d: replicaIcon })), text);
 }

@@ -9,8 +9,7 @@ import { storedWrites, storeWrites } from './writes.js';
 const pollInterval = 400;
 
 export class Source extends Run {
-  /** Why the data is not up to date, or ''. */
-  problem = '';
+  #isLabSilent = false;
   /** Identifies the cluster, which the tour or a `down` and `up` may replace. @type {unknown} */
   #scene;
   #connection;
@@ -25,6 +24,16 @@ export class Source extends Run {
     this.#connection = connection;
     this.writes = storedWrites(this.#scene);
     addEventListener('pagehide', () => storeWrites(this.#scene, this.writes));
+  }
+
+  /** Why the data is not up to date, or ''. */
+  get problem() {
+    const { isUnanswered, isLost, node } = this.#connection;
+    if (this.#isLabSilent) return 'Not up to date: the lab does not answer. Start the cluster again with its up command.';
+    if (this.isLab) return '';
+    // The tour's host outlives its nodes.
+    if (this.model.processes) return isUnanswered ? 'Not up to date: the tour does not answer. Check that it is still running.' : '';
+    return isUnanswered || isLost ? `Not up to date: ${node || 'the node'} does not answer. The page reconnects by itself.` : '';
   }
 
   /** Takes the changes of the model. */
@@ -85,8 +94,8 @@ export class Source extends Run {
       const { history } = this;
       const url = `/lab/history?frames=${history.last.at}&seconds=${this.seconds.at(-1)?.at ?? 0}&groups=${this.groups.at(-1)?.at ?? 0}`;
       const body = await request(url, { signal: AbortSignal.timeout(5000) }).then(reply => reply.json()).catch(() => null);
-      this.problem = body?.frames ? '' : 'Not up to date: the lab does not answer. Start the cluster again with its up command.';
-      if (!this.problem && history === this.history) this.take(body);
+      this.#isLabSilent = !body?.frames;
+      if (!this.#isLabSilent && history === this.history) this.take(body);
     }
   }
 }

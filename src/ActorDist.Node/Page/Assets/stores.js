@@ -1,46 +1,13 @@
 import { request } from './access.js';
+import { demoPrefix } from './demokeys.js';
 import { byId, element, setText } from './dom.js';
-import { newKeyHeader } from './retries.js';
+import { oncePerPress } from './press.js';
+import { describeAnswer, stores } from './storeoperations.js';
 import { Strip } from './strip.js';
 
 // Both stores under one hand: the same operation goes to a register and to an object of the quorum store, and what becomes of it stands side by side.
 
 const timeout = 5000;
-const one = 'sloppy=on&timeout=1s';
-
-/** What each store makes of an operation. A request that gives no answer leaves it open whether it was done. */
-const stores = {
-  registers: {
-    read: (ask, key) => ask('GET', `registers/${key}`),
-    write: (ask, key, value) => ask('PUT', `registers/${key}`, value),
-    increment: (ask, key) => increment(ask, key, newKeyHeader()),
-    swap: (ask, key, value, expected) => ask('POST', `registers/${key}/cas`, JSON.stringify({ expected, value })),
-  },
-  // The store compares nothing and adds nothing: its clients read, decide and write, as clients of such stores do.
-  quorum: {
-    read: (ask, key) => ask('GET', `quorum/lww/${key}?r=1&${one}`),
-    write: (ask, key, value) => ask('PUT', `quorum/lww/${key}?w=1&${one}`, value),
-    increment: async (ask, key) => {
-      const read = await stores.quorum.read(ask, key);
-      if (read.outcome !== 'ok') return read;
-      const value = String(Number(read.text || 0) + 1);
-      const written = await stores.quorum.write(ask, key, value);
-      return written.outcome === 'ok' ? { ...written, text: value } : written;
-    },
-    swap: async (ask, key, value, expected) => {
-      const read = await stores.quorum.read(ask, key);
-      if (read.outcome !== 'ok') return read;
-      return (read.text ?? '') === expected ? await stores.quorum.write(ask, key, value) : { outcome: 'refused', text: `it is ${read.text || 'empty'}` };
-    },
-  },
-};
-
-/** An unknown outcome comes with a retry that has the same key. A retry that fails says nothing about the earlier attempt. */
-async function increment(ask, key, header, isRetry = false) {
-  const result = await ask('POST', `registers/${key}/increment`, undefined, header);
-  const isUnknown = result.outcome === 'unknown' || (isRetry && result.hasFailed);
-  return isUnknown ? { outcome: 'unknown', retry: other => increment(other, key, header, true) } : result;
-}
 
 export class Stores {
   #model;
@@ -51,10 +18,8 @@ export class Stores {
     [this.#model, this.#connection] = [model, connection];
     this.#strips = Object.fromEntries(Object.keys(stores).map(name => [name, new Strip(byId(`strip-${name}`), byId(`count-${name}`), model)]));
     byId('work-do').onchange = () => this.#showFields();
-    byId('work-form').onsubmit = submit => {
-      submit.preventDefault();
-      for (const name of Object.keys(stores)) this.#do(name);
-    };
+    byId('work-submit').onclick = oncePerPress(() => Promise.all(Object.keys(stores).map(name => this.#do(name))));
+    for (const id of ['work-prefix', 'demo-prefix']) setText(byId(id), demoPrefix);
     this.#showFields();
   }
 
@@ -84,11 +49,13 @@ export class Stores {
     const what = byId('work-do').value;
     byId('work-value').parentElement.hidden = what === 'read' || what === 'increment';
     byId('work-expected').parentElement.hidden = what !== 'swap';
+    // A hidden field is not required.
+    for (const field of [byId('work-value'), byId('work-expected')]) field.disabled = field.parentElement.hidden;
   }
 
   #do(name) {
     const what = byId('work-do').value;
-    const key = encodeURIComponent(byId('work-key').value);
+    const key = byId('work-key').value;
     return this.#run(name, what, ask => stores[name][what](ask, key, byId('work-value').value, byId('work-expected').value));
   }
 
@@ -96,13 +63,16 @@ export class Stores {
     const node = byId('work-node').value;
     const answer = byId(`answer-${name}`);
     const began = performance.now();
+    delete answer.dataset.outcome;
     setText(answer, `Sending to ${node} …`);
     const ask = (method, path, body, headers) => this.#ask(this.#way(node), method, path, body, headers);
-    const { outcome, text, retry } = await operation(ask);
+    const result = await operation(ask);
+    const { outcome, retry } = result;
     const took = `${Math.round(performance.now() - began)} ms`;
     answer.dataset.outcome = outcome;
-    setText(answer, { ok: `${node}: ${text || 'done'}`, refused: `${node} rejected it: ${text}`, unknown: `${node} did not reply. The outcome is unknown` }[outcome] + ` (${took})`);
-    if (retry) answer.append(' ', element('button', { type: 'button', onclick: () => this.#run(name, what, retry) }, 'Retry safely'));
+    setText(answer, `${describeAnswer(node, what, result)} (${took})`);
+    const onclick = oncePerPress(() => this.#run(name, what, retry));
+    if (retry) answer.append(' ', element('button', { type: 'button', onclick }, 'Retry safely'));
     this.#strips[name].take({ node, kind: what === 'read' ? 'read' : 'write', outcome, at: Date.now() });
   }
 
@@ -115,7 +85,7 @@ export class Stores {
         headers: path.endsWith('/cas') ? { 'Content-Type': 'application/json' } : headers,
       });
       const text = await reply.text();
-      if (reply.status === 404 && method === 'GET') return { outcome: 'ok', text: '' };
+      if (reply.status === 404 && method === 'GET') return { outcome: 'ok', isMissing: true };
       if (reply.ok) return { outcome: 'ok', text: path.endsWith('/increment') ? String(JSON.parse(text).value) : text };
       const said = parsed(text);
       const hasFailed = said.outcome === 'failed';

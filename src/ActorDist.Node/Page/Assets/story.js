@@ -1,7 +1,8 @@
 import { request } from './access.js';
+import { Doctor, drawFindings, healthHeadline } from './doctor.js';
 import { find, h, render } from './render.js';
 
-// Shows the doctor's summary (/v1/health). The nodes decide what works. This file only fetches and prints their answers.
+// Shows the doctor's summary (/v1/health) and findings. The nodes decide what works. This file only fetches and prints their answers.
 
 /**
  * @typedef {{ node: string, status: 'ok' | 'warning' | 'critical', message: string, causes: string[], commands: string[], notes: string[],
@@ -11,6 +12,8 @@ import { find, h, render } from './render.js';
 
 const pollInterval = 1000;
 const mostOtherViews = 12;
+const doctorTimeout = 15_000;
+const autoscalingChecks = ['cloud', 'cloud-calls', 'groups', 'restore'];
 const looks = { ok: 'good', warning: 'warn', critical: 'bad' };
 const services = { requests: 'Scaling', registers: 'Registers', 'quorum-store': 'Quorum store', crdts: 'Local CRDTs' };
 /** @type {Record<string, string[]>} */
@@ -21,6 +24,7 @@ export async function startHealth(model, connection) {
   /** Other nodes' views: null if a node did not answer. A paused node must not delay the others. @type {Map<string, Summary | null>} */
   const others = new Map();
   const asking = new Set();
+  const doctor = new Doctor(() => connection.get('/v1/doctor', { signal: AbortSignal.timeout(doctorTimeout) }));
   /** @param {string} name @param {string} base */
   const ask = async (name, base) => {
     asking.add(name);
@@ -32,6 +36,7 @@ export async function startHealth(model, connection) {
     // The probes would add traffic to a tour step or an experiment.
     const isShown = !document.hidden && !['tour', 'experiments'].includes(document.body.dataset.shows ?? '');
     const own = isShown ? await load(connection.base) : null;
+    doctor.follow(own);
     model.takeStates(new Map(own?.nodes.map(({ name, state }) => [name, state])));
 
     // The other side of a partition can only speak for itself.
@@ -39,7 +44,8 @@ export async function startHealth(model, connection) {
       .map(({ name }) => name).filter(name => baseOf(model, name)).slice(0, mostOtherViews);
     for (const name of others.keys()) if (!disputed.includes(name)) others.delete(name);
     for (const name of disputed) if (!asking.has(name)) ask(name, baseOf(model, name));
-    draw(own, disputed.flatMap(name => others.get(name) ?? []), disputed.filter(name => !others.get(name)));
+    draw(own, disputed.flatMap(name => others.get(name) ?? []), disputed.filter(name => !others.get(name)), doctor.findings);
+    render(find('#groups-health'), [drawFindings(doctor.findings?.filter(({ check }) => autoscalingChecks.includes(check)) ?? [])]);
   }
 }
 
@@ -59,8 +65,11 @@ async function load(base) {
   }
 }
 
-/** @param {Summary | null} own @param {Summary[]} others @param {string[]} silent */
-function draw(own, others, silent) {
+/**
+ * @param {Summary | null} own @param {Summary[]} others @param {string[]} silent
+ * @param {import('./doctor.js').Finding[] | null} findings
+ */
+function draw(own, others, silent, findings) {
   /** @type {Map<string, Summary[]>} */
   const sides = new Map();
   for (const view of own ? [own, ...others] : []) {
@@ -68,6 +77,7 @@ function draw(own, others, silent) {
     sides.set(key, [...sides.get(key) ?? [], view]);
   }
   const commands = [own, ...others].find(view => view?.commands.length)?.commands ?? [];
+  const headline = own && healthHeadline({ ...own, commands }, findings);
   const namesOf = (/** @type {Summary[]} */ views) => views.map(({ node }) => node).join(', ');
   render(find('#story'), [
     !own && h('p', { 'data-look': 'unknown' }, 'Health is unknown: no node has reported.'),
@@ -78,12 +88,12 @@ function draw(own, others, silent) {
         return h('td', { class: `state-${look}`, 'data-service': service }, word);
       })))),
     h('details', { hidden: !own },
-      h('summary', { class: own && `state-${looks[own.status]}` },
-        own?.message.split('. ')[0], commands.length > 0 && ': causes and repair'),
+      h('summary', { class: `state-${headline?.look}` }, headline?.text),
       h('div', {},
         [...sides.values()].map(views => h('p', { 'data-look': looks[views[0].status] },
           h('strong', {}, `Seen from ${namesOf(views)}: `), views[0].message, ' ',
           h('small', {}, [...views[0].causes, ...views[0].notes].join(' ')))),
+        own?.status === 'ok' && drawFindings(findings ?? []),
         silent.length > 0 && h('p', { 'data-look': 'unknown' }, `No report from ${silent.join(', ')}. Health there is unknown.`),
         commands.length > 0 && h('p', { 'data-look': 'warn' }, 'To repair, run: ', h('code', { id: 'repair' }, commands.join('; '))))),
   ]);

@@ -1,3 +1,4 @@
+import { oncePerPress } from './press.js';
 import { find, h, render } from './render.js';
 import { Slides } from './slides.js';
 import { whileShown } from './views.js';
@@ -71,7 +72,8 @@ function startExperiments(experiments, stores) {
       h('th', { scope: 'row' }, name), h('td', { class: 'long' }, claim),
       h('td', {}, verdicts[name] && h('a', { href: verdicts[name].report ?? false, target: '_blank' }, verdicts[name].verdict)),
       h('td', {}, h('button', {
-        type: 'button', 'aria-label': `Run ${name}`, disabled: isRunning, onclick: () => ask(`experiments/${name}`, 'POST').catch(fail),
+        type: 'button', 'aria-label': `Run ${name}`, disabled: isRunning,
+        onclick: oncePerPress(() => ask(`experiments/${name}`, 'POST').catch(fail)),
       }, 'Run')));
     render(find('#experiments tbody'), [...new Set(experiments.map(({ topic }) => topic))].flatMap(topic => [
       h('tr', {}, h('th', { colspan: 4 }, h('h3', {}, topic.replace(/\B[A-Z](?=[a-z]{2})/g, letter => ` ${letter.toLowerCase()}`)))),

@@ -1,4 +1,6 @@
 import { request } from './access.js';
+import { demoPrefix } from './demokeys.js';
+import { isRepeatedClick, oncePerPress } from './press.js';
 import { find, h, render } from './render.js';
 import { newKeyHeader } from './retries.js';
 import { drawSequence } from './sequence.js';
@@ -10,10 +12,10 @@ import { drawSequence } from './sequence.js';
 /** @typedef {{ line: string, key?: Record<string, string> }} Command */
 
 const examples = {
-  'Scaling request': 'autoscale submit -i traced-1 -g demo/traced -c 2',
-  'Register write': 'register put -k traced -v blue',
-  'Quorum write': 'quorum put -k cart/traced -v milk -w 2',
-  'CRDT update': 'crdt add -k traced -t aw-set -e milk -w majority',
+  'Scaling request': `autoscale submit -i ${demoPrefix}1 -g ${demoPrefix}traced -c 2`,
+  'Register write': `register put -k ${demoPrefix}traced -v blue`,
+  'Quorum write': `quorum put -k cart/${demoPrefix}traced -v milk -w quorum`,
+  'CRDT update': `crdt add -k ${demoPrefix}traced -t aw-set -e milk -w majority`,
 };
 
 /** Splits at spaces outside quotes. A line pasted from a terminal works too. @param {string} line */
@@ -29,10 +31,7 @@ export function startTrace() {
   field.value = examples['Quorum write'];
   render(find('#trace-examples'), Object.entries(examples).map(([name, command]) =>
     h('button', { type: 'button', onclick: () => { field.value = command; field.focus(); } }, name)));
-  find('#trace-form').onsubmit = event => {
-    event.preventDefault();
-    return run({ line: field.value });
-  };
+  find('#trace-submit').onclick = oncePerPress(() => run({ line: field.value }));
 
   /** @param {Command} command */
   async function run(command) {
@@ -42,7 +41,8 @@ export function startTrace() {
       succeeded: false,
       parts: [h('p', { role: 'status' }, `This page's node did not answer (${error.message}). The command may have run.`)],
     }));
-    const retry = !succeeded && command.key && h('button', { type: 'button', onclick: () => run(command) }, 'Retry safely');
+    const onclick = (/** @type {MouseEvent} */ event) => !isRepeatedClick(event) && run(command);
+    const retry = !succeeded && command.key && h('button', { type: 'button', onclick }, 'Retry safely');
     if (number === latest) render(result, [retry, ...parts]);
   }
 }
