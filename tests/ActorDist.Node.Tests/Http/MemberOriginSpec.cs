@@ -15,7 +15,7 @@ public sealed partial class MemberOriginSpec(RunningNode node) : IClassFixture<R
     {
         string[] expected = ["POST /v1/documents/text/cursors", "POST /v1/documents/text/edits", "PUT /v1/crdts/text/text"];
 
-        Assert.Equal(expected, await AdmittedWritesAsync(Member));
+        Assert.Equal(expected, await AdmittedWritesAsync(Member), StringComparer.Ordinal);
     }
 
     [Fact]
