@@ -52,9 +52,9 @@ export function healthHeadline({ status, message, commands }, findings) {
   if (status !== 'ok') return { look: status === 'critical' ? 'bad' : 'warn', text: count + hint };
   if (!findings) return { look: 'unknown', text: `${count}. Waiting for the doctor …` };
   if (findings.length === 0) return { look: 'good', text: count };
-  const critical = findings.find(finding => finding.status === 'critical');
-  const more = findings.length > 1 ? ` (and ${findings.length - 1} more)` : '';
-  return { look: critical ? 'bad' : 'warn', text: `${count}. ${(critical ?? findings[0]).message}${more}` };
+  const look = findings.some(finding => finding.status === 'critical') ? 'bad' : 'warn';
+  const news = findings.length === 1 ? findings[0].message : `The doctor reports ${findings.length} problems.`;
+  return { look, text: `${count}. ${news}` };
 }
 
 /** @param {Finding[]} findings */
