@@ -12,7 +12,8 @@
  * @property {import('./steps.js').Step[]} [writes]
  * @property {[string, Spans][]} [views]
  * @property {[string, Spans][]} [detectors]
- * @property {import('./gossip.js').GossipReport[]} [gossipReports] from the demo, instead of the two above
+ * @property {import('./gossip.js').Silence[]} [silences]
+ * @property {import('./gossip.js').GossipReport[]} [gossipReports] from the demo, instead of the three above
  * @property {SavedKey[]} [keys]
  */
 
@@ -37,6 +38,7 @@ export async function saveRun(run, gossip, keys) {
     application: run.application,
     views: [...gossip.views.spans],
     detectors: [...gossip.detectors.spans],
+    silences: gossip.silences,
   };
   const emptyPage = await preloadedPage ?? await loadPage();
 
