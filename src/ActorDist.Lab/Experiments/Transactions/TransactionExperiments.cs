@@ -14,7 +14,7 @@ internal static class TransactionExperiments
         new WorkloadUnderFaults(
             "bank",
             "While nodes are paused and killed, bank transfers preserve the total and each applies once.",
-            "Both balances change in one transaction, whose outcome is decided once by consensus. A transfer is therefore applied "
+            "Both balances change in one transaction, which commits only if both registers vote for it. A transfer is therefore applied "
             + "whole or not at all.",
             place => new BankClients(place)),
         new WorkloadUnderFaults(

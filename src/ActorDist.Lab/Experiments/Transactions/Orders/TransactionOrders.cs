@@ -18,8 +18,8 @@ internal sealed class TransactionOrders(TransactionRules rules) : ISimulatedExpe
 
     /// <inheritdoc/>
     public string Explanation =>
-        "The outcome of a transaction is decided once, in one register. Any node can finish the transaction from that decision, and "
-        + "doing so again changes nothing.";
+        "A transaction is committed once all of its registers have voted for it, and each vote is final. Any node can read the votes "
+        + "and finish the transaction, and doing so again changes nothing.";
 
     /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
