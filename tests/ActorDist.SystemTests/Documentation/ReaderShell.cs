@@ -87,7 +87,9 @@ public sealed partial class ReaderShell : IAsyncDisposable
 
     private static string[] Backups() => Directory.GetFiles(Script.Root, "*.backup");
 
-    private static int[] PortsOf(NodeSpec node) => [node.Port, node.HttpPort, node.Http2Port, node.PbmPort];
+    private static int[] PortsOf(NodeSpec node) => node.AppPort is { } app
+        ? [node.Port, app, node.HttpPort, node.PbmPort]
+        : [node.Port, node.HttpPort, node.Http2Port, node.PbmPort];
 
     private static string Translate(string text, Func<int, int> map) =>
         Port().Replace(text, port => map(int.Parse(port.Value, CultureInfo.InvariantCulture)).ToString(CultureInfo.InvariantCulture));
