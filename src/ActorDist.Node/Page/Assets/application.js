@@ -45,8 +45,8 @@ export class ApplicationView {
     const problems = reports.flatMap(report => report.problems);
     const members = nodes.filter(node => node.state !== 'gone')
       .map(({ name, state }) => ({ node: name, isReachable: state !== 'unreachable' }));
-    const findings = { selfNode: '', members, problems };
-    drawProblems(findings, reports.length === 0 ? nodes.map(node => node.name) : silent);
+    const orphans = history.at().shards.filter(shard => shard.look === 'orphan').length;
+    drawProblems({ members, problems }, reports.length === 0 ? nodes.map(node => node.name) : silent, orphans);
     render(find('h1'), [`ActorDist: ${code.app.name}`]);
     this.#drawForm(code.app.routes, next);
     render(find('#application'), [
