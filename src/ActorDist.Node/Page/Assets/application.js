@@ -46,7 +46,7 @@ export class ApplicationView {
     const members = nodes.filter(node => node.state !== 'gone')
       .map(({ name, state }) => ({ node: name, isReachable: state !== 'unreachable' }));
     const orphans = history.at().shards.filter(shard => shard.look === 'orphan').length;
-    drawProblems({ members, problems }, silent, orphans);
+    drawProblems({ members, problems }, reports.length === 0 ? nodes.map(node => node.name) : silent, orphans);
     render(find('h1'), [`ActorDist: ${code.app.name}`]);
     this.#drawForm(code.app.routes, next);
     render(find('#application'), [
