@@ -32,7 +32,8 @@ public sealed class CounterexampleReportSpec
         var listed = failure.Message.Split("Faults:\n")[1].Split("\nLog:")[0].Split('\n').Select(line => line.Split(" s  ")[1]);
         string[] partition = ["network cut: n1 <-> n2, n1 <-> n3", "network heals"];
         var partitions = Enumerable.Repeat(partition, 15).SelectMany(lines => lines);
-        Assert.Equal(["job exits", "job starts", "job exits", "network cut: n2 -> n3", "network heals", .. partitions], listed);
+        string[] expected = ["job exits", "job starts", "job exits", "network cut: n2 -> n3", "network heals", .. partitions];
+        Assert.Equal(string.Join('\n', expected), string.Join('\n', listed));
         Assert.StartsWith("Seed 1 failed", failure.Message, StringComparison.Ordinal);
         Assert.Matches(@"\n\nSeed 3 also failed: .*odd seed 3\nReport: .*report.html\nSet ", failure.Message);
         Assert.DoesNotMatch("Seed [245]", failure.Message);
