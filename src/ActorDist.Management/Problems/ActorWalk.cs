@@ -1,3 +1,4 @@
+using ActorDist.Management.AkkaBindings;
 using Akka.Actor;
 
 namespace ActorDist.Management.Problems;
@@ -5,17 +6,21 @@ namespace ActorDist.Management.Problems;
 /// <summary>Visits all local actors over and over, a bounded number at a time.</summary>
 internal sealed class ActorWalk(ExtendedActorSystem system)
 {
-    public const int ActorsPerStep = 5000;
+    public const int ActorsPerStep = 15_000;
 
     private readonly Queue<ActorRefWithCell> _unvisited = new();
+
+    public bool HasEndedPass => _unvisited.Count == 0;
 
     /// <summary>Continues the current pass, parents first, or starts the next one.</summary>
     public IEnumerable<ActorRefWithCell> Step()
     {
-        if (_unvisited.Count == 0)
+        if (HasEndedPass)
         {
             AddChildren((ActorRefWithCell)system.Guardian);
             AddChildren((ActorRefWithCell)system.SystemGuardian);
+            foreach (var deployed in ActorAccess.RemotelyDeployed(system))
+                _unvisited.Enqueue(deployed);
         }
 
         for (var visited = 0; visited < ActorsPerStep && _unvisited.TryDequeue(out var actor); visited++)
@@ -27,8 +32,7 @@ internal sealed class ActorWalk(ExtendedActorSystem system)
 
     private void AddChildren(ActorRefWithCell parent)
     {
-        // Underlying is null for an actor that is still being created.
-        if (parent.Underlying is null)
+        if (!ActorAccess.MayHaveChildren(parent))
             return;
         foreach (var child in parent.Children.OfType<ActorRefWithCell>())
             _unvisited.Enqueue(child);

@@ -19,11 +19,14 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     private readonly ExtendedActorSystem _system;
     private readonly FailureLog _failures = new();
     private readonly MailboxWatch _mailboxes = new();
+    private readonly ProgressWatch _progress = new();
+    private readonly LostMessageLog _lost = new();
     private readonly ActorWalk _walk;
     private readonly StoppedActors _stopped;
     private readonly ClusterWatch _cluster;
     private readonly long _startTimestamp = Stopwatch.GetTimestamp();
     private volatile IReadOnlyList<Problem> _problems = [];
+    private volatile IReadOnlyList<Problem> _allProblems = [];
     private DateTimeOffset? _stoppingSince;
 
     private ProblemWatch(ExtendedActorSystem system)
@@ -40,6 +43,14 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
     /// <summary>The result of the last check, which is a few seconds old at most.</summary>
     public IReadOnlyList<Problem> Problems => _problems;
+
+    /// <summary>The same, without the limit for each kind.</summary>
+    public IReadOnlyList<Problem> AllProblems => _allProblems;
+
+    public ActorStatistics Statistics { get; } = new();
+
+    /// <summary>Gets <see cref="AllProblems"/> after each check. A shutdown solves nothing, so its empty list is left out.</summary>
+    public Action<IReadOnlyList<Problem>>? Listener { get; set; }
 
     /// <summary>Monotonic, so that a step of the wall clock neither raises nor clears a problem.</summary>
     private DateTimeOffset Now => StartedAt + Stopwatch.GetElapsedTime(_startTimestamp);
@@ -67,35 +78,66 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
         }
     }
 
+    /// <summary>For an ActorDist node, whose disk decides which cluster it belongs to. Its doctor reports a missing replica.</summary>
+    public void StopSearchForSecondCluster() => _cluster.Split = null;
+
     void IFailureSink.FailedToRecover(string actor, Exception cause) => Add(FailureKind.Recovery, actor, cause);
 
     void IFailureSink.FailedToPersist(string actor, Exception cause) => Add(FailureKind.Persist, actor, cause);
 
-    void IFailureSink.Crashed(string actor, Exception cause) =>
+    void IFailureSink.Crashed(string actor, Exception cause)
+    {
+        Statistics.Restarts.Increment(cause.GetBaseException().GetType().Name);
         Add(cause is ActorInitializationException ? FailureKind.Start : FailureKind.Crash, actor, cause);
+    }
 
     void IFailureSink.Logged(string actor, Exception cause) => Add(FailureKind.Logged, actor, cause);
 
-    void IFailureSink.Undelivered(string recipient, Type messageType) => _failures.AddDeadLetter(recipient, messageType.Name, Now);
+    void IFailureSink.Undelivered(string recipient, Type messageType)
+    {
+        Statistics.DeadLetters.Increment(messageType.Name);
+        _failures.AddDeadLetter(recipient, messageType.Name, Now);
+    }
+
+    void IFailureSink.Lost(LostMessage message) => _lost.Add(message, Now);
+
+    void IFailureSink.Refused(Address peer) => _cluster.Split?.Seeds.Refused(peer);
 
     private void Add(FailureKind kind, string actor, Exception cause) => _failures.AddFailure(kind, actor, ExceptionText.Of(cause), Now);
 
     private async Task RunAsync()
     {
         await Task.Delay(Interval).ConfigureAwait(false);
+        if (!ActorAccess.IsBound)
+            _system.Log.Warning("With this version of Akka.NET, stuck actors, routers and remotely deployed actors may not be checked.");
         while (!_system.WhenTerminated.IsCompleted)
         {
             try
             {
                 var problems = await CheckAsync(Now);
-                _problems = IsStopping() ? CheckShutdown(Now) : problems;
+                _allProblems = IsStopping() ? CheckShutdown(Now) : problems;
             }
             catch (Exception e)
             {
-                _problems = [FailureToCheck(e)];
+                _allProblems = [FailureToCheck(e)];
             }
 
+            _problems = [.. ProblemChecks.Sorted(Limit(_allProblems))];
+            if (_allProblems.Count > 0 || !IsStopping())
+                Notify();
             await Task.Delay(Interval);
+        }
+    }
+
+    private void Notify()
+    {
+        try
+        {
+            Listener?.Invoke(_allProblems);
+        }
+        catch (Exception e)
+        {
+            _system.Log.Warning(e, "The start or end of a problem could not be logged");
         }
     }
 
@@ -115,16 +157,22 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     {
         if (IsStopping())
             return [];
+        var stuck = _progress.Check(now);
         foreach (var actor in _walk.Step())
         {
+            _progress.Visit(actor, now);
             _mailboxes.Visit(actor, now);
             _cluster.Visit(actor);
+            Statistics.Visit(actor);
         }
 
+        if (_walk.HasEndedPass)
+            Statistics.EndPass();
         _stopped.BeginCheck();
         var failures = _failures.Problems(now, _stopped.StaysStopped);
-        Problem[] problems = [.. failures, .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
-        return [.. ProblemChecks.Sorted(Limit(problems).Select(problem => WithException(problem, now)))];
+        var lost = _lost.Problems(now, _cluster.UpSince);
+        Problem[] problems = [.. failures, .. lost, .. stuck, .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
+        return [.. problems.Select(problem => WithException(problem, now))];
     }
 
     private Problem WithException(Problem problem, DateTimeOffset now)
@@ -134,7 +182,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
         // A problem can outlast the memory of the exception that caused it.
         var logged = _failures.LastException(now, problem.Actor, problem.Actor + LocalRegions.CoordinatorSuffix);
-        var earlier = _problems.FirstOrDefault(each => (each.Check, each.Actor) == (problem.Check, problem.Actor));
+        var earlier = _allProblems.FirstOrDefault(each => (each.Check, each.Actor) == (problem.Check, problem.Actor));
         return problem with { Exception = logged ?? earlier?.Exception };
     }
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.MainJob;
@@ -17,6 +18,13 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
         {"groupConfiguration":{"name":"web","cooldown":0,"minEntities":0},
          "launchConfiguration":{"type":"launch_server","args":{"server":{"flavorRef":"1","imageRef":"i"}}}}
         """;
+
+    /// <summary>WholeApiSpec sends late copies to these, except that backups and traces have their own tests.</summary>
+    private static readonly string[] DataRoutes =
+    [
+        "/v1.0", "/v1/requests", "/v1/registers", "/v1/transactions", "/v1/recipes", "/v1/quorum", "/v1/crdts", "/v1/documents",
+        "/v1/backups", "/v1/traces",
+    ];
 
     private readonly string _name = $"late-{Guid.NewGuid():N}";
 
@@ -121,6 +129,83 @@ public sealed class LateCopySpec(ThreeNodes cluster) : ClusterTest(cluster)
         Assert.Equal(412, first.Status);
         Assert.Equal(first, copy);
         Assert.Equal(404, (await http.SendAsync("GET", register)).Status);
+    }
+
+    [Fact]
+    public async Task A_rejected_transaction_never_commits_under_its_name_but_one_with_new_reads_does()
+    {
+        using var http = new KeyedDoor(Cluster.Nodes);
+        var register = $"v1/registers/{_name}";
+        var steps = $$"""[{"increment":"{{_name}}","delta":10}]""";
+        await http.OnceAsync("PUT", register, "taken");
+        var first = await TransactAsync(version: 0);
+        var retry = await TransactAsync(version: 0);
+        await http.OnceAsync("DELETE", register);
+
+        var copy = await TransactAsync(version: 0);
+
+        Assert.Equal([412, 412, 422], [first.Status, retry.Status, copy.Status]);
+        Assert.Contains("new name", copy.Body, StringComparison.Ordinal);
+        Assert.Equal(404, (await http.SendAsync("GET", register)).Status);
+        Assert.Equal(404, (await http.SendAsync("GET", $"v1/transactions/{_name}")).Status);
+
+        var created = await http.OnceAsync("POST", $"{register}/increment");
+        var next = await TransactAsync((long)created.Json()["version"]!);
+        var lateCopy = await TransactAsync(version: 0);
+
+        Assert.Equal([200, 200], [next.Status, lateCopy.Status]);
+        Assert.Equal("11", (await http.SendAsync("GET", register)).Body);
+
+        Task<KeyedDoor.Answer> TransactAsync(long version) => http.SendAsync(
+            "POST",
+            "v1/transactions",
+            $$"""{"name":"{{_name}}","read":[{"key":"{{_name}}","version":{{version}}}],"success":{{steps}} }""");
+    }
+
+    [Fact]
+    public async Task A_late_copy_does_not_change_the_log_level_again()
+    {
+        using var http = new KeyedDoor([Cluster.Nodes[0]]);
+        var original = await http.SendAsync("GET", "v1/log/level");
+        await http.OnceAsync("PUT", "v1/log/level", """{"level":"error"}""");
+        await http.SendAsync("PUT", "v1/log/level", original.Body);
+
+        await http.AllAreAnsweredTheSameAsync();
+
+        Assert.DoesNotContain("error", original.Body, StringComparison.Ordinal);
+        Assert.Equal(original, await http.SendAsync("GET", "v1/log/level"));
+    }
+
+    /// <summary>The bodies are invalid and the member is unknown, so the cluster stays as it is. Only a stored key can cause 422.</summary>
+    [Fact]
+    public async Task Every_administration_route_stores_its_key_for_all_nodes()
+    {
+        using var http = new KeyedDoor(Cluster.Nodes);
+        var paths = (await http.SendAsync("GET", "openapi.json")).Json()["paths"]!.AsObject()
+            .Where(path => !DataRoutes.Any(prefix => path.Key.StartsWith(prefix, StringComparison.Ordinal)))
+            .ToList();
+        Assert.Contains(paths, path => path.Key is "/v1/replicas");
+
+        foreach (var (path, operations) in paths)
+        {
+            var route = path[1..].Replace("{address}", "nobody", StringComparison.Ordinal);
+            var isKeyUsed = false;
+            foreach (var (method, body) in WritesOf(operations!.AsObject()))
+            {
+                var malformed = await http.SendAsync(method, route, body, key: new string('k', 257));
+                var answer = await http.SendAsync(method, route, body, _name);
+
+                Assert.True(malformed.Body.Contains("Idempotency-Key", StringComparison.Ordinal), $"{malformed}");
+                Assert.True(isKeyUsed == (answer.Status == 422), $"{answer}");
+                isKeyUsed = true;
+            }
+        }
+
+        static IEnumerable<(string Method, string? Body)> WritesOf(JsonObject operations) =>
+            from operation in operations
+            where operation.Key is not "get"
+            from body in operation.Value!["requestBody"] is null ? (string?[])[null] : ["first", "other"]
+            select (operation.Key.ToUpperInvariant(), body);
     }
 
     [Theory]

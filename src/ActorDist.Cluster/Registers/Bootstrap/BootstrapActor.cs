@@ -12,7 +12,7 @@ using Member = ActorDist.Core.Consensus.Member;
 namespace ActorDist.Cluster.Registers.Bootstrap;
 
 /// <summary>
-/// Runs the bootstrap protocol (<see cref="ActorDist.Core.Consensus.Bootstrap.Founding"/>) until this node knows the replica set. It keeps answering other
+/// Runs the bootstrap protocol (<see cref="Founding"/>) until this node knows the replica set. It keeps answering other
 /// nodes afterwards.
 /// </summary>
 internal sealed class BootstrapActor : ReceiveActor, IWithTimers
@@ -20,7 +20,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
     /// <summary>The actor's name under /user, the same on every node.</summary>
     public const string Name = "replica-founding";
 
-    /// <summary>How long a silent seed delays a bootstrap without a permit. It may be a replica that is still starting.</summary>
+    /// <summary>How long a silent seed delays a bootstrap if it may be skipped. It may be a replica that is still starting.</summary>
     private const long SeedWaitMs = 10_000;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(300);
@@ -29,7 +29,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
     private readonly ReplicaEngine _engine;
     private readonly NodeDirectory _directory;
     private readonly Member _self;
-    private readonly ActorDist.Core.Consensus.Bootstrap.Founding _founding;
+    private readonly Founding _founding;
     private readonly JoinBoard _board = JoinBoard.Get(Context.System);
     private readonly RegisterSettings _settings;
     private readonly IReadOnlyList<Address> _seeds;
@@ -43,7 +43,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
         ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings, IReadOnlyList<Address> seeds)
     {
         (_engine, _directory, _self, _isFounder, _settings, _seeds) = (engine, directory, self, isFounder, settings, seeds);
-        _founding = new ActorDist.Core.Consensus.Bootstrap.Founding(isFounder ?? false, settings.FoundingReplicas) { JoinsOnly = settings.JoinsOnly };
+        _founding = new Founding(isFounder ?? false, settings.FoundingReplicas) { JoinsOnly = settings.JoinsOnly };
         Receive<Ask>(_ => Sender.Tell(new Told(Standing)));
         Receive<ActorIdentity>(identity =>
         {
@@ -78,7 +78,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
     private async Task JoinAsync(Join join)
     {
         var asker = Sender;
-        await DoAsync(ActorDist.Core.Consensus.Bootstrap.Founding.Join(Standing, join.Cluster));
+        await DoAsync(Founding.Join(Standing, join.Cluster));
         asker.Tell(new Told(Standing));
     }
 
@@ -118,9 +118,13 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
         if (_settings.Permit is { } permit && !_settings.AwaitsRestore)
             return permit.Obstacle(Others().Select(other => other.Name).Append(_self.Name));
         var silent = _seeds.Except(_cluster.State.Members.Select(member => member.Address)).FirstOrDefault();
-        return silent is not null && members >= _settings.FoundingReplicas && Environment.TickCount64 - _began < SeedWaitMs
-            ? $"the seed {silent.Host}:{silent.Port} has not joined, and may belong to an existing cluster. It gets {SeedWaitMs / 1000} s to answer"
-            : null;
+        if (silent is null || members < _settings.FoundingReplicas)
+            return null;
+
+        var reason = $"the seed {silent.Host}:{silent.Port} has not joined, and may belong to an existing cluster.";
+        if (!_settings.SkipsSilentSeeds && !_settings.AwaitsRestore)
+            return $"{reason} Start it, or remove it from the seeds if it is gone for good";
+        return Environment.TickCount64 - _began < SeedWaitMs ? $"{reason} It gets {SeedWaitMs / 1000} s to answer" : null;
     }
 
     /// <summary>

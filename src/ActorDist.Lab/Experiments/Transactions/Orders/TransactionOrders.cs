@@ -17,6 +17,11 @@ internal sealed class TransactionOrders(TransactionRules rules) : ISimulatedExpe
         "Transactions stay atomic and serializable in every interleaving, even if a node finishes one late, twice or only in part.";
 
     /// <inheritdoc/>
+    public string Explanation =>
+        "A transaction is committed once all of its registers have voted for it, and each vote is final. Any node can read the votes "
+        + "and finish the transaction, and doing so again changes nothing.";
+
+    /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
     {
         ["deny-without-fence"] = new TransactionOrders(new TransactionRules { DenialsStand = false }),
