@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using ActorDist.Node.Capabilities;
 using ActorDist.Node.Http.Description;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
