@@ -149,6 +149,31 @@ public sealed class SimulatedSilentFailuresSpec
     }
 
     [SimulatedFact]
+    public async Task Messages_without_a_handler_or_an_entity_ID_are_listed()
+    {
+        await using var cluster = await StartAsync(1, (akka, _) => akka.WithShardRegion<Deaf>(
+            "deaf",
+            _ => Props.Create<Deaf>(),
+            HashCodeMessageExtractor.Create(3, message => message is int number ? $"{number}" : null),
+            new ShardOptions()));
+        var region = ActorRegistry.For(SystemOf(cluster.First)).Get<Deaf>();
+
+        // Ten requests per second, in virtual time.
+        for (var request = 0; request < 150; request++)
+        {
+            region.Tell(request);
+            region.Tell(new Block(Secret));
+            await Task.Delay(100, TestContext.Current.CancellationToken);
+        }
+
+        await ShowsAsync(
+            cluster,
+            @"/system/sharding/deaf/\d+/\d+: \d+ messages of the type Int32 were not handled.",
+            @"/system/sharding/deaf: \d+ messages of the type Block were not handled.");
+        await ClearsAsync(cluster);
+    }
+
+    [SimulatedFact]
     public async Task An_actor_that_blocks_awaits_or_stashes_for_ever_is_listed_after_one_request()
     {
         await using var cluster = await StartAsync(1, WithWorkers);
@@ -369,6 +394,8 @@ public sealed class SimulatedSilentFailuresSpec
     }
 
     public sealed record Block(string Text);
+
+    public sealed class Deaf : ReceiveActor;
 
     public sealed record Await(string Text);
 

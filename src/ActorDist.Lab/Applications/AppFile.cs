@@ -29,7 +29,14 @@ internal sealed record AppFile
         var path = Path.Combine(Path.GetDirectoryName(project)!, Name);
         try
         {
-            return File.Exists(path) ? JsonSerializer.Deserialize<AppFile>(File.ReadAllText(path), Format) ?? new AppFile() : new AppFile();
+            if (!File.Exists(path))
+                return new AppFile();
+
+            var file = JsonSerializer.Deserialize<AppFile>(File.ReadAllText(path), Format) ?? new AppFile();
+            string?[] items = [.. file.Args, .. file.Env.Values, .. file.Traffic.Routes, .. file.Traffic.Headers];
+            if (Array.Exists(items, item => item is null))
+                throw new ClusterException($"{path} has null in args, env, routes or headers. Give a string, or remove the item.");
+            return file;
         }
         catch (JsonException e)
         {

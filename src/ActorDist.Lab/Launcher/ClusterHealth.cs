@@ -132,9 +132,18 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         NodeState.Running => "running, but gave no report. Health is unknown.",
         _ when process is not NodeProcess => "not running, so scaling groups get no servers.",
         _ when process.Identity is null => "never started.",
-        _ => process.LogTail(3).Select(line => line.Split(["The node has shut down: ", "actordist has ended: ", "actordist cannot start: "], 2, StringSplitOptions.None))
-            .LastOrDefault(parts => parts.Length == 2) is [_, var reason]
-            ? $"ended: {reason.TrimEnd('.')}."
-            : "ended without logging a shutdown, as after a kill or a crash.",
+        _ => DescribeEnd(process),
     };
+
+    private static string DescribeEnd(OwnedProcess process)
+    {
+        string[] prefixes = ["The node has shut down: ", "actordist has ended: ", "actordist cannot start: ", "Unhandled exception. "];
+
+        // The stack trace of an unhandled exception is indented.
+        var lastLines = process.LogTail(200).Where(line => !line.StartsWith(' ') && !line.StartsWith("---", StringComparison.Ordinal));
+        var parts = lastLines.TakeLast(3).Select(line => line.Split(prefixes, 2, StringSplitOptions.None));
+        if (parts.LastOrDefault(each => each.Length == 2) is [_, var reason])
+            return $"ended: {reason.TrimEnd('.')}.";
+        return "ended without logging a shutdown, as after a kill or a crash.";
+    }
 }

@@ -31,6 +31,8 @@ internal sealed record AppAnswers(int Succeeded, int Failed, int Wrong)
             return none with { Sentence = "The answers were counted, but not checked." };
         if (Succeeded == 0)
             return none with { Sentence = "No request has succeeded, so no answer was checked." };
+        if (Failed > 0)
+            return none with { Sentence = $"{Succeeded} answers contained {Expect}, but {Failed} requests failed." };
         return none with { Verdict = "held", Sentence = $"All {Succeeded} answers contained {Expect}." };
     }
 }

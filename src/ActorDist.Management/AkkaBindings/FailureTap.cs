@@ -13,6 +13,8 @@ namespace ActorDist.Management.AkkaBindings;
 [SuppressMessage("Design", "MA0097", Justification = "The ordering is inherited from Akka's actor references.")]
 internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) : MinimalActorRef
 {
+    private const string NoExtractorTemplate = "{0}: Message does not have an extractor defined";
+
     private static readonly string[] RecoveryTemplates = ["Persistence failure when replaying", "Exception in ReceiveRecover"];
     private static readonly string[] PersistTemplates = ["Failed to persist event", "Rejected to persist event"];
     private static readonly string[] Guardians = ["/user/", "/system/", "/remote/"];
@@ -29,6 +31,7 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
         system.EventStream.Subscribe(this, typeof(Error));
         system.EventStream.Subscribe(this, typeof(Warning));
         system.EventStream.Subscribe(this, typeof(DeadLetter));
+        system.EventStream.Subscribe(this, typeof(UnhandledMessage));
         system.EventStream.Subscribe(this, typeof(AssociationErrorEvent));
     }
 
@@ -36,8 +39,12 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
     {
         if (message is DeadLetter letter)
             Read(letter);
+        else if (message is UnhandledMessage unhandled)
+            Read(unhandled);
         else if (message is LogEvent { Cause: not null } logged)
             Read(logged);
+        else if (message is Warning { Message: LogMessage text } warning)
+            ReadIgnored(text, warning.LogSource);
         else if (message is AssociationErrorEvent error && IsQuarantine(error.Cause))
             sink.Refused(error.RemoteAddress);
     }
@@ -64,6 +71,24 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
         var recipient = letter.Recipient.Path.ToStringWithoutAddress();
         if (StartsWithAny(recipient, Guardians) && !StartsWithAny(recipient, RemotingPaths))
             sink.Undelivered(recipient, letter.Message.GetType());
+    }
+
+    /// <summary>Akka's own actors leave late messages unhandled on purpose, so only the application's actors and entities count.</summary>
+    private void Read(UnhandledMessage unhandled)
+    {
+        var path = unhandled.Recipient?.Path;
+        var isApplications = path?.Elements is ["user" or "remote", ..] or ["system", "sharding", _, _, _, ..];
+        if (isApplications && unhandled.Message is not null)
+            sink.Unhandled(path!.ToStringWithoutAddress(), unhandled.Message.GetType());
+    }
+
+    /// <summary>A shard region drops a message for which its extractor has no entity ID, and only logs that.</summary>
+    private void ReadIgnored(LogMessage text, string source)
+    {
+        if (!text.Format.StartsWith(NoExtractorTemplate, StringComparison.Ordinal))
+            return;
+        if (ActorOf(source) is { } region && text.Parameters().LastOrDefault() is { } message)
+            sink.Unhandled(region, message.GetType());
     }
 
     private void Read(LogEvent logged)
@@ -97,6 +122,8 @@ internal interface IFailureSink
     void Logged(string actor, Exception cause);
 
     void Undelivered(string recipient, Type messageType);
+
+    void Unhandled(string actor, Type messageType);
 
     void Lost(LostMessage message);
 

@@ -26,6 +26,9 @@ internal sealed class FailureLog
     // Counted by exact recipient, because late replies to many short-lived actors are normal.
     private readonly StreakTable _deadLetters = new(DeadLetterQuiet);
 
+    // Counted by family, because each request may have an entity of its own.
+    private readonly StreakTable _unhandled = new(DeadLetterQuiet);
+
     public void AddFailure(FailureKind kind, string actor, string exception, DateTimeOffset now)
     {
         var family = ActorFamily.Of(actor);
@@ -56,11 +59,17 @@ internal sealed class FailureLog
             _deadLetters.Add(recipient, recipient, messageType, now);
     }
 
+    public void AddUnhandled(string actor, string messageType, DateTimeOffset now)
+    {
+        lock (_lock)
+            _unhandled.Add($"{ActorFamily.Of(actor)} {messageType}", actor, messageType, now);
+    }
+
     /// <param name="now">The current time.</param>
     /// <param name="staysStopped">Whether an actor has stopped for good. Its last failure then stays listed.</param>
     public List<Problem> Problems(DateTimeOffset now, Func<string, bool> staysStopped)
     {
-        Streak[] crashes, familyCrashes, starts, recoveries, persists, deadLetters;
+        Streak[] crashes, familyCrashes, starts, recoveries, persists, deadLetters, unhandled;
         lock (_lock)
         {
             _exceptions.Read(now);
@@ -70,6 +79,7 @@ internal sealed class FailureLog
             recoveries = _recoveries.Read(now, streak => staysStopped(streak.Actor));
             persists = _persists.Read(now, streak => staysStopped(streak.Actor));
             deadLetters = _deadLetters.Read(now);
+            unhandled = _unhandled.Read(now);
         }
 
         var loops = crashes.Where(streak => streak.Count >= MinFailuresInLoop && streak.IsOngoing(now, RestartQuiet)).ToArray();
@@ -83,6 +93,7 @@ internal sealed class FailureLog
                 .Select(ManyCrashes),
             .. starts.Where(streak => staysStopped(streak.Actor)).Select(FailedStart),
             .. ByFamily(deadLetters.Where(IsSurge)).Select(DeadLetterSurge),
+            .. ByFamily(unhandled.Where(IsSurge)).Select(family => UnhandledSurge(family[0])),
         ];
         return [.. problems.Select(problem => problem with { Subject = ActorFamily.Of(problem.Actor) })];
 
@@ -169,6 +180,13 @@ internal sealed class FailureLog
         family.Min(streak => streak.First),
         $"{family[0].Count} messages were not delivered. The last had the type {family[0].Detail}.{ActorFamily.Others(family.Length)}",
         "Check why the actor has stopped or was never started, whether senders use an old reference, and whether its mailbox is full.");
+
+    private static Problem UnhandledSurge(Streak streak) => new(
+        ProblemChecks.DeadLetters,
+        streak.Actor,
+        streak.First,
+        $"{streak.Count} messages of the type {streak.Detail} were not handled.",
+        "Add a handler for that type to the actor's current behaviour. In a shard region, make the extractor return its entity ID.");
 
     private static string Recurrence(Streak streak) => streak.Count == 1 ? "" : $" It and its siblings have failed {streak.Count} times.";
 }

@@ -99,6 +99,12 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
         _failures.AddDeadLetter(recipient, messageType.Name, Now);
     }
 
+    void IFailureSink.Unhandled(string actor, Type messageType)
+    {
+        Statistics.DeadLetters.Increment(messageType.Name);
+        _failures.AddUnhandled(actor, messageType.Name, Now);
+    }
+
     void IFailureSink.Lost(LostMessage message) => _lost.Add(message, Now);
 
     void IFailureSink.Refused(Address peer) => _cluster.Split?.Seeds.Refused(peer);

@@ -6,6 +6,9 @@ internal sealed class QuorumWorkload(ExerciseCluster cluster)
     /// <summary>Lets delayed messages arrive, and heartbeats resume before a node is downed.</summary>
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(2);
 
+    /// <summary>The example's failure detector has marked a silent node unreachable by then.</summary>
+    private static readonly TimeSpan Detection = TimeSpan.FromSeconds(7);
+
     private int _rounds;
 
     public async Task<string> RunAsync(Random random)
@@ -14,7 +17,21 @@ internal sealed class QuorumWorkload(ExerciseCluster cluster)
         random.Shuffle(nodes);
         for (var turn = 0; turn < nodes.Length; turn++)
             await RunAsync(writer: nodes[turn], second: nodes[(turn + 1) % nodes.Length], last: nodes[(turn + 2) % nodes.Length]);
+        await WriteAloneAsync(writer: nodes[0], others: nodes[1..]);
         return $"Under {_rounds} partitions, no read missed an acknowledged write, and every majority answered.";
+    }
+
+    /// <summary>The writer knows that it is alone, which must not shrink its quorum. It is downed soon, so this round comes last.</summary>
+    private async Task WriteAloneAsync(int writer, int[] others)
+    {
+        cluster.BeginRound();
+        var key = new CheckedKey(cluster, $"dinner-{++_rounds}");
+        await key.WriteAsync('A', writer, "pizza");
+        await key.ReadAsync('A', writer);
+        cluster.Partition(writer, others);
+        await Task.Delay(Detection);
+        await key.WriteAsync('A', writer, "sushi");
+        await key.ReadAsync('B', others[0]);
     }
 
     private async Task RunAsync(int writer, int second, int last)

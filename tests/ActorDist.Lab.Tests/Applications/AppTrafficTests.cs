@@ -67,6 +67,10 @@ public sealed class AppTrafficTests
     }
 
     [Fact]
+    public void Right_answers_are_no_pass_if_other_requests_failed() =>
+        Assert.Equal("unknown", new AppAnswers(Succeeded: 1, Failed: 9, Wrong: 0) { Expect = "fine" }.ToAudit().Verdict);
+
+    [Fact]
     public void Unchecked_answers_are_no_pass() => Assert.Equal("unknown", new AppAnswers(100, 0, 0).ToAudit().Verdict);
 
     [Fact]

@@ -54,6 +54,15 @@ public sealed class ActorExercisesSpec : IDisposable
         AssertViolated(reason, await _copy.RunAsync("akka-quorum", "app"));
     }
 
+    [Fact]
+    public async Task A_quorum_of_the_reachable_members_fails()
+    {
+        const string State = "Akka.Cluster.Cluster.Get(Context.System).State";
+        _copy.Edit("app/QuorumRequest.cs", Majority, $"++_replies > ({State}.Members.Count - {State}.Unreachable.Count) / 2");
+
+        AssertViolated("It lacks sushi", await _copy.RunAsync("akka-quorum", "app"));
+    }
+
     [Theory]
     [InlineData("Entries.Count > 0 && Entries.All(entry => entry.Value >= other[entry.Key])", "It lacks")]
     [InlineData("other.Entries.Any(entry => this[entry.Key] >= entry.Value)", "It lacks")]
@@ -74,6 +83,15 @@ public sealed class ActorExercisesSpec : IDisposable
         _copy.Edit("app/RequestEntity.cs", "_hasAdded ? 0 : ", "");
 
         AssertViolated("was not executed", await _copy.RunAsync("akka-once", "app"));
+    }
+
+    [Fact]
+    public async Task An_entity_that_sends_both_writes_at_once_fails()
+    {
+        _copy.Edit("app/RequestEntity.cs", Record, "Self.Tell(new Found([], VectorClock.Empty));");
+        _copy.Edit("app/RequestEntity.cs", Add, $"{Add} _store.Tell(new Put(_key, \"executed\", VectorClock.Empty), ActorRefs.NoSender);");
+
+        AssertViolated("executed", await _copy.RunAsync("akka-once", "app"));
     }
 
     /// <summary>The second execution is on another node, which must have its own static fields.</summary>
