@@ -3,11 +3,11 @@ namespace ActorDist.SimulationHost.Exercises;
 /// <summary>Replaces a value while one replica is cut off, and then reads it through the nodes that are most likely to miss it.</summary>
 internal sealed class QuorumWorkload(ExerciseCluster cluster)
 {
+    /// <summary>Each fails after 3 s. Together they outlast the failure detector, which the earlier rounds have made slow.</summary>
+    private const int LoneWrites = 10;
+
     /// <summary>Lets delayed messages arrive, and heartbeats resume before a node is downed.</summary>
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(2);
-
-    /// <summary>The example's failure detector has marked a silent node unreachable by then.</summary>
-    private static readonly TimeSpan Detection = TimeSpan.FromSeconds(7);
 
     private int _rounds;
 
@@ -21,7 +21,7 @@ internal sealed class QuorumWorkload(ExerciseCluster cluster)
         return $"Under {_rounds} partitions, no read missed an acknowledged write, and every majority answered.";
     }
 
-    /// <summary>The writer knows that it is alone, which must not shrink its quorum. It is downed soon, so this round comes last.</summary>
+    /// <summary>The writer learns that it is alone, which must not shrink its quorum. It is then downed, so this round comes last.</summary>
     private async Task WriteAloneAsync(int writer, int[] others)
     {
         cluster.BeginRound();
@@ -29,9 +29,11 @@ internal sealed class QuorumWorkload(ExerciseCluster cluster)
         await key.WriteAsync('A', writer, "pizza");
         await key.ReadAsync('A', writer);
         cluster.Partition(writer, others);
-        await Task.Delay(Detection);
-        await key.WriteAsync('A', writer, "sushi");
-        await key.ReadAsync('B', others[0]);
+        for (var write = 1; write <= LoneWrites; write++)
+        {
+            await key.WriteAsync('A', writer, $"sushi-{write}");
+            await key.ReadAsync('B', others[0]);
+        }
     }
 
     private async Task RunAsync(int writer, int second, int last)
