@@ -28,7 +28,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps restarting"
-          description: Read its log. Exit code 255 means that the other members removed it, usually because of the network.
+          description: Read the last lines of its log before each start.
       - alert: ActorDistMemberUnreachable
         expr: max(actordist_cluster_unreachable{job="actordist"}) > 0
         for: 2m

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Runtime.InteropServices;
 using ActorDist.Node.Capabilities.Backups;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Provisioning;
@@ -79,7 +80,7 @@ internal static class NodeCommand
               actordist --config /etc/actordist/node.conf        (written by actordist init, for several machines)
 
             Settings, later wins: actordist.conf, the profile, --config FILE, ACTORDIST__PATH__TO__SETTING in the environment, these options.
-            Exit codes: 0 left the cluster, 1 failed while running, 2 could not start, 255 was downed (restart it).
+            Exit codes: 0 left the cluster, 1 failed while running, 2 could not start, 255 was downed by a command.
             """);
         Option[] options = [Name, Host, Bind, Port, Http, Http2, Pbm, Seed, Discovery, Replicas, Config, Data, ClockSkew, Profile, Set, AwaitRestore];
         foreach (var option in options)
@@ -91,16 +92,32 @@ internal static class NodeCommand
         command.Subcommands.Add(BackupCommand.Create());
         command.Subcommands.Add(CheckCommand.Create(options, Read));
         command.Subcommands.Add(Recovery.RecoverCommand.Create(options.Where(option => option != AwaitRestore), Read));
-        command.SetAction((parsed, cancellation) => run(Read(parsed), cancellation));
+        command.SetAction((parsed, cancellation) => UntilSignalAsync(stop => run(Read(parsed), stop), cancellation));
         return command;
     }
 
     /// <summary>
-    /// Runs the command and leaves SIGTERM and SIGINT to the host. System.CommandLine's own signal handler races with a fast shutdown,
+    /// Runs the command and leaves SIGTERM and SIGINT to the node. System.CommandLine's own signal handler races with a fast shutdown,
     /// which makes the process exit with 134 instead of 0.
     /// </summary>
     public static Task<int> InvokeAsync(RootCommand command, IReadOnlyList<string> arguments) =>
         command.Parse(arguments).InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = null });
+
+    /// <summary>A host handles these signals too, but a node that restarts within its process would forget them.</summary>
+    private static async Task<int> UntilSignalAsync(Func<CancellationToken, Task<int>> run, CancellationToken cancellation)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
+        using var quit = PosixSignalRegistration.Create(PosixSignal.SIGQUIT, Stop);
+        return await run(stop.Token);
+
+        void Stop(PosixSignalContext signal)
+        {
+            signal.Cancel = true;
+            stop.Cancel();
+        }
+    }
 
     private static NodeOptions Read(ParseResult parsed) => new()
     {

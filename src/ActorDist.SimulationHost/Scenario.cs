@@ -30,7 +30,11 @@ internal sealed class Scenario
     private const string Claim = "No acknowledged operation is lost, repeated or reordered, and the cluster serves again after the faults end.";
 
     private static readonly string[] OwnChecks =
-        ["copies", "health", MajorityStaysRule.Check, MajorityAnswersRule.Check, SingleOwnerRule.Check, Expectation.Check, "minority"];
+    [
+        "copies", "health", MajorityStaysRule.Check, MajorityAnswersRule.Check, SingleOwnerRule.Check, Expectation.Check, "minority",
+        ReturnRule.Check, OutsiderProbe.Check,
+    ];
+
     private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan ObserveInterval = TimeSpan.FromSeconds(2);

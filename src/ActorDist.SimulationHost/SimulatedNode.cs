@@ -10,6 +10,7 @@ using ActorDist.Simulation;
 using ActorDist.SimulationHost.Checks;
 using ActorDist.SimulationHost.Faults;
 using ActorDist.Testbed.Processes;
+using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -34,7 +35,8 @@ internal sealed class SimulatedNode
     private readonly bool _hasRequests;
     private readonly int _replicas;
     private readonly Action<int> _exited;
-    private readonly Action _stopping;
+    private readonly Action _starting;
+    private readonly Action<bool> _stopping;
     private string _data = "data";
     private CancellationTokenSource? _terminate;
     private IServiceProvider? _services;
@@ -44,7 +46,8 @@ internal sealed class SimulatedNode
         (Spec, _tinyLimit, _replicas) = (spec, plan.TinyLimit, plan.Replicas);
         IsInService = !IsSpare;
         _exited = code => monitor.Exited(this, code, log.LastLineOf(Name));
-        _stopping = () => monitor.Failover.NoteStop(this);
+        _starting = () => monitor.Failover.NoteStart(this);
+        _stopping = isDowned => monitor.Failover.NoteStop(this, isDowned);
         _hasRequests = plan.SendsRequests;
         Client = new NodeClient(spec.Http);
         Machine = new Machine(spec.Name) { Crashed = exception => monitor.Crashed(this, exception) };
@@ -101,6 +104,9 @@ internal sealed class SimulatedNode
     public bool AwaitsRestore { get; set; }
 
     public int Starts { get; private set; }
+
+    /// <summary>Also counts the restarts within a process.</summary>
+    public int Runs { get; private set; }
 
     /// <summary>How often it has refused to start.</summary>
     public int Refusals { get; private set; }
@@ -178,8 +184,13 @@ internal sealed class SimulatedNode
         bool IsServing() => Machine.IsRunning && services is not null && services == _services;
     }
 
+    private static bool IsDowned(IServiceProvider services) =>
+        CoordinatedShutdown.Get(services.GetRequiredService<ActorSystem>()).ShutdownReason is CoordinatedShutdown.ClusterDowningReason;
+
     private void Configure(IServiceCollection services)
     {
+        Runs++;
+        _starting();
         _mutant.Replace(services);
         if (_hasRequests)
             services.Replace<IConsensus>((own, _) => Trap = new RequestTrap(own));
@@ -189,7 +200,7 @@ internal sealed class SimulatedNode
         {
             lifetime.ApplicationStarted.Register(() => _services = provider);
             lifetime.ApplicationStopping.Register(() => _services = null);
-            lifetime.ApplicationStopping.Register(_stopping);
+            lifetime.ApplicationStopping.Register(() => _stopping(lifetime.ApplicationStarted.IsCancellationRequested && IsDowned(provider)));
             return lifetime;
         });
     }

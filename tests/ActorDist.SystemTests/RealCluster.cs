@@ -206,6 +206,18 @@ public class RealCluster : IAsyncDisposable
             () => $"the new disk of {node.Name} is a replica; {refused}");
     }
 
+    /// <summary>Waits until each of these nodes has lost its membership, and waits for its cluster without having exited.</summary>
+    internal static async Task WaitOutsideAsync(IEnumerable<NodeProcess> nodes, CancellationToken cancellation)
+    {
+        foreach (var node in nodes)
+        {
+            string? state = null;
+            await Eventually.HoldsAsync(
+                async () => (state = await node.Client.StateAsync(cancellation)) is "awaiting-majority" or "awaiting-links",
+                () => $"{node.Name} waits for its cluster; its process is {node.State}, and its state is '{state}'");
+        }
+    }
+
     /// <summary>Waits until every witness lists exactly these members, all Up, and suspects none.</summary>
     internal Task MembersBecomeAsync(IReadOnlyList<NodeProcess> members, IReadOnlyList<NodeProcess> witnesses, CancellationToken cancellation)
     {

@@ -56,8 +56,7 @@ internal static class CrdtHosting
                     services.GetService<CrdtSettings>()!.MarksLast
                         ?? system.Settings.Config.WithFallback(DistributedData.DefaultConfig()).Time("akka.cluster.distributed-data.durable.pruning-marker-time-to-live"),
                     options?.Self ?? new ReplicaId(0, (uint)Akka.Cluster.Cluster.Get(system).SelfUniqueAddress.Uid),
-                    engine,
-                    options?.OnFatal ?? (static _ => { }))),
+                    engine)),
                 CrdtUptimeActor.Name);
 
             DistributedData.Get(system);

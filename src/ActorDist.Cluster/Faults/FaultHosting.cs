@@ -9,6 +9,7 @@ using ActorDist.Faults;
 using ActorDist.Faults.Transport;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace ActorDist.Cluster.Faults;
 
@@ -32,6 +33,7 @@ public static class FaultHosting
 
         services.AddSingleton(provider => new NodeFaults(name, provider.GetRequiredService<NodeDirectory>(), settings));
         services.AddSingleton<ILinkFaults>(provider => provider.GetRequiredService<NodeFaults>());
+        services.TryAddSingleton<FaultMemory>();
         services.AddSingleton<OwnProcess>();
         services.AddSingleton<FaultSwitch>();
         services.AddSingleton<IFaults, FaultClient>();

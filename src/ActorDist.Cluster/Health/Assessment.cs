@@ -17,6 +17,12 @@ internal sealed record Assessment(
 
     public bool HasCutLinks { get; init; }
 
+    /// <summary>The node's lifecycle state, as users see it.</summary>
+    public string State { get; init; } = "";
+
+    /// <summary>False after an outage so long that the node must first compare its CRDTs with its peers.</summary>
+    public bool HasLoadedCrdts { get; init; } = true;
+
     public string StartCommand { get; init; } = "";
 
     /// <summary>In a source checkout, pbm is next to cluster.sh and not on the PATH.</summary>
@@ -38,7 +44,7 @@ internal sealed record Assessment(
     {
         var (services, seen) = (Services(), Seen());
         var available = Replicas.Members.Count(replica => Nodes.Any(node => node.CanWrite && node.Disk == replica.Id));
-        var count = !IsMember ? "The node is waiting to join the cluster."
+        var count = !IsMember ? $"The node is not a member ({State})."
             : Replicas.Epoch == 0 ? "The replica set is not known yet."
             : $"{available} of {Replicas.Members.Length} replicas are available.";
         var sentences = services.GroupBy(service => service.State, service => service.Label).OrderBy(same => same.Key)
@@ -55,7 +61,8 @@ internal sealed record Assessment(
             seen,
             causes,
             [.. Commands(seen)],
-            [.. Notes(seen)]);
+            [.. Notes(seen)],
+            State);
     }
 
     private (string Name, string Label, Availability State)[] Services()
@@ -84,7 +91,7 @@ internal sealed record Assessment(
             ("registers", "registers", Here(registers)),
             ("requests", "scaling requests", Here(requests)),
             ("quorum-store", quorum == Available ? "quorum store" : "quorum store with default r and w", Here(quorum)),
-            ("crdts", "local CRDT access", Here(IsMember ? Available : Unknown)),
+            ("crdts", "local CRDT access", Here(HasLoadedCrdts ? Available : Unavailable)),
         ];
 
         bool DependsOnKey() => HasOwnReplicas() || hasFullDisk || Size(Bucket.PR) + Size(Bucket.PW) > 0 || Size(Bucket.R) != Size(Bucket.W);

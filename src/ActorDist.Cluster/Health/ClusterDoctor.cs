@@ -1,8 +1,10 @@
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Replicas;
+using ActorDist.Cluster.Storage;
 using ActorDist.Management.Membership;
 using Akka.Actor;
 
@@ -105,6 +107,8 @@ internal sealed class ClusterDoctor(
             Probe = probe,
             HasCutLinks = local.HasCutLinks(),
             StartCommand = local.StartCommand,
+            State = LifecycleBoard.Get(system).Status.Name,
+            HasLoadedCrdts = DurableDataGate.Get(system).Away.IsCompleted,
         };
     }
 

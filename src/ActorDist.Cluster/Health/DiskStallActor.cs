@@ -3,13 +3,14 @@ using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Lifecycle;
 using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 
 namespace ActorDist.Cluster.Health;
 
-/// <summary>Takes this node out of the cluster if <see cref="DiskStallRule"/> says so. An embedding application does not run it.</summary>
+/// <summary>Tells the lifecycle if <see cref="DiskStallRule"/> finds the disk hung. An embedding application does not run it.</summary>
 internal sealed class DiskStallActor : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user. Peers address it by this name.</summary>
@@ -103,13 +104,8 @@ internal sealed class DiskStallActor : ReceiveActor, IWithTimers
             $"The disk has not finished a write for over {DiskStallRule.LeaveAfter / 1000} s, while the other replicas' disks work. "
             + "The node leaves the cluster, so that its shards move, and starts again when the disk responds.");
 
-        // A graceful leave would wait for the hand-off of shards whose entities wait for the disk.
-        _cluster.RegisterOnMemberRemoved(() =>
-        {
-            _options.OnFatal(reason);
-            _storage.Disable(reason);
-        });
-        _cluster.Down(_cluster.SelfAddress);
+        _cluster.RegisterOnMemberRemoved(() => _storage.Disable(reason));
+        Context.System.EventStream.Publish(new LifecycleInput.DiskStalled(reason.Message));
     }
 
     /// <summary>Asks a peer to sync one write. The time is on the sender's clock.</summary>

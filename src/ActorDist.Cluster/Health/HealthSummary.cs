@@ -13,6 +13,7 @@ namespace ActorDist.Cluster.Health;
 /// <param name="Causes">The problems, one sentence each.</param>
 /// <param name="Commands">The repair, in order.</param>
 /// <param name="Notes">Remarks that need no action.</param>
+/// <param name="State">The node's lifecycle state. If it is not a member, a cause gives the reason.</param>
 internal sealed record HealthSummary(
     string Node,
     HealthStatus Status,
@@ -21,7 +22,8 @@ internal sealed record HealthSummary(
     IReadOnlyList<SeenNode> Nodes,
     IReadOnlyList<string> Causes,
     IReadOnlyList<string> Commands,
-    IReadOnlyList<string> Notes)
+    IReadOnlyList<string> Notes,
+    string State)
 {
     public override string ToString() => $"Seen from {Node}: {string.Join(' ', Causes.Prepend(Message))}"
         + (Commands.Count > 0 ? $" To repair, run: {string.Join("; ", Commands)}" : "");

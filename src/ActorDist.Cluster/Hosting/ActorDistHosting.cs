@@ -2,6 +2,7 @@ using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
+using ActorDist.Cluster.Lifecycle;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
@@ -97,6 +98,7 @@ public static class ActorDistHosting
             .AddHocon($"akka.cluster.roles = [{string.Join(", ", roles)}]", HoconAddMode.Prepend)
             .AddNodeDirectory(services.GetRequiredService<NodeDirectory>())
             .AddRegisters(isFirstSeed: null, seeds)
+            .AddLifecycle(new JoinPlan(seeds) { IsEmbedded = true })
             .AddRecipes()
             .AddBackups()
             .WithActors((system, _) =>

@@ -46,7 +46,7 @@ internal static class MembershipRegistration
             board.Uid = self.Uid;
             var hurries = settings.IsAccelerated && CanAccelerate(system.Log);
             if (settings.EarlyMinorityAfter is { } after)
-                StartEarlyMinority(system, after, hurries);
+                StartEarlyMinority(system, after);
             if (hurries)
                 system.ActorOf(ShardAccelerator.Props(), "shard-hurry");
             if (settings.Hello is not { } endPoint)
@@ -68,11 +68,11 @@ internal static class MembershipRegistration
     }
 
     /// <summary>If the resolver kept the smaller side and that side stopped early, no node would be left.</summary>
-    private static void StartEarlyMinority(ActorSystem system, TimeSpan after, bool hurries)
+    private static void StartEarlyMinority(ActorSystem system, TimeSpan after)
     {
         if (ReplicaMembership.KeepsMajority(system))
         {
-            system.ActorOf(EarlyMinorityActor.Props(after, hurries), EarlyMinorityActor.Name);
+            system.ActorOf(EarlyMinorityActor.Props(after), EarlyMinorityActor.Name);
             return;
         }
 

@@ -163,7 +163,7 @@ internal sealed class NodeDirectory : INodeNames
 
                     // An outdated member would be given shards that it cannot serve.
                     if (node.NewestWire < _clusterVersion.Current && IsMember(node) && IsInOwnCluster())
-                        _cluster.Down(Address.Parse(node.Address));
+                        Downing.Down(_cluster, Address.Parse(node.Address));
                     break;
                 case NodeDescription node:
                     if (IsMember(node) && ClusterVersion.MayAdopt(node, ReplicaMembership.Get(Context.System).ClusterId, _directory.Nodes))

@@ -15,14 +15,14 @@ internal sealed class ConsensusClient(
     public const string AwaitingRestore = "the cluster is waiting for a restore (await-restore). Run 'pbm backup restore -f FILE'";
     public const string InSecondCluster = "this node is in a second cluster and rejects writes. Its log says what to do";
 
-    private readonly JoinBoard _board = JoinBoard.Get(system);
+    private readonly LifecycleBoard _board = LifecycleBoard.Get(system);
     private volatile bool _awaitsRestore = settings.AwaitsRestore;
 
     /// <summary>While true, all operations fail except those on idempotency records, in which a restore keeps its progress.</summary>
     public bool AwaitsRestore { get => _awaitsRestore; set => _awaitsRestore = value; }
 
     /// <summary>Whether the node has found the cluster that it should have joined. Reads continue, so that its data can be saved.</summary>
-    public bool IsInSecondCluster => _board.Conflict is not null;
+    public bool IsInSecondCluster => _board.Status.Conflict is not null;
 
     private static ConsensusAnswer Stopping => Failed("this node stops");
 

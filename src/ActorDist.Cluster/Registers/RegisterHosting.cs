@@ -159,11 +159,6 @@ internal static class RegisterHosting
                 engine, options.Self, directory, services.GetService<HandOverTracker>()!, stores, options.Settings.ResumeChangeAfter);
             system.ActorOf(driver, "replica-hand-over");
             system.ActorOf(OldCopyCheckActor.Props(guard, directory), OldCopyCheckActor.Name);
-            system.ActorOf(
-                RejoiningActor.Props(new RejoiningActor.Parts(
-                    engine, directory, services.GetService<PeersFile>()!, new PlainMembers(disk.Directory.Path),
-                    options.Node, seeds, options.OnFatal)),
-                RejoiningActor.Name);
             if (options.Settings.GreetsPeers)
                 system.ActorOf(GreetingActor.Props(engine, directory, services.GetService<PeersFile>()!), GreetingActor.Name);
             if (options.Settings.CollectAfter > TimeSpan.Zero)

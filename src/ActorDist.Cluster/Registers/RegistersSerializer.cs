@@ -11,7 +11,7 @@ using ActorDist.Cluster.Serialization;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Consensus.Bootstrap;
 using ActorDist.Core.Consensus.Reconfiguring;
-using ActorDist.Core.Consensus.Returning;
+using ActorDist.Core.Lifecycle;
 using Akka.Actor;
 using Google.Protobuf;
 
@@ -35,22 +35,21 @@ internal sealed class RegistersSerializer : ProtobufSerializer
             "rw", Schema.Whereabouts.Parser,
             (RejoiningProtocol.Here m) => new Schema.Whereabouts
             {
-                Standing = Encode(m.Whereabouts.Standing),
-                IsMember = m.Whereabouts.IsMember,
-                HasMajority = m.Whereabouts.HasMajority,
-                Follows = m.Whereabouts.Follows is { } leader ? ReplicaWire.Encode(leader) : null,
-                WantsAnswer = m.WantsAnswer,
-                MustReach = { m.MustReach.Select(member => member.ToString()) },
+                Standing = Encode(m.Report.Whereabouts.Standing),
+                IsMember = m.Report.Whereabouts.IsMember,
+                HasMajority = m.Report.Whereabouts.HasMajority,
+                Follows = m.Report.Whereabouts.Follows is { } leader ? ReplicaWire.Encode(leader) : null,
+                WantsAnswer = m.Report.WantsAnswer,
+                MustReach = { m.Report.MustReach.Select(member => member.Text) },
                 Uid = m.Uid,
             },
             m => new RejoiningProtocol.Here(
-                new Whereabouts(
-                    Decode(m.Standing), m.IsMember, m.HasMajority, m.Follows is { } leader ? ReplicaWire.Decode(leader) : null),
-                m.WantsAnswer)
-            {
-                MustReach = m.MustReach.Select(Address.Parse).ToArray(),
-                Uid = m.Uid,
-            });
+                new PeerReport(
+                    new Whereabouts(
+                        Decode(m.Standing), m.IsMember, m.HasMajority, m.Follows is { } leader ? ReplicaWire.Decode(leader) : null),
+                    m.WantsAnswer,
+                    m.MustReach.Select(member => new NodeAddress(member)).ToArray()),
+                m.Uid));
         Bind("ra", Schema.AskReport.Parser, ReplicaProtocol.AskReport.Instance);
         Bind("rr", Schema.Report.Parser, Encode, Decode);
         Bind(

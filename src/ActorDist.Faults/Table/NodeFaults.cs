@@ -8,8 +8,8 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Faults.Table;
 
 /// <summary>
-/// One node's fault table, with a rule per direction of each of its links. The table is in memory, so a restart clears it. A partition
-/// survives that restart because the other end enforces it too.
+/// One node's fault table, with a rule per direction of each of its links. The table is in memory, so a new process has none. A
+/// partition survives that because the other end enforces it too.
 /// </summary>
 public sealed class NodeFaults : ILinkFaults
 {
@@ -131,6 +131,15 @@ public sealed class NodeFaults : ILinkFaults
                 return;
             await changed.WaitAsync(cancellation);
         }
+    }
+
+    /// <summary>Takes over the rules and names of the same node's previous table.</summary>
+    internal void CopyFrom(NodeFaults previous)
+    {
+        previous.Learn();
+        foreach (var (address, name) in previous._names)
+            _names[address] = name;
+        Apply(previous.Rules());
     }
 
     /// <summary>The traffic of a channel with another node.</summary>

@@ -16,6 +16,9 @@ internal sealed record HealthView(
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>The node's lifecycle state. Null for an application.</summary>
+    public string? State { get; init; }
+
     /// <returns>Null if the node does not answer, or its version has no such route.</returns>
     /// <exception cref="ClusterException">The node rejects the token.</exception>
     public static async Task<HealthView?> ReadAsync(Uri node, CancellationToken cancellation)

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.Sockets;
 using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
@@ -8,6 +9,9 @@ namespace ActorDist.Harness.Links;
 /// <param name="nodes">The nodes.</param>
 internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) : ILinks
 {
+    private static readonly TimeSpan RestartTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+
     private LinkLosses? _losses;
 
     /// <inheritdoc/>
@@ -62,19 +66,30 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
 
         async Task<IReadOnlyList<LinkFaultReading>> TellOneAsync(NodeProcess node)
         {
-            try
+            var waited = Stopwatch.StartNew();
+            while (node.State == NodeState.Running)
             {
-                return (await tellAsync(new NodeSwitch(node), cancellation)).Links;
+                try
+                {
+                    return (await tellAsync(new NodeSwitch(node), cancellation)).Links;
+                }
+                catch (HttpRequestException e) when (e.StatusCode is null && waited.Elapsed < RestartTimeout)
+                {
+                    // A node that has just lost its membership does not listen for a moment, and keeps its faults.
+                    await Task.Delay(Interval, cancellation);
+                }
+                catch (HttpRequestException e) when (e.GetBaseException() is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
+                {
+                    // The node is still starting, or is leaving, so it has no links to change.
+                    break;
+                }
+                catch (HttpRequestException e)
+                {
+                    throw new ClusterException($"Could not {what} on {node.Name}: {e.Message}", e);
+                }
             }
-            catch (HttpRequestException e) when (e.GetBaseException() is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
-            {
-                // The node is not listening yet, or is shutting down after a partition, so it has no links to change.
-                return [];
-            }
-            catch (HttpRequestException e)
-            {
-                throw new ClusterException($"Could not {what} on {node.Name}: {e.Message}", e);
-            }
+
+            return [];
         }
     }
 }

@@ -44,6 +44,23 @@ internal sealed class NodeProcess : OwnedProcess
             ? JsonSerializer.Deserialize<AppBuild>(File.ReadAllText(file.FullName), JsonSerializerOptions.Web)
             : null;
 
+    /// <summary>Identifies its running actor system. Null while it has none, as in the middle of a restart within its process.</summary>
+    public long? Incarnation
+    {
+        get
+        {
+            try
+            {
+                var endpoints = JsonNode.Parse(File.ReadAllText(Path.Combine(DataFolder, "endpoints.json")))!;
+                return State == NodeState.Ended ? null : (long)endpoints["incarnation"]!;
+            }
+            catch (FileNotFoundException)
+            {
+                return null;
+            }
+        }
+    }
+
     /// <summary>Starts the node's process; does not wait for it to do anything.</summary>
     /// <param name="cluster">For the profile, the replicas and the settings.</param>
     /// <param name="seeds">The nodes whose cluster it joins.</param>

@@ -79,7 +79,7 @@ internal sealed class ClusterRepair(ClusterHome home, int? count)
         }
         catch (HttpRequestException e)
         {
-            // A node may be starting, or shutting down after a partition.
+            // A node may be starting, or restarting after a partition.
             return e.Message;
         }
     }

@@ -13,7 +13,7 @@ namespace ActorDist.Lab.Launcher;
 internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
 {
     /// <summary>
-    /// The start attempts per node. Several may be needed, because a node that was downed may shut down only after the others have started.
+    /// The start attempts per node. Several may be needed, because an application that was downed may exit only after the others started.
     /// </summary>
     private const int MaxStarts = 3;
 

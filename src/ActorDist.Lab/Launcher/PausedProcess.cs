@@ -21,7 +21,7 @@ internal static class PausedProcess
         }
         catch (ClusterException e)
         {
-            // The resume has succeeded. A node that was downed during its pause is now shutting down.
+            // The resume has succeeded. A node that was downed during its pause is now restarting.
             await Console.Error.WriteLineAsync($"note: {e.Message}");
         }
     }

@@ -67,12 +67,13 @@ internal static class StatusCommand
 
         foreach (var node in nodes)
         {
+            var seen = health.Views.FirstOrDefault(view => string.Equals(view.Node, node.Name, StringComparison.Ordinal));
             table.AddRow(
                 node.Name,
                 node.Pid?.ToString() ?? "-",
                 node.Process.ToString().ToLowerInvariant(),
-                node.Member ?? "-",
-                health.Views.FirstOrDefault(view => string.Equals(view.Node, node.Name, StringComparison.Ordinal)) is { } seen
+                seen?.State is null or "member" ? node.Member ?? "-" : seen.State,
+                seen is not null
                     ? $"{seen.Reaches().Length} of {seen.Nodes.Count}"
                     : node.Process == NodeState.Running ? "?" : "-",
                 node.Http,

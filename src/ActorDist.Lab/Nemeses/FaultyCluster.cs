@@ -170,7 +170,7 @@ internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder 
         }
         catch (HttpRequestException)
         {
-            // The node is busy, or shut down after a partition. The evidence so far is kept.
+            // The node is busy, or restarting after a partition. The evidence so far is kept.
         }
     }
 

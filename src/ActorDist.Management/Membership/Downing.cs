@@ -1,3 +1,4 @@
+using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -9,6 +10,22 @@ namespace ActorDist.Management.Membership;
 /// </summary>
 internal static class Downing
 {
+    /// <summary>The name under /user of an ActorDist node's lifecycle actor.</summary>
+    public const string Recipient = "replica-rejoining";
+
+    /// <summary>Tells one process not to return. It is text, so that a member of any release can read it.</summary>
+    public static string NoticeFor(UniqueAddress member) => string.Create(CultureInfo.InvariantCulture, $"dismissed {member.Uid}");
+
+    /// <summary>Downs a member. An ActorDist node that is reachable then exits. One that is not returns when it can.</summary>
+    public static void Down(Akka.Cluster.Cluster cluster, Address address)
+    {
+        var state = cluster.State;
+        var reachable = state.Members.Except(state.Unreachable).Where(member => member.Address.Equals(address));
+        foreach (var member in reachable.Where(member => MemberNames.FromRole(member) is not null))
+            cluster.System.ActorSelection($"{address}/user/{Recipient}").Tell(NoticeFor(member.UniqueAddress), ActorRefs.NoSender);
+        cluster.Down(address);
+    }
+
     /// <summary>Returns the reason to reject a down request, or null to allow it.</summary>
     /// <param name="state">This node's view of the cluster.</param>
     /// <param name="address">The member to down.</param>

@@ -106,7 +106,7 @@ internal sealed class ClusterCommands : CommandHandlerActor
     {
         if (Downing.Refusal(_cluster.State, address, insists) is { } refusal)
             throw new CommandRefusedException($"{refusal} (--force)");
-        _cluster.Down(address);
+        Downing.Down(_cluster, address);
         ReplyAbout([address], "downing ", new { Downing = new[] { address.ToString() } });
     }
 

@@ -1,4 +1,6 @@
+using ActorDist.Cluster.Lifecycle;
 using Akka.Actor;
+using Akka.Remote;
 using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Mutants.Membership;
@@ -12,6 +14,10 @@ internal sealed class IgnoredQuarantine(ActorSystem system) : BackgroundService
     {
         using var turns = new PeriodicTimer(Interval);
         while (await turns.WaitForNextTickAsync(stoppingToken))
-            system.ActorSelection("/user/failed-join").Tell(PoisonPill.Instance, ActorRefs.NoSender);
+        {
+            var lifecycle = ((ExtendedActorSystem)system).Guardian.GetChild([LifecycleActor.Name]);
+            system.EventStream.Unsubscribe(lifecycle, typeof(ThisActorSystemQuarantinedEvent));
+            system.EventStream.Unsubscribe(lifecycle, typeof(AssociationErrorEvent));
+        }
     }
 }

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership.Joining;
+using ActorDist.Core.Lifecycle;
 using Akka.Actor;
 using Microsoft.Extensions.Hosting;
 
@@ -12,7 +13,7 @@ internal sealed class SecondBootstrap(ActorSystem system) : BackgroundService
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);
-        while (JoinBoard.Get(system).Waits is null)
+        while (LifecycleBoard.Get(system).Status.State is not (LifecycleState.AwaitingMajority or LifecycleState.AwaitingLinks))
             await Task.Delay(Interval, stoppingToken);
         cluster.Join(cluster.SelfAddress);
     }

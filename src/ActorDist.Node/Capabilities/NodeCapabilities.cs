@@ -37,7 +37,7 @@ internal static class NodeCapabilities
         new AutoscaleCapability(config),
         new BackupCapability(),
         new NameCapability(),
-        new WatchCapability(config),
+        new WatchCapability(),
         new PlaygroundCapability(),
         new DistributedDataCapability(config),
     ];

@@ -20,6 +20,9 @@ internal sealed class NodeFailure(Logger log)
     /// <summary>Whether an automatic restart can recover from the failure.</summary>
     public bool StartsAgain => _failed.Task is { IsCompletedSuccessfully: true, Result: StartAgainException or StorageFailedException { IsFull: true } };
 
+    /// <summary>Whether the node ended only to return to its cluster, and nothing is wrong with it.</summary>
+    public bool IsReturn => _failed.Task is { IsCompletedSuccessfully: true, Result: StartAgainException };
+
     /// <summary>Whether a setting or the data directory must change before another start can succeed.</summary>
     public bool NeedsOperator =>
         _failed.Task is { IsCompletedSuccessfully: true, Result: ConfigurationException or DataDirectoryException { NeedsOperator: true } };
@@ -27,7 +30,9 @@ internal sealed class NodeFailure(Logger log)
     /// <summary>Reports a fatal error. Only the first one is kept, but a broken invariant is always logged.</summary>
     public void Report(Exception failure)
     {
-        if (!_failed.TrySetResult(failure) && failure is UnreachableException)
+        // A hung disk is disabled for the restart, and the storage reports that as its own failure.
+        var cause = failure.InnerException as StartAgainException ?? failure;
+        if (!_failed.TrySetResult(cause) && failure is UnreachableException)
             log.Fatal(failure, "While the node was stopping: {Error}", failure.Message);
     }
 

@@ -1,3 +1,5 @@
+using ActorDist.Cluster.Faults.Control;
+using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Storage;
 using ActorDist.Management.Files;
 using ActorDist.Node.Capabilities;
@@ -45,11 +47,13 @@ internal static class NodeProcess
     private static async Task<int> RunAsync(
         NodeOptions options, IReadOnlyList<Capability> more, Action<IServiceCollection> replace, CancellationToken cancellation)
     {
+        var faults = new FaultMemory();
+        var admission = new AdmissionMemory();
         for (var isAgain = false; ; isAgain = true)
         {
             try
             {
-                if (await RunOnceAsync(options, more, replace, isAgain, cancellation) is { } exitCode)
+                if (await RunOnceAsync(options, more, AddServices, isAgain, cancellation) is { } exitCode)
                     return exitCode;
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
@@ -57,10 +61,9 @@ internal static class NodeProcess
                 // Cancelled while waiting for free disk space, or for a peer to verify the tokens.
                 return 0;
             }
-
-            // Clear the exit code that the previous run set.
-            Environment.ExitCode = 0;
         }
+
+        void AddServices(IServiceCollection services) => replace(services.AddSingleton(faults).AddSingleton(admission));
     }
 
     /// <summary>Runs the node once. Returns the exit code, or null to restart.</summary>
@@ -98,14 +101,13 @@ internal static class NodeProcess
                         return null;
                 }
 
-                if (failure.Reason is not { } reason)
+                if (failure.IsReturn || failure.Reason is not { } reason)
                 {
-                    // Without a failure, a non-zero exit code means that the node was downed. Keep the wording of these messages, because
-                    // cluster.sh status parses it.
+                    // Keep the wording of these messages, because cluster.sh status parses it.
                     if (exitCode == 0)
                         log.Information("The node has shut down: it left the cluster");
                     else
-                        log.Warning("The node has shut down: it was downed, by a command or after it lost contact with the majority");
+                        log.Warning("The node has shut down: it was downed by a command, or while it was leaving");
                     return exitCode;
                 }
                 // Print the reason last, after the shutdown's log output and after closing the storage, which can also fail.
@@ -157,13 +159,12 @@ internal static class NodeProcess
             log.Warning("The setting {Path:l} does not apply as given. {Reason:l}", path, reason);
     }
 
-    /// <summary>Akka.Hosting sets the exit code of a downed node also after a leave command, although that is a clean stop.</summary>
-    private static int ExitCodeOf(ActorSystem system) => CoordinatedShutdown.Get(system).ShutdownReason switch
+    /// <summary>A node that was asked to stop has done so, even if it was downed meanwhile.</summary>
+    private static int ExitCodeOf(ActorSystem system, CancellationToken stop)
     {
-        CoordinatedShutdown.ClusterLeavingReason => 0,
-        CoordinatedShutdown.ClusterDowningReason => ExitDowned,
-        _ => Environment.ExitCode,
-    };
+        var isDowned = CoordinatedShutdown.Get(system).ShutdownReason is CoordinatedShutdown.ClusterDowningReason;
+        return isDowned && !stop.IsCancellationRequested ? ExitDowned : 0;
+    }
 
     /// <summary>Runs the host, and returns the exit code that applies unless the node has failed.</summary>
     private static async Task<int> RunAsync(
@@ -187,14 +188,14 @@ internal static class NodeProcess
         {
             await app.StartAsync(cancellation);
         }
-        catch (Exception) when (failure.StartsAgain && !cancellation.IsCancellationRequested)
+        catch (Exception) when (failure.IsReturn || (failure.StartsAgain && !cancellation.IsCancellationRequested))
         {
-            return Environment.ExitCode;
+            return 0;
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested && failure.Reason is null)
         {
             // SIGTERM during the start is an ordinary stop, not a wrong setting.
-            return Environment.ExitCode;
+            return 0;
         }
         catch (Exception e)
         {
@@ -209,7 +210,7 @@ internal static class NodeProcess
             var system = app.Services.GetRequiredService<ActorSystem>();
             if (failure.StartsAgain && resources.Storage is NodeStorage { PendingWrite: not null } storage)
                 await WaitForDiskAsync(storage, system);
-            return ExitCodeOf(system);
+            return ExitCodeOf(system, cancellation);
         }
         finally
         {

@@ -23,7 +23,7 @@ internal static class NodeJson
     public sealed record Liveness(bool Alive);
 
     /// <summary>The response of /ready. The reasons include both causes of unreadiness and warnings.</summary>
-    public sealed record Readiness(bool Ready, IReadOnlyList<string> Reasons);
+    public sealed record Readiness(bool Ready, IReadOnlyList<string> Reasons, string State);
 
     /// <summary>The answer of /cluster/members.</summary>
     public sealed record MembersBody(

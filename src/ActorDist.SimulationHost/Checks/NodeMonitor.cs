@@ -43,7 +43,7 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterHome home, FaultWindow
         }
         else if (!node.IsTerminating)
         {
-            Failover.CheckExit(node, code, lastLine);
+            Report("exit", node.Name, $"exited with code {code}, although nobody asked it to. Its log ends with: {lastLine}");
         }
 
         faults.Begin(Exemption.Downed, node.Name).Dispose();

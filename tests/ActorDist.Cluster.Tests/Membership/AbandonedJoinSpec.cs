@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Lifecycle;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
@@ -85,10 +86,11 @@ public sealed class AbandonedJoinSpec : IAsyncDisposable
         using var hello = new HelloListener(new IPEndPoint(IPAddress.Loopback, 0), key, seed.System.Log);
         var list = new ListedOnce(fails);
 
-        node.System.ActorOf(GatheringActor.Props(new PeerSearch(list, hello.EndPoint.Port, AddressFamily.InterNetwork, 1), joins: true));
+        var search = new PeerSearch(list, hello.EndPoint.Port, AddressFamily.InterNetwork, 1);
+        EmptyLifecycle.Start(node.System, new JoinPlan([]) { Search = search });
 
         await Eventually.HoldsAsync(() => list.Reads > 2);
-        Assert.Contains(reason, JoinBoard.Get(node.System).Search, StringComparison.Ordinal);
+        Assert.Contains(reason, LifecycleBoard.Get(node.System).Status.Reason, StringComparison.Ordinal);
         await FlushAsync(node, seed);
         await AssertOnlyANewNodeJoinsAsync(seed);
     }

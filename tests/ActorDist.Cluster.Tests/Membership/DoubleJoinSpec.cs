@@ -1,6 +1,5 @@
 using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Sharding;
 using Akka.Actor;
 using Akka.Actor.Dsl;
@@ -27,20 +26,6 @@ public sealed class DoubleJoinSpec : IAsyncLifetime
     }
 
     public async ValueTask DisposeAsync() => await _cluster.System.Terminate();
-
-    [Fact]
-    public async Task A_node_restarts_if_its_previous_incarnation_is_a_member_that_is_not_down()
-    {
-        List<Exception> failures = [];
-        var actor = _cluster.System.ActorOf(FailedJoinActor.Props(failures.Add));
-
-        await DeliverAsync(actor, new ClusterEvent.MemberUp(_cluster.SelfMember));
-        await DeliverAsync(actor, new ClusterEvent.MemberDowned(_previous.Copy(MemberStatus.Down)));
-        Assert.Empty(failures);
-
-        await DeliverAsync(actor, new ClusterEvent.MemberUp(_previous));
-        Assert.IsType<StartAgainException>(Assert.Single(failures));
-    }
 
     [Fact]
     public async Task A_node_does_not_announce_itself_to_its_previous_incarnation()

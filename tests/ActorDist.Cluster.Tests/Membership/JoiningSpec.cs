@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Lifecycle;
 using ActorDist.Cluster.Membership.Joining;
 using Akka.Actor;
 using Akka.Hosting;
@@ -20,9 +21,9 @@ public sealed class JoiningSpec
     {
         var (self, seed) = (TestPorts.Next(), TestPorts.Next());
         var waiting = await StartAsync(self, seed);
-        var board = JoinBoard.Get(waiting.Services.GetRequiredService<ActorSystem>());
-        await Eventually.HoldsAsync(() => board.Describe().Contains($"127.0.0.1:{seed} (", StringComparison.Ordinal));
-        Assert.Contains("refused", board.Describe(), StringComparison.OrdinalIgnoreCase);
+        var board = LifecycleBoard.Get(waiting.Services.GetRequiredService<ActorSystem>());
+        await Eventually.HoldsAsync(() => board.Status.Reason.Contains($"127.0.0.1:{seed} (", StringComparison.Ordinal));
+        Assert.Contains("refused", board.Status.Reason, StringComparison.OrdinalIgnoreCase);
 
         var founder = await StartAsync(seed, seed);
         var cluster = Akka.Cluster.Cluster.Get(waiting.Services.GetRequiredService<ActorSystem>());
@@ -62,18 +63,9 @@ public sealed class JoiningSpec
         await Task.WhenAll(waiting.StopAsync(Cancel), silent.StopAsync(Cancel));
     }
 
-    [Fact]
-    public void The_delay_between_join_attempts_grows_up_to_a_limit()
-    {
-        var (pause, waited, attempts) = (TimeSpan.FromMilliseconds(500), TimeSpan.Zero, 0);
-        for (; waited < TimeSpan.FromHours(1); waited += pause, attempts++)
-            pause = JoinActor.After(pause);
-        Assert.Equal(JoinActor.LongestPause, pause);
-        Assert.InRange(attempts, 200, 260);
-    }
-
     private static async Task<IHost> StartAsync(int port, int seed, Action<Exception>? onFatal = null)
     {
+        var plan = new JoinPlan([AddressOf(seed)]) { SeedRetry = port == seed ? null : TimeSpan.FromMilliseconds(100) };
         var host = new HostBuilder().ConfigureServices(services => services.AddAkka("joining", akka => akka
             .AddHocon(
                 """
@@ -83,8 +75,8 @@ public sealed class JoiningSpec
                 """,
                 HoconAddMode.Prepend)
             .WithRemoting("127.0.0.1", port)
-            .AddStartAfterQuarantine(onFatal ?? (_ => { }))
-            .AddJoining(AddressOf(port), [AddressOf(seed)], TimeSpan.FromMilliseconds(100), "some"))).Build();
+            .AddJoining(plan, "some")
+            .WithActors((system, _) => EmptyLifecycle.Start(system, plan, onFatal)))).Build();
         await host.StartAsync(Cancel);
         return host;
     }

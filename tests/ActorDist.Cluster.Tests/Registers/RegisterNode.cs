@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Lifecycle;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Monitoring;
@@ -116,6 +117,7 @@ internal sealed class RegisterNode : IAsyncDisposable
             .AddHocon(TestProfile.NoResolver, HoconAddMode.Prepend)
             .AddNodeDirectory(provider.GetRequiredService<NodeDirectory>())
             .AddRegisters(seed is null)
+            .AddLifecycle(new JoinPlan([]) { IsEmbedded = true })
             .AddRecipes()
             .AddBackups()
             .StartQuorum(quorum is not null)));

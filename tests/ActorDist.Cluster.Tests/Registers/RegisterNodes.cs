@@ -78,8 +78,8 @@ internal sealed class RegisterNodes : IAsyncDisposable
     }
 
     /// <summary>Starts a node that forms its own cluster, or that has another seed.</summary>
-    public async Task<RegisterNode> StartApartAsync(string name, CancellationToken cancel, Address? seed = null) =>
-        _running[name] = await RegisterNode.StartAsync(name, _data[name], _settings, _machines, _quorum, _more, seed, cancel);
+    public async Task<RegisterNode> StartApartAsync(string name, CancellationToken cancel) =>
+        _running[name] = await RegisterNode.StartAsync(name, _data[name], _settings, _machines, _quorum, _more, seed: null, cancel);
 
     public async Task StopAsync(string name)
     {

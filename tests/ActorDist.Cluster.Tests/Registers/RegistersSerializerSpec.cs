@@ -1,7 +1,7 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Consensus.Bootstrap;
-using ActorDist.Core.Consensus.Returning;
+using ActorDist.Core.Lifecycle;
 using Akka.Actor;
 using Akka.TestKit.Xunit;
 using Xunit;
@@ -18,15 +18,12 @@ public sealed class RegistersSerializerSpec(ITestOutputHelper output) : TestKit(
     {
         var serializer = new RegistersSerializer((ExtendedActorSystem)Sys);
         var standing = new Standing(new Member(new ReplicaId(0, 1), "n1"), "test", Configuration.None);
-        var sent = new Here(new Whereabouts(standing, IsMember: true, HasMajority: true, Follows: null), WantsAnswer: true)
-        {
-            MustReach = [Address.Parse("akka.tcp://actordist@127.0.0.1:4053")],
-            Uid = uid,
-        };
+        var whereabouts = new Whereabouts(standing, IsMember: true, HasMajority: true, Follows: null);
+        var sent = new Here(new PeerReport(whereabouts, WantsAnswer: true, MustReach: [new("akka.tcp://actordist@127.0.0.1:4053")]), uid);
 
         var received = Assert.IsType<Here>(serializer.FromBinary(serializer.ToBinary(sent), serializer.Manifest(sent)));
 
         Assert.Equal(uid, received.Uid);
-        Assert.Equal(sent.MustReach, received.MustReach);
+        Assert.Equal(sent.Report.MustReach, received.Report.MustReach);
     }
 }

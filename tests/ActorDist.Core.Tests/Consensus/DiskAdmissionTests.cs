@@ -156,6 +156,26 @@ public sealed class DiskAdmissionTests
         Assert.NotEqual(OutcomeKind.Done, cluster.Run(1, RegisterCommand.Increment(1)).Kind);
     }
 
+    [Theory]
+    [InlineData(true, false, true)]
+    [InlineData(true, true, false)]
+    [InlineData(false, false, false)]
+    public void A_process_that_reopens_its_admitted_disk_needs_no_peer_unless_that_disk_has_been_replaced(
+        bool wasAdmitted, bool isOldCopy, bool isAdmitted)
+    {
+        var copy = Start(NewDisk);
+        var closed = Write(copy);
+        var previous = Ask(closed, _witness);
+        if (wasAdmitted)
+            Assert.True(previous.TryAdmit(Three, now: 0));
+        var reopened = Start(isOldCopy ? copy : closed);
+        var admission = new DiskAdmission(Id(1), reopened.History, new DiskEvidence(), acceptsLoss: false);
+
+        admission.Follow(previous, closed.Synced, reopened.Synced);
+
+        Assert.Equal(isAdmitted, admission.TryAdmit(Three, now: 0));
+    }
+
     private static DiskAdmission Ask(Disk disk, DiskEvidence witness, int node = 1)
     {
         var admission = new DiskAdmission(Id(node), disk.History, new DiskEvidence(), acceptsLoss: false);

@@ -240,6 +240,20 @@ public sealed class FailoverRuleTests
         Assert.Equal(holds, problem is null);
     }
 
+    [Theory]
+    [InlineData(true, 1, true)]
+    [InlineData(false, 1, false)]
+    [InlineData(true, 2, false)]
+    public void A_node_must_be_a_member_15_seconds_after_the_last_fault_or_start(bool wasCalm, int start, bool isViolated)
+    {
+        var rule = new ReturnRule();
+        var member = new RunningProcess("n1", Start: 1, SeesUp: ["n1"]);
+        Assert.Null(rule.Observe(at: 0, isCalm: true, [member, new("n2", Start: 1, SeesUp: [])]));
+        Assert.Null(rule.Observe(at: 15, wasCalm, [member, new("n2", start, SeesUp: [])]));
+
+        Assert.Equal(isViolated, rule.Observe(at: 15.1, isCalm: true, [member, new("n2", start, SeesUp: [])]) is not null);
+    }
+
     private static HashSet<string> Shards(string numbers) =>
         numbers.Select(number => $"request/{number}").ToHashSet(StringComparer.Ordinal);
 

@@ -30,12 +30,12 @@ public sealed class ShutdownCauseSpec
     }
 
     [Fact]
-    public async Task A_downed_node_says_so()
+    public async Task A_node_that_is_downed_by_a_command_exits_and_says_so()
     {
         var (exitCode, log) = await EndAsync(system =>
         {
             var cluster = Akka.Cluster.Cluster.Get(system);
-            cluster.Down(cluster.SelfAddress);
+            Management.Membership.Downing.Down(cluster, cluster.SelfAddress);
         });
 
         Assert.Equal(byte.MaxValue, unchecked((byte)exitCode));

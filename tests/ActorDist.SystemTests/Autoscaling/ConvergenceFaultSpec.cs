@@ -44,15 +44,16 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
         await Cloud.AddFaultAsync(new CloudFault("slow", "delete", Times: 5, Delay: "2s"), Cancellation);
         var still = await OwnerAsync(group);
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "down", "-k", "eight");
+        var incarnation = still.Incarnation;
         await still.PauseAsync(Cancellation);
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "down", "-k", "eight");
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "down", "-k", "eight");
         await ConvergedAsync(group, 2);
         await still.ResumeAsync(Cancellation);
         // The pause may have come before or during its calls. So either the cloud rejects a late call, or the node learns of its
-        // removal first and shuts down.
+        // removal first and stops its shards.
         await Eventually.HoldsAsync(
-            async () => still.State == NodeState.Ended || (await Cloud.LedgerAsync(group, Cancellation)).Any(entry => entry.Action is "refused"),
+            async () => still.Incarnation != incarnation || (await Cloud.LedgerAsync(group, Cancellation)).Any(entry => entry.Action is "refused"),
             "a call of the owner that was replaced is refused, or it has ended");
 
         Assert.Equal((10, 8), await LedgerAsync(group));
@@ -89,7 +90,7 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "down", "-k", "four");
         await links.BreakAsync(
             new LinkFault.Partition([cut.Name], [.. Home.Nodes.Where(node => node != cut).Select(node => node.Name)]), Cancellation);
-        await Eventually.HoldsAsync(() => cut.State == NodeState.Ended, "the owner that hears nobody ends");
+        await RealCluster.WaitOutsideAsync([cut], Cancellation);
         await ConvergedAsync(group, 9);
         Assert.Equal((13, 4), await LedgerAsync(group));
     }

@@ -38,11 +38,9 @@ public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCr
         Start(N1);
         await UpAsync();
 
-        // Once partitioned, n1 shuts down. After a restart it must wait, because the others may have continued without it.
+        // Once partitioned, n1 loses its membership. It must then wait, because the others may have continued without it.
         var links = new FaultSwitchLinks(() => Home.Nodes);
         await links.BreakAsync(new LinkFault.Partition(["n1"], ["n2", "n3"]), Cancellation);
-        await Eventually.HoldsAsync(() => N1.State == NodeState.Ended, () => "n1 ends itself");
-        Start(N1);
         var reasons = "";
         await Eventually.HoldsAsync(
             async () => (reasons = await ReasonsAsync(N1)).Contains("Waiting for a majority of its replicas n1, n2, n3 (present: n1)", StringComparison.Ordinal),

@@ -1,5 +1,4 @@
 using ActorDist.Harness.Links;
-using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Doors;
 
 namespace ActorDist.SystemTests.Faults;
@@ -12,7 +11,7 @@ public sealed class IsolatedLeaderSpec() : ClusterTest(RealCluster.Of(3, Downing
     /// that are left, the lowest address would win.
     /// </summary>
     [SimulatedFact]
-    public async Task An_isolated_node_that_has_downed_one_peer_still_shuts_down()
+    public async Task An_isolated_node_that_has_downed_one_peer_still_loses_its_membership()
     {
         var leader = Cluster.Nodes.MinBy(node => node.Spec.Port)!;
         var others = Cluster.Others(leader);
@@ -23,7 +22,7 @@ public sealed class IsolatedLeaderSpec() : ClusterTest(RealCluster.Of(3, Downing
         await pbm.RunAsync(["cluster", "down", "-a", peer.Node, "--force"], isStreaming: false, Cancellation);
         await Eventually.HoldsAsync(async () => (await leader.Client.MembersAsync(Cancellation)).Member(peer.Name) is { IsDown: true });
 
-        await Eventually.HoldsAsync(() => leader.State == NodeState.Ended);
+        await RealCluster.WaitOutsideAsync([leader], Cancellation);
         await Cluster.MembersBecomeAsync(others, others, Cancellation);
     }
 }

@@ -44,10 +44,7 @@ public abstract class PartialPartitionSpec : ClusterTest
         {
             var (survivors, losers) = await PartitionAsync();
             var loser = Assert.Single(losers);
-            await Eventually.HoldsAsync(() => loser.State == NodeState.Ended);
-            await OnlySurvivorsServeAsync(survivors);
-
-            loser.Start(Home.Spec, Home.Spec.Seeds());
+            await RealCluster.WaitOutsideAsync([loser], Cancellation);
             await Eventually.HoldsAsync(async () => (await loser.Client.ReasonsAsync(Cancellation))
                 .Any(reason => reason.Contains($"a connection to {survivors[0].Spec.Address}, because", StringComparison.Ordinal)));
             await OnlySurvivorsServeAsync(survivors);
@@ -78,7 +75,7 @@ public abstract class PartialPartitionSpec : ClusterTest
         {
             var (survivors, losers) = await PartitionAsync();
 
-            await Eventually.HoldsAsync(() => losers.All(node => node.State == NodeState.Ended));
+            await RealCluster.WaitOutsideAsync(losers, Cancellation);
             await OnlySurvivorsServeAsync(survivors);
         }
     }

@@ -1,5 +1,6 @@
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Processes;
+using Xunit;
 
 namespace ActorDist.SystemTests.Faults;
 
@@ -24,9 +25,9 @@ public abstract class ReplicaDowningSpec : ClusterTest
     private async Task PartitionAsync()
     {
         await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(new LinkFault.Partition(["n1", "n2"], ["n3", "n4", "n5"]), Cancellation);
-        await Eventually.HoldsAsync(
-            () => Home.Alive.Select(node => node.Name).ToArray() is ["n1", "n2"],
-            () => $"only n1 and n2 run, not {string.Join(", ", Home.Alive.Select(node => node.Name))}");
+        await RealCluster.WaitOutsideAsync(Cluster.Others(Quorum), Cancellation);
+        foreach (var node in Quorum)
+            Assert.Equal("member", await node.Client.StateAsync(Cancellation));
     }
 
     private async Task QuorumServesAsync()

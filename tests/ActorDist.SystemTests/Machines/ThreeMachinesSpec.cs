@@ -48,9 +48,9 @@ public sealed class ThreeMachinesSpec : MachinesTest
         await MembersAsync("n1", 2);
         var since = Machines[0].LogTail(10_000).Skip(seen.Item1).Concat(Machines[1].LogTail(10_000).Skip(seen.Item2));
         Assert.DoesNotContain(since, line => line.Contains("n3 has crashed", StringComparison.Ordinal));
-        await Eventually.HoldsAsync(() => Machines[2].State == NodeState.Ended, "the minority ends itself");
+        await Eventually.HoldsAsync(
+            () => Machines[2].LogTail(200).Any(line => line.Contains("stops its shards", StringComparison.Ordinal)), "the minority yields");
         await Network.HealAsync(Cancel);
-        Machines[2].Start();
         await ReadyAsync(Machines);
 
         await Eventually.HoldsAsync(

@@ -23,7 +23,7 @@ public sealed class OverlappingFaultsSpec() : ClusterTest(RealCluster.Of(5, Down
         await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(partition, Cancellation);
         await killed.KillAsync(Cancellation);
         await Cluster.MembersBecomeAsync(survivors, survivors, Cancellation);
-        await Eventually.HoldsAsync(() => isolated.State == NodeState.Ended);
+        await RealCluster.WaitOutsideAsync([isolated], Cancellation);
 
         await Eventually.HoldsAsync(
             ShowsTheRealOwnersAsync, () => $"the steps give the owners: {string.Join("; ", watch.Steps.Select(step => step.Text))}");

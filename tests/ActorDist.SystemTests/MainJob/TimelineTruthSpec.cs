@@ -61,10 +61,13 @@ public sealed class TimelineTruthSpec() : ClusterTest(RealCluster.Of(3, Downing.
             _ => Links.BreakAsync(new LinkFault.Partition([victim.Name], [.. survivors.Select(node => node.Name)]), Cancellation),
         });
         await Cluster.MembersBecomeAsync(survivors, survivors, Cancellation);
-        if (fault is "pause")
-            await victim.ResumeAsync(Cancellation);
-        await Eventually.HoldsAsync(() => victim.State == NodeState.Ended);
-        var restartedAt = FaultLog.Append(Home, "start", victim.Name).At.ToUnixTimeMilliseconds();
+        var repair = fault switch
+        {
+            "pause" => "resume",
+            "partition" => "heal",
+            _ => "start",
+        };
+        var restartedAt = FaultLog.Append(Home, repair, victim.Name).At.ToUnixTimeMilliseconds();
         await Cluster.ResetAsync(Cancellation);
         await watch.CatchUpAsync(Cancellation);
 

@@ -121,7 +121,6 @@ public sealed class LayersSpec : IAsyncDisposable
         await CompareSetAsync("n2", "milk", "{n1:1}");
         await CompareSetAsync("n3", Markup, "{n3:1}");
         await ShowsAsync("#agreement:has-text('n1, n2 ≠ n3')");
-        Assert.Equal(0, await _page.Locator("#minority-warning").CountAsync());
 
         await ShowsAsync($"#steps [data-kind=write][data-result=done]:has-text('basket via n3, add {Markup}')");
 

@@ -22,7 +22,7 @@ internal sealed class MemberFaults(IWaitedCluster cluster, NamespaceLinks links,
     /// <summary>Longer than ActorDist's failover in the production profile.</summary>
     private static readonly TimeSpan LongFault = TimeSpan.FromSeconds(20);
 
-    /// <summary>An isolated node has shut down by then, but has not rejoined.</summary>
+    /// <summary>An isolated node has lost its membership by then.</summary>
     private static readonly TimeSpan Turn = TimeSpan.FromSeconds(12);
 
     private static readonly TimeSpan SupervisorInterval = TimeSpan.FromMilliseconds(100);

@@ -1,9 +1,9 @@
 using ActorDist.Cluster.Crdts.CatchUp;
-using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Crdts.Recovery;
+using ActorDist.Core.Lifecycle;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
@@ -67,9 +67,7 @@ internal sealed class CrdtUptimeActor : ReceiveActor, IWithTimers
     /// <param name="MarksLast">The lifetime of pruning markers.</param>
     /// <param name="Self">This node's replica ID.</param>
     /// <param name="Engine">Provides the replica set. Null in a cluster without registers.</param>
-    /// <param name="OnFatal">Restarts the node.</param>
-    public sealed record Parts(
-        TaskCompletionSource<TimeSpan> MayLoad, TimeSpan MarksLast, ReplicaId Self, ReplicaEngine? Engine, Action<Exception> OnFatal);
+    public sealed record Parts(TaskCompletionSource<TimeSpan> MayLoad, TimeSpan MarksLast, ReplicaId Self, ReplicaEngine? Engine);
 
     /// <inheritdoc/>
     public ITimerScheduler Timers { get; set; } = null!;
@@ -108,7 +106,8 @@ internal sealed class CrdtUptimeActor : ReceiveActor, IWithTimers
         }
         else if (now - _outsideSince > _marksLast.TotalMilliseconds)
         {
-            _parts.OnFatal(new StartAgainException("The node is restarting to compare its CRDTs with its peers, because it was outside the cluster for too long."));
+            Context.System.EventStream.Publish(new LifecycleInput.StoreOutdated(
+                "The node is restarting to compare its CRDTs with its peers, because it was outside the cluster for too long."));
             return;
         }
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Cluster.Faults.Processes;
 using ActorDist.Cluster.Membership;
@@ -7,8 +8,10 @@ using ActorDist.Faults;
 namespace ActorDist.Cluster.Faults.Control;
 
 /// <summary>Injects faults across the cluster: directly on this node, and over HTTP on the others.</summary>
-internal sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirectory directory) : IFaults
+internal sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirectory directory, FaultMemory memory) : IFaults
 {
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
+
     /// <summary>The last known description of each node. Downed nodes stay listed, because they may still be running.</summary>
     private readonly ConcurrentDictionary<string, NodeDescription> _known = new(StringComparer.Ordinal);
 
@@ -33,7 +36,7 @@ internal sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirec
     /// <inheritdoc/>
     public async Task<FaultReport> HealAsync(CancellationToken cancellation)
     {
-        var outcomes = await AskAsync([.. Nodes().Values], self.Heal, peers.HealAsync, cancellation);
+        var outcomes = await AskAsync(WithFormerNodes(), self.Heal, HealPeerAsync, cancellation);
         return new FaultReport("heal", [.. outcomes.Where(IsOfInterest)], [], []);
     }
 
@@ -59,13 +62,31 @@ internal sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirec
     {
         var seen = new ConcurrentBag<NodeFaultStatus>();
         var outcomes = await AskAsync(
-            [.. Nodes().Values],
+            WithFormerNodes(),
             () => seen.Add(self.Status()),
             async (node, ending) => seen.Add(await peers.StatusAsync(node, ending)),
             cancellation);
         return new FaultStatus(
             [.. seen.OrderBy(status => status.Node, StringComparer.Ordinal)],
             [.. outcomes.Where(outcome => outcome.Outcome is not FaultOutcome.Applied && IsOfInterest(outcome))]);
+    }
+
+    /// <summary>A node that has just lost its membership refuses connections for a moment, and keeps its faults.</summary>
+    private async Task HealPeerAsync(NodeDescription node, CancellationToken cancellation)
+    {
+        var started = Stopwatch.GetTimestamp();
+        while (true)
+        {
+            try
+            {
+                await peers.HealAsync(node, cancellation);
+                return;
+            }
+            catch (HttpRequestException) when (Stopwatch.GetElapsedTime(started) < self.ControlTimeout * 0.75)
+            {
+                await Task.Delay(RetryInterval, cancellation);
+            }
+        }
     }
 
     private async Task<IReadOnlyList<NodeOutcome>> AskAsync(
@@ -116,6 +137,13 @@ internal sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirec
             ? found
             : throw new FaultRefusedException($"there is no node '{name}'. Known nodes: {string.Join(", ", nodes.Keys)}");
     }
+
+    /// <summary>A node that is no longer a member may still be running with its faults.</summary>
+    private List<NodeDescription> WithFormerNodes() =>
+    [
+        .. Nodes().Values.Concat(directory.Former.Reverse()).Concat(memory.Nodes)
+            .DistinctBy(node => node.Name, StringComparer.Ordinal).OrderBy(node => node.Name, StringComparer.Ordinal),
+    ];
 
     /// <summary>Returns the latest incarnation of every node ever seen, by name.</summary>
     private SortedDictionary<string, NodeDescription> Nodes()

@@ -1,3 +1,4 @@
+using ActorDist.Core.Lifecycle;
 using ActorDist.Faults.Hocon;
 using Akka.Actor;
 using Akka.Cluster;
@@ -5,7 +6,7 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Membership.Joining;
 
-/// <summary>Stops a joining node if it disagrees with the oldest member on a setting that must be the same in the whole cluster.</summary>
+/// <summary>Tells the lifecycle if this node and the oldest member disagree on a setting that the whole cluster must share.</summary>
 internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
 {
     public const string Name = "shared-settings";
@@ -17,7 +18,7 @@ internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
     /// </summary>
     private static readonly string[] Paths = ["actordist.requests.shards", "actordist.autoscale.convergence.shards"];
 
-    public SharedSettingsCheck(NodeDirectory directory, string own, Action<Exception> onFatal)
+    public SharedSettingsCheck(NodeDirectory directory, string own)
     {
         var cluster = Akka.Cluster.Cluster.Get(Context.System);
         Receive<Check>(_ =>
@@ -31,17 +32,20 @@ internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
             if (oldest is null)
                 return;
             Context.Stop(Self);
-            if (Differences(own, oldest).ToList() is [_, ..] differences)
-                onFatal(new ConfigurationException($"{string.Join(' ', differences)} Every node of a cluster requires the same value."));
+            if (Differences(own, oldest).ToList() is not [_, ..] differences)
+                return;
+
+            var reason = $"{string.Join(' ', differences)} Every node of a cluster requires the same value.";
+            Context.System.EventStream.Publish(new LifecycleInput.SettingsRefused(reason));
         });
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(NodeDirectory directory, Config config, Action<Exception> onFatal)
+    public static Props Props(NodeDirectory directory, Config config)
     {
         var own = Describe(config);
-        return Akka.Actor.Props.Create(() => new SharedSettingsCheck(directory, own, onFatal)).WithDeploy(Deploy.Local);
+        return Akka.Actor.Props.Create(() => new SharedSettingsCheck(directory, own)).WithDeploy(Deploy.Local);
     }
 
     /// <summary>The value for <see cref="NodeDescription.SharedSettings"/>.</summary>

@@ -30,7 +30,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
     private readonly NodeDirectory _directory;
     private readonly Member _self;
     private readonly Founding _founding;
-    private readonly JoinBoard _board = JoinBoard.Get(Context.System);
+    private readonly LifecycleBoard _board = LifecycleBoard.Get(Context.System);
     private readonly RegisterSettings _settings;
     private readonly IReadOnlyList<Address> _seeds;
     private readonly bool? _isFounder;
@@ -111,7 +111,7 @@ internal sealed class BootstrapActor : ReceiveActor, IWithTimers
 
     private string? Obstacle(int members)
     {
-        if (_board.Existing is { } node)
+        if (_board.Status.Existing is { } node)
             return $"{node} belongs to an existing cluster, which this node will join. If that cluster is lost, stop {node} and restart this node";
 
         // A cluster that awaits a restore serves no data, so it needs no permit.

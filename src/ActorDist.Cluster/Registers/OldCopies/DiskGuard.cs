@@ -17,7 +17,7 @@ internal sealed class DiskGuard
     private bool _hasStopped;
 
     /// <exception cref="DataDirectoryException">An earlier start found that the directory is an old copy.</exception>
-    public DiskGuard(NodeDisk disk, ReplicaEngine engine, EngineOptions options)
+    public DiskGuard(NodeDisk disk, ReplicaEngine engine, EngineOptions options, AdmissionMemory? memory = null)
     {
         _disk = disk;
         _engine = engine;
@@ -30,6 +30,7 @@ internal sealed class DiskGuard
             history = AcceptLoss(history);
         _refusal.ThrowIfPresent();
         Admission = new DiskAdmission(options.Self, history, EvidenceFile.Load(), options.Settings.AcceptLoss);
+        memory?.HandOverTo(Admission, disk.Storage);
     }
 
     /// <summary>Only <see cref="OldCopyCheckActor"/> may use it.</summary>

@@ -96,7 +96,7 @@ internal sealed class GreetingActor : ReceiveActor, IWithTimers
 
     /// <summary>The contacts name the members that joined while this node was away.</summary>
     private IEnumerable<Address> KnownPeers() => _savedPeers.Of(_cluster.SelfAddress)
-        .Union(JoinBoard.Get(Context.System).Seeds)
+        .Union(LifecycleBoard.Get(Context.System).Status.Seeds.Select(seed => Address.Parse(seed.Text)))
         .Union(_directory.Contacts.SelectMany(contact => contact.Members).Select(Address.Parse))
         .Where(peer => !peer.Equals(_cluster.SelfAddress));
 

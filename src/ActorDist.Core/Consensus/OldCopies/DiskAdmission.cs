@@ -16,6 +16,7 @@ internal sealed class DiskAdmission(ReplicaId self, DiskHistory history, DiskEvi
     private readonly DiskReturn _confirmations = new(self);
     private long _waitUntil = long.MinValue;
     private KnownMark? _missing;
+    private bool _followsAdmitted;
 
     public DiskEvidence Evidence => evidence;
 
@@ -64,6 +65,16 @@ internal sealed class DiskAdmission(ReplicaId self, DiskHistory history, DiskEvi
             Check(new KnownMark(self, report.History.Generation, report.Mark), $"another process named {peer.Name}", synced);
     }
 
+    /// <summary>A process that reopens its admitted disk knows better than any peer what that disk must have.</summary>
+    /// <param name="previous">The admission of this process's previous actor system.</param>
+    /// <param name="reached">The position at which that one closed the disk.</param>
+    /// <param name="synced">This disk's position.</param>
+    public void Follow(DiskAdmission previous, ulong reached, ulong synced)
+    {
+        var wasVoting = !previous.IsRefused && (previous.WasAdmitted || previous._followsAdmitted);
+        _followsAdmitted = wasVoting && history.Lacks(previous.Report(reached).Mark, synced) is null;
+    }
+
     /// <summary>Counts a peer that has answered with all of its evidence about this disk.</summary>
     public void Confirm(Member peer) => _confirmations.Hear(peer.Id, peer.Name, lacks: null);
 
@@ -86,7 +97,7 @@ internal sealed class DiskAdmission(ReplicaId self, DiskHistory history, DiskEvi
         if (WasAdmitted || IsRefused)
             return false;
         var isConfirmed = now >= _waitUntil && _confirmations.IsTrusted(replicas);
-        WasAdmitted = acceptsLoss || isConfirmed;
+        WasAdmitted = acceptsLoss || _followsAdmitted || isConfirmed;
         return WasAdmitted;
     }
 

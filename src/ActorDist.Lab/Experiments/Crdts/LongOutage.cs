@@ -49,7 +49,7 @@ internal sealed class LongOutage : IClusterExperiment
 
         cluster.Run.Phase("one-away");
         await cluster.KillAsync("n3", cancellation);
-        // The restart leaves an entry of n1 to prune. n2 restarts too, because it shuts down if it is alone for a few seconds.
+        // The restart leaves an entry of n1 to prune. n2 restarts too, because it loses its membership if it is alone for a few seconds.
         await Task.WhenAll(cluster.KillAsync("n1", cancellation), cluster.KillAsync("n2", cancellation));
         await Task.WhenAll(cluster.StartAsync("n1", cancellation), cluster.StartAsync("n2", cancellation));
         await ChangeAsync("n2", "orset", "colours", new CrdtAct("remove", "blue"), "majority");

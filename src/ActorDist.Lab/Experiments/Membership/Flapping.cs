@@ -16,11 +16,14 @@ internal sealed class Flapping : SplitExperiment
 
     /// <inheritdoc/>
     public override string Claim =>
-        "Under a flapping 3 / 2 partition, the majority survives and every surviving node belongs to it. There is no split brain.";
+        "Under a flapping 3 / 2 partition, the majority survives without a split brain, and all nodes are its members in the end.";
 
     /// <inheritdoc/>
     public override string Explanation =>
         "The split brain resolver stops a side only if one break outlasts its timeout, and it always keeps the larger side.";
+
+    /// <inheritdoc/>
+    protected override bool Heals => true;
 
     /// <inheritdoc/>
     protected override IReadOnlyList<NodeProcess> Survivors(IReadOnlyList<NodeProcess> nodes) => [.. nodes.Take(3)];
@@ -35,14 +38,9 @@ internal sealed class Flapping : SplitExperiment
         string[] right = [.. cluster.Nodes.Skip(3).Select(node => node.Name)];
         for (var i = 1; i <= Times; i++)
         {
-            var living = right.Where(name => cluster.Node(name).State != NodeState.Ended).ToArray();
-            if (living.Length == 0)
-                break;
-            await cluster.BreakAsync(
-                new LinkFault.Partition(left, living), $"{i} of {Times}, for {Held.TotalSeconds:0} s: {Names.Of(left)} and {Names.Of(living)}", cancellation);
+            var label = $"{i} of {Times}, for {Held.TotalSeconds:0} s: {Names.Of(left)} and {Names.Of(right)}";
+            await cluster.BreakAsync(new LinkFault.Partition(left, right), label, cancellation);
             await Task.Delay(Held, cancellation);
-            foreach (var ended in living.Where(name => cluster.Node(name).State == NodeState.Ended))
-                cluster.Observed($"{ended} shut down");
             await cluster.HealAsync(cancellation);
             await Task.Delay(Whole, cancellation);
         }

@@ -10,7 +10,6 @@ namespace ActorDist.Lab.Experiments.Membership;
 /// </summary>
 internal sealed class LeftWhileJoining : IClusterExperiment
 {
-    private const int Downed = 255;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     /// <inheritdoc/>
@@ -18,7 +17,7 @@ internal sealed class LeftWhileJoining : IClusterExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "A node that loses contact with the cluster while joining shuts down, so other nodes cannot form a second cluster with it.";
+        "A node that loses contact with the cluster while joining gives up that join, so other nodes cannot form a second cluster with it.";
 
     /// <inheritdoc/>
     public string Explanation =>
@@ -37,16 +36,17 @@ internal sealed class LeftWhileJoining : IClusterExperiment
         var member = cluster.Node("n1");
         var joining = cluster.StartThrough("n2", member);
         await ExperimentCluster.UntilAsync(token => IsJoiningAsync(joining, token), $"{joining.Name} joins", cancellation);
+        var incarnation = joining.Incarnation;
         await member.PauseAsync(cancellation);
         cluster.Say("paused", $"{member.Name} by SIGSTOP");
 
-        if (!await Polling.UntilAsync(_ => Task.FromResult(joining.State == NodeState.Ended), ExperimentCluster.Patience, Interval, cancellation))
-            return Finding.Violated(
-                $"{joining.Name} reaches no member but is still running after {ExperimentCluster.Patience.TotalSeconds:0} s");
-        cluster.Say("ended", joining.Name);
-        return joining.ExitCode == Downed
-            ? Finding.Held(("nodes that ended", 1))
-            : Finding.Unknown($"{joining.Name} exited with code {joining.ExitCode} instead of the code for a downed node");
+        if (!await Polling.UntilAsync(IsOutsideAsync, ExperimentCluster.Patience, Interval, cancellation))
+            return Finding.Violated($"{joining.Name} reaches no member but is still joining after {ExperimentCluster.Patience.TotalSeconds:0} s");
+        cluster.Say("waits", $"{joining.Name}, in no cluster");
+        return Finding.Held(("nodes that gave up", 1));
+
+        async Task<bool> IsOutsideAsync(CancellationToken token) =>
+            joining.Incarnation > incarnation && await joining.Client.StateAsync(token) is "discovering" or "awaiting-majority";
     }
 
     private static async Task<bool> IsJoiningAsync(NodeProcess node, CancellationToken cancellation) =>

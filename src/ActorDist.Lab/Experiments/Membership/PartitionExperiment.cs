@@ -6,7 +6,7 @@ using ActorDist.Lab.Nemeses;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>Partitions the last two nodes from the rest until one side shuts down.</summary>
+/// <summary>Partitions the last two nodes from the rest until one side loses its membership.</summary>
 /// <param name="first">How many nodes are on the first side.</param>
 /// <param name="oneWay">Drops only the messages sent by the last two nodes.</param>
 internal sealed class PartitionExperiment(int first, bool oneWay = false) : SplitExperiment
@@ -20,12 +20,12 @@ internal sealed class PartitionExperiment(int first, bool oneWay = false) : Spli
     public override string Claim => (first == Last
             ? "In a 2 / 2 partition, the side with the lowest address survives, but acknowledges nothing without a majority of the replicas"
             : $"In a{(oneWay ? " one-way" : "")} {first} / {Last} partition, the majority survives")
-        + ". The other side shuts down before it is removed, so there is no split brain.";
+        + ". The other side stops its shards before it is removed, so there is no split brain.";
 
     /// <inheritdoc/>
     public override string Explanation =>
         "Both sides apply the same rule to the same member list, so only one side continues. It waits until the other side has had "
-        + "time to shut down. Requests still need a majority of the replicas.";
+        + "time to stop its shards. Requests still need a majority of the replicas.";
 
     /// <inheritdoc/>
     public override ClusterSpec Cluster => ClusterSpec.Of(first + Last, "demo", freePorts: true, ["actordist.faults.enabled=on"]);

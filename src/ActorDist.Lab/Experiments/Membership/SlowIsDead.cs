@@ -14,12 +14,15 @@ internal sealed class SlowIsDead : SplitExperiment
 
     /// <inheritdoc/>
     public override string Claim =>
-        "A paused node is indistinguishable from a dead one and is removed. When it resumes, it shuts down without taking over any shard.";
+        "A paused node is indistinguishable from a dead one and is removed. When it resumes, it gives up its shards and joins again.";
 
     /// <inheritdoc/>
     public override string Explanation =>
-        "The other nodes see only missing heartbeats, so they remove the node after a timeout. Removal is final, and the node stops "
-        + "when it finds that it was removed.";
+        "The other nodes see only missing heartbeats, so they remove the node after a timeout. Removal is final for an actor "
+        + "system, so the node starts a new one when it finds that it was removed.";
+
+    /// <inheritdoc/>
+    protected override bool Heals => true;
 
     /// <inheritdoc/>
     protected override IReadOnlyList<NodeProcess> Survivors(IReadOnlyList<NodeProcess> nodes) => [.. nodes.SkipLast(1)];

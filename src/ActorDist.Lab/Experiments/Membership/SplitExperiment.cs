@@ -9,7 +9,7 @@ namespace ActorDist.Lab.Experiments.Membership;
 
 /// <summary>
 /// Base class of the split brain experiments. Exactly one side must survive, and it must serve every shard if it has a majority of the
-/// replicas. No node may be removed while it is still running.
+/// replicas. No member may be removed while it is still running, and no process may exit.
 /// </summary>
 internal abstract class SplitExperiment : IClusterExperiment
 {
@@ -33,7 +33,10 @@ internal abstract class SplitExperiment : IClusterExperiment
     /// <summary>The nodes that must survive. Any other survivor must be in their cluster.</summary>
     protected abstract IReadOnlyList<NodeProcess> Survivors(IReadOnlyList<NodeProcess> nodes);
 
-    /// <summary>The nodes that must shut down.</summary>
+    /// <summary>Whether the fault ends, so that all nodes must be members again.</summary>
+    protected virtual bool Heals => false;
+
+    /// <summary>The nodes that must lose their membership.</summary>
     protected virtual IReadOnlyList<NodeProcess> Losers(IReadOnlyList<NodeProcess> nodes) => [.. nodes.Except(Survivors(nodes))];
 
     /// <summary>Injects the fault, and heals it if the experiment calls for that.</summary>
@@ -59,7 +62,7 @@ internal abstract class SplitExperiment : IClusterExperiment
             contradiction = await SplitAsync(cluster, cancellation);
             // A premature removal already decides the verdict, so stop waiting.
             isSettled = contradiction is null && await Polling.UntilAsync(
-                async token => watch.TooEarly.Count > 0 || losers.All(node => watch.EndOf(node) is not null) && await watch.AgreesAsync(token),
+                async token => watch.TooEarly.Count > 0 || await IsSettledAsync(token),
                 ExperimentCluster.Patience,
                 Interval,
                 cancellation);
@@ -71,13 +74,13 @@ internal abstract class SplitExperiment : IClusterExperiment
             await watching;
         }
 
-        // A stopped node cannot report its dropped frames, so treat the shutdown itself as evidence of the partition.
+        // A node counts its dropped frames anew after a restart, so treat the restart itself as evidence of the partition.
         if (watch.Ended.Count > 0)
-            cluster.Observed($"{Names.Of(watch.Ended.Select(node => node.Name))} shut down");
+            cluster.Observed($"{Names.Of(watch.Ended.Select(node => node.Name))} left the cluster");
         foreach (var node in watch.Ended)
-            cluster.Say("ended", $"{node.Name} shut itself down after {watch.EndOf(node)!.Value.TotalSeconds:0.0} s");
+            cluster.Say("ended", $"{node.Name} stopped its shards after {watch.EndOf(node)!.Value.TotalSeconds:0.0} s");
         if (watch.Margin is { } gap)
-            cluster.Say("margin", $"{gap.TotalSeconds:0.0} s between a node's exit and its removal from the cluster");
+            cluster.Say("margin", $"{gap.TotalSeconds:0.0} s between the stop of a node's shards and its removal from the cluster");
         cluster.Say("lives", Names.Of(watch.Living.Select(node => node.Name)));
 
         List<(string, long)> counts =
@@ -88,16 +91,27 @@ internal abstract class SplitExperiment : IClusterExperiment
         ];
         if (watch.Margin is { } margin)
             counts.Add(("margin in ms", (long)margin.TotalMilliseconds));
-        var died = watch.Ended.Intersect(survivors).Select(node => node.Name).ToList();
-        return died.Count > 0 ? Finding.Violated($"{Names.Of(died)} shut down on the side that should have survived", [.. counts])
-            : contradiction is not null ? Finding.Violated(contradiction, [.. counts])
-            : watch.TooEarly.Count > 0 ? Finding.Violated(watch.TooEarly[0], [.. counts])
-            : !isSettled ? Finding.Violated(
-                $"{Names.Of(watch.Living.Select(node => node.Name))} are running but do not form one cluster after "
-                + $"{ExperimentCluster.Patience.TotalSeconds:0} s", [.. counts])
-            : !isServed ? Finding.Violated(NotServed, [.. counts])
-            : 2 * survivors.Count <= cluster.Nodes.Count ? Finding.Held([.. counts])
-            : Finding.Held([.. counts]).Given(await auditor.FinishAsync(survivors, cloud: null, cancellation));
+        if (FindViolation() is { } violation)
+            return Finding.Violated(violation, [.. counts]);
+        if (2 * survivors.Count <= cluster.Nodes.Count)
+            return Finding.Held([.. counts]);
+        return Finding.Held([.. counts]).Given(await auditor.FinishAsync(survivors, cloud: null, cancellation));
+
+        async Task<bool> IsSettledAsync(CancellationToken token) =>
+            losers.All(node => watch.EndOf(node) is not null) && await SplitWatch.AgreeAsync(Heals ? cluster.Nodes : watch.Living, token);
+
+        string? FindViolation()
+        {
+            if (watch.Ended.Intersect(survivors).Select(node => node.Name).ToList() is [_, ..] wrongSide)
+                return $"{Names.Of(wrongSide)} left the cluster on the side that should have survived";
+            if (cluster.Nodes.Where(node => node.State == NodeState.Ended).Select(node => node.Name).ToList() is [_, ..] exited)
+                return $"{Names.Of(exited)} exited instead of waiting for the cluster";
+            if ((contradiction ?? watch.TooEarly.ElementAtOrDefault(0)) is { } observed)
+                return observed;
+            if (!isSettled)
+                return $"the nodes do not form one cluster after {ExperimentCluster.Patience.TotalSeconds:0} s";
+            return isServed ? null : NotServed;
+        }
     }
 
     /// <summary>The reason reported if <see cref="ServesAsync"/> returns false.</summary>

@@ -51,7 +51,7 @@ internal sealed record ClusterSample(
 }
 
 /// <param name="Name">The node's name.</param>
-/// <param name="Start">Counts the node's processes.</param>
+/// <param name="Start">Counts the node's actor systems.</param>
 /// <param name="Disk">The ID of its data directory.</param>
 /// <param name="Shards">The shard actors in its actor tree, each as <c>type/number</c>.</param>
 internal sealed record NodeSample(string Name, int Start, string Disk, IReadOnlySet<string> Shards);

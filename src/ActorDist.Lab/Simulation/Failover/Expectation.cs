@@ -2,7 +2,7 @@ namespace ActorDist.Lab.Simulation.Failover;
 
 /// <summary>What a written plan requires at one moment. It pins the tie-breaks and times that the general rules leave open.</summary>
 /// <param name="At">Seconds after the workloads start, as for a fault.</param>
-/// <param name="Exited">Exactly the nodes that have shut down by themselves so far, once for each exit.</param>
+/// <param name="Exited">Exactly the nodes that have been downed so far, once for each time.</param>
 /// <param name="ShardsOn">Every shard has one unpaused owner, which is one of these nodes.</param>
 internal sealed record Expectation(double At, IReadOnlyList<string>? Exited = null, IReadOnlyList<string>? ShardsOn = null)
 {

@@ -4,8 +4,8 @@ using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Cluster.Health;
+using ActorDist.Cluster.Lifecycle;
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Monitoring;
@@ -16,6 +16,7 @@ using ActorDist.Management.Membership;
 using ActorDist.Node.Configuration;
 using Akka.Actor;
 using Akka.Configuration;
+using Akka.Event;
 using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities.Cluster;
@@ -52,11 +53,11 @@ internal sealed class ClusterCapability(Config config) : Capability
     {
         var (node, directory) = (services.GetRequiredService<NodeFoundation>(), services.GetRequiredService<NodeDirectory>());
         akka.WithActors((system, _) => ClusterVersion.Get(system).StoreIn(node.Storage));
-        AddMembership(akka, node.Settings, services)
-            .AddStartAfterQuarantine(node.OnFatal)
+        var plan = PlanOf(node.Settings, services);
+        akka.AddJoining(plan, NodeRoles.Of(node.Settings.Name, node.Settings.Config))
+            .AddLifecycle(plan)
             .WithActors((system, _) => services.GetRequiredService<ShardHealth>().Start(system))
-            .WithActors((system, _) => system.ActorOf(
-                SharedSettingsCheck.Props(directory, node.Settings.Config, node.OnFatal), SharedSettingsCheck.Name))
+            .WithActors((system, _) => system.ActorOf(SharedSettingsCheck.Props(directory, node.Settings.Config), SharedSettingsCheck.Name))
             .AddNodeDirectory(directory)
             .WithActors((system, _) => ReachabilityRepair.Start(system))
             .AddTakeover(directory, _takeover, services.GetRequiredService<ILinkFaults>().IsConnectable)
@@ -98,15 +99,24 @@ internal sealed class ClusterCapability(Config config) : Capability
         return new QuorumProbe(consensus, replicas, time) { ReuseFor = TimeSpan.FromMilliseconds(100) };
     }
 
-    private static AkkaConfigurationBuilder AddMembership(AkkaConfigurationBuilder akka, NodeSettings settings, IServiceProvider services)
+    private JoinPlan PlanOf(NodeSettings settings, IServiceProvider services)
     {
         var peers = settings.Peers;
-        var roles = NodeRoles.Of(settings.Name, settings.Config);
-        if (peers.Search is { } search)
-            return akka.AddDiscovery(search, joins: !services.BelongsToCluster(), roles);
-        IReadOnlyList<Address> known = [.. peers.Seeds.Union(services.RememberedPeers(peers.Self))];
-        return services.BelongsToCluster()
-            ? akka.AddReturning(known, roles)
-            : akka.AddJoining(peers.Self, known, settings.Config.Time("actordist.node.join-retry"), roles);
+        var plan = new JoinPlan(peers.Seeds)
+        {
+            HasData = services.BelongsToCluster(),
+            Search = peers.Search,
+            HurriesLeader = _takeover.IsAccelerated && MembershipRegistration.CanAccelerate(NoLogger.Instance),
+        };
+        if (plan.Search is not null)
+            return plan;
+
+        // Akka itself retries for the first seed, which forms a cluster after a timeout.
+        var retries = !plan.HasData && !peers.IsFirstSeed;
+        return plan with
+        {
+            Seeds = [.. peers.Seeds.Union(services.RememberedPeers(peers.Self))],
+            SeedRetry = retries ? settings.Config.Time("actordist.node.join-retry") : null,
+        };
     }
 }

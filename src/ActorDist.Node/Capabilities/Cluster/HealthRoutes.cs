@@ -2,12 +2,12 @@ using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
+using ActorDist.Core.Lifecycle;
 using ActorDist.Node.Capabilities.Autoscale;
 using ActorDist.Node.Capabilities.Backups;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 using Akka.Actor;
-using Akka.Cluster;
 
 namespace ActorDist.Node.Capabilities.Cluster;
 
@@ -64,7 +64,15 @@ internal static class HealthRoutes
             services.GetService<ConsensusClient>() is { AwaitsRestore: true } or { IsInSecondCluster: true });
     }
 
-    private static string Remedy(IServiceProvider services) => JoinBoard.Get(services.GetRequiredService<ActorSystem>()).Conflict is null
+    /// <summary>After SIGTERM, the host finishes its requests before the actor system learns of the stop.</summary>
+    internal static LifecycleStatus LifecycleOf(IServiceProvider services)
+    {
+        var status = LifecycleBoard.Get(services.GetRequiredService<ActorSystem>()).Status;
+        var isEnding = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested;
+        return isEnding && status.State is not LifecycleState.Stopping ? LifecycleStatus.Leaving : status;
+    }
+
+    private static string Remedy(IServiceProvider services) => LifecycleOf(services).Conflict is null
         ? "Fix the other findings first, then read this node's log."
         : "Fix this before any other finding.";
 
@@ -89,7 +97,7 @@ internal static class HealthRoutes
         await NodeJson.WriteAsync(
             http,
             reasons.Count == 0 ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable,
-            new NodeJson.Readiness(reasons.Count == 0, [.. reasons, .. Warnings(http.RequestServices)]));
+            new NodeJson.Readiness(reasons.Count == 0, [.. reasons, .. Warnings(http.RequestServices)], LifecycleOf(http.RequestServices).Name));
     }
 
     /// <summary>Problems that do not take the node out of service.</summary>
@@ -107,9 +115,10 @@ internal static class HealthRoutes
     /// </summary>
     internal static async Task<IReadOnlyList<string>> ReasonsAsync(IServiceProvider services)
     {
-        if (services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested)
+        var lifecycle = LifecycleOf(services);
+        if (lifecycle.State is LifecycleState.Leaving or LifecycleState.Stopping)
         {
-            return ["The node is leaving."];
+            return [lifecycle.Reason];
         }
 
         if (services.GetService<INodeStorage>()?.Shortage is { } shortage)
@@ -117,18 +126,14 @@ internal static class HealthRoutes
             return [$"Writes are rejected: {shortage}."];
         }
 
-        var system = services.GetRequiredService<ActorSystem>();
-        if (JoinBoard.Get(system).Conflict is { } conflict)
+        if (lifecycle.Conflict is { } conflict)
         {
             return [conflict];
         }
 
-        var cluster = Akka.Cluster.Cluster.Get(system);
-        if (cluster.SelfMember.Status != MemberStatus.Up)
+        if (lifecycle.State is not LifecycleState.Member)
         {
-            return [cluster.SelfMember.Status == MemberStatus.Removed
-                ? JoinBoard.Get(system).Describe()
-                : $"The member is {cluster.SelfMember.Status}, not Up."];
+            return [lifecycle.Reason];
         }
 
         if (await services.GetRequiredService<CoordinatorCheck>().FaultAsync() is { } noCoordinator)

@@ -61,7 +61,7 @@ internal static class MemberRoutes
             case "down" when Downing.Refusal(state, member.Address, insists) is { } refusal:
                 throw new RefusedRequestException(StatusCodes.Status409Conflict, $"{refusal} (force=true).");
             case "down":
-                cluster.Down(member.Address);
+                Downing.Down(cluster, member.Address);
                 break;
             default:
                 throw RefusedRequestException.BadRequest($"operation must be leave or down; it is '{operation}'.");

@@ -35,7 +35,11 @@ internal static class RestartRoutes
         await AnswerAsync(http, verdict.Objection);
     }
 
-    private static Task AnswerAsync(HttpContext http, string? obstacle) => obstacle is null
-        ? NodeJson.WriteAsync(http, StatusCodes.Status200OK, new NodeJson.Readiness(true, []))
-        : NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new NodeJson.Readiness(false, [obstacle]));
+    private static Task AnswerAsync(HttpContext http, string? obstacle)
+    {
+        var state = HealthRoutes.LifecycleOf(http.RequestServices).Name;
+        return obstacle is null
+            ? NodeJson.WriteAsync(http, StatusCodes.Status200OK, new NodeJson.Readiness(true, [], state))
+            : NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new NodeJson.Readiness(false, [obstacle], state));
+    }
 }

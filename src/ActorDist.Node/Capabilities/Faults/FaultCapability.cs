@@ -1,8 +1,10 @@
+using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Faults;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Faults.Palettes;
 using ActorDist.Cluster.Faults.Table;
+using ActorDist.Cluster.Membership;
 using Akka.Configuration;
 using Akka.Hosting;
 
@@ -25,7 +27,15 @@ internal sealed class FaultCapability(Config config) : Capability
         .AddSingleton<IFaultPeers>(new HttpFaultPeers(node.Settings.HttpTokens, _settings.ControlTimeout, node.Settings.HttpTls));
 
     /// <inheritdoc/>
-    public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services) => akka.AddFaults(services.GetService<NodeFaults>());
+    public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services)
+    {
+        if (services.GetService<NodeFaults>() is not { } links)
+            return;
+
+        var clock = services.GetRequiredService<NodeClock>();
+        services.GetRequiredService<FaultMemory>().HandOverTo(links, clock, services.GetRequiredService<NodeDirectory>());
+        akka.AddFaults(links);
+    }
 
     /// <inheritdoc/>
     public override IEnumerable<CommandPaletteHandler> Palettes(IServiceProvider services) => [new FaultPalette(services.GetRequiredService<IFaults>())];

@@ -6,21 +6,17 @@ using ActorDist.Node.Capabilities.Crdts;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Bodies;
 using ActorDist.Node.Http.Description;
-using Akka.Configuration;
 
 namespace ActorDist.Node.Capabilities.Watch;
 
 /// <summary>Serves the dashboard's Membership and Key layers and its timeline. It does no work between requests.</summary>
-internal sealed class WatchCapability(Config config) : Capability
+internal sealed class WatchCapability : Capability
 {
     private const int MaxNameLength = 255;
     private const int MaxEvents = 4096;
 
-    private readonly bool _stopsMinority = config.GetBoolean("actordist.takeover.early-minority.enabled")
-        || !string.IsNullOrEmpty(config.GetString("akka.cluster.downing-provider-class"));
-
     /// <inheritdoc/>
-    public override IEnumerable<string> Panels => _stopsMinority ? ["timeline", "stops-minority"] : ["timeline"];
+    public override IEnumerable<string> Panels => ["timeline"];
 
     /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>

@@ -5,7 +5,7 @@ import { GossipRecord } from './gossip.js';
 import { KeyLayer } from './key.js';
 import { nodesToAsk } from './layers.js';
 import { worstSuspicion } from './phi.js';
-import { find, h } from './render.js';
+import { find } from './render.js';
 import { Rewind } from './rewind.js';
 import { isAbsent } from './ring.js';
 import { saveRun } from './save.js';
@@ -52,7 +52,6 @@ export class ClusterView {
     find('#follow').hidden = layer !== 'cluster';
     if (layer === 'cluster') this.#follower.draw(time);
     find('#screen').dataset.time = source.problem ? 'stale' : isLive ? 'live' : 'past';
-    const needsWarning = this.#faults.isOffered && source.model.features.includes('stops-minority');
     const next = this.#screen.draw({
       ...this.#layers,
       selected: this.#faults.selected,
@@ -60,7 +59,6 @@ export class ClusterView {
       selectsShards: this.#faults.isOffered,
       followed: this.#follower,
       notes: isLive ? this.#liveNotes() : undefined,
-      warning: needsWarning && drawMinorityWarning(source.model.nodes.size),
       outage: source.problem,
       offersButtons: source.isLab && !source.problem && !this.#scaling.isBusy,
     });
@@ -120,11 +118,4 @@ export class ClusterView {
     }
     return notes;
   }
-}
-
-/** @param {number} nodes */
-function drawMinorityWarning(nodes) {
-  return h('p', { id: 'minority-warning', class: 'quiet' },
-    'In this cluster, the minority of a partition shuts down. To keep it running, use ',
-    h('code', {}, `./scripts/cluster.sh down; ./scripts/cluster.sh up ${nodes} --profile stage`));
 }

@@ -18,7 +18,7 @@ export class Connection {
   node = '';
   /** Whether the last request for the overview got no answer. */
   isUnanswered = false;
-  /** Every node's address so far. A node that is cut off forgets the others before it shuts down. */
+  /** Every node's address so far. A node that is cut off forgets the others when it loses its membership. */
   #doors = new Map();
   #source = null;
   #openedAt = -Infinity;

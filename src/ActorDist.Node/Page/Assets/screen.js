@@ -23,7 +23,6 @@ import { drawSteps, isRepair, mergeSteps } from './steps.js';
  * @property {boolean} [selectsShards] whether selecting a node has an effect in the Shards layer
  * @property {{ id: string, shard?: string }} [followed] replaces the latest request
  * @property {Map<string, string>} [notes]
- * @property {import('./render.js').Child} [warning]
  * @property {string} [outage] why the data is not up to date. It replaces the caption.
  * @property {boolean} [offersButtons] whether the caption may suggest one
  */
@@ -127,7 +126,7 @@ export class Screen {
   #ownerAt({ at, shard = '' }) { return this.#run.history.frames.findLast(frame => frame.at <= at)?.owners[shard]; }
 
   /** @param {Scene} scene @param {Moment} moment @param {number} time */
-  #drawLayer({ gossip, key, selected, select, warning }, moment, time) {
+  #drawLayer({ gossip, key, selected, select }, moment, time) {
     const isKey = this.tabs.current === 'key';
     /** @type {(at: number, node: string) => void} */
     const show = (at, node) => {
@@ -140,7 +139,7 @@ export class Screen {
       : drawMembership(gossip, moment.states, { ...options, start: this.#run.history.start, show });
     this.#drawn = [];
     render(find('#ring'), [drawMoment(moment, { ...options, cards })]);
-    render(find('#legend'), [legend, warning]);
+    render(find('#legend'), legend);
     render(find('#layer-caption'), caption);
     render(find('#layer-panel'), panel);
     if (!isKey) showNewest(find('#gossip'));

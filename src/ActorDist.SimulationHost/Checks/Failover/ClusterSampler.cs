@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Lab.Simulation.Failover;
@@ -24,7 +25,7 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
         var running = nodes.Where(node => node is { Services: not null, Machine: { IsPaused: false, Disk.Fillers: 0 } });
         var samples = running.Select(Read).ToList();
         var stalled = nodes.Where(node => node.Services is not null || node.Machine.IsPaused).Except(running)
-            .Select(node => (node.Name, node.Starts));
+            .Select(node => (node.Name, node.Runs));
         var broken =
             from sender in nodes
             from receiver in nodes
@@ -38,8 +39,20 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
         return new ClusterSample(now, samples, broken.ToHashSet(), replicaSets) { Stalled = [.. stalled], Members = [.. members] };
     }
 
-    private static IEnumerable<int?> MemberPorts(SimulatedNode node) =>
-        Akka.Cluster.Cluster.Get(node.Services!.GetRequiredService<ActorSystem>()).State.Members.Select(member => member.Address.Port);
+    /// <summary>Includes a process that is between two actor systems.</summary>
+    public List<RunningProcess> Processes() =>
+        [.. nodes.Where(node => node.Machine.IsRunning).Select(node => new RunningProcess(node.Name, node.Starts, SeenUp(node)))];
+
+    private static ImmutableSortedSet<Akka.Cluster.Member> MembersOf(SimulatedNode node) =>
+        node.Services is { } services ? Akka.Cluster.Cluster.Get(services.GetRequiredService<ActorSystem>()).State.Members : [];
+
+    private static IEnumerable<int?> MemberPorts(SimulatedNode node) => MembersOf(node).Select(member => member.Address.Port);
+
+    private List<string> SeenUp(SimulatedNode observer)
+    {
+        var ports = MembersOf(observer).Where(member => member.Status is Akka.Cluster.MemberStatus.Up).Select(member => member.Address.Port);
+        return [.. nodes.IntersectBy(ports, node => node.Spec.Port).Select(node => node.Name)];
+    }
 
     private static string[] Disks(IEnumerable<Member> replicas) => [.. replicas.Select(replica => replica.Id.ToString())];
 
@@ -69,6 +82,6 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
             _replicas = stored;
 
         var disk = services.GetRequiredService<EngineOptions>().Self.ToString();
-        return new NodeSample(node.Name, node.Starts, disk, RunningShards(system).ToHashSet(StringComparer.Ordinal));
+        return new NodeSample(node.Name, node.Runs, disk, RunningShards(system).ToHashSet(StringComparer.Ordinal));
     }
 }

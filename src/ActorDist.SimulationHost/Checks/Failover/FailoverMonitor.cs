@@ -18,12 +18,15 @@ internal sealed class FailoverMonitor
         "akka.cluster.downing-provider-class", "akka.cluster.gossip-interval", "akka.cluster.leader-actions-interval", "actordist.takeover",
     ];
 
+    private static readonly Exemption[] ReturnWaivers = [Exemption.NoDeadlines, Exemption.ReplicaChange, Exemption.SlowDisk];
+
     private readonly ConnectionHistory _history = new();
     private readonly List<string> _exited = [];
 
-    /// <summary>The processes that began to shut down although they had stayed in the majority.</summary>
-    private readonly HashSet<(string Node, int Start)> _wrongStops = [];
+    /// <summary>The processes whose actor system is ending by itself. That is wrong if the node has stayed in the majority.</summary>
+    private readonly Dictionary<(string Node, int Start), (bool IsDowned, bool IsWrong)> _stops = [];
 
+    private readonly ReturnRule _returns = new();
     private readonly ClusterPlan _plan;
     private readonly IReadOnlyList<SimulatedNode> _nodes;
     private readonly RunRecorder _run;
@@ -32,6 +35,7 @@ internal sealed class FailoverMonitor
     private readonly MajorityStaysRule _stays;
     private readonly LastMajorityRule _lastMajority;
     private SingleOwnerRule _owners;
+    private ClusterSample? _latest;
     private string _majorities = "";
     private double? _shardDeadline;
 
@@ -58,7 +62,8 @@ internal sealed class FailoverMonitor
     {
         var answers = new MajorityAnswersRule(_history);
         var probes = _nodes.Select(node => new ProbeClient(node, answers, _run, _monitor).RunAsync());
-        await await Task.WhenAny([SampleAsync(), .. probes]);
+        var outsiders = _nodes.Select(node => new OutsiderProbe(node, answers, _run, _monitor).RunAsync());
+        await await Task.WhenAny([SampleAsync(), .. probes, .. outsiders]);
     }
 
     /// <summary>Checks each expectation of the plan at its time. Call it when the workloads start.</summary>
@@ -82,28 +87,32 @@ internal sealed class FailoverMonitor
     }
 
     /// <summary>Judges a shutdown when it begins, because its own duration must not count as an absence from the majority.</summary>
-    public void NoteStop(SimulatedNode node)
+    public void NoteStop(SimulatedNode node, bool isDowned)
     {
-        var earlierExits = _exited.Count(node.Name.Equals);
-        var isExpected = _plan.Expect.Any(each => each.Exited?.Count(node.Name.Equals) > earlierExits);
-        if (isExpected || node.IsTerminating)
+        if (node.IsTerminating)
             return;
 
-        var endsLastMajority = _lastMajority.NoteExit(node.Name);
-        if (endsLastMajority || !_stays.MayExit(node.Name))
-            _wrongStops.Add((node.Name, node.Starts));
+        var earlierExits = _exited.Count(node.Name.Equals);
+        var isExpected = _plan.Expect.Any(each => each.Exited?.Count(node.Name.Equals) > earlierExits);
+        var mayStop = isExpected || (!_lastMajority.NoteExit(node.Name) && _stays.MayExit(node.Name));
+        var isReplica = _latest?.Nodes.Any(each => node.Name.Equals(each.Name, StringComparison.Ordinal) && _latest.IsReplica(each)) is true;
+        _stops[(node.Name, node.Starts)] = (isDowned, IsWrong: !mayStop && (isDowned || isReplica));
     }
 
-    /// <summary>Checks a node that has shut down although it was not asked to.</summary>
-    public void CheckExit(SimulatedNode node, int code, string lastLine)
+    /// <summary>Checks a node that starts an actor system. If its process has had one before, that one has now ended.</summary>
+    public void NoteStart(SimulatedNode node)
     {
-        _exited.Add(node.Name);
-        if (_wrongStops.Remove((node.Name, node.Starts)))
-            _monitor.Report(MajorityStaysRule.Check, node.Name, $"stayed in the majority, but exited. Its log ends with: {lastLine}");
+        if (!_stops.Remove((node.Name, node.Starts), out var stop))
+            return;
 
-        // A supervisor may not restart a node that reports success.
-        if ((byte)code != byte.MaxValue)
-            _monitor.Report(MajorityStaysRule.Check, node.Name, $"was downed, but exited with code {code} instead of 255");
+        if (stop.IsDowned)
+        {
+            _exited.Add(node.Name);
+            _monitor.Faults.Begin(Exemption.Downed, node.Name).Dispose();
+        }
+
+        if (stop.IsWrong && !_monitor.Faults.Waives(Exemption.FailedStorage, node.Name))
+            _monitor.Report(MajorityStaysRule.Check, node.Name, "stayed in the majority, but restarted itself");
     }
 
     /// <summary>A submission would bypass broken routing. A lookup must reach the owner.</summary>
@@ -128,11 +137,12 @@ internal sealed class FailoverMonitor
         {
             await MachineFaults.SleepAsync(IntervalSeconds);
             var sample = _sampler.Take(Now);
+            _latest = sample;
             _history.Observe(sample);
             _stays.Observe(sample);
             _lastMajority.Observe(sample);
             NoteMajorities(sample);
-            CheckRestarts(sample);
+            CheckReturns(sample);
             CheckOwners(sample);
         }
     }
@@ -150,15 +160,20 @@ internal sealed class FailoverMonitor
         _shardDeadline = isFailover ? sample.At + SingleOwnerRule.BoundSeconds : null;
     }
 
-    /// <summary>A replica that restarts inside its process stops voting just as if it had exited.</summary>
-    private void CheckRestarts(ClusterSample sample)
+    private void CheckReturns(ClusterSample sample)
     {
-        foreach (var node in sample.Nodes)
-        {
-            var hasRestarted = _wrongStops.Remove((node.Name, node.Start));
-            if (hasRestarted && sample.IsReplica(node) && !_monitor.Faults.Waives(Exemption.FailedStorage, node.Name))
-                _monitor.Report(MajorityStaysRule.Check, node.Name, "stayed in the majority, but restarted itself");
-        }
+        var processes = _sampler.Processes();
+        var running = _nodes.Where(node => node.Machine.IsRunning).ToList();
+        var hasFault = sample.BrokenLinks.Count > 0 || sample.Stalled.Count > 0 || running.Exists(node => node.IsTerminating);
+        var hasMajority = 2 * running.Count(node => !node.IsSpare) > _plan.Replicas;
+        var hasDeadMember = sample.Members.Except(running.Select(node => node.Name), StringComparer.Ordinal).Any();
+        var isCalm = hasMajority && !hasFault && !hasDeadMember && !Array.Exists(ReturnWaivers, each => _monitor.Faults.Waives(each));
+
+        var returns = _returns.Returns;
+        if (_returns.Observe(sample.At, isCalm, processes) is { } violation)
+            _monitor.Report(ReturnRule.Check, violation);
+        if (_returns.Returns > returns)
+            _monitor.Checks.Add(ReturnRule.Check);
     }
 
     private void CheckOwners(ClusterSample sample)

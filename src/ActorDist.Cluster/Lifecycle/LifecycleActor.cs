@@ -1,0 +1,191 @@
+using ActorDist.Cluster.AkkaBindings;
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Joining;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Lifecycle;
+using ActorDist.Core.Membership;
+using ActorDist.Management.Membership;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.Configuration;
+using Akka.Event;
+using Akka.Remote;
+using static ActorDist.Cluster.Lifecycle.NodeViewReader;
+using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;
+using static ActorDist.Core.Lifecycle.LifecycleInput;
+
+namespace ActorDist.Cluster.Lifecycle;
+
+/// <summary>
+/// Runs the <see cref="NodeLifecycle"/>. No other actor joins or stops its own node: a check publishes a <see cref="LifecycleInput"/> on the
+/// event stream instead.
+/// </summary>
+internal sealed class LifecycleActor : ReceiveActor, IWithTimers
+{
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
+    public const string Name = Downing.Recipient;
+
+    private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
+    private readonly ILoggingAdapter _log = Context.GetLogger();
+    private readonly CancellationTokenSource _stopped = new();
+    private readonly JoinPlan _plan;
+    private readonly NodeViewReader _reader;
+    private readonly Action<Exception> _endNode;
+    private readonly NodeLifecycle _lifecycle;
+
+    public LifecycleActor(JoinPlan plan, NodeViewReader reader, Action<Exception> endNode)
+    {
+        _plan = plan;
+        _reader = reader;
+        _endNode = endNode;
+        _lifecycle = new NodeLifecycle(plan.OptionsFor(_cluster), Environment.TickCount64);
+        Receive<ShutdownBegan>(shutdown =>
+        {
+            Handle(shutdown);
+            Sender.Tell(Akka.Done.Instance);
+        });
+        Receive<LifecycleInput>(Handle);
+        Receive<Here>(here => Handle(new Reported(new MemberKey(Sender.Path.Address.ToString(), here.Uid), here.Report)));
+        Receive<ActorIdentity>(reply => Handle(new Identified(new NodeAddress((string)reply.MessageId), reply.Subject is not null)));
+        Receive<string>(Downing.NoticeFor(_cluster.SelfUniqueAddress).Equals, _ => Handle(new Dismissed()));
+        Receive<ThisActorSystemQuarantinedEvent>(by => Handle(new QuarantinedBy(AddressOf(by.RemoteAddress))));
+        Receive<AssociationErrorEvent>(error => Handle(
+            new ConnectionFailed(AddressOf(error.RemoteAddress), error.Cause.Message, RemoteEndpoints.HasReachedQuarantinedPeer(error))));
+        Receive<ClusterEvent.IMemberEvent>(OnMemberEvent);
+        Receive<HurryShutdown>(_ => OnHurryShutdown());
+    }
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    /// <param name="plan">How the node joins.</param>
+    /// <param name="reader">Reads the node's state.</param>
+    /// <param name="endNode">Ends the node's host. With a <see cref="StartAgainException"/>, the process starts a new one.</param>
+    public static Props Props(JoinPlan plan, NodeViewReader reader, Action<Exception> endNode) =>
+        Akka.Actor.Props.Create(() => new LifecycleActor(plan, reader, endNode)).WithDeploy(Deploy.Local);
+
+    protected override void PreStart()
+    {
+        _cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.IMemberEvent));
+        Context.System.EventStream.Subscribe<ThisActorSystemQuarantinedEvent>(Self);
+        Context.System.EventStream.Subscribe<AssociationErrorEvent>(Self);
+        Self.Tell(new Tick());
+    }
+
+    protected override void PostStop()
+    {
+        _cluster.Unsubscribe(Self);
+        _stopped.Cancel();
+        _stopped.Dispose();
+    }
+
+    private static Address Parse(NodeAddress address) => Address.Parse(address.Text);
+
+    private static ActorSelection Peer(NodeAddress address) => Context.ActorSelection($"{address.Text}/user/{Name}");
+
+    private void Handle(LifecycleInput input)
+    {
+        var view = _reader.Read(_cluster);
+        var outputs = _lifecycle.Handle(input, view);
+        LifecycleBoard.Get(Context.System).Status = _lifecycle.Status;
+        foreach (var output in outputs)
+            CarryOut(output);
+        if (_lifecycle.WakeAt is { } at)
+            Timers.StartSingleTimer(nameof(Tick), new Tick(), TimeSpan.FromMilliseconds(Math.Max(0, at - view.Now)));
+    }
+
+    private void CarryOut(LifecycleOutput output)
+    {
+        switch (output)
+        {
+            case LifecycleOutput.Send send:
+                Peer(send.To).Tell(new Here(send.Report, _cluster.SelfUniqueAddress.Uid));
+                break;
+            case LifecycleOutput.Identify identify:
+                Peer(identify.Peer).Tell(new Identify(identify.Peer.Text));
+                break;
+            case LifecycleOutput.Discover:
+                _ = _plan.Search!.RunAsync(_cluster.SelfAddress, _stopped.Token)
+                    .PipeTo(Self, failure: error => new DiscoveryFailed(error.GetBaseException().Message));
+                break;
+            case LifecycleOutput.Join join:
+                _cluster.JoinSeedNodes(join.Through.Select(Parse));
+                break;
+            case LifecycleOutput.RepeatJoin repeat:
+                RepeatJoin(repeat.Member);
+                break;
+            case LifecycleOutput.AbandonJoin:
+                AkkaJoin.Abandon(_cluster);
+                break;
+            case LifecycleOutput.Form:
+                _cluster.Join(_cluster.SelfAddress);
+                break;
+            case LifecycleOutput.Leave:
+                _cluster.Leave(_cluster.SelfAddress);
+                break;
+            case LifecycleOutput.DownSelf down:
+                _cluster.Down(_cluster.SelfAddress);
+                if (down.AtOnce)
+                    Timers.StartPeriodicTimer(nameof(HurryShutdown), new HurryShutdown(), TimeSpan.FromMilliseconds(50));
+                break;
+            case LifecycleOutput.Restart restart:
+                _endNode(new StartAgainException(restart.Reason));
+                break;
+            case LifecycleOutput.Exit exit:
+                _endNode(new ConfigurationException(exit.Reason));
+                break;
+            case LifecycleOutput.SavePeers save:
+                Save(save.Addresses, save.Keep);
+                break;
+            case LifecycleOutput.Log log:
+                _log.Log(log.IsError ? LogLevel.ErrorLevel : LogLevel.InfoLevel, cause: null, "{0}", log.Text);
+                break;
+        }
+    }
+
+    private void OnMemberEvent(ClusterEvent.IMemberEvent change)
+    {
+        Handle(new MemberChanged(Describe(change.Member)));
+        if (change is ClusterEvent.MemberUp && _cluster.SelectsByRole())
+            Save(new Dictionary<ReplicaId, NodeAddress>(), keep: null);
+    }
+
+    /// <summary>
+    /// Akka's wait for the minority to see the Down status would shorten the safety margin. This polls, because the shutdown reads the
+    /// cluster's state, which lags the event.
+    /// </summary>
+    private void OnHurryShutdown()
+    {
+        if (_cluster.SelfMember.Status is not MemberStatus.Down)
+            return;
+
+        _ = CoordinatedShutdown.Get(Context.System).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
+
+        // The shutdown waits for the cluster daemon, which stops only after one or more leader steps. Requests fail meanwhile.
+        if (_plan.HurriesLeader)
+            Context.ActorSelection(AkkaPaths.ClusterDaemon).Tell(AkkaTicks.LeaderActions);
+    }
+
+    private void RepeatJoin(NodeAddress member)
+    {
+        _log.Info("The node is still joining, so it repeats its request to {Member}", member.Text);
+        var daemon = Context.ActorSelection($"{member.Text}{AkkaPaths.ClusterDaemon}");
+        if (AkkaInternals.Check("Repeating a join", () => daemon.Tell(AkkaJoin.RequestOf(_cluster), ActorRefs.NoSender)) is { } error)
+            _log.Warning("{Error} Until then, the node restarts if no member has learned of its join", error);
+    }
+
+    private void Save(IReadOnlyDictionary<ReplicaId, NodeAddress> addresses, IReadOnlySet<ReplicaId>? keep)
+    {
+        try
+        {
+            _reader.Peers.Note(addresses.ToDictionary(peer => peer.Key, peer => Parse(peer.Value)), disk => keep?.Contains(disk) ?? true);
+            _reader.Plain.Note(_cluster, _reader.Directory, _plan.Seeds);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The seeds remain as a fallback, and a full disk is reported elsewhere.
+            _log.Debug("Could not save the peer addresses: {Error}", e.Message);
+        }
+    }
+
+    private sealed record HurryShutdown;
+}

@@ -1,0 +1,67 @@
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Registers.OldCopies;
+using ActorDist.Cluster.Registers.Rejoining;
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
+using ActorDist.Core.Lifecycle;
+using ActorDist.Management.Membership;
+using Akka;
+using Akka.Actor;
+using Akka.Cluster.Hosting;
+using Akka.Hosting;
+
+namespace ActorDist.Cluster.Lifecycle;
+
+internal static class LifecycleHosting
+{
+    /// <summary>
+    /// Lets a node of its own join a cluster. Akka gets the seeds only if the disk is empty, because a first seed forms a new cluster if no
+    /// other seed answers in time.
+    /// </summary>
+    public static AkkaConfigurationBuilder AddJoining(this AkkaConfigurationBuilder akka, JoinPlan plan, params string[] roles)
+    {
+        var usesSeeds = plan is { HasData: false, Search: null };
+        akka.WithClustering(new ClusterOptions { Roles = roles, SeedNodes = usesSeeds ? [.. plan.Seeds.Select(seed => $"{seed}")] : null });
+        if (!usesSeeds)
+        {
+            var advice = plan.Search is null ? JoinAdvice.OfReplica(plan.Seeds) : JoinAdvice.OfDiscovery;
+            akka.AddHocon("akka.cluster.seed-nodes = []", HoconAddMode.Prepend).WithActors((system, _) => advice.UseFor(system));
+        }
+
+        // The lifecycle retries long before this timeout, so a discovered node never forms a cluster just because the others are silent.
+        if (plan.Search is not null || plan.SeedRetry is not null)
+            akka.AddHocon("akka.cluster.seed-node-timeout = 10m", HoconAddMode.Prepend);
+        return akka;
+    }
+
+    /// <summary>Starts the lifecycle of a node with registers. Call it before any check that reports to it.</summary>
+    public static AkkaConfigurationBuilder AddLifecycle(this AkkaConfigurationBuilder akka, JoinPlan plan) =>
+        akka.WithActors((system, _, services) =>
+        {
+            var engine = services.GetService<ReplicaEngine>()!;
+            var options = services.GetService<EngineOptions>()!;
+            var plain = new PlainMembers(services.GetService<NodeDisk>()!.Directory.Path);
+            var reader = new NodeViewReader(services.GetService<NodeDirectory>()!, services.GetService<PeersFile>()!, plain, ReadReplica);
+            Start(system, plan, reader, options.OnFatal);
+
+            (Standing, bool) ReadReplica()
+            {
+                var replica = engine.Replica;
+                var standing = new Standing(options.Node, engine.Cluster, replica?.Configuration ?? Configuration.None);
+                return (standing, replica is null && standing.Cluster is not null);
+            }
+        });
+
+    internal static void Start(ActorSystem system, JoinPlan plan, NodeViewReader reader, Action<Exception> endNode)
+    {
+        var lifecycle = system.ActorOf(LifecycleActor.Props(plan, reader, endNode), LifecycleActor.Name);
+        system.EventStream.Subscribe(lifecycle, typeof(LifecycleInput));
+        if (plan.IsEmbedded)
+            return;
+
+        var shutdown = CoordinatedShutdown.Get(system);
+        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "decide-on-restart", () =>
+            lifecycle.Ask<Done>(new LifecycleInput.ShutdownBegan(shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)));
+    }
+}

@@ -1,0 +1,72 @@
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Evidence;
+using ActorDist.Cluster.Registers.Rejoining;
+using ActorDist.Cluster.Replicas;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
+using ActorDist.Core.Lifecycle;
+using Akka.Actor;
+using Akka.Cluster;
+using Member = Akka.Cluster.Member;
+
+namespace ActorDist.Cluster.Lifecycle;
+
+/// <summary>Collects a <see cref="NodeView"/> from Akka, the replica and the saved addresses.</summary>
+/// <param name="Directory">The members' disks.</param>
+/// <param name="Peers">The peers' last known addresses.</param>
+/// <param name="Plain">The members that do not run ActorDist.</param>
+/// <param name="ReadReplica">Returns the replica's state, and whether it is still loading that.</param>
+internal sealed record NodeViewReader(
+    NodeDirectory Directory, PeersFile Peers, PlainMembers Plain, Func<(Standing Standing, bool IsLoading)> ReadReplica)
+{
+    public static NodeAddress AddressOf(Address address) => new(address.ToString());
+
+    public static SeenMember Describe(Member member) => new(EvidenceActor.KeyOf(member.UniqueAddress), StatusOf(member));
+
+    public NodeView Read(Akka.Cluster.Cluster cluster)
+    {
+        var state = cluster.State;
+        var replica = ReadReplica();
+        var members = state.Members.ToDictionary(member => member.UniqueAddress, member => Describe(member) with
+        {
+            IsHeard = cluster.FailureDetector.IsAvailable(member.Address),
+            RunsActorDist = cluster.IsParticipant(member, Directory),
+        });
+        var addresses = members.Values.Select(member => member.Address).ToHashSet();
+
+        // A replica serves while it is still joining, so it can complete the majority.
+        var heard = members.Where(member => member.Value is { IsStaying: true, IsHeard: true }).Select(member => member.Key);
+        return new NodeView(Environment.TickCount64, replica.Standing, StatusOf(cluster.SelfMember), [.. members.Values])
+        {
+            IsLoading = replica.IsLoading,
+            Announced = ByDisk(Directory.Nodes),
+            MemberDisks = ByDisk(Directory.Nodes.Where(node => addresses.Contains(new NodeAddress(node.Address)))).Keys,
+            SavedPeers = [.. Peers.Of(cluster.SelfAddress).Select(AddressOf)],
+            PlainMembers = [.. Plain.Addresses.Except([cluster.SelfAddress]).Select(AddressOf)],
+            HearsMajority = ReplicaMembership.Get(cluster.System).Current?.IsMajority(heard) is true,
+            IsIgnored = IsIgnored(cluster, state),
+        };
+    }
+
+    private static Dictionary<ReplicaId, NodeAddress> ByDisk(IEnumerable<NodeDescription> nodes) =>
+        ReplicaNodes.ByDisk(nodes).ToDictionary(node => node.Key, node => new NodeAddress(node.Value.Address));
+
+    private static AkkaStatus StatusOf(Member member) => member.Status switch
+    {
+        MemberStatus.Joining => AkkaStatus.Joining,
+        MemberStatus.WeaklyUp => AkkaStatus.WeaklyUp,
+        MemberStatus.Up => AkkaStatus.Up,
+        MemberStatus.Leaving or MemberStatus.Exiting => AkkaStatus.Leaving,
+        MemberStatus.Down => AkkaStatus.Down,
+        _ => AkkaStatus.Removed,
+    };
+
+    private static bool IsIgnored(Akka.Cluster.Cluster cluster, ClusterEvent.CurrentClusterState state)
+    {
+        var detector = cluster.FailureDetector;
+        var answering = state.Members.Where(member => member.Status is MemberStatus.Up).Select(member => member.Address)
+            .Where(address => detector.IsMonitoring(address) && detector.IsAvailable(address)).ToList();
+        var isJoining = cluster.SelfMember.Status is MemberStatus.Joining or MemberStatus.WeaklyUp;
+        return isJoining && answering.Count > 0 && !state.SeenBy.Overlaps(answering);
+    }
+}

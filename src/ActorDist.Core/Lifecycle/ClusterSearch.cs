@@ -1,0 +1,296 @@
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Membership;
+using static ActorDist.Core.Lifecycle.LifecycleOutput;
+
+namespace ActorDist.Core.Lifecycle;
+
+/// <summary>
+/// The part of <see cref="NodeLifecycle"/> that exchanges reports with the peers outside this node's Akka cluster. It joins or forms a
+/// cluster as <see cref="Rejoining"/> decides. Times are in milliseconds.
+/// </summary>
+internal sealed class ClusterSearch(
+    LifecycleOptions options, SeedSearch seeds, List<LifecycleOutput> outputs, Action<string> restart, long startedAt)
+{
+    private const long Moment = 20;
+    private const long ShortestPause = 500;
+
+    /// <summary>Bounds the time that a node needs to notice that a partition has healed.</summary>
+    private const long LongestSearchPause = 3_000;
+
+    /// <summary>The pauses of a member with a majority. It backs off further, because the repair of a missing replica may take days.</summary>
+    private const long SettledPause = 5_000, LongestSettledPause = 60_000;
+
+    /// <summary>The time before the node logs a missing link, or joins through members that do not run ActorDist.</summary>
+    private const long StartupGrace = 5_000;
+
+    /// <summary>How long an answer counts as proof of a working link.</summary>
+    private const long AnswerLifetime = 1_000;
+
+    private readonly Rejoining _rejoining = new();
+    private readonly Dictionary<ReplicaId, NodeAddress> _addresses = [];
+    private readonly Dictionary<NodeAddress, PeerReport> _reports = [];
+    private readonly Dictionary<NodeAddress, long> _answeredAt = [];
+    private readonly HashSet<NodeAddress> _plainPeers = [];
+    private readonly long _startedAt = startedAt;
+    private HashSet<NodeAddress> _missing = [];
+    private long _pause = ShortestPause;
+    private long? _heardAt;
+    private long? _servingHeardAt;
+    private string? _loggedWait;
+
+    /// <summary>Akka reports a new cluster later, and the node must not join another one meanwhile.</summary>
+    private bool _hasFormed;
+
+    public JoinAttempts Attempts { get; } = new(options.Address, outputs);
+
+    public long DueAt { get; private set; } = startedAt;
+
+    /// <summary>The state of a node with data that is in no cluster, and what it waits for.</summary>
+    public (LifecycleState State, string Awaited)? Wait { get; private set; }
+
+    public string? Conflict { get; private set; }
+
+    public string? Existing { get; private set; }
+
+    /// <summary>Sends a round of reports, and plans the next one.</summary>
+    public void Step(NodeView view)
+    {
+        if (view.IsLoading)
+        {
+            DueAt = view.Now + Moment;
+            return;
+        }
+
+        _rejoining.HasSilentPeers = Known(view, isSettled: false).Except(view.PlainMembers).Except(_addresses.Values).Any();
+        var step = Decide(view);
+        if (step.Begin)
+        {
+            // Form the cluster first, so that the reports show this node as a member.
+            Follow(step, view);
+            step = Decide(view);
+        }
+
+        if (!step.SearchesAlone)
+        {
+            var disks = Together(view).Union(view.Standing.Configuration.Members.Select(member => member.Id));
+            outputs.Add(new SavePeers(view.Announced, Keep: disks.Except([view.Standing.Self.Id]).ToHashSet()));
+        }
+
+        var missing = FindMissing(step, view);
+        // Skip a peer that has only just left. If it accepts a connection while stopping and never answers, this node cannot reach its next
+        // incarnation for 15 s.
+        foreach (var peer in missing.Where(peer => !step.IsSettled || _missing.Contains(peer)))
+        {
+            var mayBePlain = options.AllowsPlainMembers && !view.SavedPeers.Contains(peer);
+            outputs.Add(mayBePlain ? new Identify(peer) : new Send(peer, ReportOf(step, wantsAnswer: true, view)));
+        }
+
+        _pause = NextPause(step, missing, view);
+        _missing = missing;
+        DueAt = view.Now + _pause;
+        NoteOtherClusters(view);
+        Follow(step, view);
+    }
+
+    public void Hear(MemberKey sender, PeerReport report, NodeView view)
+    {
+        var peer = new NodeAddress(sender.Address);
+        var disk = report.Whereabouts.Standing.Self.Id;
+        _addresses[disk] = peer;
+        _reports[peer] = report;
+        if (!report.WantsAnswer)
+            _answeredAt[peer] = view.Now;
+        if (report.MustReach.Count > 0 && view.Members.Count == 0)
+            _servingHeardAt = view.Now;
+        if (seeds.Seeds.Contains(peer))
+            _rejoining.AddSeed(disk);
+        Attempts.RepeatIfOverdue(sender, view);
+
+        var isNews = _rejoining.Hear(report.Whereabouts, view.Now);
+        var step = Decide(view);
+        NoteOtherClusters(view);
+        if (report.WantsAnswer)
+            outputs.Add(new Send(peer, ReportOf(step, wantsAnswer: false, view)));
+        if (Together(view).Contains(disk))
+            return;
+
+        _heardAt = view.Now;
+        if (isNews || step.Begin)
+            DueAt = view.Now + Moment;
+        else
+            Follow(step, view);
+    }
+
+    public void Identified(NodeAddress peer, bool runsActorDist, NodeView view)
+    {
+        if (runsActorDist)
+            outputs.Add(new Send(peer, ReportOf(Decide(view), wantsAnswer: true, view)));
+        else if (options.AllowsPlainMembers)
+            _plainPeers.Add(peer);
+    }
+
+    /// <summary>Whether a peer belongs to this node's cluster, as far as the node knows.</summary>
+    public bool Knows(NodeAddress peer, NodeView view) => view.MemberAt(peer) is not null || Known(view, isSettled: false).Contains(peer);
+
+    private bool IsMember(NodeView view) => _hasFormed || view.Status is not (AkkaStatus.Removed or AkkaStatus.Down);
+
+    private RejoiningStep Decide(NodeView view) => _rejoining.Look(view.Standing, IsMember(view), Together(view), view.Now);
+
+    /// <summary>The disks in this node's Akka cluster. A member may have reported before it has announced its disk.</summary>
+    private HashSet<ReplicaId> Together(NodeView view) =>
+        IsMember(view) ? [.. view.MemberDisks, .. _addresses.Keys.Where(disk => view.MemberAt(_addresses[disk]) is not null)] : [];
+
+    /// <summary>A member with a majority needs no seeds. A node in no cluster adds the members that joined while it was away.</summary>
+    private IEnumerable<NodeAddress> Known(NodeView view, bool isSettled)
+    {
+        if (isSettled)
+            return view.SavedPeers;
+
+        var named = _reports.Values.Where(_ => view.Members.Count == 0).SelectMany(report => report.MustReach);
+        return view.SavedPeers.Union(seeds.Seeds).Union(named).Except([options.Address]);
+    }
+
+    private HashSet<NodeAddress> FindMissing(RejoiningStep step, NodeView view)
+    {
+        // If the bootstrap left some seeds out, they may be running another cluster. So a member keeps asking them in the first epoch.
+        var known = Known(view, step.IsSettled && view.Standing.Configuration.Epoch > 1);
+        var missing = known.Where(peer => view.MemberAt(peer) is null).ToHashSet();
+
+        // A renamed member may still be reachable by its old name. Akka breaks the working connection whenever that name is dialled.
+        var together = Together(view);
+        if (step.IsSettled)
+            missing.ExceptWith(_reports.Keys.Where(peer => together.Contains(_reports[peer].Whereabouts.Standing.Self.Id)));
+        return missing;
+    }
+
+    private long NextPause(RejoiningStep step, HashSet<NodeAddress> missing, NodeView view)
+    {
+        var missesSamePeers = missing.Count > 0 && missing.SetEquals(_missing);
+        if (step.IsSettled)
+            return missesSamePeers ? Math.Min(2 * _pause, LongestSettledPause) : SettledPause;
+
+        // Be quick during the bootstrap, so that the peers' addresses are saved even if the node is killed right afterwards.
+        var isBootstrapping = IsMember(view) && view.Standing.Configuration.Epoch == 0;
+        if (isBootstrapping || step.SearchesAlone || view.Now - _heardAt < Rejoining.Fresh)
+            return ShortestPause;
+        return Math.Min(2 * _pause, LongestSearchPause);
+    }
+
+    /// <summary>
+    /// A serving cluster names the members that a newcomer must reach. One without a majority needs any newcomer. A node that has just joined
+    /// cannot count the replicas yet, so it relies on the members that let it in.
+    /// </summary>
+    private PeerReport ReportOf(RejoiningStep step, bool wantsAnswer, NodeView view)
+    {
+        var isServing = view.HearsMajority || view.Now - _servingHeardAt <= Rejoining.Fresh;
+        var heard = view.Members.Where(member => member is { IsStaying: true, IsHeard: true, RunsActorDist: true });
+        var mustReach = options.RequiresAllLinks && isServing ? heard : [];
+        return new PeerReport(step.Says, wantsAnswer, [.. mustReach.Select(member => member.Address)]);
+    }
+
+    private void Follow(RejoiningStep step, NodeView view)
+    {
+        if (step.StartAgain is not null && view.PlainMembers.Count > 0 && view.Members.Count == 0)
+        {
+            // The other replicas have joined the plain members. This node is in no cluster yet, so it can follow them without a restart.
+            _hasFormed = false;
+        }
+        else if (step.StartAgain is { } reason)
+        {
+            outputs.Add(new SavePeers(new Dictionary<ReplicaId, NodeAddress>(_addresses), Keep: null));
+            restart(reason);
+        }
+        else if (step.Waits is { } awaited)
+        {
+            AwaitMajority(awaited, view);
+        }
+        else if (step.Join is { } disk)
+        {
+            JoinThrough(_addresses[disk], view);
+        }
+        else if (step.Begin)
+        {
+            FormCluster(view);
+        }
+    }
+
+    /// <summary>An application's node joins its plain members even without a majority of the replicas.</summary>
+    private void AwaitMajority(string awaited, NodeView view)
+    {
+        Await(LifecycleState.AwaitingMajority, awaited, logs: true);
+        if (view.Now - _startedAt <= StartupGrace)
+            return;
+
+        List<NodeAddress> plain = [.. _plainPeers.Except(_addresses.Values)];
+        if (plain.Count > 0)
+            Attempts.Start("Trying to join through the known peers that do not run ActorDist", new Join(plain), view);
+        else
+            Attempts.AbandonIfTimedOut(view);
+    }
+
+    /// <summary>
+    /// Akka admits a node that reaches any one member. Behind a broken link, it would take shards that some members cannot reach, and be
+    /// downed again. So it waits until every member has answered.
+    /// </summary>
+    private void JoinThrough(NodeAddress member, NodeView view)
+    {
+        var report = _reports[member];
+        var silent = report.MustReach.Except([options.Address]).Where(peer => !HasAnswered(peer)).ToList();
+        if (silent.Count > 0)
+        {
+            var awaited = $"a connection to {string.Join(", ", silent)}, because a node must reach every member before it joins";
+            Await(LifecycleState.AwaitingLinks, awaited, logs: view.Now - _startedAt > StartupGrace);
+            Attempts.AbandonIfTimedOut(view);
+            return;
+        }
+
+        // A member without a majority may itself be waiting to join the plain members.
+        var plain = report.Whereabouts.HasMajority ? [] : view.PlainMembers;
+        Await(LifecycleState.Joining, $"{member} to admit it", logs: false);
+        Attempts.Start("The node is rejoining its cluster", new Join([member, .. plain]), view);
+
+        bool HasAnswered(NodeAddress peer) => _answeredAt.TryGetValue(peer, out var at) && view.Now - at <= AnswerLifetime;
+    }
+
+    private void FormCluster(NodeView view)
+    {
+        _hasFormed = true;
+        Await(LifecycleState.Joining, "the new cluster to form", logs: false);
+        if (view.PlainMembers.Count == 0)
+        {
+            const string Description = "No running cluster was found, and a majority of the replicas is present. This node re-forms the "
+                + "cluster for the others to join";
+            Attempts.Start(Description, new Form(), view);
+            return;
+        }
+
+        // The first address forms a cluster if no other answers. If the first seed is a plain member, that must be the one.
+        var isFirstSeedPlain = options.Seeds is [var first, ..] && view.PlainMembers.Contains(first);
+        var through = isFirstSeedPlain ? view.PlainMembers : [options.Address, .. view.PlainMembers];
+        Attempts.Start($"The node is rejoining through {string.Join(", ", view.PlainMembers)}", new Join(through), view);
+    }
+
+    private void Await(LifecycleState state, string awaited, bool logs)
+    {
+        Wait = (state, awaited);
+        if (!logs || string.Equals(awaited, _loggedWait, StringComparison.Ordinal))
+            return;
+
+        _loggedWait = awaited;
+        outputs.Add(new Log($"The node's disk belongs to an existing cluster, so it will not bootstrap a new one. Waiting for {awaited}"));
+    }
+
+    /// <summary>A conflict stays until the next restart, because the other cluster may be unreachable but still running.</summary>
+    private void NoteOtherClusters(NodeView view)
+    {
+        Existing = _rejoining.FindExisting(view.Standing, view.Now)?.Self.Name;
+        if (Conflict is not null || _rejoining.FindConflict(view.Standing, view.Now, Together(view)) is not { } other)
+            return;
+
+        Conflict = $"Two clusters are running: this node is in a new one ({view.Standing.Configuration}), and {other.Self.Name} is in "
+            + $"another ({other.Configuration}). This node rejects writes. If the new cluster is a mistake, save its data and stop all of "
+            + "its nodes. Then start them with empty data directories and actordist.node.join-only = on. Otherwise stop the other cluster "
+            + "for good, and restart this node.";
+        outputs.Add(new Log(Conflict, IsError: true));
+    }
+}

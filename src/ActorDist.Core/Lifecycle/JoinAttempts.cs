@@ -1,0 +1,69 @@
+using ActorDist.Core.Membership;
+using static ActorDist.Core.Lifecycle.LifecycleOutput;
+
+namespace ActorDist.Core.Lifecycle;
+
+/// <summary>
+/// The part of <see cref="NodeLifecycle"/> that gives each attempt to rejoin time to succeed, and then repeats or abandons it. If the member
+/// that admitted the node crashes before it gossips, the others ignore the node. So a node that stays Joining asks them too.
+/// </summary>
+internal sealed class JoinAttempts(NodeAddress self, List<LifecycleOutput> outputs)
+{
+    private const long Timeout = 5_000;
+    private const long UsualJoinTime = 2_000;
+
+    private readonly HashSet<MemberKey> _repeatedTo = [];
+    private string? _description;
+    private long? _startedAt;
+    private long? _askedAt;
+
+    /// <summary>Starts an attempt, unless one with the same description is still under way.</summary>
+    public void Start(string description, LifecycleOutput join, NodeView view)
+    {
+        var isSame = string.Equals(description, _description, StringComparison.Ordinal);
+        if (isSame && view.Now - _startedAt < Timeout)
+            return;
+
+        _description = description;
+        _startedAt = view.Now;
+        if (!isSame)
+            outputs.Add(new Log(description));
+        outputs.Add(join);
+    }
+
+    /// <summary>Akka would repeat the join although a link has broken since.</summary>
+    public void AbandonIfTimedOut(NodeView view)
+    {
+        if (_description is null || view.Now - _startedAt < Timeout)
+            return;
+
+        _description = null;
+        outputs.Add(new Log("The attempt to join has timed out. The node abandons it, and waits before the next one"));
+        outputs.Add(new AbandonJoin());
+    }
+
+    /// <summary>Asks the members for a report, which shows the process that now runs at their address.</summary>
+    public void AskMembersIfOverdue(NodeView view)
+    {
+        if (!IsOverdue(view) || view.Now - _askedAt < UsualJoinTime)
+            return;
+
+        _askedAt = view.Now;
+        _repeatedTo.Clear();
+        var others = view.Members.Where(member => member is { IsStaying: true, IsHeard: true } && member.Address != self);
+        outputs.AddRange(others.Select(member => new Identify(member.Address)));
+    }
+
+    /// <summary>
+    /// Repeats the join to a process that has just reported, once per round. It must be a member: a later process at that address may be in
+    /// another cluster. It must also be staying: a removed member may have admitted this node and downed the others in its gossip.
+    /// </summary>
+    public void RepeatIfOverdue(MemberKey sender, NodeView view)
+    {
+        var isStayingMember = view.Members.Any(member => member.Key == sender && member.IsStaying);
+        if (IsOverdue(view) && isStayingMember && _repeatedTo.Add(sender))
+            outputs.Add(new RepeatJoin(new NodeAddress(sender.Address)));
+    }
+
+    private bool IsOverdue(NodeView view) => view.Status is AkkaStatus.Joining && view.Now - _startedAt >= UsualJoinTime;
+}

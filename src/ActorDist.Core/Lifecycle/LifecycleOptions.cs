@@ -1,0 +1,28 @@
+using ActorDist.Core.Membership;
+
+namespace ActorDist.Core.Lifecycle;
+
+/// <param name="Self">This process.</param>
+/// <param name="Seeds">The addresses of the seed nodes, in order.</param>
+internal sealed record LifecycleOptions(MemberKey Self, IReadOnlyList<NodeAddress> Seeds)
+{
+    public NodeAddress Address => new(Self.Address);
+
+    /// <summary>Whether the node is part of an application. Akka then decides about its first join and its end.</summary>
+    public bool IsEmbedded { get; init; }
+
+    /// <summary>Whether the disk belonged to a cluster at the start. Such a node does not join through seeds or discovery.</summary>
+    public bool HasData { get; init; }
+
+    /// <summary>The milliseconds before the seeds are tried again, or null if Akka does that.</summary>
+    public long? SeedRetry { get; init; }
+
+    /// <summary>The name of the discovery source and its rule, or null if the node has a seed list.</summary>
+    public (string Source, Gathering Rule)? Discovery { get; init; }
+
+    /// <summary>Whether the cluster may have members that do not run ActorDist.</summary>
+    public bool AllowsPlainMembers { get; init; }
+
+    /// <summary>Whether a newcomer must reach every member. Another resolver than ours may tolerate a broken link.</summary>
+    public bool RequiresAllLinks { get; init; }
+}

@@ -1,0 +1,259 @@
+using ActorDist.Core.Membership;
+using static ActorDist.Core.Lifecycle.LifecycleInput;
+using static ActorDist.Core.Lifecycle.LifecycleOutput;
+
+namespace ActorDist.Core.Lifecycle;
+
+/// <summary>
+/// Decides whether a node joins, waits, leaves, restarts or exits. Akka never readmits an actor system that it has removed. So a node that
+/// loses its membership gets a new actor system with a new lifecycle, which waits for its cluster. This class does no I/O.
+/// </summary>
+internal sealed class NodeLifecycle
+{
+    private const long CheckInterval = 500;
+
+    /// <summary>Gossip normally arrives long before this. Checks are counted instead of time, so that a pause does not use them up.</summary>
+    private const int MaxIgnoredChecks = 60;
+
+    private readonly List<LifecycleOutput> _outputs = [];
+
+    /// <summary>The peers that have quarantined this node, with their UIDs as members. Akka may never report that again.</summary>
+    private readonly Dictionary<NodeAddress, long?> _quarantining = [];
+
+    private readonly LifecycleOptions _options;
+    private readonly SeedSearch _seeds;
+    private readonly ClusterSearch _search;
+    private AkkaStatus _own = AkkaStatus.Removed;
+    private long? _checkAt;
+    private int _ignoredChecks;
+    private string? _stopReason;
+    private bool _knowsMembers;
+    private bool _isDowned;
+    private bool _isShuttingDown;
+    private bool _isLeaving;
+    private bool _hasEnded;
+
+    public NodeLifecycle(LifecycleOptions options, long now)
+    {
+        _options = options;
+        _seeds = new SeedSearch(options, _outputs, now);
+        _search = new ClusterSearch(options, _seeds, _outputs, RestartToRejoin, now);
+        _checkAt = now + CheckInterval;
+    }
+
+    public LifecycleStatus Status => Describe() with { Seeds = _seeds.Seeds, Conflict = _search.Conflict, Existing = _search.Existing };
+
+    /// <summary>When the next <see cref="Tick"/> is due, or null if none is.</summary>
+    public long? WakeAt => _stopReason is null ? ((long?[])[_search.DueAt, _seeds.DueAt, _checkAt]).Min() : null;
+
+    public IReadOnlyList<LifecycleOutput> Handle(LifecycleInput input, NodeView view)
+    {
+        _outputs.Clear();
+        switch (input)
+        {
+            case Tick when _stopReason is null:
+                OnTick(view);
+                break;
+            case Reported reported:
+                _search.Hear(reported.From, reported.Report, view);
+                break;
+            case Identified identified:
+                _search.Identified(identified.Peer, identified.RunsActorDist, view);
+                break;
+            case Discovered listing:
+                _seeds.Found(listing, view);
+                break;
+            case DiscoveryFailed failure:
+                _seeds.Conclude(failure.Error, through: [], view);
+                break;
+            case ConnectionFailed failure:
+                OnConnectionFailed(failure);
+                break;
+            case QuarantinedBy quarantine:
+                OnQuarantine(quarantine.Peer, view);
+                break;
+            case MemberChanged change:
+                OnMemberChanged(change.Member);
+                break;
+            case LinkBroken when _isShuttingDown && view.Status is AkkaStatus.Up:
+                // Akka announces a shutdown only after the shard hand-off, which a broken link stalls. The other end must know in time.
+                _outputs.Add(new Leave());
+                break;
+            case LostMajority loss:
+                Down($"{loss.Reason} This node stops its shards, and waits for its cluster.", atOnce: true);
+                break;
+            case DiskStalled stall:
+                // A graceful leave would wait for the hand-off of shards whose entities wait for the disk.
+                Down(stall.Reason, atOnce: false);
+                break;
+            case StoreOutdated store:
+                RestartFor(store.Reason);
+                break;
+            case SettingsRefused refusal:
+                End(new Exit(refusal.Reason), refusal.Reason);
+                break;
+            case Dismissed:
+                _isLeaving = true;
+                break;
+            case ShutdownBegan shutdown:
+                OnShutdown(shutdown.IsDowning);
+                break;
+        }
+
+        // An actor system that is ending still answers its peers, but must not start a join.
+        if (_stopReason is not null)
+            _outputs.RemoveAll(output => output is Join or Form or RepeatJoin);
+        return [.. _outputs];
+    }
+
+    private void OnTick(NodeView view)
+    {
+        if (view.Now >= _seeds.DueAt)
+            _seeds.Step(view);
+        if (view.Now >= _search.DueAt)
+            _search.Step(view);
+        if (view.Now >= _checkAt)
+            Check(view);
+    }
+
+    private void Check(NodeView view)
+    {
+        _search.Attempts.AskMembersIfOverdue(view);
+        _ignoredChecks = view.IsIgnored ? _ignoredChecks + 1 : 0;
+        if (_ignoredChecks >= MaxIgnoredChecks)
+            FailJoin("the members that it reaches never learned of its join");
+
+        // If a later process at the same address has joined, the quarantine has ended with the old one.
+        foreach (var (peer, _) in _quarantining.Where(each => view.MemberAt(each.Key) is { } member && member.Key.Uid != each.Value))
+            _quarantining.Remove(peer);
+        if (_quarantining.Count > 0)
+            YieldIfOutvoted(view);
+
+        var isSettled = view.Status is AkkaStatus.Up && _quarantining.Count == 0;
+        _checkAt = isSettled ? null : view.Now + CheckInterval;
+    }
+
+    /// <summary>
+    /// Akka quarantines a running peer if it accepts a very late connection from the peer's previous process. Among members, the resolver
+    /// ends that. A node that has not joined would wait for ever.
+    /// </summary>
+    private void OnConnectionFailed(ConnectionFailed failure)
+    {
+        _seeds.NoteError(failure.Peer, failure.Error);
+        if (failure.HasQuarantinedPeer && !_knowsMembers)
+            FailJoin($"it has quarantined {failure.Peer}, which is still running");
+    }
+
+    private void OnQuarantine(NodeAddress peer, NodeView view)
+    {
+        if (!_knowsMembers)
+        {
+            // Its Welcome message was lost or late.
+            FailJoin($"{peer} removed it before its join completed");
+        }
+        else if (_search.Knows(peer, view))
+        {
+            _quarantining[peer] = view.MemberAt(peer)?.Key.Uid;
+            _checkAt ??= view.Now + CheckInterval;
+        }
+    }
+
+    /// <summary>
+    /// A quarantine is final, and blocks the reports that would lead this node back. So it yields if the nodes that still accept it are no
+    /// majority. Otherwise it can forget the peers that are no longer members.
+    /// </summary>
+    private void YieldIfOutvoted(NodeView view)
+    {
+        var replicas = view.Standing.Configuration;
+        var accepting = view.Announced.Keys.Where(disk => !_quarantining.ContainsKey(view.Announced[disk])).Append(view.Standing.Self.Id);
+        if (view.Status is not AkkaStatus.Up || Rejoining.IsMajority(replicas, accepting))
+        {
+            foreach (var peer in _quarantining.Keys.Where(peer => view.MemberAt(peer) is null))
+                _quarantining.Remove(peer);
+            return;
+        }
+
+        var cause = $"{_quarantining.Keys.First()} has removed it, and its own side has no majority of the replicas";
+        if (_options.IsEmbedded)
+            RestartToRejoin(cause);
+        else
+            Down($"The node is restarting to rejoin the cluster: {cause}.", atOnce: true);
+    }
+
+    private void OnMemberChanged(SeenMember member)
+    {
+        _knowsMembers = true;
+        if (member.Key == _options.Self)
+        {
+            _own = member.Status;
+            _isDowned |= member.Status is AkkaStatus.Down;
+            _isLeaving |= member.Status is AkkaStatus.Leaving && !_hasEnded;
+        }
+        else if (member.Address == _options.Address && member.IsStaying)
+        {
+            // Two members can admit two processes of one node before they gossip. Akka downs by address, so it cannot remove only one.
+            FailJoin("its previous process was admitted too");
+        }
+    }
+
+    /// <summary>A daemon that stopped without a downing has crashed. The host reports that, and the node exits.</summary>
+    private void OnShutdown(bool isDowning)
+    {
+        _isShuttingDown = true;
+        _isLeaving |= !isDowning && !_hasEnded;
+        if (isDowning && _isDowned)
+            RestartFor(_stopReason ?? "The other members have removed this node, because they could not reach it.");
+    }
+
+    private void Down(string reason, bool atOnce)
+    {
+        if (_isDowned)
+            return;
+
+        _isDowned = true;
+        _stopReason ??= reason;
+        _outputs.Add(new DownSelf(atOnce));
+    }
+
+    /// <summary>Akka would neither admit nor stop a node whose join can never complete.</summary>
+    private void FailJoin(string cause)
+    {
+        if (!_options.IsEmbedded)
+            RestartToRejoin(cause);
+    }
+
+    private void RestartToRejoin(string cause) => RestartFor($"The node is restarting to rejoin the cluster: {cause}.");
+
+    private void RestartFor(string reason)
+    {
+        if (!_isLeaving)
+            End(new Restart(reason), reason);
+    }
+
+    private void End(LifecycleOutput end, string reason)
+    {
+        if (_hasEnded)
+            return;
+
+        _hasEnded = true;
+        _stopReason = reason;
+        _outputs.Add(end);
+    }
+
+    private LifecycleStatus Describe()
+    {
+        if (_isLeaving)
+            return LifecycleStatus.Leaving;
+        if (_stopReason is not null || _isDowned)
+            return new(LifecycleState.Stopping, _stopReason ?? "The node was downed.");
+        if (_own is AkkaStatus.Up)
+            return new(LifecycleState.Member, "The node is a member.");
+        if (_own is not AkkaStatus.Removed)
+            return new(LifecycleState.Joining, $"The member is {_own}, not Up.");
+        if (_search.Wait is not var (state, awaited))
+            return new(LifecycleState.Discovering, _seeds.Describe());
+
+        var contacts = _seeds.Seeds.Count == 0 ? "" : $" Contacting {string.Join(", ", _seeds.DescribeSeeds())}.";
+        return new(state, $"The node has not joined its cluster. Waiting for {awaited}.{contacts}");
+    }
+}

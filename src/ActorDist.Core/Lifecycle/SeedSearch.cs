@@ -1,0 +1,95 @@
+using static ActorDist.Core.Lifecycle.LifecycleOutput;
+
+namespace ActorDist.Core.Lifecycle;
+
+/// <summary>
+/// The part of <see cref="NodeLifecycle"/> that finds peers in the seed list or by discovery, and joins them if the disk is empty. Unlike
+/// Akka it backs off, so it finds a starting seed quickly and does not flood the log during an outage.
+/// </summary>
+internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput> outputs, long startedAt)
+{
+    public const long LongestPause = 5_000;
+
+    private readonly Dictionary<NodeAddress, string> _errors = [];
+    private long _pause = options.SeedRetry ?? 500;
+    private string? _finding;
+    private bool _isJoining;
+
+    public IReadOnlyList<NodeAddress> Seeds { get; private set; } = [.. options.Seeds.Except([options.Address])];
+
+    /// <summary>Null if no step is planned.</summary>
+    public long? DueAt { get; private set; } = options.Discovery is null ? startedAt + options.SeedRetry : startedAt;
+
+    public void Step(NodeView view)
+    {
+        DueAt = null;
+        if (view.Status is not AkkaStatus.Removed)
+            return;
+
+        if (options.Discovery is not null)
+        {
+            outputs.Add(new Discover());
+            return;
+        }
+
+        outputs.Add(new Join(options.Seeds));
+        BackOff(view);
+    }
+
+    public void Found(LifecycleInput.Discovered listing, NodeView view)
+    {
+        if (view.Status is not AkkaStatus.Removed)
+            return;
+
+        var step = options.Discovery!.Value.Rule.Look(listing.Nodes, listing.Silent, TimeSpan.FromMilliseconds(view.Now));
+        NodeAddress[] found = [.. step.Seeds.Select(seed => new NodeAddress(seed))];
+        Seeds = [.. found.Except([options.Address])];
+        if (options.HasData)
+            Conclude($"{Seeds.Count} other nodes were discovered", through: [], view);
+        else
+            Conclude(step.Waits ?? "no other node is in a cluster", found, view);
+    }
+
+    /// <summary>Ends a round of discovery. If an attempt with this node as its first seed kept running, Akka would form a cluster.</summary>
+    public void Conclude(string finding, IReadOnlyList<NodeAddress> through, NodeView view)
+    {
+        if (through.Count > 0)
+            outputs.Add(new Join(through));
+        else if (_isJoining)
+            outputs.Add(new AbandonJoin());
+        _isJoining = through.Count > 0;
+
+        var text = $"{options.Discovery!.Value.Source}: {finding}";
+        if (!string.Equals(text, _finding, StringComparison.Ordinal))
+            outputs.Add(new Log($"Looking for the cluster at {text}"));
+        _finding = text;
+        BackOff(view);
+    }
+
+    public void NoteError(NodeAddress peer, string error)
+    {
+        if (Seeds.Contains(peer))
+            _errors[peer] = $" ({error})";
+    }
+
+    /// <summary>Each seed with its latest connection error.</summary>
+    public IEnumerable<string> DescribeSeeds() => Seeds.Select(seed => $"{seed}{_errors.GetValueOrDefault(seed)}");
+
+    public string Describe()
+    {
+        var waiting = LifecycleStatus.Starting.Reason;
+        if (_finding is not null)
+            return $"{waiting} Discovering peers at {_finding}.";
+        if (Seeds.Count == 0)
+            return waiting;
+
+        return $"{waiting} Waiting for a reply from {string.Join(" or ", DescribeSeeds())}. "
+            + "Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
+    }
+
+    private void BackOff(NodeView view)
+    {
+        _pause = Math.Min(2 * _pause, LongestPause);
+        DueAt = view.Now + _pause;
+    }
+}

@@ -1,0 +1,11 @@
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
+
+namespace ActorDist.Core.Lifecycle;
+
+/// <summary>The report that a node sends to peers outside its Akka cluster.</summary>
+/// <param name="Standing">Its durable state.</param>
+/// <param name="IsMember">Whether it is in an Akka cluster.</param>
+/// <param name="HasMajority">Whether a majority of the replicas is in that cluster, or is waiting with this node.</param>
+/// <param name="Follows">The node that it supports for forming a new Akka cluster, or null.</param>
+internal sealed record Whereabouts(Standing Standing, bool IsMember, bool HasMajority, ReplicaId? Follows);

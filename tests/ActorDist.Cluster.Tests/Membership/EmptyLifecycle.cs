@@ -1,0 +1,22 @@
+using ActorDist.Cluster.Lifecycle;
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Registers.Rejoining;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Tests.Membership;
+
+/// <summary>Runs the lifecycle of a node with an empty disk, in an actor system without stores.</summary>
+internal static class EmptyLifecycle
+{
+    public static void Start(ActorSystem system, JoinPlan plan, Action<Exception>? endNode = null)
+    {
+        var folder = Directory.CreateTempSubdirectory("actordist-lifecycle-");
+        system.RegisterOnTermination(() => folder.Delete(recursive: true));
+        var standing = new Standing(new Member(new ReplicaId(0, (ulong)Random.Shared.NextInt64()), "n1"), Cluster: null, Configuration.None);
+        var peers = PeersFile.Load(folder.FullName);
+        var reader = new NodeViewReader(new NodeDirectory(), peers, new PlainMembers(folder.FullName), () => (standing, false));
+        LifecycleHosting.Start(system, plan, reader, endNode ?? (_ => { }));
+    }
+}
