@@ -44,6 +44,8 @@ internal static class LifecycleHosting
             var plain = new PlainMembers(services.GetService<NodeDisk>()!.Directory.Path);
             var reader = new NodeViewReader(services.GetService<NodeDirectory>()!, services.GetService<PeersFile>()!, plain, ReadReplica);
             Start(system, plan, reader, options.OnFatal);
+            if (!plan.IsEmbedded)
+                SaveMarksWhenDowned(CoordinatedShutdown.Get(system), engine);
 
             (Standing, bool) ReadReplica()
             {
@@ -64,4 +66,13 @@ internal static class LifecycleHosting
         shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "decide-on-restart", () =>
             lifecycle.Ask<Done>(new LifecycleInput.ShutdownBegan(shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)));
     }
+
+    /// <summary>A downed node has no quorum from which to refresh its stale reads. The shutdown does not wait, because the disk may hang.</summary>
+    private static void SaveMarksWhenDowned(CoordinatedShutdown shutdown, ReplicaEngine engine) =>
+        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "save-chosen-marks", () =>
+        {
+            if (shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)
+                _ = engine.CallAsync(static (running, _) => running.Replica?.SaveChosenMarks());
+            return Task.FromResult(Done.Instance);
+        });
 }

@@ -15,6 +15,8 @@ internal sealed class ChosenMarkSaver(IAcceptorStore store, ReplicaOptions optio
     /// </summary>
     private const int BatchSize = 256, BatchInterval = 250;
 
+    private const int FlushSize = 16 * BatchSize;
+
     /// <summary>Saving rewrites the whole record, so a register uses one extra batch slot per this many bytes.</summary>
     private const int BytesPerSlot = 4096;
 
@@ -73,10 +75,22 @@ internal sealed class ChosenMarkSaver(IAcceptorStore store, ReplicaOptions optio
             }
 
             _waiting.Remove(_due.Dequeue());
-            var bytes = Save(store, key, mark.Ballot, out _)?.State.Length ?? 0;
-            slots -= 1 + (bytes / BytesPerSlot);
+            slots -= SlotsOf(Save(store, key, mark.Ballot, out _));
         }
     }
+
+    /// <summary>Saves the waiting marks at once, but only as many as take a moment.</summary>
+    public void Flush()
+    {
+        var slots = store.IsFull ? 0 : FlushSize;
+        while (slots > 0 && _due.TryDequeue(out var key, out _))
+        {
+            _waiting.Remove(key, out var mark);
+            slots -= SlotsOf(Save(store, key, mark.Ballot, out _));
+        }
+    }
+
+    private static int SlotsOf(RegisterRecord? record) => 1 + ((record?.State.Length ?? 0) / BytesPerSlot);
 
     private long DueOf(ChosenMark mark) => mark.At + options.SaveChosenAfter.GetValueOrDefault();
 }
