@@ -234,6 +234,10 @@ internal sealed class TlsTransport : AkkaTransport
     {
         _associations.TryAdd(association, 0);
         association.Start();
+
+        // A handshake may complete after the shutdown has closed the other connections. The process may live on.
+        if (_closing.IsCancellationRequested)
+            _ = association.CloseAsync(TimeSpan.Zero);
         return association;
     }
 

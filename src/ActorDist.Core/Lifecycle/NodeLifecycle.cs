@@ -37,7 +37,7 @@ internal sealed class NodeLifecycle
     {
         _options = options;
         _seeds = new SeedSearch(options, _outputs, now);
-        _search = new ClusterSearch(options, _seeds, _outputs, RestartToRejoin, now);
+        _search = new ClusterSearch(options, _seeds, _outputs, Yield, now);
         _checkAt = now + CheckInterval;
     }
 
@@ -106,6 +106,8 @@ internal sealed class NodeLifecycle
         return [.. _outputs];
     }
 
+    private static string ToRejoin(string cause) => $"The node is restarting to rejoin the cluster: {cause}.";
+
     private void OnTick(NodeView view)
     {
         if (view.Now >= _seeds.DueAt)
@@ -173,11 +175,16 @@ internal sealed class NodeLifecycle
             return;
         }
 
-        var cause = $"{_quarantining.Keys.First()} has removed it, and its own side has no majority of the replicas";
-        if (_options.IsEmbedded)
-            RestartToRejoin(cause);
+        Yield($"{_quarantining.Keys.First()} has removed it, and its own side has no majority of the replicas");
+    }
+
+    /// <summary>Leaves the wrong Akka cluster. A hand-off of its shards would take long, and serve nobody.</summary>
+    private void Yield(string cause)
+    {
+        if (_own is AkkaStatus.Up && !_options.IsEmbedded)
+            Down(ToRejoin(cause), atOnce: true);
         else
-            Down($"The node is restarting to rejoin the cluster: {cause}.", atOnce: true);
+            RestartFor(ToRejoin(cause));
     }
 
     private void OnMemberChanged(SeenMember member)
@@ -219,14 +226,13 @@ internal sealed class NodeLifecycle
     private void FailJoin(string cause)
     {
         if (!_options.IsEmbedded)
-            RestartToRejoin(cause);
+            RestartFor(ToRejoin(cause));
     }
-
-    private void RestartToRejoin(string cause) => RestartFor($"The node is restarting to rejoin the cluster: {cause}.");
 
     private void RestartFor(string reason)
     {
-        if (!_isLeaving)
+        // A node that has downed itself restarts once its shutdown has begun. Earlier, its host would start a graceful leave.
+        if (!_isLeaving && (!_isDowned || _isShuttingDown))
             End(new Restart(reason), reason);
     }
 

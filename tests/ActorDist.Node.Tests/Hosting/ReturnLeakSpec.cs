@@ -23,12 +23,12 @@ public sealed class ReturnLeakSpec
         List<WeakReference> systems = [];
         for (var warmUp = 0; warmUp < 10; warmUp++)
             systems.Add(await ReturnAsync(node));
-        var before = Measure(node);
+        var before = await MeasureAsync(node);
 
         for (var count = 0; count < 100; count++)
             systems.Add(await ReturnAsync(node));
 
-        var after = Measure(node);
+        var after = await MeasureAsync(node);
         TestContext.Current.TestOutputHelper!.WriteLine($"{before}, then {after}");
         // A pending timeout may still refer to one of the latest systems.
         Assert.DoesNotContain(systems.SkipLast(40), system => system.IsAlive);
@@ -39,8 +39,10 @@ public sealed class ReturnLeakSpec
         Assert.InRange(after.Files - before.Files, int.MinValue, 20);
     }
 
-    private static Usage Measure(RunningNode node)
+    private static async Task<Usage> MeasureAsync(RunningNode node)
     {
+        await Task.Delay(25_000);
+        Console.WriteLine("THREADS " + string.Join(", ", Directory.GetDirectories("/proc/self/task").Select(d => File.ReadAllText(d + "/comm").Trim()).CountBy(x => x)));
         var heap = GC.GetTotalMemory(forceFullCollection: true);
         using var process = Process.GetCurrentProcess();
         var files = Directory.GetFiles(Path.GetDirectoryName(node.LogFolder)!, "*", SearchOption.AllDirectories).Length;

@@ -36,6 +36,7 @@ internal sealed class FailoverMonitor
     private readonly LastMajorityRule _lastMajority;
     private SingleOwnerRule _owners;
     private ClusterSample? _latest;
+    private List<string> _withReplicas = [];
     private string _majorities = "";
     private double? _shardDeadline;
 
@@ -96,7 +97,10 @@ internal sealed class FailoverMonitor
         var isExpected = _plan.Expect.Any(each => each.Exited?.Count(node.Name.Equals) > earlierExits);
         var mayStop = isExpected || (!_lastMajority.NoteExit(node.Name) && _stays.MayExit(node.Name));
         var isReplica = _latest?.Nodes.Any(each => node.Name.Equals(each.Name, StringComparison.Ordinal) && _latest.IsReplica(each)) is true;
-        _stops[(node.Name, node.Starts)] = (isDowned, IsWrong: !mayStop && (isDowned || isReplica));
+
+        // A node without data may rightly give up a failed join, or a cluster of its own.
+        var wasWithReplicas = _withReplicas.Contains(node.Name, StringComparer.Ordinal);
+        _stops[(node.Name, node.Starts)] = (isDowned, IsWrong: !mayStop && (isReplica || (isDowned && wasWithReplicas)));
     }
 
     /// <summary>Checks a node that starts an actor system. If its process has had one before, that one has now ended.</summary>
@@ -164,6 +168,7 @@ internal sealed class FailoverMonitor
     {
         var processes = _sampler.Processes();
         var running = _nodes.Where(node => node.Machine.IsRunning).ToList();
+        _withReplicas = [.. processes.Where(process => sample.IsMajority(SeenBy(process))).Select(process => process.Name)];
         var hasFault = sample.BrokenLinks.Count > 0 || sample.Stalled.Count > 0 || running.Exists(node => node.IsTerminating);
         var hasMajority = 2 * running.Count(node => !node.IsSpare) > _plan.Replicas;
         var hasDeadMember = sample.Members.Except(running.Select(node => node.Name), StringComparer.Ordinal).Any();
@@ -174,6 +179,8 @@ internal sealed class FailoverMonitor
             _monitor.Report(ReturnRule.Check, violation);
         if (_returns.Returns > returns)
             _monitor.Checks.Add(ReturnRule.Check);
+
+        List<NodeSample> SeenBy(RunningProcess process) => [.. sample.Nodes.IntersectBy(process.SeesUp, node => node.Name, StringComparer.Ordinal)];
     }
 
     private void CheckOwners(ClusterSample sample)
