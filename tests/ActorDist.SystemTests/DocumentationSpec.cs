@@ -31,7 +31,7 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
     {
         var examples = Examples(page);
         var canShare = examples.Any(StartsSharedCluster) && examples.All(example => StartsSharedCluster(example) || !ChangesCluster(example));
-        await using var own = canShare ? null : new ReaderShell();
+        await using var own = canShare ? null : new ReaderShell { Downing = DowningFor(examples) };
         foreach (var example in examples)
         {
             var keepsData = canShare && StartsSharedCluster(example);
@@ -54,6 +54,9 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
         foreach (var example in guides.Prepend("README.md").SelectMany(Examples))
             await reader.CheckAsync(example);
     }
+
+    private static Downing DowningFor(Example[] examples) =>
+        examples.Any(example => example.Command.Contains("fault partition", StringComparison.Ordinal)) ? Downing.OnCrashOrTimeout : Downing.OnCrash;
 
     private static bool StartsSharedCluster(Example example) =>
         example is { Command: ReaderShell.Up + "5" or ReaderShell.Up + "5 --fresh", Shown: null };

@@ -32,7 +32,7 @@ internal sealed class PlainTransport : Transport
         _ = ForwardAsync();
         return (address, listener);
 
-        async Task ForwardAsync() => inner.SetResult(new Inbound(await listener.Task, _attempts, _closing.Token));
+        async Task ForwardAsync() => inner.SetResult(new Inbound(await listener.Task, _attempts));
     }
 
     public override async Task<AssociationHandle> Associate(Address remoteAddress) =>
@@ -52,26 +52,10 @@ internal sealed class PlainTransport : Transport
         () => _tcp.Associate(peer), surplus => surplus.Disassociate("another attempt was faster", NoLogger.Instance),
         HedgedConnect.Interval, _closing.Token);
 
-    private sealed class Inbound(IAssociationEventListener listener, ConnectionAttempts attempts, CancellationToken closing)
-        : IAssociationEventListener
+    private sealed class Inbound(IAssociationEventListener listener, ConnectionAttempts attempts) : IAssociationEventListener
     {
-        public void Notify(IAssociationEvent ev)
-        {
-            if (ev is not InboundAssociation { Association: var tcp })
-            {
-                listener.Notify(ev);
-            }
-            else if (closing.IsCancellationRequested)
-            {
-                // Akka closes its connections before its port, and forgets one that arrives in between. If the process lives on, the peer
-                // waits 15 s for a handshake, and cannot reach the next actor system meanwhile.
-                tcp.Disassociate("the transport is shutting down", NoLogger.Instance);
-            }
-            else
-            {
-                listener.Notify(new InboundAssociation(Wrap(tcp)));
-            }
-        }
+        public void Notify(IAssociationEvent ev) =>
+            listener.Notify(ev is InboundAssociation { Association: var tcp } ? new InboundAssociation(Wrap(tcp)) : ev);
 
         private ObservedConnection Wrap(AssociationHandle tcp)
         {

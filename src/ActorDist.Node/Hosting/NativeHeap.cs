@@ -12,13 +12,13 @@ internal static class NativeHeap
 
     private delegate int MallocTrim(nuint keptBytes);
 
-    /// <summary>Trims the heap until the result is disposed. Returns null if the C library is not glibc.</summary>
-    public static IDisposable? TrimPeriodically()
-    {
-        if (!NativeLibrary.TryLoad("libc.so.6", out var libc) || !NativeLibrary.TryGetExport(libc, "malloc_trim", out var address))
-            return null;
+    /// <summary>Trims the heap until the result is disposed.</summary>
+    public static IDisposable TrimPeriodically() => new Timer(_ => Trim(), state: null, Interval, Interval);
 
-        var trim = Marshal.GetDelegateForFunctionPointer<MallocTrim>(address);
-        return new Timer(_ => trim(keptBytes: 0), state: null, Interval, Interval);
+    /// <summary>Does nothing if the C library is not glibc.</summary>
+    public static void Trim()
+    {
+        if (NativeLibrary.TryLoad("libc.so.6", out var libc) && NativeLibrary.TryGetExport(libc, "malloc_trim", out var address))
+            Marshal.GetDelegateForFunctionPointer<MallocTrim>(address)(keptBytes: 0);
     }
 }

@@ -206,7 +206,9 @@ internal static class NodeProcess
 
         try
         {
-            await app.WaitForShutdownAsync(cancellation);
+            // The host never removes its callback from a token, and the caller's token outlives many hosts.
+            using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+            await app.WaitForShutdownAsync(stop.Token);
             var system = app.Services.GetRequiredService<ActorSystem>();
             if (failure.StartsAgain && resources.Storage is NodeStorage { PendingWrite: not null } storage)
                 await WaitForDiskAsync(storage, system);

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Core.Lifecycle;
+using ActorDist.Node.Hosting;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -8,54 +9,66 @@ using Xunit;
 
 namespace ActorDist.Node.Tests.Hosting;
 
-/// <summary>The test measures its own process, so it is in the shared node's collection to run alone.</summary>
-[Collection(typeof(OnRunningNode))]
+/// <summary>It measures its own process, so it runs alone. Another node would also collect the metrics of every restart.</summary>
+[FullTier]
+[Collection(typeof(ReturnLeakSpec))]
+[CollectionDefinition(DisableParallelization = true)]
 public sealed class ReturnLeakSpec
 {
     private const long Mebibyte = 1024 * 1024;
 
+    /// <summary>The thread pool sizes itself, and the storage keeps a varying number of files.</summary>
+    private const int Slack = 15;
+
+    private readonly List<WeakReference> _ended = [];
+
     [Fact]
-    [FullTier]
-    public async Task A_hundred_returns_leak_no_actor_system_memory_thread_or_file()
+    public async Task A_hundred_returns_leak_no_host_memory_thread_or_file()
     {
         await using var node = new RunningNode();
         await node.InitializeAsync();
-        List<WeakReference> systems = [];
-        for (var warmUp = 0; warmUp < 10; warmUp++)
-            systems.Add(await ReturnAsync(node));
-        var before = await MeasureAsync(node);
+        var first = Measure(node);
+        var before = await ReturnAndSettleAsync(node, times: 40, first);
 
-        for (var count = 0; count < 100; count++)
-            systems.Add(await ReturnAsync(node));
+        var after = await ReturnAndSettleAsync(node, times: 100, first);
 
-        var after = await MeasureAsync(node);
         TestContext.Current.TestOutputHelper!.WriteLine($"{before}, then {after}");
-        // A pending timeout may still refer to one of the latest systems.
-        Assert.DoesNotContain(systems.SkipLast(40), system => system.IsAlive);
-        Assert.InRange(after.Heap - before.Heap, long.MinValue, 32 * Mebibyte);
-        Assert.InRange(after.Resident - before.Resident, long.MinValue, 200 * Mebibyte);
-        Assert.InRange(after.Threads - before.Threads, int.MinValue, 20);
-        Assert.InRange(after.Handles - before.Handles, int.MinValue, 20);
-        Assert.InRange(after.Files - before.Files, int.MinValue, 20);
+        Assert.InRange(after.Heap - before.Heap, long.MinValue, 8 * Mebibyte);
+        Assert.InRange(after.Resident - before.Resident, long.MinValue, 64 * Mebibyte);
+        Assert.InRange(after.Handles - before.Handles, int.MinValue, Slack);
+        Assert.InRange(after.Files - before.Files, int.MinValue, Slack);
     }
 
-    private static async Task<Usage> MeasureAsync(RunningNode node)
+    private static Usage Measure(RunningNode node)
     {
-        await Task.Delay(25_000);
-        Console.WriteLine("THREADS " + string.Join(", ", Directory.GetDirectories("/proc/self/task").Select(d => File.ReadAllText(d + "/comm").Trim()).CountBy(x => x)));
         var heap = GC.GetTotalMemory(forceFullCollection: true);
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        NativeHeap.Trim();
         using var process = Process.GetCurrentProcess();
         var files = Directory.GetFiles(Path.GetDirectoryName(node.LogFolder)!, "*", SearchOption.AllDirectories).Length;
         return new Usage(heap, process.WorkingSet64, process.Threads.Count, process.HandleCount, files);
     }
 
-    private static async Task<WeakReference> ReturnAsync(RunningNode node)
+    /// <summary>An ended actor system's network threads and timeouts last for some seconds. A pool thread may keep the latest.</summary>
+    private async Task<Usage> ReturnAndSettleAsync(RunningNode node, int times, Usage first)
+    {
+        for (var count = 0; count < times; count++)
+            await ReturnAsync(node);
+
+        var usage = first;
+        await Eventually.HoldsAsync(
+            () => (usage = Measure(node)).Threads <= first.Threads + Slack && _ended.Count(part => part.IsAlive) <= 4,
+            () => $"the ended nodes are gone; {_ended.Count(part => part.IsAlive)} parts are alive, with {usage} after {first}");
+        return usage;
+    }
+
+    private async Task ReturnAsync(RunningNode node)
     {
         var services = node.Services;
         var system = services.GetRequiredService<ActorSystem>();
+        _ended.AddRange([new(system), new(services.GetRequiredService<IHostApplicationLifetime>())]);
         system.EventStream.Publish(new LifecycleInput.LostMajority("A test says so."));
         await Eventually.HoldsAsync(() => node.Services != services && IsMember(), "the node returns");
-        return new WeakReference(system);
 
         bool IsMember() => node.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStarted.IsCancellationRequested
             && LifecycleBoard.Get(node.Services.GetRequiredService<ActorSystem>()).Status.State is LifecycleState.Member;

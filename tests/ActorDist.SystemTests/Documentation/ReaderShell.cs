@@ -15,9 +15,6 @@ public sealed partial class ReaderShell : IAsyncDisposable
 {
     internal const string Up = "./scripts/cluster.sh up ";
 
-    // Collecting a tombstone raises the first version of every new register, so one page would change the output of another.
-    private static readonly string[] Settings = [.. TestProfile.Settings(Downing.OnCrash), "actordist.registers.collect-after=0s"];
-
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-docs-").FullName;
 
     /// <summary>The backups that examples have copied into the checkout.</summary>
@@ -26,7 +23,12 @@ public sealed partial class ReaderShell : IAsyncDisposable
     /// <summary>Additional environment variables of every example.</summary>
     internal Dictionary<string, string?> Variables { get; } = [];
 
+    internal Downing Downing { get; set; } = Downing.OnCrash;
+
     internal ClusterHome Home => new(_home);
+
+    // Collecting a tombstone raises the first version of every new register, so one page would change the output of another.
+    private string[] Settings => [.. TestProfile.Settings(Downing), "actordist.registers.collect-after=0s"];
 
     public async ValueTask DisposeAsync()
     {
