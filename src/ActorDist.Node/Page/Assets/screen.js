@@ -139,7 +139,7 @@ export class Screen {
       : drawMembership(gossip, moment.states, { ...options, start: this.#run.history.start, show });
     this.#drawn = [];
     render(find('#ring'), [drawMoment(moment, { ...options, cards })]);
-    render(find('#legend'), legend);
+    render(find('#legend'), [legend]);
     render(find('#layer-caption'), caption);
     render(find('#layer-panel'), panel);
     if (!isKey) showNewest(find('#gossip'));
