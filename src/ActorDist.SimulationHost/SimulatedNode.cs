@@ -200,7 +200,8 @@ internal sealed class SimulatedNode
         {
             lifetime.ApplicationStarted.Register(() => _services = provider);
             lifetime.ApplicationStopping.Register(() => _services = null);
-            lifetime.ApplicationStopping.Register(() => _stopping(lifetime.ApplicationStarted.IsCancellationRequested && IsDowned(provider)));
+            lifetime.ApplicationStopping.Register(
+                () => _stopping(lifetime.ApplicationStarted.IsCancellationRequested && IsDowned(provider)));
             return lifetime;
         });
     }

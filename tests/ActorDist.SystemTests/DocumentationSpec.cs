@@ -56,7 +56,9 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
     }
 
     private static Downing DowningFor(Example[] examples) =>
-        examples.Any(example => example.Command.Contains("fault partition", StringComparison.Ordinal)) ? Downing.OnCrashOrTimeout : Downing.OnCrash;
+        examples.Any(example => example.Command.Contains("fault partition", StringComparison.Ordinal))
+            ? Downing.OnCrashOrTimeout
+            : Downing.OnCrash;
 
     private static bool StartsSharedCluster(Example example) =>
         example is { Command: ReaderShell.Up + "5" or ReaderShell.Up + "5 --fresh", Shown: null };

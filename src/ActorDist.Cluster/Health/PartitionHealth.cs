@@ -11,6 +11,7 @@ internal static class PartitionHealth
     public static IEnumerable<HealthFinding> Check(ActorSystem system) =>
         ReplicaMembership.Get(system).ResolvesPartitions
         && SeenPartition.Of(Akka.Cluster.Cluster.Get(system)) is { HasConfirmedLinks: true } seen
-            ? [new(Name, HealthStatus.Warning, seen.Describe(), "Repair the network, or the nodes outside a majority will stop their shards until it heals.")]
+            ? [new(Name, HealthStatus.Warning, seen.Describe(),
+                "Repair the network, or the nodes outside a majority will stop their shards.")]
             : [];
 }

@@ -17,8 +17,8 @@ using static ActorDist.Core.Lifecycle.LifecycleInput;
 namespace ActorDist.Cluster.Lifecycle;
 
 /// <summary>
-/// Runs the <see cref="NodeLifecycle"/>. No other actor joins or stops its own node: a check publishes a <see cref="LifecycleInput"/> on the
-/// event stream instead.
+/// Runs the <see cref="NodeLifecycle"/>. No other actor joins or stops its own node: a check publishes a <see cref="LifecycleInput"/> on
+/// the event stream instead.
 /// </summary>
 internal sealed class LifecycleActor : ReceiveActor, IWithTimers
 {

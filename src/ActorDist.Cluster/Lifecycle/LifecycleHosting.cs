@@ -67,7 +67,7 @@ internal static class LifecycleHosting
             lifecycle.Ask<Done>(new LifecycleInput.ShutdownBegan(shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)));
     }
 
-    /// <summary>A downed node has no quorum from which to refresh its stale reads. The shutdown does not wait, because the disk may hang.</summary>
+    /// <summary>A downed node cannot refresh its stale reads. The shutdown does not wait, because the disk may hang.</summary>
     private static void SaveMarksWhenDowned(CoordinatedShutdown shutdown, ReplicaEngine engine) =>
         shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "save-chosen-marks", () =>
         {

@@ -17,7 +17,7 @@ internal sealed class ClusterSearch(
     /// <summary>Bounds the time that a node needs to notice that a partition has healed.</summary>
     private const long LongestSearchPause = 3_000;
 
-    /// <summary>The pauses of a member with a majority. It backs off further, because the repair of a missing replica may take days.</summary>
+    /// <summary>The pauses of a member with a majority. They grow longer, because repairing a replica may take days.</summary>
     private const long SettledPause = 5_000, LongestSettledPause = 60_000;
 
     /// <summary>The time before the node logs a missing link, or joins through members that do not run ActorDist.</summary>
@@ -177,8 +177,8 @@ internal sealed class ClusterSearch(
     }
 
     /// <summary>
-    /// A serving cluster names the members that a newcomer must reach. One without a majority needs any newcomer. A node that has just joined
-    /// cannot count the replicas yet, so it relies on the members that let it in.
+    /// A serving cluster names the members that a newcomer must reach. One without a majority needs any newcomer. A node that has just
+    /// joined cannot count the replicas yet, so it relies on the members that let it in.
     /// </summary>
     private PeerReport ReportOf(RejoiningStep step, bool wantsAnswer, NodeView view)
     {

@@ -4,8 +4,8 @@ using static ActorDist.Core.Lifecycle.LifecycleOutput;
 namespace ActorDist.Core.Lifecycle;
 
 /// <summary>
-/// The part of <see cref="NodeLifecycle"/> that gives each attempt to rejoin time to succeed, and then repeats or abandons it. If the member
-/// that admitted the node crashes before it gossips, the others ignore the node. So a node that stays Joining asks them too.
+/// The part of <see cref="NodeLifecycle"/> that gives each attempt to rejoin time to succeed, and then repeats or abandons it. If the
+/// member that admitted the node crashes before it gossips, the others ignore the node. So a node that stays Joining asks them too.
 /// </summary>
 internal sealed class JoinAttempts(NodeAddress self, List<LifecycleOutput> outputs)
 {

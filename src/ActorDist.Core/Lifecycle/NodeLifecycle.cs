@@ -12,7 +12,7 @@ internal sealed class NodeLifecycle
 {
     private const long CheckInterval = 500;
 
-    /// <summary>Gossip normally arrives long before this. Checks are counted instead of time, so that a pause does not use them up.</summary>
+    /// <summary>Gossip normally arrives long before this. Checks are counted, not time, so that a pause does not use them up.</summary>
     private const int MaxIgnoredChecks = 60;
 
     private readonly List<LifecycleOutput> _outputs = [];

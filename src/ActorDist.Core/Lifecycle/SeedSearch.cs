@@ -50,7 +50,7 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
             Conclude(step.Waits ?? "no other node is in a cluster", found, view);
     }
 
-    /// <summary>Ends a round of discovery. If an attempt with this node as its first seed kept running, Akka would form a cluster.</summary>
+    /// <summary>Ends a round of discovery. If an attempt with this node as its first seed went on, Akka would form a cluster.</summary>
     public void Conclude(string finding, IReadOnlyList<NodeAddress> through, NodeView view)
     {
         if (through.Count > 0)

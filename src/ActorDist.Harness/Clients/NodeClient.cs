@@ -31,7 +31,8 @@ internal sealed class NodeClient(Uri node)
         (await AskAsync("ready", ReadTimeout, cancellation)).Json["reasons"] is JsonArray reasons ? [.. reasons.Select(reason => $"{reason}")] : [];
 
     /// <summary>The node's lifecycle state, such as awaiting-majority. Null if it does not answer.</summary>
-    public async Task<string?> StateAsync(CancellationToken cancellation) => (await AskAsync("ready", ReadTimeout, cancellation)).Text("state");
+    public async Task<string?> StateAsync(CancellationToken cancellation) =>
+        (await AskAsync("ready", ReadTimeout, cancellation)).Text("state");
 
     /// <summary>The cluster as the node sees it.</summary>
     public Task<MembersView> MembersAsync(CancellationToken cancellation) => GetAsync<MembersView>("cluster/members", cancellation);

@@ -78,7 +78,8 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
                     // A node that has just lost its membership does not listen for a moment, and keeps its faults.
                     await Task.Delay(Interval, cancellation);
                 }
-                catch (HttpRequestException e) when (e.GetBaseException() is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
+                catch (HttpRequestException e)
+                    when (e.GetBaseException() is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
                 {
                     // The node is still starting, or is leaving, so it has no links to change.
                     break;

@@ -103,6 +103,7 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
         lock (_lock)
             _passes.Add(new BarrierPass(barrier, party, called, isIn ? place.Run.Now : null));
         if (session.Id is { } id)
-            await _apis[random.Next(_apis.Length)].DoAsync($"double-barrier/{barrier}", "leave", new { Session = id, Name = $"party-{party}" });
+            await _apis[random.Next(_apis.Length)]
+                .DoAsync($"double-barrier/{barrier}", "leave", new { Session = id, Name = $"party-{party}" });
     }
 }

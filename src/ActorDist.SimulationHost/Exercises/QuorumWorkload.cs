@@ -21,7 +21,7 @@ internal sealed class QuorumWorkload(ExerciseCluster cluster)
         return $"Under {_rounds} partitions, no read missed an acknowledged write, and every majority answered.";
     }
 
-    /// <summary>The writer learns that it is alone, which must not shrink its quorum. It is then downed, so this round comes last.</summary>
+    /// <summary>The writer learns that it is alone, which must not shrink its quorum. It is then downed, so this round is last.</summary>
     private async Task WriteAloneAsync(int writer, int[] others)
     {
         cluster.BeginRound();

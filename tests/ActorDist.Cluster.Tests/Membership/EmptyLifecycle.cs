@@ -14,7 +14,8 @@ internal static class EmptyLifecycle
     {
         var folder = Directory.CreateTempSubdirectory("actordist-lifecycle-");
         system.RegisterOnTermination(() => folder.Delete(recursive: true));
-        var standing = new Standing(new Member(new ReplicaId(0, (ulong)Random.Shared.NextInt64()), "n1"), Cluster: null, Configuration.None);
+        var self = new Member(new ReplicaId(0, (ulong)Random.Shared.NextInt64()), "n1");
+        var standing = new Standing(self, Cluster: null, Configuration.None);
         var peers = PeersFile.Load(folder.FullName);
         var reader = new NodeViewReader(new NodeDirectory(), peers, new PlainMembers(folder.FullName), () => (standing, false));
         LifecycleHosting.Start(system, plan, reader, endNode ?? (_ => { }));

@@ -51,7 +51,8 @@ public sealed class LifecycleSearchTests
         var steps = Faults.SelectMany(_ => Pauses, (fault, pause) => (fault.Name, fault.Apply, Pause: pause)).ToArray();
         for (var code = 0; code < Math.Pow(steps.Length, depth); code++)
         {
-            var chosen = Enumerable.Range(0, depth).Select(place => steps[code / (int)Math.Pow(steps.Length, place) % steps.Length]).ToList();
+            var chosen = Enumerable.Range(0, depth)
+                .Select(place => steps[code / (int)Math.Pow(steps.Length, place) % steps.Length]).ToList();
             var world = new LifecycleWorld();
             world.Wait(3_500);
             Assert.True(world.IsWhole);

@@ -108,11 +108,13 @@ internal sealed class LifecycleWorld
             CarryOut(node, output);
     }
 
-    private static (int, int) Link(ModelNode one, ModelNode other) => (Math.Min(one.Number, other.Number), Math.Max(one.Number, other.Number));
+    private static (int, int) Link(ModelNode one, ModelNode other) =>
+        (Math.Min(one.Number, other.Number), Math.Max(one.Number, other.Number));
 
     private ModelNode At(NodeAddress address) => Nodes.Single(node => node.Address == address);
 
-    private bool IsCutFor(long time, ModelNode one, ModelNode other) => _cutSince.TryGetValue(Link(one, other), out var at) && Now - at >= time;
+    private bool IsCutFor(long time, ModelNode one, ModelNode other) =>
+        _cutSince.TryGetValue(Link(one, other), out var at) && Now - at >= time;
 
     private NodeView ViewOf(ModelNode node)
     {

@@ -165,7 +165,8 @@ public sealed class NodeLifecycleTests
     private static Standing StandingOf(int disk) => new(Disks[disk], "cluster", Configuration.Stable(1, Disks));
 
     private static Reported ReportOfMember(MemberKey from, int disk) => new(
-        from, new PeerReport(new Whereabouts(StandingOf(disk), IsMember: true, HasMajority: true, Follows: null), WantsAnswer: false, [N2]));
+        from,
+        new PeerReport(new Whereabouts(StandingOf(disk), IsMember: true, HasMajority: true, Follows: null), WantsAnswer: false, [N2]));
 
     private IReadOnlyList<LifecycleOutput> Handle(LifecycleInput input) => _lifecycle.Handle(input, _view);
 

@@ -60,7 +60,8 @@ public sealed class HttpListeningSpec
         await app.StartAsync(Cancel);
         var doors = app.Urls.Select(address => new Uri(address)).ToArray();
         using var handler = new SocketsHttpHandler();
-        handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) => string.Equals(shown?.GetCertHashString(), certificate.Certificate.GetCertHashString(), StringComparison.Ordinal);
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) =>
+            string.Equals(shown?.GetCertHashString(), certificate.Certificate.GetCertHashString(), StringComparison.Ordinal);
         using var http = new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(20) };
         foreach (var (door, version) in doors.Zip((Version[])[HttpVersion.Version11, HttpVersion.Version20]))
         {

@@ -11,7 +11,10 @@ internal static class ShippedRoutes
     public static void MapShippedRoutes(this IEndpointRouteBuilder routes, bool hasOptionalRoutes)
     {
         var state = hasOptionalRoutes ? "on" : "off";
-        var options = new NodeOptions { Overrides = [$"actordist.faults.enabled={state}", $"actordist.benchmark.distributed-data={state}"] };
+        var options = new NodeOptions
+        {
+            Overrides = [$"actordist.faults.enabled={state}", $"actordist.benchmark.distributed-data={state}"],
+        };
         routes.MapNodeRoutes(NodeCapabilities.Of(HoconLayers.Load(HoconLayers.Shipped, options, new Hashtable())), stage: null);
     }
 }

@@ -53,7 +53,8 @@ public sealed class ConvergenceFaultSpec() : ClusterTest(
         // The pause may have come before or during its calls. So either the cloud rejects a late call, or the node learns of its
         // removal first and stops its shards.
         await Eventually.HoldsAsync(
-            async () => still.Incarnation != incarnation || (await Cloud.LedgerAsync(group, Cancellation)).Any(entry => entry.Action is "refused"),
+            async () => still.Incarnation != incarnation
+                || (await Cloud.LedgerAsync(group, Cancellation)).Any(entry => entry.Action is "refused"),
             "a call of the owner that was replaced is refused, or it has ended");
 
         Assert.Equal((10, 8), await LedgerAsync(group));

@@ -51,7 +51,9 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
 
         await FaultAsync(HttpMethod.Delete, body: null);
         await SameAsync(one, other, "apple banana cherry date ", "GRAPE LEMON MELON PEACH ");
-        await Eventually.HoldsAsync(async () => string.Equals(await TextAsync("n3", "local"), await one.InputValueAsync("#text"), StringComparison.Ordinal), "the third node has the same text");
+        await Eventually.HoldsAsync(
+            async () => string.Equals(await TextAsync("n3", "local"), await one.InputValueAsync("#text"), StringComparison.Ordinal),
+            "the third node has the same text");
         // A stale edit gets 409 and a minority 503, which the browser logs as errors.
         Assert.All(browser.Complaints, complaint => Assert.Matches("status of (409|503)", complaint));
 

@@ -28,10 +28,12 @@ public sealed class MinorityStaysUpSpec() : ClusterTest(RealCluster.Of(3, Downin
         {
             Assert.True((await SendAsync(node, HttpMethod.Post, "v1/crdts/pncounter/visits?w=local", new { Act = "inc" })).IsDone);
             Assert.True((await SendAsync(node, HttpMethod.Post, "v1/crdts/op-counter/likes?w=local", new { Act = "inc" })).IsDone);
-            await Eventually.HoldsAsync(async () => (await SendAsync(node, HttpMethod.Put, "v1/quorum/shop/cart?w=1&sloppy=on", "x")).IsDone);
+            await Eventually.HoldsAsync(
+                async () => (await SendAsync(node, HttpMethod.Put, "v1/quorum/shop/cart?w=1&sloppy=on", "x")).IsDone);
         }
 
-        Assert.Contains("before", (await SendAsync(last, HttpMethod.Get, "v1/registers/kept?read=stale")).BodyText, StringComparison.Ordinal);
+        var stale = await SendAsync(last, HttpMethod.Get, "v1/registers/kept?read=stale");
+        Assert.Contains("before", stale.BodyText, StringComparison.Ordinal);
         Assert.False((await SendAsync(last, HttpMethod.Get, "v1/registers/kept")).IsDone);
         Assert.Equal("5s", (await new NodeSwitch(last).LookAsync(Cancellation)).ClockSkew);
 

@@ -46,7 +46,8 @@ public sealed class CleanStopSpec() : ClusterTest(ClusterSpec.Of(3, "production"
     public async Task A_node_that_is_told_to_leave_exits_with_code_0() => Assert.Equal(0, await ExitCodeAfterAsync("leave"));
 
     [SimulatedFact]
-    public async Task A_reachable_node_that_is_downed_exits_with_code_255() => Assert.Equal(255, await ExitCodeAfterAsync("down", "--force"));
+    public async Task A_reachable_node_that_is_downed_exits_with_code_255() =>
+        Assert.Equal(255, await ExitCodeAfterAsync("down", "--force"));
 
     private async Task<int?> ExitCodeAfterAsync(params string[] command)
     {

@@ -196,7 +196,8 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         made.EnsureSuccessStatusCode();
         await Browser.ShowsAsync(page, "the group is shown", "() => [...document.querySelectorAll('#groups tbody tr')].some(row => row.textContent.includes('3 (min 3, max 9)'))");
         await page.Locator("#groups tbody button").First.ClickAsync();
-        await Browser.ShowsAsync(page, "the group is converged on demand", "() => document.getElementById('group-result').textContent.includes('was requested')");
+        await Browser.ShowsAsync(page, "the group is converged on demand",
+            "() => document.getElementById('group-result').textContent.includes('was requested')");
     }
 
     private static async Task KillByButtonAsync(IPage page, NodeProcess victim)

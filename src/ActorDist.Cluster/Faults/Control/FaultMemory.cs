@@ -5,8 +5,8 @@ using ActorDist.Cluster.Membership;
 namespace ActorDist.Cluster.Faults.Control;
 
 /// <summary>
-/// Carries injected faults from one actor system of a process to the next. Otherwise a partition would end as soon as the nodes on both ends
-/// of a link have lost their membership.
+/// Carries injected faults from one actor system of a process to the next. Otherwise a partition would end as soon as the nodes on both
+/// ends of a link have lost their membership.
 /// </summary>
 internal sealed class FaultMemory
 {

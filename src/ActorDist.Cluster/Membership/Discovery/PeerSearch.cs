@@ -23,7 +23,8 @@ internal sealed record PeerSearch(IPeerList List, int HelloPort, AddressFamily F
         // Use one address family, so that a dual-stack machine counts once. Fall back to IPv4, because a node that listens on :: may have
         // IPv4-only peers.
         var family = listed.Any(address => address.AddressFamily == Family) ? Family : AddressFamily.InterNetwork;
-        var places = listed.Where(address => address.AddressFamily == family).Distinct().Select(address => new IPEndPoint(address, HelloPort));
+        var places = listed.Where(address => address.AddressFamily == family).Distinct()
+            .Select(address => new IPEndPoint(address, HelloPort));
         var hellos = await Task.WhenAll(places.Select(place => PeerHello.AskAsync(place, cancellation)));
         var found = hellos.OfType<Address>().Where(node => (node.Protocol, node.System) == (self.Protocol, self.System));
         return new([.. found.Select(node => node.ToString())], hellos.Count(hello => hello is null));

@@ -41,7 +41,8 @@ internal sealed class LeftWhileJoining : IClusterExperiment
         cluster.Say("paused", $"{member.Name} by SIGSTOP");
 
         if (!await Polling.UntilAsync(IsOutsideAsync, ExperimentCluster.Patience, Interval, cancellation))
-            return Finding.Violated($"{joining.Name} reaches no member but is still joining after {ExperimentCluster.Patience.TotalSeconds:0} s");
+            return Finding.Violated(
+                $"{joining.Name} reaches no member but is still joining after {ExperimentCluster.Patience.TotalSeconds:0} s");
         cluster.Say("waits", $"{joining.Name}, in no cluster");
         return Finding.Held(("nodes that gave up", 1));
 

@@ -33,7 +33,7 @@ internal sealed class SplitWatch(IReadOnlyList<NodeProcess> nodes, Stopwatch clo
                 $"{pair.Key.Viewer} removed {pair.Key.Member} at {pair.Value.At.TotalSeconds:0.00} s, while that node was still running"),
     ];
 
-    /// <summary>The shortest time from the end of an actor system to its removal by a survivor, or null if there was no such removal.</summary>
+    /// <summary>The shortest time from the end of an actor system to its removal by a survivor, or null if there was none.</summary>
     public TimeSpan? Margin => _removals
         .Where(pair => pair.Value.State == NodeState.Ended && !_ended.ContainsKey(pair.Key.Viewer))
         .Select(pair => _ended.TryGetValue(pair.Key.Member, out var end) ? pair.Value.At - end : (TimeSpan?)null)

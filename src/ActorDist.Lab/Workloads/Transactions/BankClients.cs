@@ -34,7 +34,8 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellation)
     {
-        var opened = await _apis[0].SendAsync(new TransactionAsk([.. _accounts.Select(account => AskedStep.Write(account, $"{Each}"))]), cancellation);
+        var opening = new TransactionAsk([.. _accounts.Select(account => AskedStep.Write(account, $"{Each}"))]);
+        var opened = await _apis[0].SendAsync(opening, cancellation);
         if (opened.Outcome != OperationOutcome.Ok)
             throw new HttpRequestException($"the accounts could not be opened: {opened.Error}");
     }

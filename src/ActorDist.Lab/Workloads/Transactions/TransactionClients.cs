@@ -112,7 +112,8 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
         // Write each register at most once. Its version rises once per transaction, so an intermediate value would have none.
         var steps = new Transaction([.. Enumerable.Range(0, random.Next(1, MostSteps + 1)).Select(_ => Draw(random)).DistinctBy(step => (step.Key, step.Function))]);
         var node = place.HotKeys ? client / 2 : random.NextNode(_apis.Length);
-        await DoAsync(client, steps, () => steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_plain[node], steps[0]) : TransactAsync(_apis[node], steps));
+        await DoAsync(client, steps, () =>
+            steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_plain[node], steps[0]) : TransactAsync(_apis[node], steps));
     }
 
     private MicroOperation Draw(Random random)
@@ -149,7 +150,8 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
 
     private async Task<(OperationOutcome Outcome, Transaction? Told)> PlainAsync(RegisterHttpClient api, MicroOperation step)
     {
-        var (outcome, reply) = await api.DoAsync(step.Key, step.Function == MicroFunction.Read ? RegisterCommand.Get() : AskPlain(step), CancellationToken.None);
+        var command = step.Function == MicroFunction.Read ? RegisterCommand.Get() : AskPlain(step);
+        var (outcome, reply) = await api.DoAsync(step.Key, command, CancellationToken.None);
         return outcome != OperationOutcome.Ok ? (outcome, null) : (outcome, new Transaction(
             Told(step, new FoundRegister(step.Key, reply.Status == RegisterStatus.Ok, reply.Value, reply.Version ?? 0), isWrittenLater: false)));
     }

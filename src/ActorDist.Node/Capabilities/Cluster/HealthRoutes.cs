@@ -97,7 +97,8 @@ internal static class HealthRoutes
         await NodeJson.WriteAsync(
             http,
             reasons.Count == 0 ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable,
-            new NodeJson.Readiness(reasons.Count == 0, [.. reasons, .. Warnings(http.RequestServices)], LifecycleOf(http.RequestServices).Name));
+            new NodeJson.Readiness(
+                reasons.Count == 0, [.. reasons, .. Warnings(http.RequestServices)], LifecycleOf(http.RequestServices).Name));
     }
 
     /// <summary>Problems that do not take the node out of service.</summary>

@@ -50,7 +50,8 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
 
     private List<string> SeenUp(SimulatedNode observer)
     {
-        var ports = MembersOf(observer).Where(member => member.Status is Akka.Cluster.MemberStatus.Up).Select(member => member.Address.Port);
+        var ports = MembersOf(observer).Where(member => member.Status is Akka.Cluster.MemberStatus.Up)
+            .Select(member => member.Address.Port);
         return [.. nodes.IntersectBy(ports, node => node.Spec.Port).Select(node => node.Name)];
     }
 

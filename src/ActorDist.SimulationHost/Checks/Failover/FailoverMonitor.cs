@@ -96,7 +96,8 @@ internal sealed class FailoverMonitor
         var earlierExits = _exited.Count(node.Name.Equals);
         var isExpected = _plan.Expect.Any(each => each.Exited?.Count(node.Name.Equals) > earlierExits);
         var mayStop = isExpected || (!_lastMajority.NoteExit(node.Name) && _stays.MayExit(node.Name));
-        var isReplica = _latest?.Nodes.Any(each => node.Name.Equals(each.Name, StringComparison.Ordinal) && _latest.IsReplica(each)) is true;
+        var isReplica =
+            _latest?.Nodes.Any(each => node.Name.Equals(each.Name, StringComparison.Ordinal) && _latest.IsReplica(each)) is true;
 
         // A node without data may rightly give up a failed join, or a cluster of its own.
         var wasWithReplicas = _withReplicas.Contains(node.Name, StringComparer.Ordinal);
@@ -180,7 +181,8 @@ internal sealed class FailoverMonitor
         if (_returns.Returns > returns)
             _monitor.Checks.Add(ReturnRule.Check);
 
-        List<NodeSample> SeenBy(RunningProcess process) => [.. sample.Nodes.IntersectBy(process.SeesUp, node => node.Name, StringComparer.Ordinal)];
+        List<NodeSample> SeenBy(RunningProcess process) =>
+            [.. sample.Nodes.IntersectBy(process.SeesUp, node => node.Name, StringComparer.Ordinal)];
     }
 
     private void CheckOwners(ClusterSample sample)
