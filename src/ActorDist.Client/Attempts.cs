@@ -41,6 +41,14 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
         return reply;
     }
 
+    /// <summary>Makes one round trip that needs no quorum. Returns whether the address answered it.</summary>
+    public async Task<bool> PingAsync(Uri node, TimeSpan timeout)
+    {
+        using var request = CreateAnonymousRequest(node, HttpMethod.Get, "alive");
+        var reply = await _connections.PoolFor(node, Lane.Ordinary).SendAsync(request, timeout, CancellationToken.None);
+        return reply.IsDone;
+    }
+
     /// <inheritdoc/>
     public void Dispose() => _connections.Dispose();
 

@@ -18,8 +18,17 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
     /// <summary>A busy node's second probe gets 0.4 s. More would leave another node no time to answer within 1.5 s of a fault.</summary>
     private const int SecondProbeSteps = 8;
 
+    /// <summary>A probe or ping is late after 0.2 s.</summary>
+    private const int LateSteps = 4;
+
+    /// <summary>Another node is clearly faster if it answers a ping in half that time.</summary>
+    private const int PromptSteps = 2;
+
     /// <summary>The time between the probes of a node with waiting calls. It is constant, because a fault may begin at any time.</summary>
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(400);
+
+    /// <summary>Every probe of an overloaded node is late, so not each of them may cause a ping.</summary>
+    private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(50);
 
@@ -37,6 +46,11 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
     private readonly Dictionary<Uri, Check> _checks = [];
     private readonly ConcurrentDictionary<Uri, long> _probeWasLateAt = new();
     private readonly ConcurrentDictionary<Uri, long> _answeredAt = new();
+    private readonly ConcurrentDictionary<Uri, long> _pingedAt = new();
+
+    /// <summary>The nodes that are much slower to reach than another. They answer calls, so only a prompt probe restores them.</summary>
+    private readonly ConcurrentDictionary<Uri, bool> _outpaced = new();
+
     private readonly Lock _lock = new();
 
     private enum ProbeResult
@@ -53,7 +67,7 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
 
         _answeredAt[node] = Stopwatch.GetTimestamp();
         if (!reply.AdvisesAnotherNode)
-            nodes.Restore(node);
+            RestoreUnlessOutpaced(node);
         else if (!call.IsLocal)
             nodes.Avoid(node);
     }
@@ -132,7 +146,15 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
         var lastAnswer = _answeredAt.GetValueOrDefault(node);
         var excusesLateRead = IsBusy(node) && !nodes.IsAvoided(node);
         var probe = ProbeAsync(node, lastAnswer, excusesLateRead);
-        if (!await EndsWithinAsync(probe, Steps))
+        var endsInTime = EndsWithinAsync(probe, Steps);
+        if (!await EndsWithinAsync(probe, LateSteps) && await IsOutpacedAsync(node))
+        {
+            _outpaced[node] = true;
+            nodes.Avoid(node);
+            return;
+        }
+
+        if (!await endsInTime)
         {
             AvoidIfSilentSince(node, lastAnswer);
             _ = AvoidIfInconclusiveAsync(node, probe);
@@ -146,6 +168,37 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
         var secondProbe = ProbeAsync(node, lastAnswer, excusesLateRead: false);
         if (!await EndsWithinAsync(secondProbe, SecondProbeSteps))
             nodes.Avoid(node);
+    }
+
+    /// <summary>Pings a node, and another if it is late. Probes would not do, because an overloaded cluster delays quorum reads.</summary>
+    private async Task<bool> IsOutpacedAsync(Uri node)
+    {
+        var usable = nodes.InPreferredOrder.Where(each => !nodes.IsAvoided(each)).ToList();
+        if (!usable.Remove(node) || usable.Count == 0)
+            return false;
+        if (_pingedAt.TryGetValue(node, out var last) && Stopwatch.GetElapsedTime(last) < PingInterval)
+            return false;
+
+        _pingedAt[node] = Stopwatch.GetTimestamp();
+        var own = PingAsync(node);
+        if (await EndsWithinAsync(own, LateSteps))
+            return false;
+
+        var other = PingAsync(usable[0]);
+        return await EndsWithinAsync(other, PromptSteps) && await other;
+    }
+
+    private async Task<bool> PingAsync(Uri node)
+    {
+        try
+        {
+            return await attempts.PingAsync(node, RequestTimeout);
+        }
+        catch (ObjectDisposedException)
+        {
+            // The program has disposed of the client.
+            return false;
+        }
     }
 
     /// <summary>An overdue probe leaves no time for a second one, so its report of a missing quorum counts.</summary>
@@ -164,8 +217,8 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
             var sentAt = Stopwatch.GetTimestamp();
             var reply = await attempts.ProbeAsync(node, RequestTimeout);
             var isAnswered = reply.Status is > 0 and < 500;
-            if (isAnswered && Stopwatch.GetElapsedTime(sentAt) >= LateAnswer)
-                _probeWasLateAt[node] = Stopwatch.GetTimestamp();
+            if (isAnswered)
+                RecordPace(node, Stopwatch.GetElapsedTime(sentAt));
 
             if (!isAnswered)
                 AvoidIfSilentSince(node, lastAnswer);
@@ -174,7 +227,7 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
             else if (reply.AdvisesAnotherNode)
                 nodes.Avoid(node);
             else
-                nodes.Restore(node);
+                RestoreUnlessOutpaced(node);
         }
         catch (ObjectDisposedException)
         {
@@ -182,6 +235,20 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
         }
 
         return ProbeResult.Recorded;
+    }
+
+    private void RecordPace(Uri node, TimeSpan probeTime)
+    {
+        if (probeTime >= LateAnswer)
+            _probeWasLateAt[node] = Stopwatch.GetTimestamp();
+        else
+            _outpaced.TryRemove(node, out _);
+    }
+
+    private void RestoreUnlessOutpaced(Uri node)
+    {
+        if (!_outpaced.ContainsKey(node))
+            nodes.Restore(node);
     }
 
     /// <summary>A node that answers other calls is only busy, and a second attempt would add to the load.</summary>

@@ -94,6 +94,47 @@ public sealed class HedgingSpec : IAsyncLifetime
         Assert.Equal(isHedged, !_second.Paths.IsEmpty);
     }
 
+    [SimulatedTheory]
+    [FullTier]
+    [InlineData(0, true)]
+    [InlineData(150, false)]
+    [InlineData(400, false)]
+    public async Task A_node_behind_a_slow_path_is_left_only_if_another_is_much_nearer(int otherDelayMs, bool isLeft)
+    {
+        SlowDown(_first, 400);
+        SlowDown(_second, otherDelayMs);
+        using var client = new ClusterClient(Options);
+
+        for (var call = 0; call < 20; call++)
+            await DeleteAsync(client);
+
+        Assert.InRange(_first.Paths.Count, isLeft ? 1 : 20, isLeft ? 2 : 20);
+    }
+
+    [SimulatedFact]
+    [FullTier]
+    public async Task A_node_behind_a_slow_path_is_restored_only_by_a_prompt_probe()
+    {
+        var nodes = new KnownNodes(Options.Nodes, hasToken: false);
+        using var attempts = new Attempts(Options, nodes);
+        var probes = new NodeProbes(attempts, nodes);
+        SlowDown(_first, 400);
+
+        Assert.True(await IsAvoidedAfterCheckAsync());
+        Assert.True(await IsAvoidedAfterCheckAsync());
+        SlowDown(_first, 0);
+        Assert.False(await IsAvoidedAfterCheckAsync());
+
+        async Task<bool> IsAvoidedAfterCheckAsync()
+        {
+            await probes.CheckAsync(_first.Address);
+
+            // Time is simulated, so this delay certainly outlasts the probe and its reuse.
+            await Task.Delay(TimeSpan.FromSeconds(1), Cancellation);
+            return nodes.IsAvoided(_first.Address);
+        }
+    }
+
     [SimulatedFact]
     [FullTier]
     public async Task A_busy_node_is_avoided_if_its_second_probe_is_not_answered_in_time()
@@ -320,6 +361,13 @@ public sealed class HedgingSpec : IAsyncLifetime
         http.Response.Headers["Node-Condition"] = condition;
         return Task.CompletedTask;
     };
+
+    private static void SlowDown(StubNode node, int delayMs)
+    {
+        node.Answer = http => Task.Delay(delayMs, http.RequestAborted);
+        node.AnswerAlive = node.Answer;
+        node.AnswerPing = node.Answer;
+    }
 
     private static Task AnswerProbeAsync(HttpContext http, string answer) => answer switch
     {

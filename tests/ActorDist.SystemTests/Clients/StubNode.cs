@@ -28,6 +28,9 @@ internal sealed class StubNode : IAsyncDisposable
 
     public RequestDelegate AnswerAlive { get; set; } = _ => Task.CompletedTask;
 
+    /// <summary>Answers /alive without a quorum read.</summary>
+    public RequestDelegate AnswerPing { get; set; } = _ => Task.CompletedTask;
+
     /// <summary>Answers the request by which a client asks for the key epoch.</summary>
     public RequestDelegate AnswerKeyQuestion { get; set; } = _ => Task.CompletedTask;
 
@@ -84,6 +87,8 @@ internal sealed class StubNode : IAsyncDisposable
         {
             case "/alive" when HttpMethods.IsPost(http.Request.Method):
                 return AnswerKeyQuestion(http);
+            case "/alive" when !http.Request.Query.ContainsKey("quorum"):
+                return AnswerPing(http);
             case "/alive":
                 return AnswerAlive(http);
             case "/cluster/members":
