@@ -17,7 +17,7 @@ internal sealed class SlowReplicaRule(ReplicaId self)
     public const int Samples = 4;
 
     /// <summary>Below this latency, moving work costs more than it saves.</summary>
-    public const long LeastSlowLatency = 80;
+    public const long LeastSlowLatency = 30;
 
     /// <summary>A peer's samples count for this long after its last answer. Silent peers are left to the failure detector.</summary>
     public const long SampleLifetime = 5_000;

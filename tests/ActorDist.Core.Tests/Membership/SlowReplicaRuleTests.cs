@@ -13,7 +13,9 @@ public sealed class SlowReplicaRuleTests
 
     [Theory]
     [InlineData(new long[] { 2, 400 }, new[] { 3 })]
-    [InlineData(new long[] { 2, 80 }, new int[0])]
+    [InlineData(new long[] { 2, 50 }, new[] { 3 })]
+    [InlineData(new long[] { 2, 30 }, new int[0])]
+    [InlineData(new long[] { 15, 50 }, new int[0])]
     [InlineData(new long[] { 150, 400 }, new int[0])]
     [InlineData(new long[] { 400, 400 }, new int[0])]
     [InlineData(new long[] { 400 }, new int[0])]
@@ -44,8 +46,8 @@ public sealed class SlowReplicaRuleTests
     [Fact]
     public void A_replica_near_the_limit_does_not_flap()
     {
-        Sample(SlowReplicaRule.Samples, 2, 90);
-        Sample(1, 2, 70);
+        Sample(SlowReplicaRule.Samples, 2, 35);
+        Sample(1, 2, 25);
 
         Assert.Equal([Id(3)], _rule.Slow);
     }
