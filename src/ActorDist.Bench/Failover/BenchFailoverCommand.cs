@@ -39,7 +39,7 @@ internal static class BenchFailoverCommand
     private static readonly Option<bool> ClientWaits = new("--client-wait")
     {
         Description = "Instead measure how long default clients wait while one of three nodes is sick, beside etcd. --kills sets the "
-            + "rounds, of about seven minutes each. Three rounds hit each node's role once. Requires root, ip, iptables and strace.",
+            + "rounds, of about twelve minutes each. Three rounds hit each node's role once. Requires root, ip, iptables and strace.",
     };
 
     private static readonly Option<string[]> Fault = new Option<string[]>("--fault")

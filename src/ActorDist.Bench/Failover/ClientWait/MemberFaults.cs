@@ -10,6 +10,9 @@ internal sealed class MemberFaults(IWaitedCluster cluster, NamespaceLinks links,
 
     private const string SlowDiskName = "slow disk";
     private const string SlowLinkName = "slow link";
+    private const string MildlySlowDisk = "mildly slow disk";
+    private const string MildlySlowLink = "mildly slow link";
+    private const string SlowClientPath = "slow path to the client";
     private const string Kill = "kill";
     private const string Pause = "pause";
     private const string Isolation = "isolation";
@@ -17,6 +20,8 @@ internal sealed class MemberFaults(IWaitedCluster cluster, NamespaceLinks links,
 
     private static readonly TimeSpan SyncDelay = TimeSpan.FromMilliseconds(400);
     private static readonly TimeSpan LinkDelay = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MildSyncDelay = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan MildLinkDelay = TimeSpan.FromMilliseconds(30);
     private static readonly TimeSpan ShortFault = TimeSpan.FromSeconds(5);
 
     /// <summary>Longer than ActorDist's failover in the production profile.</summary>
@@ -27,15 +32,22 @@ internal sealed class MemberFaults(IWaitedCluster cluster, NamespaceLinks links,
 
     private static readonly TimeSpan SupervisorInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The slow faults come first, because a restarted member would be cold for their rates.</summary>
-    public static IReadOnlyList<string> Names { get; } = [SlowDiskName, SlowLinkName, Kill, Pause, Isolation, Isolations];
+    private static readonly string[] SlowFaults = [SlowDiskName, SlowLinkName, MildlySlowDisk, MildlySlowLink, SlowClientPath];
 
-    public static bool IsSlow(string fault) => fault is SlowDiskName or SlowLinkName;
+    /// <summary>The slow faults come first, because a restarted member would be cold for their rates.</summary>
+    public static IReadOnlyList<string> Names { get; } = [.. SlowFaults, Kill, Pause, Isolation, Isolations];
+
+    public static bool IsSlow(string fault) => SlowFaults.Contains(fault, StringComparer.Ordinal);
 
     /// <summary>Makes a member slow while a measurement runs.</summary>
-    public Task SlowDownAsync(string fault, int victim, Func<Task> meanwhile) => fault is SlowDiskName
-        ? SlowDisk.RunAsync(cluster.ProcessOf(victim), SyncDelay, meanwhile)
-        : SlowLink.RunAsync(MachineOf(victim), LinkDelay, meanwhile);
+    public Task SlowDownAsync(string fault, int victim, Func<Task> meanwhile) => fault switch
+    {
+        SlowDiskName => SlowDisk.RunAsync(cluster.ProcessOf(victim), SyncDelay, meanwhile),
+        MildlySlowDisk => SlowDisk.RunAsync(cluster.ProcessOf(victim), MildSyncDelay, meanwhile),
+        SlowLinkName => SlowLink.RunAsync(MachineOf(victim), _ => LinkDelay, meanwhile),
+        MildlySlowLink => SlowLink.RunAsync(MachineOf(victim), _ => MildLinkDelay, meanwhile),
+        _ => SlowLink.RunAsync(MachineOf(victim), frame => SlowLink.IsOfClients(frame) ? LinkDelay : TimeSpan.Zero, meanwhile),
+    };
 
     /// <summary>Runs one of the other faults to its end.</summary>
     public Task BreakAsync(string fault, int victim) => fault switch
@@ -67,12 +79,12 @@ internal sealed class MemberFaults(IWaitedCluster cluster, NamespaceLinks links,
         process.Send(Signal.Kill);
     }
 
-    /// <summary>The clients still reach the isolated member.</summary>
+    /// <summary>The clients still reach the isolated member. No supervisor runs, so the result does not depend on restarts.</summary>
     private async Task IsolateAsync(int victim, TimeSpan duration)
     {
         string[] others = [.. Enumerable.Range(0, Members).Where(member => member != victim).Select(MachineOf)];
         await links.BreakAsync(new LinkFault.Partition([MachineOf(victim)], others), cancellation);
-        await SuperviseAsync(duration);
+        await Task.Delay(duration, cancellation);
         if (await links.HealAsync(cancellation) is null)
             throw new ClusterException($"The isolation of {MachineOf(victim)} dropped no packet.");
     }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Threading.Channels;
@@ -9,7 +10,7 @@ using Microsoft.Win32.SafeHandles;
 namespace ActorDist.Bench.Failover.ClientWait;
 
 /// <summary>
-/// Delays every frame to and from one machine, including those of open connections. Not every kernel has netem, so the machine's cable is
+/// Delays frames to and from one machine, including those of open connections. Not every kernel has netem, so the machine's cable is
 /// led through two TAP devices, and this process passes the frames between them.
 /// </summary>
 internal static class SlowLink
@@ -25,11 +26,21 @@ internal static class SlowLink
     private const int FlagsOffset = 16;
     private const int RequestSize = 40;
 
+    // An IPv4 packet in an Ethernet frame.
+    private const int SourceOffset = 26;
+    private const int DestinationOffset = 30;
+
+    private static readonly byte[] ClientAddress = IPAddress.Parse(NamespaceLinks.LabHost).GetAddressBytes();
+
+    /// <summary>Whether a frame comes from the clients' machine or goes to it.</summary>
+    public static bool IsOfClients(byte[] frame) =>
+        frame.AsSpan(SourceOffset).StartsWith(ClientAddress) || frame.AsSpan(DestinationOffset).StartsWith(ClientAddress);
+
     /// <param name="machine">The node's name.</param>
-    /// <param name="delay">The delay in each direction.</param>
+    /// <param name="delay">The delay of a frame, in either direction: zero, or one other value.</param>
     /// <param name="meanwhile">Runs while the link is slow.</param>
     /// <exception cref="ClusterException">The devices could not be created, or no frame was delayed.</exception>
-    public static async Task RunAsync(string machine, TimeSpan delay, Func<Task> meanwhile)
+    public static async Task RunAsync(string machine, Func<byte[], TimeSpan> delay, Func<Task> meanwhile)
     {
         var port = NamespaceLinks.PortOf(machine);
         await using var inner = CreateTap(InnerTap);
@@ -54,7 +65,7 @@ internal static class SlowLink
 
         var frames = await passed;
         if (frames.Contains(0))
-            throw new ClusterException($"The slow link of {machine} carried no frame.");
+            throw new ClusterException($"The slow link of {machine} delayed no frame.");
     }
 
     private static Task<string> IpAsync(string command) => Tool.RunAsync(CancellationToken.None, ["ip", "link", .. command.Split(' ')]);
@@ -74,16 +85,16 @@ internal static class SlowLink
     }
 
     /// <returns>The number of frames, once the devices have been deleted.</returns>
-    private static async Task<int> PassAsync(Stream from, Stream to, TimeSpan delay, CancellationToken healed)
+    private static async Task<int> PassAsync(Stream from, Stream to, Func<byte[], TimeSpan> delay, CancellationToken healed)
     {
         var queue = Channel.CreateUnbounded<Frame>();
-        new Thread(() => Receive(from, queue.Writer)) { IsBackground = true }.Start();
+        new Thread(() => Receive(from, to, delay, queue.Writer)) { IsBackground = true }.Start();
         var count = 0;
         try
         {
             await foreach (var frame in queue.Reader.ReadAllAsync(CancellationToken.None))
             {
-                var left = delay - Stopwatch.GetElapsedTime(frame.ArrivedAt);
+                var left = frame.Delay - Stopwatch.GetElapsedTime(frame.ArrivedAt);
                 if (left > TimeSpan.Zero)
                     await Task.Delay(left, CancellationToken.None);
 
@@ -99,15 +110,19 @@ internal static class SlowLink
         return count;
     }
 
-    private static void Receive(Stream device, ChannelWriter<Frame> queue)
+    private static void Receive(Stream from, Stream to, Func<byte[], TimeSpan> delayOf, ChannelWriter<Frame> queue)
     {
         var buffer = new byte[LargestFrame];
         try
         {
             while (true)
             {
-                var length = device.Read(buffer);
-                queue.TryWrite(new Frame(buffer[..length], Stopwatch.GetTimestamp()));
+                var bytes = buffer[..from.Read(buffer)];
+                var delay = delayOf(bytes);
+                if (delay == TimeSpan.Zero)
+                    to.Write(bytes);
+                else
+                    queue.TryWrite(new Frame(bytes, Stopwatch.GetTimestamp(), delay));
             }
         }
         catch (Exception e) when (e is IOException or ObjectDisposedException)
@@ -120,5 +135,5 @@ internal static class SlowLink
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Ioctl(SafeFileHandle device, nuint request, byte[] argument);
 
-    private sealed record Frame(byte[] Bytes, long ArrivedAt);
+    private sealed record Frame(byte[] Bytes, long ArrivedAt, TimeSpan Delay);
 }
