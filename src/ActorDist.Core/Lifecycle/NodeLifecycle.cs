@@ -1,4 +1,3 @@
-using ActorDist.Core.Membership;
 using static ActorDist.Core.Lifecycle.LifecycleInput;
 using static ActorDist.Core.Lifecycle.LifecycleOutput;
 

@@ -4,24 +4,6 @@ using ActorDist.Core.Membership;
 
 namespace ActorDist.Core.Lifecycle;
 
-/// <summary>A node's Akka address. Messages show only its host and port.</summary>
-internal readonly record struct NodeAddress(string Text)
-{
-    public override string ToString() => Text[(Text.IndexOf('@', StringComparison.Ordinal) + 1)..];
-}
-
-/// <summary>Akka's member statuses. Leaving includes Exiting, and a node in no cluster is Removed.</summary>
-internal enum AkkaStatus { Removed, Joining, WeaklyUp, Up, Leaving, Down }
-
-/// <summary>A member in this node's gossip. It is heard unless the local failure detector suspects it.</summary>
-internal sealed record SeenMember(MemberKey Key, AkkaStatus Status, bool IsHeard = true, bool RunsActorDist = true)
-{
-    public NodeAddress Address => new(Key.Address);
-
-    /// <summary>A Joining member counts, because after a full restart only such members may be left.</summary>
-    public bool IsStaying => Status is AkkaStatus.Joining or AkkaStatus.WeaklyUp or AkkaStatus.Up;
-}
-
 /// <summary>What the node knows when an input arrives.</summary>
 /// <param name="Now">Milliseconds on a monotonic clock.</param>
 /// <param name="Standing">The node's durable state.</param>
@@ -50,4 +32,22 @@ internal sealed record NodeView(long Now, Standing Standing, AkkaStatus Status, 
     public bool IsIgnored { get; init; }
 
     public SeenMember? MemberAt(NodeAddress address) => Members.FirstOrDefault(member => member.Address == address);
+}
+
+/// <summary>A node's Akka address. Messages show only its host and port.</summary>
+internal readonly record struct NodeAddress(string Text)
+{
+    public override string ToString() => Text[(Text.IndexOf('@', StringComparison.Ordinal) + 1)..];
+}
+
+/// <summary>Akka's member statuses. Leaving includes Exiting, and a node in no cluster is Removed.</summary>
+internal enum AkkaStatus { Removed, Joining, WeaklyUp, Up, Leaving, Down }
+
+/// <summary>A member in this node's gossip. It is heard unless the local failure detector suspects it.</summary>
+internal sealed record SeenMember(MemberKey Key, AkkaStatus Status, bool IsHeard = true, bool RunsActorDist = true)
+{
+    public NodeAddress Address => new(Key.Address);
+
+    /// <summary>A Joining member counts, because after a full restart only such members may be left.</summary>
+    public bool IsStaying => Status is AkkaStatus.Joining or AkkaStatus.WeaklyUp or AkkaStatus.Up;
 }

@@ -1,4 +1,3 @@
-using ActorDist.Harness.Processes;
 using ActorDist.Management.Files;
 using Xunit;
 

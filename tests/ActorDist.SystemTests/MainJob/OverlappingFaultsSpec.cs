@@ -1,5 +1,4 @@
 using ActorDist.Harness.Links;
-using ActorDist.Harness.Processes;
 using ActorDist.Lab.Timelines;
 using Xunit;
 
