@@ -247,7 +247,8 @@ public sealed class AcknowledgedKeySpec
             for (var i = 0; i < 5; i++)
                 await WriteAsync(node, Key(node, client: 1), inTransaction);
 
-            Assert.Single((await StateAsync(node)).Keyed);
+            // A transaction drops the acknowledged record when it settles, which is after its answer.
+            await Eventually.HoldsAsync(async () => (await StateAsync(node)).Keyed.Count() == 1);
         }
     }
 
