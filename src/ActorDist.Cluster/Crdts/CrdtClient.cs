@@ -34,10 +34,14 @@ internal sealed class CrdtClient(
     private readonly OperationCatchUp _catchUp = new(system, settings);
     private readonly PreviousNode _previous = new(system, settings);
     private readonly PeerNames _peerNames = new(system, settings);
+    private readonly SetCatchUp _sets = new(system, settings);
 
     Akka.Cluster.UniqueAddress? ICrdts.Node => _cluster.SelfUniqueAddress;
 
     private IOperationCrdts OperationCrdts => _forwarder.IsNeeded ? _forwarder : _operations;
+
+    /// <summary>A host without registers has no <see cref="ForwardedRequests"/> actor.</summary>
+    private bool PeersAnswer => ReplicaMembership.Get(system).Current is not null;
 
     /// <summary>The outcome that rejects updates while the disk is full, or null if there is enough free space.</summary>
     private CrdtOutcome? Refusal => system.NodeStorage().Shortage is { } shortage ? new CrdtOutcome(OutcomeKind.Failed, shortage) : null;
@@ -66,8 +70,7 @@ internal sealed class CrdtClient(
 
     async Task<CrdtName> ICrdts.FindAsync(string name, string? type, CrdtLevel level, CancellationToken cancellation)
     {
-        // A host without registers has no actor that answers for its names.
-        if (level == CrdtLevel.Local || ReplicaMembership.Get(system).Current is null)
+        if (level == CrdtLevel.Local || !PeersAnswer)
             return await FindAsync(name, type, cancellation);
 
         CrdtName.Checked(name);
@@ -342,10 +345,14 @@ internal sealed class CrdtClient(
         CrdtName name, ReplicatedDataType type, CrdtLevel level, CancellationToken cancellation)
     {
         await RequireJoinedAsync(level, cancellation);
+        var comparesParts = type.Parts > 1 && level != CrdtLevel.Local && PeersAnswer;
+        var isBehind = comparesParts && !await _sets.RunAsync(name, type, level, cancellation);
         var keys = Enumerable.Range(0, type.Parts).Select(part => type.KeyOf(name.Name, part));
-        var answers = await FetchAsync(name, keys, level, cancellation);
+        var answers = await FetchAsync(name, keys, comparesParts ? CrdtLevel.Local : level, cancellation);
         if (answers.Any(answer => answer is DataDeleted))
             throw CrdtRefusedException.Deleted(name);
+        if (isBehind)
+            throw CrdtUnansweredException.NotRead(name.ToString(), level);
         IReplicatedData[] parts = [.. answers.OfType<GetSuccess>().Select(answer => answer.Data).Cast<IReplicatedData>()];
         return parts.Length > 0 ? parts : throw new CrdtRefusedException(CrdtRefusal.NotFound, $"there is no {name}");
     }

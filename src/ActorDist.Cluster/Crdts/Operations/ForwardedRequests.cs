@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Storage;
 using ActorDist.Core.Clocks;
@@ -20,10 +21,13 @@ internal sealed class ForwardedRequests : ReceiveActor
     private readonly ActorSystem _system = Context.System;
     private readonly CrdtCatalogue _catalogue;
     private readonly OperationClient _local;
+    private readonly PartDigests _digests;
 
     public ForwardedRequests(CrdtCatalogue catalogue, CrdtSettings settings)
     {
-        (_catalogue, _local) = (catalogue, new OperationClient(_system, settings));
+        _catalogue = catalogue;
+        _local = new OperationClient(_system, settings);
+        _digests = new PartDigests(_system, settings.Timeout);
         Receive<Request>(request => _ = ServeAsync(request.Body).PipeTo(Sender, failure: Reply.Of));
     }
 
@@ -57,6 +61,12 @@ internal sealed class ForwardedRequests : ReceiveActor
         }
 
         var (name, level) = (new CrdtName(CrdtTypes.Named(request.Type), request.Name), (CrdtLevel)request.Level);
+        if (request.Kind == Kind.Digests)
+        {
+            var digests = await _digests.ReadAsync((ReplicatedDataType)name.Type, name.Name, CancellationToken.None);
+            return new Reply(new Schema.ForwardedReply { Outcome = (int)OutcomeKind.Done, Digests = { digests } });
+        }
+
         if (request.Kind == Kind.Show)
         {
             var shown = await _local.ShowAsync(name, CancellationToken.None);
