@@ -56,8 +56,11 @@ internal static class BackupHosting
                 system.ActorOf(SnapshotActor.Props(engine, services.GetService<NodeDisk>()!.Storage), SnapshotActor.Name));
             var writes = services.GetService<KeyedWrites>() ?? new KeyedWrites();
             system.ActorOf(KeyedWriteActor.Props(writes, services.GetService<NodeDirectory>()!), KeyedWriteActor.Name);
+            var memory = services.GetService<RestoreMemory>() ?? new RestoreMemory();
+            if (memory.IsRestored)
+                clients.AwaitsRestore = false;
             if (clients.AwaitsRestore)
-                system.ActorOf(RestoreWaiter.Props(clients, new RestoreNotes(clients, engine)), "restore-waiter");
+                system.ActorOf(RestoreWaiter.Props(clients, new RestoreNotes(clients, engine), memory), "restore-waiter");
         });
 
     private static BackupStores StoresOf(IServiceProvider provider, TimeProvider time)

@@ -12,7 +12,7 @@ internal sealed class RestoreWaiter : ReceiveActor, IWithTimers
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
 
-    public RestoreWaiter(ConsensusClient clients, RestoreNotes notes) => ReceiveAsync<Tick>(async tick =>
+    public RestoreWaiter(ConsensusClient clients, RestoreNotes notes, RestoreMemory memory) => ReceiveAsync<Tick>(async tick =>
     {
         try
         {
@@ -28,15 +28,17 @@ internal sealed class RestoreWaiter : ReceiveActor, IWithTimers
             _log.Debug("Still waiting for a restore: {Reason}", e.Message);
         }
 
-        if (clients.AwaitsRestore)
-            Timers.StartSingleTimer(nameof(Tick), tick, Interval);
-        else
+        memory.IsRestored = !clients.AwaitsRestore;
+        if (memory.IsRestored)
             Context.Stop(Self);
+        else
+            Timers.StartSingleTimer(nameof(Tick), tick, Interval);
     });
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(ConsensusClient clients, RestoreNotes notes) => Akka.Actor.Props.Create(() => new RestoreWaiter(clients, notes));
+    public static Props Props(ConsensusClient clients, RestoreNotes notes, RestoreMemory memory) =>
+        Akka.Actor.Props.Create(() => new RestoreWaiter(clients, notes, memory));
 
     protected override void PreStart()
     {

@@ -4,6 +4,7 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Backups;
@@ -22,6 +23,26 @@ public sealed class RestoreNotesSpec
 
         registers.Left = 100;
         await Assert.ThrowsAsync<BackupException>(() => notes.AddAsync(notes.Ended("tags")));
+    }
+
+    [Fact]
+    public async Task A_process_that_has_seen_the_end_of_a_restore_serves_after_a_return_without_a_majority()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var memory = new RestoreMemory();
+        var settings = RegisterNodes.Settings with { AwaitsRestore = true };
+        await using var nodes = await RegisterNodes.StartAsync(2, settings, services => services.AddSingleton(memory), cancel);
+        var notes = new RestoreNotes(nodes["n1"].Consensus, nodes["n1"].Part<ReplicaEngine>());
+        await notes.AddAsync(notes.Opened);
+        await nodes.StopAsync("n2");
+        await nodes.StartAsync("n2", cancel);
+        await Eventually.HoldsAsync(() => memory.IsRestored);
+        await nodes.StopAsync("n2");
+        await nodes.StopAsync("n1");
+
+        var alone = await nodes.StartApartAsync("n2", cancel);
+
+        Assert.False(alone.Part<ConsensusClient>().AwaitsRestore);
     }
 
     private sealed class LostAnswers(IConsensus registers) : IConsensus
