@@ -30,6 +30,8 @@ public sealed class RunningNode : IAsyncLifetime
 
     internal IReadOnlyList<string> Overrides { get; init; } = [];
 
+    internal string? ConfigFile { get; init; }
+
     internal int PbmPort { get; private set; }
 
     internal string LogFolder => _folder["log"];
@@ -49,6 +51,7 @@ public sealed class RunningNode : IAsyncLifetime
             Replicas = 1,
             Profile = "lab",
             Overrides = Overrides,
+            Config = ConfigFile,
         };
         await File.WriteAllTextAsync(_folder["bootstrap-permit"], "", _leave.Token);
         _process = NodeProcess.RunAsync(options, [_recorder], _leave.Token);

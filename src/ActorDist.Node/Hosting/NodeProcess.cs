@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Storage;
@@ -49,12 +50,22 @@ internal static class NodeProcess
     {
         var faults = new FaultMemory();
         var admission = new AdmissionMemory();
+        var restore = new RestoreMemory();
+
+        // A return must not pick up an edit that is meant for the next start, or is half done.
+        LoadedHocon? hocon = null;
         for (var isAgain = false; ; isAgain = true)
         {
             try
             {
-                if (await RunOnceAsync(options, more, AddServices, isAgain, cancellation) is { } exitCode)
+                hocon ??= LoadedHocon.Read(options);
+                if (await RunOnceAsync(options, hocon, more, AddServices, isAgain, cancellation) is { } exitCode)
                     return exitCode;
+            }
+            catch (Exception e) when (NodeStartup.IsRefusal(e))
+            {
+                await Console.Error.WriteLineAsync($"actordist cannot start: {e.Message.ReplaceLineEndings(" ")}");
+                return ExitCannotStart;
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
             {
@@ -63,66 +74,65 @@ internal static class NodeProcess
             }
         }
 
-        void AddServices(IServiceCollection services) => replace(services.AddSingleton(faults).AddSingleton(admission));
+        void AddServices(IServiceCollection services) =>
+            replace(services.AddSingleton(faults).AddSingleton(admission).AddSingleton(restore));
     }
 
     /// <summary>Runs the node once. Returns the exit code, or null to restart.</summary>
     private static async Task<int?> RunOnceAsync(
-        NodeOptions options, IReadOnlyList<Capability> more, Action<IServiceCollection> replace, bool isAgain, CancellationToken cancellation)
+        NodeOptions options,
+        LoadedHocon hocon,
+        IReadOnlyList<Capability> more,
+        Action<IServiceCollection> replace,
+        bool isAgain,
+        CancellationToken cancellation)
     {
         DirectLoopback.Install();
+        var startup = await NodeStartup.ReadAsync(options, hocon, cancellation);
+        startup = await startup.WithVerifiedTokensAsync(cancellation);
+        var (settings, standard, storageOptions, level) = startup;
+        IReadOnlyList<Capability> capabilities = [.. standard, .. more];
+        if (isAgain)
+            await WaitForRoomAsync(settings.Data, storageOptions, cancellation);
+        settings.CheckPorts();
+        if (!storageOptions.AcceptLoss)
+            new RefusalFile(settings.Data).ThrowIfPresent();
+        using var directory = DataDirectory.Open(settings.Data, settings.Name);
+        var log = NodeLog.Open(settings.Config, Path.Combine(directory.Path, "log"), level);
         try
         {
-            var startup = await NodeStartup.ReadAsync(options, cancellation);
-            startup = await startup.WithVerifiedTokensAsync(cancellation);
-            var (settings, standard, storageOptions, level) = startup;
-            var given = HoconLayers.Given(options, Environment.GetEnvironmentVariables());
-            IReadOnlyList<Capability> capabilities = [.. standard, .. more];
-            if (isAgain)
-                await WaitForRoomAsync(settings.Data, storageOptions, cancellation);
-            settings.CheckPorts();
-            if (!storageOptions.AcceptLoss)
-                new RefusalFile(settings.Data).ThrowIfPresent();
-            using var directory = DataDirectory.Open(settings.Data, settings.Name);
-            var log = NodeLog.Open(settings.Config, Path.Combine(directory.Path, "log"), level);
-            try
+            if (startup.TokenWarning is { } warning)
+                log.Warning("{Warning:l}", warning);
+            var failure = new NodeFailure(log);
+            int exitCode;
+            using (var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.ReportStorage))
             {
-                if (startup.TokenWarning is { } warning)
-                    log.Warning("{Warning:l}", warning);
-                var failure = new NodeFailure(log);
-                int exitCode;
-                using (var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.Report))
-                {
-                    directory.CountStart(storage);
-                    KeepPrivate(directory, log);
-                    var resources = new NodeResources(directory, storage, failure, log) { LogLevel = level };
-                    exitCode = await RunAsync(settings, given, capabilities, resources, replace, cancellation);
-                    if (failure.StartsAgain && !cancellation.IsCancellationRequested)
-                        return null;
-                }
+                directory.CountStart(storage);
+                KeepPrivate(directory, log);
+                var resources = new NodeResources(directory, storage, failure, log) { LogLevel = level };
+                exitCode = await RunAsync(settings, hocon.Given, capabilities, resources, replace, cancellation);
+            }
 
-                if (failure.IsReturn || failure.Reason is not { } reason)
-                {
-                    // Keep the wording of these messages, because cluster.sh status parses it.
-                    if (exitCode == 0)
-                        log.Information("The node has shut down: it left the cluster");
-                    else
-                        log.Warning("The node has shut down: it was downed by a command, or while it was leaving");
-                    return exitCode;
-                }
-                // Print the reason last, after the shutdown's log output and after closing the storage, which can also fail.
-                await Console.Error.WriteLineAsync($"actordist has ended: {reason}");
-                return failure.NeedsOperator ? ExitCannotStart : ExitFailed;
-            }
-            finally
+            // Closing the storage commits the last writes, which can also fail.
+            if (failure.StartsAgain && !cancellation.IsCancellationRequested)
+                return null;
+            if (failure.IsReturn || failure.Reason is not { } reason)
             {
-                await NodeLog.CloseAsync(log);
+                // Keep the wording of these messages, because cluster.sh status parses it.
+                if (exitCode == 0)
+                    log.Information("The node has shut down: it left the cluster");
+                else
+                    log.Warning("The node has shut down: it was downed by a command, or while it was leaving");
+                return exitCode;
             }
+
+            // Print the reason last, after the shutdown's log output.
+            await Console.Error.WriteLineAsync($"actordist has ended: {reason}");
+            return failure.NeedsOperator ? ExitCannotStart : ExitFailed;
         }
-        catch (Exception e) when (NodeStartup.IsRefusal(e))
+        finally
         {
-            await Console.Error.WriteLineAsync($"actordist cannot start: {e.Message.ReplaceLineEndings(" ")}");
-            return ExitCannotStart;
+            await NodeLog.CloseAsync(log);
         }
     }
 

@@ -22,11 +22,15 @@ internal sealed record NodeStartup(
         e is SettingException or ConfigurationException or DataDirectoryException or StorageFailedException;
 
     /// <summary>Reads and validates every setting without changing anything. Its errors satisfy <see cref="IsRefusal"/>.</summary>
-    public static async Task<NodeStartup> ReadAsync(NodeOptions options, CancellationToken cancellation)
+    public static async Task<NodeStartup> ReadAsync(NodeOptions options, CancellationToken cancellation) =>
+        await ReadAsync(options, LoadedHocon.Read(options), cancellation);
+
+    /// <inheritdoc cref="ReadAsync(NodeOptions, CancellationToken)"/>
+    public static async Task<NodeStartup> ReadAsync(NodeOptions options, LoadedHocon hocon, CancellationToken cancellation)
     {
         if (PlatformCheck.Obstacle() is { } obstacle)
             throw new SettingException(obstacle);
-        var settings = NodeProcess.Read(options);
+        var settings = NodeSettings.From(hocon.All, options.Seeds);
         var config = settings.Config;
         var storage = NodeStorageOptions.FromConfig(config.GetConfig("actordist.storage"));
         var startup = new NodeStartup(settings, NodeCapabilities.Of(config), storage, LogThreshold.Read(config));
@@ -38,7 +42,7 @@ internal sealed record NodeStartup(
         RequirePositive("actordist.log.files", path => config.Whole(path));
         RequirePositive("actordist.node.join-retry", path => config.Time(path).Ticks);
 
-        RequireTokenIfExpected(settings, options);
+        RequireTokenIfExpected(settings, hocon.Given);
         if (config.Switch("actordist.node.verify-tokens") && DataDirectory.Inspect(settings.Data, settings.Name).IsNew)
             return startup with { TokenWarning = await RetiredTokens.VerifyAsync(settings, cancellation) };
         return startup;
@@ -65,13 +69,13 @@ internal sealed record NodeStartup(
     }
 
     /// <summary>The default guards reads only if there is a token. An operator who writes the setting out expects one.</summary>
-    private static void RequireTokenIfExpected(NodeSettings settings, NodeOptions options)
+    private static void RequireTokenIfExpected(NodeSettings settings, Config given)
     {
         const string Setting = "actordist.http.authenticate-reads";
         if (!settings.AuthenticatesReads || !settings.HttpTokens.IsEmpty)
             return;
 
-        if (HoconLayers.Given(options, Environment.GetEnvironmentVariables()).HasPath(Setting))
+        if (given.HasPath(Setting))
             throw new SettingException($"{Setting} requires a token. Set actordist.token-file or ACTORDIST_TOKEN.");
     }
 }
