@@ -32,6 +32,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
     private readonly NodeViewReader _reader;
     private readonly Action<Exception> _endNode;
     private readonly NodeLifecycle _lifecycle;
+    private readonly IActorRef _saver;
 
     public LifecycleActor(JoinPlan plan, NodeViewReader reader, Action<Exception> endNode)
     {
@@ -39,6 +40,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         _reader = reader;
         _endNode = endNode;
         _lifecycle = new NodeLifecycle(plan.OptionsFor(_cluster), Environment.TickCount64);
+        _saver = Context.ActorOf(Akka.Actor.Props.Create(() => new PeerSaver(reader, plan.Seeds)).WithDeploy(Deploy.Local), "peer-saver");
         Receive<ShutdownBegan>(shutdown =>
         {
             Handle(shutdown);
@@ -134,7 +136,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
                 _endNode(new ConfigurationException(exit.Reason));
                 break;
             case LifecycleOutput.SavePeers save:
-                Save(save.Addresses, save.Keep);
+                _saver.Tell(save);
                 break;
             case LifecycleOutput.Log log:
                 _log.Log(log.IsError ? LogLevel.ErrorLevel : LogLevel.InfoLevel, cause: null, "{0}", log.Text);
@@ -146,7 +148,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
     {
         Handle(new MemberChanged(Describe(change.Member)));
         if (change is ClusterEvent.MemberUp && _cluster.SelectsByRole())
-            Save(new Dictionary<ReplicaId, NodeAddress>(), keep: null);
+            _saver.Tell(new LifecycleOutput.SavePeers(new Dictionary<ReplicaId, NodeAddress>(), Keep: null));
     }
 
     /// <summary>
@@ -171,20 +173,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         var daemon = Context.ActorSelection($"{member.Text}{AkkaPaths.ClusterDaemon}");
         if (AkkaInternals.Check("Repeating a join", () => daemon.Tell(AkkaJoin.RequestOf(_cluster), ActorRefs.NoSender)) is { } error)
             _log.Warning("{Error} Until then, the node restarts if no member has learned of its join", error);
-    }
-
-    private void Save(IReadOnlyDictionary<ReplicaId, NodeAddress> addresses, IReadOnlySet<ReplicaId>? keep)
-    {
-        try
-        {
-            _reader.Peers.Note(addresses.ToDictionary(peer => peer.Key, peer => Parse(peer.Value)), disk => keep?.Contains(disk) ?? true);
-            _reader.Plain.Note(_cluster, _reader.Directory, _plan.Seeds);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            // The seeds remain as a fallback, and a full disk is reported elsewhere.
-            _log.Debug("Could not save the peer addresses: {Error}", e.Message);
-        }
     }
 
     private sealed record HurryShutdown;
