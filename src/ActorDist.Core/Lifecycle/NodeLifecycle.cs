@@ -92,7 +92,9 @@ internal sealed class NodeLifecycle
                 End(new Exit(refusal.Reason), refusal.Reason);
                 break;
             case Dismissed:
+                // The sender may crash before it has gossiped the downing.
                 _isLeaving = true;
+                Down("The node was downed by a command.", atOnce: false);
                 break;
             case ShutdownBegan shutdown:
                 OnShutdown(shutdown.IsDowning);
@@ -127,7 +129,9 @@ internal sealed class NodeLifecycle
         // If a later process at the same address has joined, the quarantine has ended with the old one.
         foreach (var (peer, _) in _quarantining.Where(each => view.MemberAt(each.Key) is { } member && member.Key.Uid != each.Value))
             _quarantining.Remove(peer);
-        if (_quarantining.Count > 0)
+
+        // While a peer is a member, an application's own downing provider decides between the two.
+        if (_quarantining.Keys.Any(peer => !_options.IsEmbedded || view.MemberAt(peer) is null))
             YieldIfOutvoted(view);
 
         var isSettled = view.Status is AkkaStatus.Up && _quarantining.Count == 0;

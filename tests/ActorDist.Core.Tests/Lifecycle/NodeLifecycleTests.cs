@@ -98,6 +98,27 @@ public sealed class NodeLifecycleTests
     }
 
     [Fact]
+    public void An_embedded_node_yields_to_a_quarantine_only_once_that_peer_is_no_member()
+    {
+        _lifecycle = new(Options with { IsEmbedded = true }, now: 0);
+        Become(AkkaStatus.Up, Second);
+        Handle(new QuarantinedBy(N2));
+        Assert.Empty(Run(2_000).OfType<Restart>());
+
+        Become(AkkaStatus.Up);
+
+        Assert.Single(Run(500).OfType<Restart>());
+    }
+
+    [Fact]
+    public void A_dismissed_node_downs_itself_without_waiting_for_gossip()
+    {
+        Become(AkkaStatus.Up, Second);
+
+        Assert.Equal([new DownSelf(AtOnce: false)], Handle(new Dismissed()));
+    }
+
+    [Fact]
     public void A_quarantine_ends_when_a_later_process_at_its_address_has_joined()
     {
         Become(AkkaStatus.Up, Second, Third);
