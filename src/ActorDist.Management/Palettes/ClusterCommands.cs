@@ -131,7 +131,11 @@ internal sealed class ClusterCommands : CommandHandlerActor
             () => string.Join('\n', members.Select(address => prefix + MemberNames.Of(state, address))));
     }
 
-    private Address Target(CommandArguments arguments) => arguments.ArgumentValue("address") is { } text
-        ? MemberRow.Find(_cluster.State, text)
-        : _cluster.SelfAddress;
+    private Address Target(CommandArguments arguments)
+    {
+        var state = _cluster.State;
+        if (state.Members.IsEmpty)
+            throw new CommandRefusedException("this node is in no cluster now, and will join one when it can. To end it, stop its process");
+        return arguments.ArgumentValue("address") is { } text ? MemberRow.Find(state, text) : _cluster.SelfAddress;
+    }
 }

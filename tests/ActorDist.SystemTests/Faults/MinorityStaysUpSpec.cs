@@ -36,6 +36,8 @@ public sealed class MinorityStaysUpSpec() : ClusterTest(RealCluster.Of(3, Downin
         Assert.Contains("before", stale.BodyText, StringComparison.Ordinal);
         Assert.False((await SendAsync(last, HttpMethod.Get, "v1/registers/kept")).IsDone);
         Assert.Equal("5s", (await new NodeSwitch(last).LookAsync(Cancellation)).ClockSkew);
+        var leave = await Script.RunAsync("scripts/pbm", Cluster.Home.Folder, [last.Name, "cluster", "leave"]);
+        Assert.Contains("in no cluster", leave.ToString(), StringComparison.Ordinal);
 
         await Cluster.PbmAsync(last, "fault", "heal");
 
