@@ -247,11 +247,25 @@ public sealed class FailoverRuleTests
     public void A_node_must_be_a_member_15_seconds_after_the_last_fault_or_start(bool wasCalm, int start, bool isViolated)
     {
         var rule = new ReturnRule();
-        var member = new RunningProcess("n1", Start: 1, SeesUp: ["n1"]);
-        Assert.Null(rule.Observe(at: 0, isCalm: true, [member, new("n2", Start: 1, SeesUp: [])]));
-        Assert.Null(rule.Observe(at: 15, wasCalm, [member, new("n2", start, SeesUp: [])]));
+        var member = new RunningProcess("n1", Start: 1, Run: 1, SeesUp: ["n1"]);
+        Assert.Null(rule.Observe(at: 0, isCalm: true, [member, new("n2", Start: 1, Run: 1, SeesUp: [])]));
+        Assert.Null(rule.Observe(at: 15, wasCalm, [member, new("n2", start, Run: 1, SeesUp: [])]));
 
-        Assert.Equal(isViolated, rule.Observe(at: 15.1, isCalm: true, [member, new("n2", start, SeesUp: [])]) is not null);
+        Assert.Equal(isViolated, rule.Observe(at: 15.1, isCalm: true, [member, new("n2", start, Run: 1, SeesUp: [])]) is not null);
+    }
+
+    [Fact]
+    public void Only_a_restart_within_a_process_counts_as_a_return()
+    {
+        var rule = new ReturnRule();
+        rule.Observe(at: 0, isCalm: true, [new("n1", Start: 1, Run: 1, SeesUp: [])]);
+        rule.Observe(at: 1, isCalm: true, [new("n1", Start: 1, Run: 1, SeesUp: ["n1"])]);
+        rule.Observe(at: 2, isCalm: true, [new("n1", Start: 2, Run: 2, SeesUp: ["n1"])]);
+        Assert.Equal(0, rule.Returns);
+
+        rule.Observe(at: 3, isCalm: true, [new("n1", Start: 2, Run: 3, SeesUp: ["n1"])]);
+
+        Assert.Equal(1, rule.Returns);
     }
 
     private static HashSet<string> Shards(string numbers) =>

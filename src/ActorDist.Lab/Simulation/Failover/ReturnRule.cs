@@ -8,9 +8,9 @@ internal sealed class ReturnRule
 
     private HashSet<(string Name, int Start)> _processes = [];
     private double _calmSince;
-    private bool _wasApart;
+    private IReadOnlyList<RunningProcess> _whenWhole = [];
 
-    /// <summary>How often the cluster has become whole again.</summary>
+    /// <summary>How often the cluster has become whole again with a node that has restarted within its process.</summary>
     public int Returns { get; private set; }
 
     /// <summary>Returns the violation, or null.</summary>
@@ -29,14 +29,21 @@ internal sealed class ReturnRule
             from absent in processes.Select(process => process.Name).Except(observer.SeesUp, StringComparer.Ordinal)
             select $"{observer.Name} does not see {absent} as Up";
         var absence = absences.FirstOrDefault();
-        if (_wasApart && absence is null)
+        if (absence is not null)
+            return at - _calmSince > BoundSeconds ? $"{BoundSeconds} s after the last fault, {absence}" : null;
+
+        if (processes.Any(HasReturned))
             Returns++;
-        _wasApart = absence is not null;
-        return absence is not null && at - _calmSince > BoundSeconds ? $"{BoundSeconds} s after the last fault, {absence}" : null;
+        _whenWhole = processes;
+        return null;
     }
+
+    private bool HasReturned(RunningProcess now) =>
+        _whenWhole.Any(before => (before.Name, before.Start) == (now.Name, now.Start) && before.Run < now.Run);
 }
 
 /// <param name="Name">The node's name.</param>
 /// <param name="Start">Counts the node's processes.</param>
+/// <param name="Run">Counts the node's actor systems.</param>
 /// <param name="SeesUp">The members that are Up in its view.</param>
-internal sealed record RunningProcess(string Name, int Start, IReadOnlyList<string> SeesUp);
+internal sealed record RunningProcess(string Name, int Start, int Run, IReadOnlyList<string> SeesUp);

@@ -41,7 +41,7 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
 
     /// <summary>Includes a process that is between two actor systems.</summary>
     public List<RunningProcess> Processes() =>
-        [.. nodes.Where(node => node.Machine.IsRunning).Select(node => new RunningProcess(node.Name, node.Starts, SeenUp(node)))];
+        [.. nodes.Where(node => node.Machine.IsRunning).Select(node => new RunningProcess(node.Name, node.Starts, node.Runs, SeenUp(node)))];
 
     private static ImmutableSortedSet<Akka.Cluster.Member> MembersOf(SimulatedNode node) =>
         node.Services is { } services ? Akka.Cluster.Cluster.Get(services.GetRequiredService<ActorSystem>()).State.Members : [];

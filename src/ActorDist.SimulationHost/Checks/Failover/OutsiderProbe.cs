@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Harness.Clients;
 using ActorDist.Lab.Runs;
@@ -24,6 +25,7 @@ internal sealed class OutsiderProbe(SimulatedNode node, MajorityAnswersRule majo
     private static readonly Exemption[] Waivers = [Exemption.ReplicaChange, Exemption.SlowDisk, Exemption.FailedStorage];
 
     private int _servingProcess;
+    private long _increments;
 
     private double Now => run.Now / 1e9;
 
@@ -42,18 +44,35 @@ internal sealed class OutsiderProbe(SimulatedNode node, MajorityAnswersRule majo
         {
             await MachineFaults.SleepAsync(IntervalSeconds);
             var isInMajority = majority.MustAnswer(node.Name, Now);
+            if (node.Starts != _servingProcess)
+                _increments = 0;
             if (isInMajority && Engine?.Trusted is not null)
                 _servingProcess = node.Starts;
             if (isInMajority || run.CurrentPhase is not ("faults" or "outage"))
                 continue;
 
             await ExpectAsync(HttpMethod.Get, $"v1/registers/{Name}-{node.Name}?read=stale");
-            await ExpectAsync(HttpMethod.Post, $"v1/crdts/pncounter/{Name}?w=local", new { Act = "inc" });
+            await CountAsync();
             await ExpectAsync(HttpMethod.Put, $"v1/quorum/lww/{Name}?w=1&sloppy=on", "x");
         }
     }
 
-    private async Task ExpectAsync(HttpMethod method, string route, object? body = null)
+    /// <summary>No other node writes this counter, and its increments must outlast a restart of the actor system.</summary>
+    private async Task CountAsync()
+    {
+        var route = $"v1/crdts/pncounter/{Name}-{node.Name}";
+        if (await ExpectAsync(HttpMethod.Post, $"{route}?w=local", new { Act = "inc" }) is not null)
+            _increments++;
+        if (await ExpectAsync(HttpMethod.Get, $"{route}?r=local") is not { } reply)
+            return;
+
+        var value = reply.IsDone ? reply.Json["value"]!.GetValue<long>() : 0;
+        if (value < _increments && MustAnswer)
+            monitor.Report(Check, node.Name, $"acknowledged {_increments} local increments, but its counter is {value}");
+    }
+
+    /// <summary>Returns the answer, or null if there was none.</summary>
+    private async Task<Reply?> ExpectAsync(HttpMethod method, string route, object? body = null)
     {
         var began = run.Now;
         var deadline = Now + AnswerSeconds;
@@ -65,17 +84,19 @@ internal sealed class OutsiderProbe(SimulatedNode node, MajorityAnswersRule majo
             if (reply.IsDone || (reply.Status == 404 && method == HttpMethod.Get))
             {
                 monitor.Checks.Add(Check);
-                return;
+                return reply;
             }
 
             if (Now > deadline && MustAnswer)
             {
                 if (!Array.Exists(Waivers, each => monitor.Faults.Waives(each, began, run.Now, node.Name)))
                     monitor.Report(Check, node.Name, $"did not answer {method} /{route} within {AnswerSeconds} s: {reply.Error}");
-                return;
+                return null;
             }
 
             await MachineFaults.SleepAsync(RetrySeconds);
         }
+
+        return null;
     }
 }
