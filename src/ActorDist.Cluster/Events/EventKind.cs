@@ -62,7 +62,7 @@ public enum EventKind
     /// <summary>The owner of a request returned its stored reply. Subject: the request ID.</summary>
     RequestReplayed,
 
-    /// <summary>The node that received a request replied to it. Subject: its ID; from: its owner; detail: the outcome.</summary>
+    /// <summary>The node that received a request replied to it. Subject: its ID; from: the node that ran it; detail: the outcome.</summary>
     RequestAnswered,
 
     /// <summary>A register's next value was chosen for an operation of this node (sampled). Subject: its key; detail: the version.</summary>

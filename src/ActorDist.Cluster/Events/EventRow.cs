@@ -1,4 +1,6 @@
+using System.Text.Json.Serialization;
 using ActorDist.Management.Commands;
+using ActorDist.Management.Timelines;
 
 namespace ActorDist.Cluster.Events;
 
@@ -11,8 +13,9 @@ namespace ActorDist.Cluster.Events;
 /// <param name="Subject">The affected member, shard, key or request.</param>
 /// <param name="From">The source node or previous owner.</param>
 /// <param name="To">The destination node or new owner.</param>
-/// <param name="Detail">Free-form details.</param>
+/// <param name="Detail">Details for people. Their wording may change.</param>
 /// <param name="Cause">The ID of the event that caused this one.</param>
+/// <param name="Fields">The facts that programs read, for the kinds that have any.</param>
 internal sealed record EventRow(
     string Id,
     string Node,
@@ -23,12 +26,13 @@ internal sealed record EventRow(
     string? From,
     string? To,
     string? Detail,
-    string? Cause)
+    string? Cause,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] EventFields? Fields = null)
 {
     /// <summary>The row of an event.</summary>
     public static EventRow Of(in NodeEvent e) => new(
         e.Id.ToString(), e.Id.Node, e.Time, e.Lamport.Time, e.Kind.Name(), e.Subject, e.From, e.To, e.Detail,
-        e.Cause.IsNone ? null : e.Cause.ToString());
+        e.Cause.IsNone ? null : e.Cause.ToString(), e.Fields);
 
     /// <summary>Formats the row for display.</summary>
     public string ToText()

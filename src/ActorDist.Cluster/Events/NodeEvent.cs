@@ -1,4 +1,5 @@
 using ActorDist.Core.Clocks;
+using ActorDist.Management.Timelines;
 
 namespace ActorDist.Cluster.Events;
 
@@ -10,7 +11,7 @@ namespace ActorDist.Cluster.Events;
 /// <param name="Subject">The affected item, as documented for each kind.</param>
 /// <param name="From">The source node or previous owner.</param>
 /// <param name="To">The destination node or new owner.</param>
-/// <param name="Detail">Free-form details.</param>
+/// <param name="Detail">Details for people. Programs read <see cref="Fields"/>.</param>
 /// <param name="Cause">The event that caused this one, if any.</param>
 internal readonly record struct NodeEvent(
     EventId Id,
@@ -25,4 +26,9 @@ internal readonly record struct NodeEvent(
 {
     /// <summary>Subjects and details are truncated to this many characters.</summary>
     public const int MaxText = 200;
+
+    public EventFields? Fields { get; init; }
+
+    /// <summary>Truncates a text to <see cref="MaxText"/>.</summary>
+    public static string Cut(string text) => text.Length <= MaxText ? text : $"{text.AsSpan(0, MaxText - 1)}…";
 }

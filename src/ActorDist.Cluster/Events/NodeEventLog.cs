@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Tracing;
 using ActorDist.Core.Clocks;
+using ActorDist.Management.Timelines;
 
 namespace ActorDist.Cluster.Events;
 
@@ -69,12 +70,19 @@ internal sealed class NodeEventLog
     /// <param name="to">The destination node or new owner.</param>
     /// <param name="detail">Free-form details. Must not contain secrets.</param>
     /// <param name="cause">The local or remote event that caused this one.</param>
+    /// <param name="fields">The facts that programs read. Truncate their texts with <see cref="NodeEvent.Cut"/>.</param>
     public EventStamp Record(
-        EventKind kind, string subject, string? from = null, string? to = null, string? detail = null, EventStamp cause = default)
+        EventKind kind,
+        string subject,
+        string? from = null,
+        string? to = null,
+        string? detail = null,
+        EventStamp cause = default,
+        EventFields? fields = null)
     {
         var now = _time.GetUtcNow();
         lock (_gate)
-            return Add(kind, now, Cut(subject), from, to, detail is null ? null : Cut(detail), cause);
+            return Add(kind, now, NodeEvent.Cut(subject), from, to, Cut(detail), cause, fields);
     }
 
     /// <summary>
@@ -97,7 +105,7 @@ internal sealed class NodeEventLog
                 _sampled.AsSpan().Clear();
                 _sampledIds.Clear();
                 if (_suppressed > 0)
-                    Add(EventKind.EventsSuppressed, now, $"{_suppressed}", null, null, null, default);
+                    Add(EventKind.EventsSuppressed, now, $"{_suppressed}", null, null, null, default, null);
                 _suppressed = 0;
             }
 
@@ -148,10 +156,10 @@ internal sealed class NodeEventLog
     }
 
     /// <summary>Records an event that waited for the Lamport time of its cause, with the wall time at which it happened.</summary>
-    internal void RecordAt(DateTimeOffset time, EventKind kind, string subject, string? from, string? detail)
+    internal void RecordAt(DateTimeOffset time, EventKind kind, string subject, string? from, string? detail, EventFields? fields)
     {
         lock (_gate)
-            Add(kind, time, Cut(subject), from, to: null, detail is null ? null : Cut(detail), cause: default);
+            Add(kind, time, NodeEvent.Cut(subject), from, to: null, Cut(detail), cause: default, fields);
     }
 
     private ulong Tick()
@@ -160,14 +168,21 @@ internal sealed class NodeEventLog
             return (_clock = _clock.Tick()).Time;
     }
 
-    private static string Cut(string text) => text.Length <= NodeEvent.MaxText ? text : $"{text.AsSpan(0, NodeEvent.MaxText - 1)}…";
+    private static string? Cut(string? detail) => detail is null ? null : NodeEvent.Cut(detail);
 
     private EventStamp Add(
-        EventKind kind, DateTimeOffset now, string subject, string? from, string? to, string? detail, in EventStamp cause)
+        EventKind kind,
+        DateTimeOffset now,
+        string subject,
+        string? from,
+        string? to,
+        string? detail,
+        in EventStamp cause,
+        EventFields? fields)
     {
         _clock = cause.IsNone ? _clock.Tick() : _clock.Receive(cause.Time);
         var id = new EventId(Node, Incarnation, ++_last);
-        _ring[id.Sequence % _ring.Length] = new NodeEvent(id, kind, now, _clock, subject, from, to, detail, cause.Id);
+        _ring[id.Sequence % _ring.Length] = new NodeEvent(id, kind, now, _clock, subject, from, to, detail, cause.Id) { Fields = fields };
         return new EventStamp(id, _clock);
     }
 }

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers;
+using ActorDist.Management.Timelines;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Monitoring;
@@ -16,11 +17,13 @@ internal sealed class ReplicaSetWatch : ReceiveActor, IWithTimers
         if (configuration.Epoch == _epoch)
             return;
         _epoch = configuration.Epoch;
+        string[] names =
+            [.. configuration.Members.Select(member => member.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
         log.Record(
             EventKind.ReplicasChanged,
             $"epoch {_epoch}",
-            detail: string.Join(' ', configuration.Members.Select(member => member.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal))
-                + (configuration.IsJoint ? " (joint)" : ""));
+            detail: string.Join(' ', names) + (configuration.IsJoint ? " (joint)" : ""),
+            fields: new EventFields { Epoch = _epoch, Replicas = names });
     });
 
     public ITimerScheduler Timers { get; set; } = null!;

@@ -68,7 +68,7 @@ internal sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
                 Change(changed.Members);
                 break;
             case ConnectionLost lost:
-                Suspect(lost.Member, lost.Reason);
+                Suspect(lost.Member, lost.Reason, lostConnection: true);
                 break;
             case Probed probed:
                 Judge(probed);
@@ -113,11 +113,13 @@ internal sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             Suspect(member.Key, "reported unreachable by a failure detector");
     }
 
-    private void Suspect(MemberKey member, string reason)
+    private void Suspect(MemberKey member, string reason, bool lostConnection = false)
     {
         if (member == self || !IsCounted(self) || !IsCounted(member))
             return;
         var open = Case(member);
+        if (open.Reason is null)
+            open.LostConnection = lostConnection;
         open.Reason ??= reason;
         LookAgain(open);
     }
@@ -310,7 +312,10 @@ internal sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             { HasFinishedARound: true } => EvidenceState.Ambiguous,
             _ => EvidenceState.Probing,
         };
-        return new EvidenceReport(member, state, open.Reason!, refusedBy, vetoedBy, open.DecidedBy);
+        return new EvidenceReport(member, state, open.Reason!, refusedBy, vetoedBy, open.DecidedBy)
+        {
+            LostConnection = open.LostConnection,
+        };
 
         IEnumerable<MemberKey> Voters(Finding finding) => _counted
             .Where(other => open.Votes.Any(vote => vote.From == other.Key && vote.Finding == finding)).Select(other => other.Key);

@@ -8,6 +8,9 @@ internal sealed class EvidenceCase
     /// <summary>Why this node is probing the member, or null if it has only received votes.</summary>
     public string? Reason { get; set; }
 
+    /// <summary>Whether that reason is a lost connection.</summary>
+    public bool LostConnection { get; set; }
+
     public int Round { get; private set; }
 
     /// <summary>The current probe's number. Results of older probes are ignored.</summary>

@@ -13,4 +13,8 @@ internal sealed record EvidenceReport(
     string Reason,
     IReadOnlyList<MemberKey> RefusedBy,
     IReadOnlyList<MemberKey> VetoedBy,
-    MemberKey? DecidedBy);
+    MemberKey? DecidedBy)
+{
+    /// <summary>Whether the reason is a lost connection.</summary>
+    public bool LostConnection { get; init; }
+}

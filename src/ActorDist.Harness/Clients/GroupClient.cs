@@ -96,4 +96,10 @@ internal sealed record SeenGroup(string Key, GroupStateView State);
 /// <param name="ActiveCapacity">Running servers that are not being removed.</param>
 /// <param name="DesiredCapacity">The target number of servers.</param>
 /// <param name="Status">ACTIVE, ERROR or DELETING.</param>
-internal sealed record GroupStateView(int ActiveCapacity, int DesiredCapacity, string Status);
+internal sealed record GroupStateView(int ActiveCapacity, int DesiredCapacity, string Status)
+{
+    /// <summary>Why the group cannot reach its size. Null unless its status is ERROR.</summary>
+    public IReadOnlyList<GroupErrorView>? Errors { get; init; }
+}
+
+internal sealed record GroupErrorView(string Message);

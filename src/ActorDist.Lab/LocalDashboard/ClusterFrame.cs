@@ -29,6 +29,13 @@ internal sealed record ClusterFrame(
         return reaching * 2 >= members.Count ? "up" : "unreachable";
     }
 
+    /// <summary>Whether a majority of the replicas certainly stays connected if any one node is killed.</summary>
+    public bool CanLoseANode(IReadOnlyList<string> replicas)
+    {
+        var survivors = replicas.Count(name => States.GetValueOrDefault(name) is "up") - 1;
+        return Links.Count == 0 && survivors * 2 > replicas.Count;
+    }
+
     public bool ShowsSameAs(ClusterFrame other) =>
         Same(States, other.States) && Same(Owners, other.Owners) && Same(Links, other.Links)
         && Coordinators.SequenceEqual(other.Coordinators, StringComparer.Ordinal);

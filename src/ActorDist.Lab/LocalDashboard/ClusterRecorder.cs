@@ -16,6 +16,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
 {
     public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
+    private const string EventKinds = $"{RequestLog.EventKinds},{FaultCommands.EventKind},{ReplicaSetLog.EventKind}";
     private const int KeptFrames = 1000, KeptSeconds = 3600, SentSteps = 200, MaxMoveLagMs = 3000;
     private static readonly TimeSpan RecordInterval = TimeSpan.FromMilliseconds(150);
     private static readonly TimeSpan GroupInterval = TimeSpan.FromMilliseconds(300);
@@ -38,6 +39,13 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
 
     public GroupWatch Groups { get; } = new();
 
+    public ReplicaSetLog Replicas { get; } = new();
+
+    public StoryPresses Presses { get; } = new();
+
+    /// <summary>The cluster as the page draws it now.</summary>
+    public ClusterFrame Frame => _frames[^1];
+
     /// <summary>For each request that was a retry with a new ID, the ID of the first one. The cluster cannot know that.</summary>
     public ConcurrentDictionary<string, string> Originals { get; } = new(StringComparer.Ordinal);
 
@@ -48,7 +56,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     public string Group => Requests.Attempts.LastOrDefault(attempt => !attempt.IsCutShort)?.Group ?? FirstGroup;
 
     /// <summary>The running nodes that most others reach.</summary>
-    public IReadOnlyList<NodeProcess> UpNodes => [.. Scene.Running.Where(node => _frames[^1].States.GetValueOrDefault(node.Name) is "up")];
+    public IReadOnlyList<NodeProcess> UpNodes => [.. Scene.Running.Where(node => Frame.States.GetValueOrDefault(node.Name) is "up")];
 
     /// <summary>The number of request shards, or 0 until a node has reported it.</summary>
     public int ShardCount => _shardCount;
@@ -88,7 +96,18 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         Seconds = _seconds.Where(each => each.At > second),
         Groups = Groups.Frames.Where(each => each.At > group),
         Steps = watch.Steps.Concat(Requests.Steps).Concat(Groups.Steps).OrderBy(step => step.At).TakeLast(SentSteps)
-            .Select(step => new { At = step.At.ToUnixTimeMilliseconds(), step.Kind, step.Node, step.By, step.Text, step.IsFault }),
+            .Select(step => new
+            {
+                At = step.At.ToUnixTimeMilliseconds(),
+                step.Kind,
+                step.Node,
+                step.By,
+                step.Text,
+                step.IsFault,
+                step.Mechanism,
+            }),
+        ReplicaSets = Replicas.Sets,
+        Press = Presses.Latest,
         Attempts = Requests.Attempts.Select(attempt => new
         {
             At = attempt.At.ToUnixTimeMilliseconds(),
@@ -97,7 +116,9 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             attempt.Group,
             attempt.Change,
             attempt.Via,
-            attempt.Owner,
+            attempt.RanOn,
+            attempt.BypassedOwner,
+            attempt.Rejection,
             attempt.Outcome,
             Shard = attempt.IsCutShort ? null : ShardOf(attempt.Id),
             Original = Originals.GetValueOrDefault(attempt.Id),
@@ -129,8 +150,8 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         return Groups.PollAsync(Scene, Group, Requests.Attempts is [.., var latest] ? latest : null, cancellation);
     }
 
-    /// <summary>The node that ran a request's shard a moment ago, if it is known.</summary>
-    public string? LastOwnerOf(string id) => watch.Shards.GetValueOrDefault(ShardOf(id) ?? "");
+    /// <summary>The node on which the page draws a request's shard, if it is known.</summary>
+    public string? OwnerOf(string id) => Frame.Owners.GetValueOrDefault(ShardOf(id) ?? "");
 
     /// <summary>Adds a frame if anything has changed.</summary>
     public void Record()
@@ -140,15 +161,16 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             .ToList();
         var views = nodes.Where(node => node is { State: NodeState.Running, Answer: not null })
             .ToDictionary(node => node.Name, node => node.Answer!.View, StringComparer.Ordinal);
-        var states = nodes.ToDictionary(node => node.Name, node => StateOf(node.Name, node.State), StringComparer.Ordinal);
+        var states = nodes.ToDictionary(node => node.Name, node => StateOf(node.Name, node.State, node.Answer), StringComparer.Ordinal);
         var links = nodes.SelectMany(node => node.Answer?.Rules ?? []).DistinctBy(rule => (rule.From, rule.To))
             .ToDictionary(rule => $"{rule.From}>{rule.To}", rule => rule.Rule, StringComparer.Ordinal);
         Add(new ClusterFrame(Now, states, watch.Shards, watch.Coordinators, links));
         if (states.GetValueOrDefault(Scene.Preferred ?? "") is not "up")
             Scene.Preferred = states.FirstOrDefault(node => node.Value is "up").Key;
 
-        string StateOf(string name, NodeState process) => process switch
+        string StateOf(string name, NodeState process, Answer? answer) => process switch
         {
+            NodeState.Running when answer?.Lifecycle is "awaiting-majority" or "awaiting-links" => answer.Lifecycle,
             NodeState.Running => ClusterFrame.StateOf(name, views),
             NodeState.Paused => "paused",
             _ => FaultLog.Read(Scene.Home).LastOrDefault(fault => fault.Nodes.Contains(name, StringComparer.Ordinal))?.Action
@@ -201,9 +223,14 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
                 : await NodeHttp.GetAsync<MembersView>(new Uri(node.Spec.Http, "cluster/members"), ReadTimeout, cancellation);
             var at = new Uri(node.Spec.Http, "v1/faults/node");
             var faults = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
-            // Keep the last answer of a node that has left the cluster. Its empty member list would make it look as if it were starting.
-            if (view.Member(node.Name) is not null || !_answers.ContainsKey(process))
-                _answers[process] = new Answer(view, faults.Status == 403 ? [] : faults.Read<NodeFaults>(at).Rules);
+            var rules = faults.Status == 403 ? [] : faults.Read<NodeFaults>(at).Rules;
+            var lifecycle = view.Member(node.Name) is null ? await node.Client.StateAsync(cancellation) : "member";
+            var answer = new Answer(view, rules, lifecycle);
+
+            // Keep the last view of a node that is ending. Its empty member list would make it look as if it were starting.
+            if (lifecycle is null or "leaving" or "stopping" && _answers.TryGetValue(process, out var earlier))
+                answer = earlier with { Rules = rules };
+            _answers[process] = answer;
         }
         catch (HttpRequestException)
         {
@@ -215,8 +242,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
     private async Task ReadEventsAsync(NodeProcess node, ProcessIdentity process, CancellationToken cancellation)
     {
         var known = _positions.GetValueOrDefault(process) ?? new EventPosition(0, "");
-        var route = $"cluster/local-events?kinds={RequestLog.EventKinds},{FaultCommands.EventKind}&after={known.Last}";
-        var at = new Uri(node.Spec.Http, route);
+        var at = new Uri(node.Spec.Http, $"cluster/local-events?kinds={EventKinds}&after={known.Last}");
         var reply = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
         var (last, events) = reply.Read<LocalEvents>(at);
         _positions[process] = new EventPosition(last, events is [var any, ..] ? any.Process! : known.Process);
@@ -224,6 +250,8 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         {
             if (line.Kind is FaultCommands.EventKind)
                 watch.Add(line);
+            else if (line.Kind is ReplicaSetLog.EventKind)
+                Replicas.Add(line);
             else
                 Requests.Add(line);
         }
@@ -246,7 +274,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         _traffic = traffic;
     }
 
-    private sealed record Answer(MembersView View, IReadOnlyList<LinkRule> Rules);
+    private sealed record Answer(MembersView View, IReadOnlyList<LinkRule> Rules, string? Lifecycle);
 
     private sealed record EventPosition(long Last, string Process);
 

@@ -38,7 +38,7 @@ internal static class DashboardHost
             http, recorder.After(Time(http, "frames"), Time(http, "seconds"), Time(http, "groups"), code.Read(recorder.Scene.Home))));
         var story = new StoryButtons(recorder, buttons, app.Lifetime.ApplicationStopping);
         app.MapPost("/lab/story/{button}", http => StageJson.DoAsync(
-            http, () => story.PressAsync($"{http.Request.RouteValues["button"]}")));
+            http, () => story.PressAsync($"{http.Request.RouteValues["button"]}", SeenOf(http.Request.Query))));
         app.MapPost("/lab/nodes", http => StageJson.DoAsync(http, () => buttons.AddNodeAsync(Waits(http))));
         app.MapPost("/lab/nodes/{name}/{verb}", http => StageJson.DoAsync(
             http,
@@ -59,6 +59,11 @@ internal static class DashboardHost
 
     private static TrafficPlan PlanOf(HttpContext http) =>
         new() { Routes = [.. http.Request.Query["route"].OfType<string>()], Expect = http.Request.Query["expect"] };
+
+    private static SeenStory SeenOf(IQueryCollection query) => new(
+        int.TryParse(query["press"], NumberStyles.None, CultureInfo.InvariantCulture, out var press) ? press : null,
+        query["request"],
+        query["owner"]);
 
     private static bool Waits(HttpContext http) => $"{http.Request.Query["wait"]}" is not "false";
 

@@ -9,7 +9,7 @@ using ActorDist.Management.Timelines;
 
 namespace ActorDist.Lab.LocalDashboard;
 
-/// <summary>Records the servers of one group at a time. They come from the cloud. A node only translates the group's name.</summary>
+/// <summary>Records the servers of one group at a time. They come from the cloud. A node supplies only its key and errors.</summary>
 internal sealed class GroupWatch
 {
     private const int KeptFrames = 300, KeptEntries = 2000, ShownDeleted = 50;
@@ -30,7 +30,7 @@ internal sealed class GroupWatch
 
     private volatile ImmutableList<GroupFrame> _frames = [];
     private volatile ImmutableList<(string Group, LedgerEntry Entry)> _entries = [];
-    private (string Name, RequestAttempt? Cause, long At, string? Key)? _lookup;
+    private Lookup? _lookup;
 
     public IReadOnlyList<GroupFrame> Frames => _frames;
 
@@ -69,10 +69,12 @@ internal sealed class GroupWatch
             return;
         }
 
-        var key = await KeyOfAsync(scene.Running, name, latest, cancellation);
+        var group = await LookUpAsync(scene.Running, name, latest, cancellation);
+        if (group?.State.Errors is [var error, ..])
+            frame = frame with { Problem = error.Message };
         try
         {
-            Add(key is null ? frame : await ReadAsync(cloud, key, frame, cancellation));
+            Add(group is null ? frame : await ReadAsync(cloud, group.Key, frame, cancellation));
         }
         catch (HttpRequestException)
         {
@@ -93,27 +95,28 @@ internal sealed class GroupWatch
         return new DrawnServer(server.Id, isDraining ? "DRAINING" : server.Status, server.Pid);
     }
 
-    /// <summary>The group's name in the cloud. Null if there is no such group.</summary>
-    private async Task<string?> KeyOfAsync(
+    /// <summary>The group as a node last reported it. Null if there is no such group.</summary>
+    private async Task<SeenGroup?> LookUpAsync(
         IReadOnlyList<NodeProcess> nodes, string name, RequestAttempt? latest, CancellationToken cancellation)
     {
-        var known = _lookup is { } last && string.Equals(last.Name, name, StringComparison.Ordinal) ? _lookup : null;
-        var isFresh = known is { } fresh && fresh.Cause == latest && Stopwatch.GetElapsedTime(fresh.At) < NameLifetime;
+        var known = string.Equals(_lookup?.Name, name, StringComparison.Ordinal) ? _lookup : null;
+        var isFresh = known is not null && known.Cause == latest && Stopwatch.GetElapsedTime(known.At) < NameLifetime;
         if (isFresh || nodes.Count == 0)
-            return known?.Key;
+            return known?.Group;
 
+        SeenGroup? group;
         try
         {
-            var key = (await nodes[0].Client.GroupAsync(Qualified(name), cancellation))?.Key;
-            _lookup = (name, latest, Stopwatch.GetTimestamp(), key);
-            return key;
+            group = await nodes[0].Client.GroupAsync(Qualified(name), cancellation);
         }
         catch (HttpRequestException)
         {
             // The cloud can still be read while the nodes have no majority.
-            _lookup = (name, latest, Stopwatch.GetTimestamp(), known?.Key);
-            return known?.Key;
+            group = known?.Group;
         }
+
+        _lookup = new Lookup(name, latest, Stopwatch.GetTimestamp(), group);
+        return group;
     }
 
     /// <summary>Uses the routes that injected cloud faults do not affect, so that watching does not use up a fault.</summary>
@@ -160,6 +163,8 @@ internal sealed class GroupWatch
         var at = Math.Max(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), (last?.At ?? 0) + 1);
         _frames = [.. _frames.TakeLast(KeptFrames - 1), frame with { At = at }];
     }
+
+    private sealed record Lookup(string Name, RequestAttempt? Cause, long At, SeenGroup? Group);
 
     private sealed record LedgerPage(IReadOnlyList<LedgerEntry> Entries);
 }

@@ -1,12 +1,10 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using ActorDist.Lab.Traffic;
 using ActorDist.Management.Timelines;
 
 namespace ActorDist.Lab.LocalDashboard;
 
 /// <summary>Puts the nodes' request events together into attempts, and leaves out generated traffic. Thread-safe.</summary>
-internal sealed partial class RequestLog
+internal sealed class RequestLog
 {
     public const string EventKinds = "request";
 
@@ -88,14 +86,11 @@ internal sealed partial class RequestLog
 
     private static string StemOf(string id) => id.TrimEnd("0123456789".ToCharArray());
 
-    [GeneratedRegex(@"^group (?<group>.+), change (?<change>[+-][0-9]+)$", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
-    private static partial Regex Detail();
-
     private void Accept(EventLine line)
     {
-        // An event cuts a long text short.
-        var detail = Detail().Match(line.Detail ?? "");
-        var group = detail.Success ? detail.Groups["group"].Value : line.Detail?["group ".Length..] ?? "";
+        // A node of an earlier release sends no fields, so its requests cannot be told from generated traffic.
+        if (line.Fields is not { Group: { } group, Change: { } change } fields)
+            return;
         if (group.StartsWith($"{TrafficTenant.Name}/", StringComparison.Ordinal))
             return;
 
@@ -106,10 +101,9 @@ internal sealed partial class RequestLog
             return;
         }
 
-        var change = detail.Success ? int.Parse(detail.Groups["change"].Value, CultureInfo.InvariantCulture) : 0;
         var attempt = new RequestAttempt(line.Time, line.Subject, group, change, line.Node, line.Process)
         {
-            IsCutShort = !detail.Success || line.Subject.EndsWith('…'),
+            IsCutShort = fields.IsCutShort is true,
         };
         _attempts.Insert(_attempts.FindLastIndex(earlier => earlier.At <= line.Time) + 1, attempt);
         FoldBurst(stem, line.Time);
@@ -131,10 +125,16 @@ internal sealed partial class RequestLog
     private void Answer(EventLine line)
     {
         var i = _attempts.FindLastIndex(each => each.EndedAt is null && Same(each.Id, line.Subject) && Same(each.Process, line.Process));
-        if (i < 0)
+        if (i < 0 || line.Fields is not { } fields)
             return;
-        var outcome = line.Detail is "executed" ? "acknowledged" : line.Detail;
-        _attempts[i] = _attempts[i] with { Outcome = outcome, Owner = line.From, EndedAt = line.Time };
+        _attempts[i] = _attempts[i] with
+        {
+            Outcome = fields.Outcome is "executed" ? "acknowledged" : fields.Outcome,
+            RanOn = line.From,
+            BypassedOwner = fields.BypassedOwner is true,
+            Rejection = fields.Rejection,
+            EndedAt = line.Time,
+        };
     }
 
     private void Keep(EventLine ownerEvent)
@@ -171,8 +171,13 @@ internal sealed record RequestAttempt(DateTimeOffset At, string Id, string Group
     /// <summary>Null while open, then failed, unknown, unanswered or acknowledged. The last becomes executed or repeat.</summary>
     public string? Outcome { get; init; }
 
-    /// <summary>The node that answered.</summary>
-    public string? Owner { get; init; }
+    /// <summary>The node that ran the request. It owned the ID, unless <see cref="BypassedOwner"/> is true.</summary>
+    public string? RanOn { get; init; }
+
+    public bool BypassedOwner { get; init; }
+
+    /// <summary>Why the request can never succeed with this ID and body.</summary>
+    public string? Rejection { get; init; }
 
     public DateTimeOffset? EndedAt { get; init; }
 

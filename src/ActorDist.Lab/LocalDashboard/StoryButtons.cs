@@ -22,51 +22,71 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
     /// <summary>Lets the user see the new servers before two of them go.</summary>
     private static readonly TimeSpan LookTime = TimeSpan.FromSeconds(1.5);
 
-    private RequestAttempt Latest => recorder.Requests.Attempts switch
-    {
-        [] => throw new ClusterException("There is no request yet. Press Remove two."),
-        [.., { IsCutShort: true }] => throw new ClusterException("The last request's ID or group is too long for the page. Use pbm."),
-        [.., var last] => last,
-    };
-
     /// <summary>Runs the button with this name.</summary>
-    /// <exception cref="ClusterException">The cluster's state does not allow it.</exception>
-    public async Task PressAsync(string button)
+    /// <exception cref="ClusterException">The cluster's state does not allow it, or is no longer what the user saw.</exception>
+    public async Task PressAsync(string button, SeenStory seen)
     {
+        Func<Task> action = button switch
+        {
+            "remove" => () => RemoveAsync(killsOwner: false),
+            "remove-and-kill" => () => RemoveAsync(killsOwner: true),
+            "kill" => () => KillOwnerAsync(seen),
+            "retry" => () => SendAsync(RequestOf(Latest(seen))),
+            "new-id" => () => RetryWithNewIdAsync(Latest(seen)),
+            _ => throw new ClusterException($"There is no button '{button}'. Use remove, remove-and-kill, kill, retry or new-id."),
+        };
+        recorder.Presses.Begin(button, seen.Press);
+        var error = "The button failed. The dashboard's log has the reason.";
         try
         {
-            await (button switch
-            {
-                "remove" => RemoveAsync(killsOwner: false),
-                "remove-and-kill" => RemoveAsync(killsOwner: true),
-                "kill" => KillOwnerAsync(),
-                "retry" => SendAsync(RequestOf(Latest)),
-                "new-id" => RetryWithNewIdAsync(),
-                _ => throw new ClusterException($"There is no button '{button}'. Use remove, remove-and-kill, kill, retry or new-id."),
-            });
+            await action();
+            error = null;
         }
         catch (HttpRequestException e)
         {
-            throw new ClusterException($"A node could not do its part. If nodes are missing, press Repair. {e.Message}", e);
+            error = $"A node could not do its part. If nodes are missing, press Repair. {e.Message}";
+            throw new ClusterException(error, e);
+        }
+        catch (ClusterException e)
+        {
+            error = Installation.Current.Hint(e.Message);
+            throw;
+        }
+        finally
+        {
+            recorder.Presses.End(DateTimeOffset.UtcNow, error);
         }
     }
 
     private static ScalingRequest RequestOf(RequestAttempt attempt) => new(attempt.Id, attempt.Group, attempt.Change);
 
+    private static bool Differs(string? seen, string actual) => seen is not null && !seen.Equals(actual, StringComparison.Ordinal);
+
+    private RequestAttempt Latest(SeenStory seen) => recorder.Requests.Attempts switch
+    {
+        [] => throw new ClusterException("There is no request yet. Press Remove two."),
+        [.., { IsCutShort: true }] => throw new ClusterException("The last request's ID or group is too long for the page. Use pbm."),
+        [.., var last] when Differs(seen.Request, last.Id) =>
+            throw new ClusterException($"The latest request is now {last.Id}, so this press did nothing."),
+        [.., var last] => last,
+    };
+
     private async Task RemoveAsync(bool killsOwner)
     {
-        if (killsOwner && recorder.UpNodes.Count < 3)
-            throw new ClusterException("A kill before the answer requires three running nodes. Press Repair, or add nodes.");
+        if (killsOwner && !recorder.Frame.CanLoseANode(recorder.Replicas.Names))
+        {
+            throw new ClusterException(
+                "A kill before the answer could leave no majority of the replicas. Press Repair, or clear that checkbox.");
+        }
 
-        var group = recorder.Group;
+        var group = recorder.FirstGroup;
         var size = await SizeAsync(AnyNode(), group);
-        if (size < 2 * Removed)
+        if (size < FullSize)
         {
             await SendAsync(new ScalingRequest(await NewIdAsync("add-"), group, FullSize - size));
 
             // A cloud that is slow, full or unknown does not prevent the removal.
-            await UntilAsync(() => recorder.Groups.Frames[^1] is var frame
-                && (frame.Problem is not null || frame.Servers.Count(server => server.Status is "ACTIVE") >= FullSize));
+            await UntilAsync(() => IsFilled(recorder.Groups.Frames[^1]));
             await Task.Delay(LookTime, shutdown);
         }
 
@@ -74,11 +94,32 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
         await (killsOwner ? InterruptAsync(request) : SendAsync(request));
     }
 
-    private async Task KillOwnerAsync() => await buttons.ChangeNodeAsync((await OwnerAsync(Latest.Id)).Name, "kill", waits: true);
-
-    private async Task RetryWithNewIdAsync()
+    private bool IsFilled(GroupFrame frame)
     {
-        var original = Latest;
+        if (!frame.Name.Equals(recorder.FirstGroup, StringComparison.Ordinal))
+            return false;
+        return frame.Problem is not null || frame.Servers.Count(server => server.Status is "ACTIVE") >= FullSize;
+    }
+
+    /// <summary>Kills the owner that the page draws. A paused owner would not answer a lookup.</summary>
+    private async Task KillOwnerAsync(SeenStory seen)
+    {
+        var id = Latest(seen).Id;
+        var owner = recorder.OwnerOf(id) ?? throw new ClusterException($"The owner of {id} is not known yet, so nothing was killed.");
+        if (Differs(seen.Owner, owner))
+            throw new ClusterException($"{id} has moved to {owner}, so nothing was killed.");
+        await KillAsync(owner);
+    }
+
+    /// <summary>Returns when the page can draw the kill. Until then, its caption would suggest another one.</summary>
+    private async Task KillAsync(string node)
+    {
+        await buttons.ChangeNodeAsync(node, "kill", waits: true);
+        await UntilAsync(() => recorder.Frame.States.GetValueOrDefault(node) is "dead");
+    }
+
+    private async Task RetryWithNewIdAsync(RequestAttempt original)
+    {
         var id = await NewIdAsync(original.Change < 0 ? "remove-" : "add-");
         recorder.Originals[id] = recorder.Originals.GetValueOrDefault(original.Id, original.Id);
         await SendAsync(RequestOf(original) with { RequestId = id });
@@ -87,7 +128,7 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
     /// <summary>Prefers a node that has to forward the request, and another one than last time, as a load balancer might.</summary>
     private async Task SendAsync(ScalingRequest request)
     {
-        var owner = recorder.LastOwnerOf(request.RequestId);
+        var owner = recorder.OwnerOf(request.RequestId);
         var previous = recorder.Requests.Attempts is [.., var last] ? last.Via : null;
         var node = recorder.UpNodes.OrderBy(each => each.Name.Equals(owner, StringComparison.Ordinal))
             .ThenBy(each => each.Name.Equals(previous, StringComparison.Ordinal))
@@ -126,7 +167,7 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
                 shutdown);
             if (!hasChanged)
                 throw new ClusterException($"{request.RequestId} has not changed its group, so nothing was killed.");
-            await buttons.ChangeNodeAsync(owner.Name, "kill", waits: true);
+            await KillAsync(owner.Name);
             await answer;
         }
         finally
@@ -162,6 +203,11 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
         return Enumerable.Range(1, taken.Count + 1).Select(number => $"{prefix}{number}").First(id => !taken.Contains(id));
     }
 
+    /// <summary>The node with the fewest faulty links, because a read through a slowed node may time out.</summary>
     private NodeProcess AnyNode() =>
-        recorder.UpNodes is [var node, ..] ? node : throw new ClusterException("No node is up. Press Repair.");
+        recorder.UpNodes.MinBy(node => recorder.Frame.Links.Keys.Count(link => link.StartsWith($"{node.Name}>", StringComparison.Ordinal)))
+            ?? throw new ClusterException("No node is up. Press Repair.");
 }
+
+/// <summary>The latest press, request ID and owner that the page showed at a press. Null accepts any.</summary>
+internal sealed record SeenStory(int? Press, string? Request, string? Owner);

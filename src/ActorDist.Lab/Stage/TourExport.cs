@@ -22,8 +22,11 @@ internal static class TourExport
     {
         var takes = TourStep.All.Select(step => director.Step(step.Name)?.Take(0)).OfType<TakeBody>().Where(take => take.Verdict is not null)
             .ToDictionary(take => take.Step, take => take with { Report = null }, StringComparer.Ordinal);
-        return PlayerPage.Of("ActorDist tour, recorded", Body, new { Steps = TourStep.All, Takes = takes });
+        return PageOf(new { Steps = TourStep.All, Takes = takes });
     }
+
+    /// <summary>The page around the steps and their recordings, as <c>standalone.js</c> reads them.</summary>
+    public static string PageOf(object recordings) => PlayerPage.Of("ActorDist tour, recorded", Body, recordings);
 
     /// <summary>Runs every step and returns the exit code. The file is rewritten after each step, so an interrupted export keeps its steps.</summary>
     public static async Task<int> RunAsync(Director director, FileInfo file, CancellationToken cancellation)

@@ -26,4 +26,9 @@ internal sealed record EvidenceRow(
     IReadOnlyList<string> RefusedBy,
     IReadOnlyList<string> VetoedBy,
     string? DecidedBy,
-    double? DecidedAfterMs);
+    double? DecidedAfterMs)
+{
+    /// <summary>Whether the first sign was a lost connection.</summary>
+    [JsonIgnore]
+    public bool LostConnection { get; init; }
+}

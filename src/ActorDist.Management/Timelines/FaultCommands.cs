@@ -21,7 +21,7 @@ internal sealed class FaultCommands
             "slow" => ("slowed", line.Detail),
             "mend" => ("healed", line.Detail),
             "heal" => ("healed", "the link faults are removed"),
-            "clock" when line.Detail is "0s" => ("healed", $"the clock of {line.To} has no offset any more"),
+            "clock" when line.Fields?.SkewMs is 0 => ("healed", $"the clock of {line.To} has no offset any more"),
             "clock" => ("clock", $"the clock of {line.To} is set to an offset of {line.Detail}"),
             _ => (line.Subject, line.Detail),
         };

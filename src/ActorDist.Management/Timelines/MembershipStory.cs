@@ -127,7 +127,7 @@ internal sealed class MembershipStory
 
     private static TimelineStep? Disconnect(EventLine line, MemberStory member)
     {
-        if (member.IsStarting || line.Detail?.Contains("connection", StringComparison.Ordinal) != true)
+        if (member.IsStarting || line.Fields?.LostConnection != true)
             return null;
         var isFirst = member.Suspicions.Disconnected.Count == 0;
         member.Suspicions.Disconnected.Add(line.Node);
@@ -182,7 +182,7 @@ internal sealed class MembershipStory
         if (detector is null)
             return Step(line, "unreachable", $"{line.Node} lists {line.Subject} as unreachable");
         var text = $"{detector} marked {line.Subject} unreachable: its heartbeats stopped and phi passed the threshold";
-        return Step(line, "unreachable", text) with { By = detector };
+        return Step(line, "unreachable", text) with { By = detector, Mechanism = "phi" };
 
         bool IsOnSameSide(string node) => !this[node].IsOut && !this[node].Suspicions.AreHeldBy(line.Node);
     }
@@ -206,14 +206,14 @@ internal sealed class MembershipStory
         if (decision is null)
             return Step(line, "downed", DescribeDowning(line, member));
 
-        // The event's detail reads "refused n1, n3; vetoed by nobody". The text uses only its first part.
-        var port = $"its port {decision.Detail?.Split(';')[0]}";
+        var step = Step(line, "downed", "") with { By = decision.From ?? decision.Node };
+        var observers = decision.Fields?.RefusedBy ?? [];
+        var port = observers.Count > 0 ? $"its port refused {string.Join(", ", observers)}" : "its port is closed";
 
         // An Exiting member may have crashed, or stopped cleanly without being removed in time.
-        var text = member.IsExiting
-            ? $"{decision.From} downed {line.Subject}, which ended while it was exiting: {port}"
-            : $"{decision.From} downed {line.Subject} on crash evidence, not phi: {port}";
-        return Step(line, "downed", text) with { By = decision.From ?? decision.Node };
+        if (member.IsExiting)
+            return step with { Text = $"{step.By} downed {line.Subject}, which ended while it was exiting: {port}" };
+        return step with { Text = $"{step.By} downed {line.Subject} on crash evidence, not phi: {port}", Mechanism = "crash-evidence" };
     }
 
     private TimelineStep? Remove(EventLine line, MemberStory member, IEnumerable<EventLine> soon)

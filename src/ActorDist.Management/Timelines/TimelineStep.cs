@@ -10,6 +10,9 @@ namespace ActorDist.Management.Timelines;
 internal sealed record TimelineStep(DateTimeOffset At, string Kind, string Node, string? By, string Text, IReadOnlyList<MovedShard> Moves)
 {
     public bool IsFault => By is null;
+
+    /// <summary>The mechanism behind the step, if it is known: phi or crash-evidence.</summary>
+    public string? Mechanism { get; init; }
 }
 
 internal sealed record MovedShard(string Shard, string From, string To);
@@ -26,7 +29,8 @@ internal sealed record EventLine(
     string? From = null,
     string? To = null,
     string? Detail = null,
-    string? Id = null)
+    string? Id = null,
+    EventFields? Fields = null)
 {
     /// <summary>Identifies the process that recorded the event. It is the event's ID without the sequence number.</summary>
     public string? Process => Id?[..Id.LastIndexOf('.')];

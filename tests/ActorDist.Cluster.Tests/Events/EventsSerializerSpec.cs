@@ -2,6 +2,7 @@ using System.Runtime.Serialization;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
 using ActorDist.Core.Clocks;
+using ActorDist.Management.Timelines;
 using Akka.Actor;
 using Xunit;
 
@@ -28,11 +29,41 @@ public sealed class EventsSerializerSpec : IDisposable
     }
 
     [Fact]
+    public void Fields_survive_serialization_and_absent_ones_stay_absent()
+    {
+        var full = new EventFields
+        {
+            Group = "web",
+            Change = -2,
+            IsCutShort = false,
+            Outcome = "failed",
+            BypassedOwner = true,
+            Rejection = "Another body.",
+            LostConnection = true,
+            RefusedBy = ["n2", "n3"],
+            SkewMs = 0,
+            Epoch = 4,
+            Replicas = ["n1"],
+        };
+        foreach (var fields in (EventFields[])[full, new()])
+        {
+            var sent = default(NodeEvent) with { Kind = EventKind.RequestAccepted, Subject = "r1", Fields = fields };
+
+            var batch = (EventProtocol.Batch)Across(new EventProtocol.Batch("n1", 3, default, [sent]));
+
+            Assert.Equivalent(fields, batch.Events[0].Fields, strict: true);
+        }
+    }
+
+    [Fact]
     public void Should_fit_the_fullest_batch_into_a_frame()
     {
         var text = new string('世', NodeEvent.MaxText);
         var fullest = Enumerable.Range(1, EventProtocol.MaxBatch).Select(i => new NodeEvent(
-            new EventId("n1", 1, i), EventKind.MemberUp, DateTimeOffset.UtcNow, default, text, "n1", "n2", text, new EventId("n2", 1, i)));
+            new EventId("n1", 1, i), EventKind.MemberUp, DateTimeOffset.UtcNow, default, text, "n1", "n2", text, new EventId("n2", 1, i))
+        {
+            Fields = new EventFields { Group = text, Change = int.MinValue, IsCutShort = true },
+        });
         var batch = new EventProtocol.Batch("n1", 1, default, [.. fullest]);
         Assert.InRange(new EventsSerializer((ExtendedActorSystem)_system).ToBinary(batch).Length, 1, 512 * 1024);
     }

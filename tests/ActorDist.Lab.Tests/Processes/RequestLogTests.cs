@@ -8,7 +8,7 @@ public sealed class RequestLogTests
 {
     private readonly RequestLog _log = new();
 
-    private string Outcomes => string.Join(", ", _log.Attempts.Select(each => $"{each.Id} {each.Outcome} by {each.Owner}"));
+    private string Outcomes => string.Join(", ", _log.Attempts.Select(each => $"{each.Id} {each.Outcome} by {each.RanOn}"));
 
     [Theory]
     [InlineData(true)]
@@ -75,19 +75,37 @@ public sealed class RequestLogTests
     }
 
     [Fact]
-    public void An_ID_or_group_that_the_event_cut_short_is_marked_so_that_it_is_not_resent()
+    public void An_attempt_keeps_the_fields_of_its_events()
     {
-        _log.Add(Accepted(0, $"{new string('a', 199)}…"));
-        _log.Add(Accepted(1, "b") with { Detail = $"group {new string('g', 193)}…" });
+        _log.Add(Accepted(0, "a") with { Fields = new() { Group = "web", Change = 3, IsCutShort = true } });
+        _log.Add(Answered(1, "a") with { Fields = new() { Outcome = "failed", BypassedOwner = true, Rejection = "Another body." } });
 
-        Assert.Equal([true, true], _log.Attempts.Select(attempt => attempt.IsCutShort));
+        var expected = new RequestAttempt(At(0), "a", "web", 3, "n1", "n1.7")
+        {
+            Outcome = "failed",
+            RanOn = "n2",
+            BypassedOwner = true,
+            Rejection = "Another body.",
+            EndedAt = At(1),
+            IsCutShort = true,
+        };
+        Assert.Equal(expected, Assert.Single(_log.Attempts));
+    }
+
+    [Fact]
+    public void The_requests_of_a_node_that_sends_no_fields_are_left_out()
+    {
+        _log.Add(Accepted(0, "a") with { Fields = null, Detail = "group web, change -2" });
+        _log.Add(Answered(1, "a") with { Fields = null, Detail = "executed" });
+
+        Assert.Empty(_log.Attempts);
     }
 
     private static DateTimeOffset At(int ms) => DateTimeOffset.FromUnixTimeMilliseconds(ms);
 
     private static EventLine Accepted(int ms, string id, string group = "web, api") =>
-        new(At(ms), "n1", "request-accepted", id, Detail: $"group {group}, change -2", Id: "n1.7.1");
+        new(At(ms), "n1", "request-accepted", id, Id: "n1.7.1", Fields: new() { Group = group, Change = -2 });
 
     private static EventLine Answered(int ms, string id) =>
-        new(At(ms), "n1", "request-answered", id, "n2", Detail: "executed", Id: "n1.7.2");
+        new(At(ms), "n1", "request-answered", id, "n2", Id: "n1.7.2", Fields: new() { Outcome = "executed" });
 }

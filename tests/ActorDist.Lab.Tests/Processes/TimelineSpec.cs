@@ -14,10 +14,13 @@ public sealed class TimelineSpec
     {
         foreach (var (node, delay) in new[] { ("n3", 5), ("n2", 0) })
         {
-            _timeline.Add(new EventLine(At(10 + delay), node, "crash-suspected", "n1", Detail: "its connection closed"));
+            _timeline.Add(new EventLine(At(10 + delay), node, "crash-suspected", "n1", Detail: "its connection closed")
+            {
+                Fields = new() { LostConnection = true },
+            });
             _timeline.Add(new EventLine(At(20 + delay), node, "member-unreachable", "n1"));
             _timeline.Add(new EventLine(At(21 + delay), node, "member-down", "n1"));
-            _timeline.Add(new EventLine(At(22 + delay), node, "crash-decided", "n1", "n2", Detail: "refused n2, n3; vetoed by nobody"));
+            _timeline.Add(new EventLine(At(22 + delay), node, "crash-decided", "n1", "n2", Fields: new() { RefusedBy = ["n2", "n3"] }));
             _timeline.Add(new EventLine(At(30 + delay), node, "member-removed", "n1"));
         }
 
@@ -37,6 +40,18 @@ public sealed class TimelineSpec
     }
 
     /// <summary>An Exiting node may have stopped cleanly, for example if its release does not announce the end of its exit.</summary>
+    [Fact]
+    public void A_crash_that_a_node_reports_without_fields_is_still_told()
+    {
+        _timeline.Add(new EventLine(At(0), "n2", "crash-decided", "n1", "n2", Detail: "refused n2, n3; vetoed by nobody"));
+
+        _timeline.Advance(DateTimeOffset.MaxValue);
+
+        var step = Assert.Single(_timeline.Steps);
+        Assert.Equal("n2 downed n1 on crash evidence, not phi: its port is closed", step.Text);
+        Assert.Equal("crash-evidence", step.Mechanism);
+    }
+
     [Theory]
     [InlineData("member-exiting", "n1 downed n3, which ended while it was exiting: its port refused n1, n2")]
     [InlineData("member-leaving", "n1 downed n3 on crash evidence, not phi: its port refused n1, n2")]
@@ -44,7 +59,7 @@ public sealed class TimelineSpec
     {
         _timeline.Add(new EventLine(At(0), "n1", "member-leaving", "n3"));
         _timeline.Add(new EventLine(At(10), "n1", lastStatus, "n3"));
-        _timeline.Add(new EventLine(At(20), "n1", "crash-decided", "n3", "n1", Detail: "refused n1, n2; vetoed by nobody"));
+        _timeline.Add(new EventLine(At(20), "n1", "crash-decided", "n3", "n1", Fields: new() { RefusedBy = ["n1", "n2"] }));
         _timeline.Add(new EventLine(At(21), "n1", "member-down", "n3"));
         _timeline.Add(new EventLine(At(30), "n1", "member-removed", "n3"));
         _timeline.Advance(DateTimeOffset.MaxValue);
@@ -185,7 +200,7 @@ public sealed class TimelineSpec
     [Fact]
     public void Resetting_a_clock_is_a_healing()
     {
-        _timeline.Add(new EventLine(At(10), "n2", "injected-fault", "clock", To: "n2", Detail: "0s"));
+        _timeline.Add(new EventLine(At(10), "n2", "injected-fault", "clock", To: "n2", Fields: new() { SkewMs = 0 }));
 
         AssertSteps("10 healed: the clock of n2 has no offset any more");
     }

@@ -62,6 +62,28 @@ public sealed class PlaygroundSpec : IAsyncLifetime
         }
     }
 
+    [Fact]
+    public async Task A_second_chosen_value_is_explained_as_a_later_write()
+    {
+        var moves = "";
+        var state = await DeliverAllAsync();
+        Assert.DoesNotContain("later write", state.Summary, StringComparison.Ordinal);
+
+        moves += ",write.n3";
+        state = await DeliverAllAsync();
+
+        Assert.StartsWith("Chosen: \"B\"", state.Summary, StringComparison.Ordinal);
+        Assert.Contains("a later write: \"A\" was chosen first", state.Summary, StringComparison.Ordinal);
+
+        async Task<State> DeliverAllAsync()
+        {
+            var latest = await GetAsync("consensus", moves);
+            while (latest.InFlight is [var next, ..])
+                latest = await GetAsync("consensus", moves += $",deliver.{next.Id}");
+            return latest;
+        }
+    }
+
     [Theory]
     [InlineData("quorum")]
     [InlineData("consensus")]
@@ -100,7 +122,7 @@ public sealed class PlaygroundSpec : IAsyncLifetime
     private async Task<State> GetAsync(string protocol, string moves) =>
         (await _http.GetFromJsonAsync<State>($"/v1/playground?protocol={protocol}&moves={moves}", TestContext.Current.CancellationToken))!;
 
-    private sealed record State(Replica[] Nodes, Message[] InFlight, Message[] Rows);
+    private sealed record State(Replica[] Nodes, Message[] InFlight, Message[] Rows, string Summary);
 
     private sealed record Replica(string Name, string[] Moves);
 

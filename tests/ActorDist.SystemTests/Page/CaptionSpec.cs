@@ -10,6 +10,7 @@ public sealed class CaptionSpec
 
     [Theory]
     [InlineData("story.test.mjs")]
+    [InlineData("storywalk.test.mjs")]
     [InlineData("truth.test.mjs")]
     public async Task The_pages_say_what_happened(string file)
     {

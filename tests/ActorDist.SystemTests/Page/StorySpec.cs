@@ -34,6 +34,7 @@ public sealed class StorySpec : IAsyncDisposable
         await _user.TypeAsync(Presenter.Up("5"));
         _page = await browser.OpenAsync(_user.Home.Dashboard!.Http);
         await ShowsAsync("#story-remove.next");
+        await ShowsAsync("#drawing-key:has-text('Each square is a shard'):has-text('The halo marks n2')");
 
         await PressAsync("remove", next: "kill");
         await CompareServersAsync(living: 4, deleted: 2);
@@ -51,10 +52,14 @@ public sealed class StorySpec : IAsyncDisposable
         await Browser.PictureAsync(_page, "story");
         Assert.Empty(await Browser.AccessibilityFaultsAsync(_page, Cancellation));
 
+        await _page.ClickAsync("#theme");
         await _page.ClickAsync("#projector");
+        await _page.ReloadAsync();
+        await ShowsAsync("[data-theme=dark] .projector #caption:has-text('deleted 4 servers, where the customer asked for 2')");
         await Browser.PictureAsync(_page, "story-projector");
         Assert.Empty(await _page.EvaluateAsync<string[]>(SmallTexts));
-        await _page.ClickAsync("#projector");
+        await _page.Keyboard.PressAsync("Escape");
+        await ShowsAsync("#projector[aria-pressed=false]");
 
         await UsePbmAsync();
         await ReplayAsync(browser, owner);
@@ -88,7 +93,7 @@ public sealed class StorySpec : IAsyncDisposable
         await using var browser = await Browser.StartAsync();
         await _user.TypeAsync(Presenter.Up("1"));
         _page = await browser.OpenAsync(_user.Home.Dashboard!.Http);
-        await PressAsync("remove", next: "kill");
+        await PressAsync("remove", next: "retry");
         await CompareServersAsync(living: 4, deleted: 2);
 
         await _user.TypeAsync("cluster.sh down");
@@ -99,8 +104,9 @@ public sealed class StorySpec : IAsyncDisposable
 
         await _user.TypeAsync(Presenter.Up("1"));
         _page = await browser.OpenAsync(_user.Home.Dashboard!.Http);
-        await PressAsync("remove", next: "kill");
+        await PressAsync("remove", next: "retry");
         await ShowsAsync("#caption:has-text('the cloud deleted 2 servers')");
+        Assert.Equal("4", await _page.InnerTextAsync("#server-count"));
         Assert.Equal("2 deleted", await _page.InnerTextAsync("#deleted-count"));
     }
 

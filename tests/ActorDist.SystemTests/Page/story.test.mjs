@@ -4,15 +4,20 @@ import { test } from 'node:test';
 import { load } from './served.mjs';
 
 const { narrate } = await load('narration.js');
+const { Run } = await load('run.js');
 const { mergeSteps } = await load('steps.js');
 
-const removal = (at, id, outcome) => ({ at, endedAt: at + 1, id, group: 'web', change: -2, via: 'n1', owner: 'n2', outcome });
+const removal = (at, id, outcome) => ({ at, endedAt: at + 1, id, group: 'web', change: -2, via: 'n1', ranOn: 'n2', shard: '7', outcome });
 
-/** `deletions` has the time of each server's deletion in the cloud. */
-function caption(attempts, deletions, steps = []) {
+/** `deletions` has the time of each server's deletion in the cloud. `change` is the cluster's change at the time 50. */
+function caption(attempts, deletions, change = {}, seconds = []) {
   const groups = [{ at: 0, name: 'web', servers: [], deleted: deletions.map((at, i) => ({ id: `srv-${i}`, at })) }];
-  const run = { isLab: true, now: 100, attempts, groups, steps, seconds: [], replicasAt: () => [] };
-  return narrate(run, { states: { n1: 'up', n2: 'up' }, owners: {} }, Infinity);
+  const first = { at: 0, states: { n1: 'up', n2: 'up', n3: 'up' }, owners: { 7: 'n2' }, coordinators: [], links: {} };
+  const frames = [first, { ...first, at: 50, ...change }];
+  const run = Object.assign(new Run(), { isLab: true, replicaSets: [{ at: 0, names: ['n1', 'n2', 'n3'] }] });
+  run.take({ now: 100, frames, attempts, groups, steps: [], seconds });
+  const { fact, next } = narrate(run, run.at(Infinity), Infinity);
+  return { fact, next };
 }
 
 test('a retry that removes nothing more leads to the last button', () => {
@@ -44,9 +49,44 @@ test('a retry is not blamed for servers that were deleted before its request', (
   assert.equal(next, 'Retry with a new ID');
 });
 
+test('a request is not credited with the late deletions of an earlier one', () => {
+  const { fact } = caption([removal(10, 'a', 'executed'), removal(20, 'b', 'executed')], [22, 22, 24, 24]);
+  assert.equal(fact, 'n2 owns b and executed it, and the cloud deleted 4 servers, for 2 different IDs');
+});
+
 test('a kill after a failed request replaces its caption', () => {
-  const kill = { at: 20, kind: 'killed', node: 'n2', text: 'n2 is dead', isFault: true };
-  assert.deepEqual(caption([removal(10, 'a', 'failed')], [], [kill]), { fact: 'n2 is dead', next: 'Repair' });
+  const shown = caption([removal(10, 'a', 'failed')], [], { states: { n1: 'up', n2: 'dead', n3: 'up' } });
+  assert.deepEqual(shown, { fact: 'n2 is dead. 1 shard waits for a new owner', next: 'Repair' });
+});
+
+test('a node that bypassed the owner is not called the owner', () => {
+  const { fact } = caption([{ ...removal(10, 'a', 'executed'), ranOn: 'n1', bypassedOwner: true }], [12, 12]);
+  assert.equal(fact, 'n1 bypassed the slow or silent owner n2, so it executed a, and the cloud deleted 2 servers');
+});
+
+test('a node on the losing side of a partition is said to stay up and return', () => {
+  const shown = caption([], [], {
+    states: { n1: 'up', n2: 'up', n3: 'awaiting-majority' },
+    links: { 'n1>n3': 'cut', 'n3>n1': 'cut', 'n2>n3': 'cut', 'n3>n2': 'cut' },
+  });
+  const fact = 'n3 is cut off from the majority. n3 is still running outside the cluster, and will rejoin by itself after the heal';
+  assert.deepEqual(shown, { fact, next: 'Heal' });
+});
+
+test('under traffic, a kill is suggested only while the cluster can afford one', () => {
+  const seconds = [{ at: 90 }];
+  assert.equal(caption([], [], {}, seconds).next, 'Kill');
+  assert.equal(caption([], [], { states: { n1: 'up', n2: 'up', n3: 'dead' } }, seconds).next, 'Repair');
+});
+
+test('a rejected request gives its reason', () => {
+  const { fact } = caption([{ ...removal(10, 'a', 'failed'), rejection: 'The ID has another body.' }], []);
+  assert.equal(fact, 'a was rejected: The ID has another body');
+});
+
+test('merged steps name their mechanism, whatever their wording', () => {
+  const steps = ['n4', 'n5'].map((node, at) => ({ at, kind: 'downed', node, by: 'n1', text: '', mechanism: 'crash-evidence' }));
+  assert.equal(mergeSteps(steps)[0].text, 'n1 downed n4, n5 on crash evidence, not phi');
 });
 
 test('steps that differ only by node share a line, and the two sides of a partition do not', () => {

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Tracing;
+using ActorDist.Management.Timelines;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
 namespace ActorDist.Autoscale.Requests.Reporting;
@@ -76,6 +77,30 @@ internal sealed class RequestTelemetry : IDisposable
         return Spans.StartActivity("execute request", ActivityKind.Consumer, context)?.SetTag(IdTag, submit.RequestId);
     }
 
+    private EventStamp RecordAccepted(ScalingRequest request) => _events.Record(
+        EventKind.RequestAccepted,
+        request.RequestId,
+        detail: $"group {request.GroupId}, change {request.Change:+0;-0}",
+        fields: new EventFields
+        {
+            Group = NodeEvent.Cut(request.GroupId),
+            Change = request.Change,
+            IsCutShort = Math.Max(request.RequestId.Length, request.GroupId.Length) > NodeEvent.MaxText,
+        });
+
+    private void RecordAnswered(Reply reply, EventStamp cause) => _events.Record(
+        EventKind.RequestAnswered,
+        reply.RequestId,
+        from: reply.Owner.Length > 0 ? reply.Owner : null,
+        detail: NameOf(reply.Outcome),
+        cause: cause,
+        fields: new EventFields
+        {
+            Outcome = NameOf(reply.Outcome),
+            BypassedOwner = reply.BypassedOwner,
+            Rejection = reply.Cause == FailureCause.Conflict ? NodeEvent.Cut(reply.Error) : null,
+        });
+
     /// <summary>Tracks one request from submission to reply.</summary>
     public sealed class Submission : IDisposable
     {
@@ -92,10 +117,7 @@ internal sealed class RequestTelemetry : IDisposable
             var events = telemetry._events;
             Message = new Submit(request)
             {
-                CausedBy = events.TakesSample(EventKind.RequestAccepted, request.RequestId)
-                    ? events.Record(
-                        EventKind.RequestAccepted, request.RequestId, detail: $"group {request.GroupId}, change {request.Change:+0;-0}")
-                    : default,
+                CausedBy = events.TakesSample(EventKind.RequestAccepted, request.RequestId) ? telemetry.RecordAccepted(request) : default,
                 TraceParent = (_span ?? Activity.Current)?.Id,
             };
         }
@@ -113,14 +135,7 @@ internal sealed class RequestTelemetry : IDisposable
             if (reply.BypassedOwner)
                 _span?.SetTag("actordist.request.bypassed_owner", true);
             if (!Message.CausedBy.IsNone)
-            {
-                telemetry._events.Record(
-                    EventKind.RequestAnswered,
-                    reply.RequestId,
-                    from: reply.Owner.Length > 0 ? reply.Owner : null,
-                    detail: NameOf(reply.Outcome),
-                    cause: reply.CausedBy.IsNone ? Message.CausedBy : reply.CausedBy);
-            }
+                telemetry.RecordAnswered(reply, reply.CausedBy.IsNone ? Message.CausedBy : reply.CausedBy);
         }
 
         /// <summary>Ends the span and decrements the in-flight count, even if there was no reply.</summary>

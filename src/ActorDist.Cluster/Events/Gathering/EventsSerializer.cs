@@ -40,6 +40,7 @@ internal sealed class EventsSerializer : ProtobufSerializer
             To = e.To ?? "",
             Detail = e.Detail ?? "",
             Cause = e.Cause.ToString(),
+            Fields = EventFieldsEncoding.Encode(e.Fields),
         }));
         return schema;
     }
@@ -58,7 +59,10 @@ internal sealed class EventsSerializer : ProtobufSerializer
             Text(e.From),
             Text(e.To),
             Text(e.Detail),
-            EventId.TryParse(e.Cause, out var cause) ? cause : default))]);
+            EventId.TryParse(e.Cause, out var cause) ? cause : default)
+        {
+            Fields = EventFieldsEncoding.Decode(e.Fields),
+        })]);
 
     private static string? Text(string text) => text.Length > 0 ? text : null;
 }

@@ -140,7 +140,7 @@ internal sealed class MemberWatch : ReceiveActor
     private void Record(int count)
     {
         while (count-- > 0 && _facts.TryDequeue(out var fact))
-            _log.RecordAt(fact.Time, fact.Kind, fact.Subject, fact.From, fact.Detail);
+            _log.RecordAt(fact.Time, fact.Kind, fact.Subject, fact.From, fact.Detail, fact.Fields);
     }
 
     private string NameOf(Address? leader) =>

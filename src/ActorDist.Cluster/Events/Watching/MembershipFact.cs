@@ -1,10 +1,12 @@
 using ActorDist.Core.Membership;
 using ActorDist.Management.Membership;
+using ActorDist.Management.Timelines;
 
 namespace ActorDist.Cluster.Events.Watching;
 
 /// <summary>A membership event that has no Lamport time yet.</summary>
-internal sealed record MembershipFact(EventKind Kind, string Subject, string? From = null, string? Detail = null)
+internal sealed record MembershipFact(
+    EventKind Kind, string Subject, string? From = null, string? Detail = null, EventFields? Fields = null)
 {
     /// <summary>Whether this node learned the fact from a peer.</summary>
     public bool IsLearned { get; init; }
@@ -23,10 +25,12 @@ internal sealed record MembershipFact(EventKind Kind, string Subject, string? Fr
         var refused = $"refused {Names(row.RefusedBy)}";
         var fact = row.State switch
         {
-            EvidenceState.Probing => new MembershipFact(EventKind.CrashSuspected, row.Name, Detail: row.Reason),
+            EvidenceState.Probing => new MembershipFact(
+                EventKind.CrashSuspected, row.Name, Detail: row.Reason, Fields: new() { LostConnection = row.LostConnection }),
             EvidenceState.Refused => new(EventKind.CrashRefused, row.Name, row.RefusedBy[0], refused),
             EvidenceState.Vetoed => new(EventKind.CrashVetoed, row.Name, row.VetoedBy[0], $"vetoed by {Names(row.VetoedBy)}; {refused}"),
-            EvidenceState.Decided => new(EventKind.CrashDecided, row.Name, row.DecidedBy, $"{refused}; vetoed by nobody"),
+            EvidenceState.Decided => new(
+                EventKind.CrashDecided, row.Name, row.DecidedBy, $"{refused}; vetoed by nobody", new() { RefusedBy = row.RefusedBy }),
             _ => null,
         };
         return fact is null ? null : fact with

@@ -6,6 +6,7 @@ using ActorDist.Cluster.Faults.Table;
 using ActorDist.Core;
 using ActorDist.Faults;
 using ActorDist.Faults.Links;
+using ActorDist.Management.Timelines;
 using Microsoft.Extensions.Logging;
 
 namespace ActorDist.Cluster.Faults.Control;
@@ -46,7 +47,11 @@ internal sealed partial class FaultSwitch(
     {
         CheckSkew(skew);
         if (skew != clock.Skew)
-            events.Record(EventKind.InjectedFault, "clock", to: Node, detail: DurationText.Format(skew));
+        {
+            var fields = new EventFields { SkewMs = skew.TotalMilliseconds };
+            events.Record(EventKind.InjectedFault, "clock", to: Node, detail: DurationText.Format(skew), fields: fields);
+        }
+
         clock.Skew = skew;
         if (skew == TimeSpan.Zero)
             events.Record(EventKind.FaultHealed, Node, detail: "clock");

@@ -70,7 +70,10 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
             refusedBy,
             [.. report.VetoedBy.Select(nameOf)],
             report.DecidedBy is { } decider ? nameOf(decider) : null,
-            decidedAfter);
+            decidedAfter)
+        {
+            LostConnection = report.LostConnection,
+        };
         if (before == report.State)
             return;
         Tell(open.Row, IsLeaving(report.Member));

@@ -1,5 +1,5 @@
 import { byName } from './model.js';
-import { isAbsent } from './ring.js';
+import { isAbsent, isOutside } from './ring.js';
 
 // The states of the nodes and the owners of one region's shards over time. Times are Unix milliseconds.
 
@@ -20,7 +20,7 @@ const nothing = { at: 0, states: {}, owners: {}, coordinators: [], links: {} };
 /** @param {Frame} frame @param {string} shard */
 export function lookOf({ states, owners, looks }, shard) {
   const state = states[owners[shard]] ?? 'gone';
-  if (isAbsent(state) || ['paused', 'unreachable', 'down', 'starting', 'joining'].includes(state)) return 'orphan';
+  if (isAbsent(state) || isOutside(state) || ['paused', 'unreachable', 'down', 'starting', 'joining'].includes(state)) return 'orphan';
   return looks?.[shard] ?? (state === 'unknown' ? 'unknown' : 'running');
 }
 
@@ -96,9 +96,12 @@ export class ShardHistory {
     return waves;
   }
 
+  /** @param {number} time */
+  frameAt(time) { return this.frames.findLast(({ at }) => at <= time) ?? this.frames[0] ?? nothing; }
+
   /** The cluster at a time. The shards of the latest wave are marked as moved, if they moved after `since`. @returns {Moment} */
   at(time = Infinity, since = 0) {
-    const frame = this.frames.findLast(({ at }) => at <= time) ?? this.frames[0] ?? nothing;
+    const frame = this.frameAt(time);
     const key = `${frame.at} ${time} ${since} ${this.earlierMoves.length}`;
     if (this.#cached?.key === key) return this.#cached.moment;
     const waves = this.waves(time);

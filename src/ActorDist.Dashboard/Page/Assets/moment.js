@@ -1,7 +1,7 @@
 import { islandsOf, ringOrder } from './islands.js';
 import { byName } from './model.js';
 import { h } from './render.js';
-import { drawRing, isAbsent, linkOf, ringLayout } from './ring.js';
+import { drawRing, isAbsent, isOutside, linkOf, ringLayout } from './ring.js';
 
 // Draws one moment of a live cluster's history.
 
@@ -36,7 +36,8 @@ export function drawMoment(moment, { selected, select, followed, notes, replicas
   const islands = isRing ? islandsOf(names.filter(name => !isAbsent(states[name])), (a, b) => links[`${a}>${b}`] === 'cut') : [];
   const layout = isRing ? ringLayout(ringOrder(names, islands), cardWidth, cardHeight) : gridLayout(names);
   // The larger side calls the nodes of a smaller island unreachable, but their own links work.
-  const works = (/** @type {string} */ name) => states[name] === 'up' || (islands.length > 0 && states[name] === 'unreachable');
+  const isCutOff = (/** @type {string} */ state) => islands.length > 0 && (state === 'unreachable' || isOutside(state));
+  const works = (/** @type {string} */ name) => states[name] === 'up' || isCutOff(states[name]);
   return drawRing(layout, {
     cards, selected, select, islands, overlay: overlay?.(layout),
     shards: layerCards ? [] : moment.shards.map(shard => ({ ...shard, isFollowed: shard.id === followed })),

@@ -17,6 +17,9 @@ const mostAnimated = 300;
 /** @param {string} state */
 export const isAbsent = state => ['dead', 'gone', 'stopped'].includes(state);
 
+/** Whether a node runs, but has to wait before it can join. @param {string} state */
+export const isOutside = state => ['awaiting-majority', 'awaiting-links'].includes(state);
+
 /** @param {string[]} names @param {number} width @param {number} height @returns {Layout} */
 export function ringLayout(names, width, height) {
   const spread = Math.max(1, names.length / 6);

@@ -68,11 +68,19 @@ internal sealed class ConsensusNode(Member self) : PlaygroundNode(self)
         return outputs;
     }
 
-    public override string Summarize(IReadOnlyList<PlaygroundNode> all) =>
-        all.Cast<ConsensusNode>().SelectMany(node => node._disk.EverAccepted).GroupBy(each => each.Key, each => each.Value)
-            .Where(votes => votes.Skip(1).Any()).MaxBy(votes => votes.Key) is { } chosen
-            ? $"Chosen: {Text.Describe(Key, chosen.First())}. A majority accepted it in ballot {Text.Describe(chosen.Key)}, so every later round builds on it."
-            : "No value is chosen yet. That takes 2 of 3 nodes that accept the same ballot.";
+    public override string Summarize(IReadOnlyList<PlaygroundNode> all)
+    {
+        var majorities = all.Cast<ConsensusNode>().SelectMany(node => node._disk.EverAccepted).GroupBy(each => each.Key, each => each.Value)
+            .Where(votes => votes.Skip(1).Any()).OrderBy(votes => votes.Key).ToList();
+        if (majorities.Count == 0)
+            return "No value is chosen yet. That takes 2 of 3 nodes that accept the same ballot.";
+
+        var values = majorities.ConvertAll(votes => Text.Describe(Key, votes.First()));
+        var ballot = Text.Describe(majorities[^1].Key);
+        var summary = $"Chosen: {values[^1]}. A majority accepted it in ballot {ballot}, so every later round builds on it.";
+        var earlier = values.FindLast(value => value is not "nothing" && !value.Equals(values[^1], StringComparison.Ordinal));
+        return earlier is null ? summary : $"{summary} This is a later write: {earlier} was chosen first, and is now overwritten.";
+    }
 
     private sealed class OneRegister : IAcceptorStore
     {

@@ -21,7 +21,7 @@ internal sealed class NodeTimeline(GatheredEvents gathered)
     {
         var timeline = new Timeline();
         foreach (var e in Remember(await GatherAsync(cancellation)))
-            timeline.Add(new EventLine(e.Time, e.Id.Node, e.Kind.Name(), e.Subject, e.From, e.To, e.Detail, e.Id.ToString()));
+            timeline.Add(new EventLine(e.Time, e.Id.Node, e.Kind.Name(), e.Subject, e.From, e.To, e.Detail, e.Id.ToString(), e.Fields));
         timeline.Advance(DateTimeOffset.MaxValue);
         return new TimelineBody([.. timeline.Steps.Select(BodyOf)]);
     }
@@ -32,7 +32,8 @@ internal sealed class NodeTimeline(GatheredEvents gathered)
         step.Node,
         step.Text,
         [.. step.Moves.Select(move => new MovedShardBody(move.Shard, move.From, move.To))],
-        step.By);
+        step.By,
+        step.Mechanism);
 
     private async Task<List<NodeEvent>> GatherAsync(CancellationToken cancellation)
     {

@@ -34,7 +34,8 @@ internal static class WatchJson
     public sealed record TimelineBody(IReadOnlyList<TimelineStepBody> Steps);
 
     /// <summary>One line of the timeline. The time is in Unix milliseconds. <c>By</c> is null for an injected fault.</summary>
-    public sealed record TimelineStepBody(long At, string Kind, string Node, string Text, IReadOnlyList<MovedShardBody> Moves, string? By);
+    public sealed record TimelineStepBody(
+        long At, string Kind, string Node, string Text, IReadOnlyList<MovedShardBody> Moves, string? By, string? Mechanism);
 
     /// <summary>One node's own events. To get the later ones, pass <c>Last</c> as <c>after</c>.</summary>
     public sealed record LocalEventsBody(long Last, IReadOnlyList<EventRow> Events);

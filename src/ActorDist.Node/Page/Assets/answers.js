@@ -1,6 +1,6 @@
 import { find, h, render } from './render.js';
 import { secondAt } from './requests.js';
-import { isRepair } from './steps.js';
+import { describeStep, isRepair } from './steps.js';
 
 // The first screen of a user's application, live or saved: its caption, and the answers to the generated traffic.
 
@@ -22,9 +22,8 @@ export function narrateApplication({ application, steps, seconds, now }, time) {
   const isNews = event !== undefined && (hasFault || Math.min(time, now) - event.at < newsMs);
   if (isNews) {
     const isLinkFault = ['partitioned', 'cut', 'slowed'].includes(event.kind);
-    const fact = ['cut', 'slowed', 'healed'].includes(event.kind) ? `${event.kind}: ${event.text}` : event.text;
     const remedy = isLinkFault ? 'Heal' : 'Repair';
-    return { fact: /^n\d/.test(fact) ? fact : fact[0].toUpperCase() + fact.slice(1), next: hasFault ? remedy : undefined };
+    return { fact: describeStep(event), next: hasFault ? remedy : undefined };
   }
   const routes = second?.answers?.routes.join(', then ');
   if (routes) return { fact: `The nodes of ${application} take turns to answer ${routes}`, next: 'Kill' };

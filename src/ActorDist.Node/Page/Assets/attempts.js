@@ -1,15 +1,17 @@
 // The single scaling requests, whichever client sent them.
 
 /**
- * @typedef {{ at: number, endedAt?: number, id: string, group: string, change: number, via: string, owner?: string, outcome?: string,
- *   shard?: string, original?: string }} Attempt
- * One submission to the node `via`. `original` is the ID of the request that this one repeats under a new ID.
+ * @typedef {{ at: number, endedAt?: number, id: string, group: string, change: number, via: string, ranOn?: string, outcome?: string,
+ *   bypassedOwner?: boolean, rejection?: string, shard?: string, original?: string }} Attempt
+ * One submission to the node `via`. `ranOn` is its owner, unless that was bypassed.
+ * `original` is the ID of the request that this one repeats under a new ID.
  */
 
 /** The attempts as they were at a time. @param {Attempt[]} attempts @param {number} time @returns {Attempt[]} */
 export function attemptsAt(attempts, time) {
+  const open = { outcome: undefined, ranOn: undefined, bypassedOwner: false, rejection: undefined };
   return attempts.filter(({ at }) => at <= time)
-    .map(attempt => ((attempt.endedAt ?? Infinity) <= time ? attempt : { ...attempt, outcome: undefined, owner: undefined }));
+    .map(attempt => ((attempt.endedAt ?? Infinity) <= time ? attempt : { ...attempt, ...open }));
 }
 
 /** @param {Attempt} attempt */
@@ -29,15 +31,16 @@ export function stepsOfAttempts(attempts) {
 }
 
 /** @param {Attempt} attempt @param {boolean} again */
-function describeOutcome({ via, owner, outcome }, again) {
+function describeOutcome({ via, ranOn, bypassedOwner, outcome, rejection }, again) {
+  const node = bypassedOwner ? `${ranOn}, which bypassed the owner` : ranOn;
   switch (outcome) {
     // A new owner may only have recorded what the group had already applied.
-    case 'executed': return `${again ? 'completed' : 'executed'} by ${owner}`;
-    case 'repeat': return `not applied again by ${owner}`;
-    case 'acknowledged': return `acknowledged by ${owner}`;
+    case 'executed': return `${again ? 'completed' : 'executed'} by ${node}`;
+    case 'repeat': return `not applied again by ${node}`;
+    case 'acknowledged': return `acknowledged by ${node}`;
     case 'unanswered': return `no answer, because ${via} died`;
     case 'unknown': return 'outcome unknown';
-    case 'failed': return 'failed, not applied';
+    case 'failed': return rejection ? `rejected. ${rejection}` : 'failed, not applied';
     default: return 'waiting for the answer';
   }
 }

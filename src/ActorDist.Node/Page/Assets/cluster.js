@@ -22,7 +22,7 @@ export class ClusterView {
   #connection;
   #rewind = new Rewind(() => this.draw());
   #screen;
-  #scaling = new ScalingButtons(() => this.#rewind.go(Infinity));
+  #scaling;
   #faults;
   #follower;
   #application;
@@ -34,6 +34,7 @@ export class ClusterView {
     this.#connection = connection;
     this.#screen = new Screen(source, this.#rewind);
     this.#layers = this.#createLayers();
+    this.#scaling = new ScalingButtons(source, () => this.#rewind.go(Infinity));
     this.#faults = new Faults(source, connection, () => this.#rewind.go(Infinity));
     this.#follower = new Follower(source, connection);
     this.#application = new ApplicationView(source, () => this.#rewind.go(Infinity));
@@ -60,9 +61,9 @@ export class ClusterView {
       followed: this.#follower,
       notes: isLive ? this.#liveNotes() : undefined,
       outage: source.problem,
-      offersButtons: source.isLab && !source.problem && !this.#scaling.isBusy,
+      offersButtons: source.isLab && !source.problem && !this.#scaling.isSending,
     });
-    this.#scaling.draw(source, next);
+    this.#scaling.draw(next);
     this.#application.draw(next);
   }
 

@@ -18,7 +18,7 @@ const firstSize = 6;
 const statusWords = { ACTIVE: 'running', BUILD: 'building', HARD_REBOOT: 'booting', ERROR: 'failed' };
 
 /** @param {GroupFrame[]} frames @param {number} time */
-export const groupAt = (frames, time) => frames.findLast(({ at }) => at <= time) ?? frames.at(0);
+const groupAt = (frames, time) => frames.findLast(({ at }) => at <= time) ?? frames.at(0);
 
 /** @param {GroupFrame[]} frames @param {number} time */
 export function drawFleet(frames, time) {
@@ -28,7 +28,7 @@ export function drawFleet(frames, time) {
   const deleted = recentlyDeleted(frames, frame).map(({ id }) => ({ id, status: 'DELETED' }));
   const tiles = [...deleted.slice(-mostDeleted), ...servers.slice(0, mostDrawn)].sort((a, b) => byName(a.id, b.id));
   const source = hasRealServers ? 'real processes, read from the cloud' : 'read from the simulated cloud';
-  const note = problem ?? (tiles.length === 0 && `The first press of “Remove two” begins by adding ${firstSize} servers.`);
+  const note = problem ?? (tiles.length === 0 && `“Remove two” first fills the group web to ${firstSize} servers.`);
   return [
     h('div', { class: 'fleet-head' },
       h('h2', {}, h('strong', { id: 'server-count' }, String(servers.length)),
@@ -44,9 +44,16 @@ export function drawFleet(frames, time) {
 
 /** The servers that were deleted since the group last got a new one. @param {GroupFrame[]} frames @param {GroupFrame} frame */
 function recentlyDeleted(frames, frame) {
-  const own = frames.filter(({ name, at }) => name === frame.name && at <= frame.at);
-  const growth = own.findLast(({ servers }, i) => i > 0 && servers.some(({ id }) => !own[i - 1].servers.some(old => old.id === id)));
-  return frame.deleted.filter(({ at }) => at >= (growth?.at ?? 0));
+  const grewAt = growthTimes(frames.filter(({ name, at }) => name === frame.name && at <= frame.at)).at(-1) ?? 0;
+  return frame.deleted.filter(({ at }) => at >= grewAt);
+}
+
+/** The times at which a group got a new server. @param {GroupFrame[]} frames of one group */
+export function growthTimes(frames) {
+  return frames.slice(1).filter(({ servers }, i) => {
+    const earlier = new Set(frames[i].servers.map(({ id }) => id));
+    return servers.some(({ id }) => !earlier.has(id));
+  }).map(({ at }) => at);
 }
 
 const drawRack = () => [0, 1, 2].map(row => h('g', { transform: `translate(0 ${row * 14})` },

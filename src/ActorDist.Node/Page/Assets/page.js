@@ -6,6 +6,7 @@ import { byId, element, setText } from './dom.js';
 import { EventFeed } from './eventfeed.js';
 import { startGroups } from './groups.js';
 import { startLock } from './lock.js';
+import { startProjector, startTheme } from './look.js';
 import { Model } from './model.js';
 import { drawNodes } from './nodes.js';
 import { startPlayground } from './playground.js';
@@ -53,7 +54,8 @@ const source = new Source(model, connection);
 const clusterView = new ClusterView(source, connection);
 const stores = new Stores(model, connection);
 startServers(source);
-startLook();
+startProjector(sessionStorage);
+startTheme(localStorage);
 byId('lock-details').addEventListener('toggle', startLock, { once: true });
 byId('accounts-details').addEventListener('toggle', startAccounts, { once: true });
 byId('writers-details').addEventListener('toggle', () => byId('two-writers').replaceChildren(
@@ -105,11 +107,4 @@ function offerTour() {
   byId('experiments-link').before(document.querySelector("footer a[href='#tour']"));
   if (!location.hash) location.replace('#tour');
   startTour(model, stores);
-}
-
-function startLook() {
-  byId('theme').onclick = () => {
-    const isDark = (document.documentElement.dataset.theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
-    document.documentElement.dataset.theme = isDark ? 'light' : 'dark';
-  };
 }

@@ -17,7 +17,8 @@ const lessons = {
     tasks: [
       'Finish the write without n3. Then try to make a read miss "A".',
       'Try that again with r = 1. Which values of r and w make it impossible?',
-      'Write at n3 before "A" arrives there, and deliver everything. Why do both values remain? Read, then write, to replace them.',
+      'Write at n3 before "A" arrives there, and deliver everything. The two writes are concurrent, so both remain as siblings. '
+        + 'Read, then write, to replace them.',
       'Drop every message and fire n1\'s timer until the write is unknown. Can a later read still return "A"?',
     ],
   },

@@ -1,5 +1,6 @@
 import { GossipRecord } from './gossip.js';
 import { drawAgreement, drawCopies, drawLostWrites, drawWholeCopy } from './keycards.js';
+import { startProjector } from './look.js';
 import { Observations } from './observations.js';
 import { find, h, render } from './render.js';
 import { Rewind } from './rewind.js';
@@ -67,6 +68,7 @@ function play(saved) {
   const scene = { gossip, key: new SavedKeys(saved.keys ?? []), selected: nodes[0] ?? '', select };
   const rewind = new Rewind(() => screen.draw(scene), run.now);
   const screen = new Screen(run, rewind);
+  startProjector();
   render(find('#recorded'), [`A recording of ${nodes.length} real nodes, made on ${new Date(run.now).toLocaleDateString('en-CA')}.`]);
   rewind.go(run.history.start, true);
   setInterval(() => {

@@ -14,7 +14,7 @@ export function describeReplicas(replicas, states) {
   const up = count('up', 'leaving');
   const unknown = count('unknown');
   // A restarted replica votes before Akka admits it.
-  const joining = count('starting', 'joining', 'weaklyup');
+  const joining = count('starting', 'awaiting-links', 'joining', 'weaklyup');
   if (unknown === replicas.length) return { text: 'The state of the replicas is unknown', lacksMajority: false };
 
   const lacksMajority = (up + joining + unknown) * 2 <= replicas.length;

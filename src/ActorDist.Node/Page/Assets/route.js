@@ -23,16 +23,18 @@ export function drawRoute(layout, shards, attempt, { shardNode, number }) {
   const client = layout.places.size <= mostInRing ? middleOf(layout) : undefined;
   const tile = tileOf(layout, shards, attempt.shard, shardNode);
   const isForwarded = tile !== undefined && tile.node !== attempt.via;
-  const stops = [client, (isForwarded || !tile) && receiver, tile].filter(stop => typeof stop === 'object');
+  const reached = attempt.bypassedOwner ? undefined : tile;
+  const stops = [client, (isForwarded || !reached) && receiver, reached].filter(stop => typeof stop === 'object');
 
   const origin = client ?? receiver;
-  const firstEnd = tile && !isForwarded ? edgeOf(tile, tile.size, tile.size, origin)
+  const drawHop = reached ? drawArrow : drawBypass;
+  const firstEnd = reached && !isForwarded ? edgeOf(reached, reached.size, reached.size, origin)
     : edgeOf(receiver, layout.width, layout.height, origin);
   const path = stops.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x.toFixed(0)} ${y.toFixed(0)}`).join('');
-  const facts = { 'data-via': attempt.via, 'data-to-shard': tile && attempt.shard, 'data-result': attempt.outcome };
+  const facts = { 'data-via': attempt.via, 'data-to-shard': reached && attempt.shard, 'data-result': attempt.outcome };
   return [h('g', { id: 'route', class: `flight${number % 2}`, ...facts },
     client && drawArrow(edgeOf(client, clientWidth, clientHeight, firstEnd), firstEnd),
-    isForwarded && drawArrow(edgeOf(receiver, layout.width, layout.height, tile), edgeOf(tile, tile.size, tile.size, receiver)),
+    isForwarded && drawHop(edgeOf(receiver, layout.width, layout.height, tile), edgeOf(tile, tile.size, tile.size, receiver)),
     h('circle', { class: 'parcel', r: 11, style: `offset-path: path('${path}')` }),
     client && h('g', { class: 'client', transform: `translate(${client.x} ${client.y})` },
       h('rect', { x: -clientWidth / 2, y: -clientHeight / 2, width: clientWidth, height: clientHeight, rx: 14 }),
@@ -61,6 +63,13 @@ function edgeOf(centre, width, height, other) {
   const [dx, dy] = [other.x - centre.x, other.y - centre.y];
   const part = Math.min(1, (width / 2 + 3) / Math.abs(dx), (height / 2 + 3) / Math.abs(dy));
   return { x: centre.x + dx * part, y: centre.y + dy * part };
+}
+
+/** The hop to an owner that did not run the request. @param {Point} from @param {Point} to */
+function drawBypass(from, to) {
+  return h('g', { class: 'bypass' },
+    h('line', { x1: from.x, y1: from.y, x2: to.x, y2: to.y }),
+    h('text', { x: (2 * from.x + to.x) / 3, y: (2 * from.y + to.y) / 3 + 6 }, '✕ owner bypassed'));
 }
 
 /** @param {Point} from @param {Point} to */

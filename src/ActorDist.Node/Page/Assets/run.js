@@ -14,11 +14,13 @@ import { Histories } from './history.js';
 /** @typedef {{ state: string, rate: number, audit: Audit, requests: TrafficRequest[], answers?: Answers }} Traffic */
 /** @typedef {import('./answers.js').Answers} Answers */
 /** @typedef {{ name: string, routes: string[], addresses: Record<string, string> }} App */
+/** @typedef {{ at: number, epoch: number, names: string[] }} ReplicaSet */
+/** @typedef {{ number: number, button: string, endedAt?: number | null, error?: string | null }} Press */
 /** @typedef {{ oldNodes: string[], restart: string, app: App | null }} Code */
 /**
  * @typedef {{ now: number, frames: import('./history.js').Frame[], seconds: Second[], steps: import('./steps.js').Step[],
  *   traffic: Traffic | null, attempts?: import('./attempts.js').Attempt[], groups?: import('./fleet.js').GroupFrame[],
- *   code?: Code | null }} History
+ *   code?: Code | null, replicaSets?: ReplicaSet[], press?: Press | null }} History
  * The lab's answer to /lab/history, and the main part of a saved run.
  */
 
@@ -39,8 +41,10 @@ export class Run {
   seconds = [];
   /** @type {Traffic | null} */
   traffic = null;
-  /** @type {{ at: number, epoch: number, names: string[] }[]} */
+  /** @type {ReplicaSet[]} */
   replicaSets = [];
+  /** The latest press of the story's buttons, in any tab. @type {Press | null} */
+  press = null;
   shardCount = 0;
   /** The time of the newest data. */
   now = Date.now();
@@ -53,6 +57,8 @@ export class Run {
 
   get history() { return this.histories.of('request'); }
 
+  get isPressing() { return this.press !== null && !this.press.endedAt; }
+
   /** Moves from before the latest fault are not marked, because it did not cause them. @param {number} time */
   at(time) {
     const loss = this.steps.findLast(({ at, kind }) => at <= time && ['killed', 'stopping', 'paused', 'partitioned'].includes(kind));
@@ -63,11 +69,12 @@ export class Run {
   replicasAt(time) { return this.replicaSets.findLast(({ at }) => at <= time)?.names ?? []; }
 
   /** Appends the frames, seconds and groups, and replaces the rest. @param {History} history */
-  take({ now, frames, seconds, steps, traffic, attempts = [], groups = [], code }) {
+  take({ now, frames, seconds, steps, traffic, attempts = [], groups = [], code, replicaSets = [], press = null }) {
     for (const frame of frames) this.history.add(frame);
     this.seconds = [...this.seconds, ...seconds].slice(-keptSeconds);
     this.groups = [...this.groups, ...groups].slice(-keptGroupFrames);
-    Object.assign(this, { now, steps, traffic, attempts, code });
+    Object.assign(this, { now, steps, traffic, attempts, code, press });
+    if (replicaSets.length > 0) this.replicaSets = replicaSets;
     if (code) this.application = code.app?.name ?? '';
   }
 }

@@ -1,58 +1,67 @@
 import { request } from './access.js';
 import { isRepeatedClick } from './press.js';
 import { find, h, render } from './render.js';
+import { buttonsOf, errorOf, seenOf } from './storybuttons.js';
 
-// The four buttons of "remove two servers". The lab sends the requests, and the page learns their outcomes from the nodes' events.
+// Draws the four buttons of "remove two servers", and sends their presses. The lab runs them, and keeps their state.
 
-const errorShownMs = 20_000;
-/** The labels, by the name of the button in the lab's route. */
-const labels = { remove: 'Remove two', kill: 'Kill its owner', retry: 'Retry', 'new-id': 'Retry with a new ID' };
+/** @typedef {import('./run.js').Run} Run */
+
+const refusalShownMs = 20_000;
 
 export class ScalingButtons {
-  #pressed = '';
   #killsEarly = false;
-  #error = '';
-  #errorAt = 0;
+  /** This tab's press, until the lab's history has it. @type {{ name: string, after: import('./run.js').Press | null } | undefined} */
+  #sent;
+  /** Why the lab did not run this tab's press. */
+  #refusal = { text: '', at: 0 };
+  #run;
   #onAction;
 
-  /** @param {() => void} onAction */
-  constructor(onAction) { this.#onAction = onAction; }
+  /** @param {Run} run @param {() => void} onAction */
+  constructor(run, onAction) {
+    this.#run = run;
+    this.#onAction = onAction;
+  }
 
-  get isBusy() { return this.#pressed !== ''; }
+  get isSending() { return this.#sent !== undefined && this.#sent.after?.number === this.#run.press?.number; }
 
-  /** @param {import('./run.js').Run} run @param {string} [next] the label of the button to try next */
-  draw({ isLab, attempts }, next) {
-    find('#scaling').hidden = !isLab;
-    if (!isLab) return;
-    const buttons = Object.entries(labels).map(([name, label], i) => {
-      const isPossible = !this.isBusy && (name === 'remove' || attempts.length > 0);
-      const isNext = this.isBusy ? name === this.#pressed : label === next;
+  /** @param {string} [next] the label of the button to try next */
+  draw(next) {
+    const run = this.#run;
+    find('#scaling').hidden = !run.isLab;
+    if (!run.isLab) return;
+    if (!this.isSending) this.#sent = undefined;
+    const seen = seenOf(run);
+    const buttons = buttonsOf(run).map(({ name, label, isEnabled, isRunning }, i) => {
+      const isBusy = isRunning || name === this.#sent?.name;
       // Not `disabled`, which would drop the keyboard focus between two presses.
       return h('button', {
-        id: `story-${name}`, type: 'button', class: isNext && 'next', 'aria-disabled': String(!isPossible),
-        'aria-busy': name === this.#pressed && 'true',
-        onclick: (/** @type {MouseEvent} */ event) => isPossible && !this.isBusy && !isRepeatedClick(event) && this.#press(name),
+        id: `story-${name}`, type: 'button', class: (isBusy || label === next) && 'next',
+        'aria-disabled': String(!isEnabled || this.isSending), 'aria-busy': isBusy && 'true',
+        onclick: (/** @type {MouseEvent} */ event) => isEnabled && !this.isSending && !isRepeatedClick(event) && this.#press(name, seen),
       }, h('i', { 'aria-hidden': 'true' }, String(i + 1)), label);
     });
     const onchange = (/** @type {Event} */ event) => { this.#killsEarly = /** @type {HTMLInputElement} */ (event.target).checked; };
     const title = 'Remove two then slows the owner’s links, and kills it after the group has changed but before it answers';
+    const refusal = Date.now() - this.#refusal.at < refusalShownMs ? this.#refusal.text : '';
     render(find('#scaling'), [
       ...buttons,
       h('label', { title }, h('input', { id: 'story-early', type: 'checkbox', onchange }), ' Kill before the answer'),
-      h('p', { id: 'story-error', class: 'violated', role: 'alert' }, Date.now() - this.#errorAt < errorShownMs && this.#error),
+      h('p', { id: 'story-error', class: 'violated', role: 'alert' }, refusal || errorOf(run)),
     ]);
   }
 
-  /** @param {string} name */
-  async #press(name) {
-    this.#pressed = name;
-    this.#error = '';
+  /** @param {string} name @param {Record<string, string>} seen */
+  async #press(name, seen) {
+    this.#sent = { name, after: this.#run.press };
+    this.#refusal = { text: '', at: 0 };
     this.#onAction();
     const route = name === 'remove' && this.#killsEarly ? 'remove-and-kill' : name;
-    const { error = '' } = await request(`/lab/story/${route}`, { method: 'POST' }).then(reply => reply.json())
+    const { error } = await request(`/lab/story/${route}?${new URLSearchParams(seen)}`, { method: 'POST' }).then(reply => reply.json())
       .catch(() => ({ error: 'The lab did not reply, so the outcome is unknown.' }));
-    this.#error = error;
-    this.#errorAt = Date.now();
-    this.#pressed = '';
+    if (!error) return;
+    this.#sent = undefined;
+    this.#refusal = { text: error, at: Date.now() };
   }
 }

@@ -42,8 +42,6 @@ export class Screen {
   constructor(run, rewind) {
     this.#run = run;
     this.#rewind = rewind;
-    const projector = find('#projector');
-    projector.onclick = () => projector.setAttribute('aria-pressed', String(document.body.classList.toggle('projector')));
   }
 
   /** Returns the label of the button that the caption suggests. @param {Scene} scene */
@@ -99,9 +97,10 @@ export class Screen {
     const { id = '', shard = undefined } = (scene.followed?.id ? scene.followed : attempt) ?? {};
     const notes = new Map(scene.notes);
     const owner = shard && moment.owners[shard];
-    const route = attempt && { shardNode: attempt.owner ?? this.#ownerAt(attempt), number: attemptsAt(run.attempts, time).length };
+    const route = attempt && { shardNode: this.#ownerAt(attempt), number: attemptsAt(run.attempts, time).length };
     // An arrow that ends at the shard says the same as the note, and would cross it.
-    const hasArrow = shard === attempt?.shard && owner === route?.shardNode;
+    const hasArrow = shard === attempt?.shard && owner === route?.shardNode && !attempt?.bypassedOwner;
+    if (attempt?.bypassedOwner) notes.set(attempt.via, `ran ${shorten(attempt.id, 14)} itself`);
     if (owner && !hasArrow) notes.set(owner, `${moment.states[owner] === 'up' ? 'owns' : 'owned'} ${shorten(id, 19)}`);
     const options = {
       selected: scene.selectsShards ? scene.selected : undefined,
@@ -114,7 +113,7 @@ export class Screen {
     const drawn = [moment, options.selected, shard, [...notes].join(), options.replicas.join(), JSON.stringify(attempt)];
     if (drawn.some((part, i) => part !== this.#drawn[i])) render(find('#ring'), [drawMoment(moment, options)]);
     this.#drawn = drawn;
-    render(find('#legend'), [drawLegend(moment.shards, run.shardCount)]);
+    render(find('#legend'), [drawLegend(moment.shards, run.shardCount), drawKey(run, options.selected)]);
     render(find('#fleet'), drawFleet(run.groups, time));
     if (find('#traffic').hidden) return;
     if (run.application) drawAnswers(run, time);
@@ -122,8 +121,10 @@ export class Screen {
     drawRequests(run, time);
   }
 
-  /** @param {import('./attempts.js').Attempt} attempt */
-  #ownerAt({ at, shard = '' }) { return this.#run.history.frames.findLast(frame => frame.at <= at)?.owners[shard]; }
+  /** The owner of a request's shard when it arrived. @param {import('./attempts.js').Attempt} attempt */
+  #ownerAt({ at, shard = '', ranOn, bypassedOwner }) {
+    return ranOn && !bypassedOwner ? ranOn : this.#run.history.frameAt(at).owners[shard];
+  }
 
   /** @param {Scene} scene @param {Moment} moment @param {number} time */
   #drawLayer({ gossip, key, selected, select }, moment, time) {
@@ -162,6 +163,13 @@ export class Screen {
     render(list, steps.length > 0 ? drawSteps(steps, time, history.start, show) : [h('li', { class: 'quiet' }, hint)]);
     showNewest(list);
   }
+}
+
+/** @param {import('./run.js').Run} run @param {string} [selected] the node with the halo */
+function drawKey({ application }, selected) {
+  return h('p', { id: 'drawing-key', class: 'quiet' },
+    `Each square is a shard: a share of the ${application ? 'entities' : 'request IDs'}. `,
+    selected && `The halo marks ${selected}, which the buttons below act on.`);
 }
 
 /** @param {string[]} replicas @param {Record<string, string>} states */

@@ -2,7 +2,10 @@ import { Player } from './player.js';
 import { Recording } from './recording.js';
 import { find, h, render } from './render.js';
 
-/** @typedef {{ name: string, title: string, claim: string, watch: string, button: string, source: string }} Step */
+/**
+ * @typedef {{ name: string, title: string, claim: string, watch: string, button: string, source: string,
+ *   commands?: { command: string, effect: string }[] }} Step One with `commands` lists them instead of playing a run.
+ */
 /**
  * @typedef {{ id: string, step: string, seconds: number, prompt?: string, verdict?: 'held' | 'violated' | 'unknown', result?: string,
  *   report?: string, playback: import('./recording.js').Playback }} Take one run of a step
@@ -30,7 +33,9 @@ export class Slides {
     this.#steps = steps;
     this.#takes = takes;
     this.#stage = stage;
-    render(root, [h('div', { class: 'slide-head' }), h('div', { id: 'player' }), h('div', { class: 'slide-foot' })]);
+    render(root, [
+      h('div', { class: 'slide-head' }), h('div', { id: 'player' }), h('dl', { id: 'tour-commands' }), h('div', { class: 'slide-foot' }),
+    ]);
     this.#player = new Player(find('#player', root));
     this.#player.onEnd = () => {
       if (this.take?.verdict) this.#watched.add(this.take.id);
@@ -41,6 +46,8 @@ export class Slides {
     document.addEventListener('keydown', event => {
       if (!root.offsetParent || (event.key !== 'PageDown' && event.key !== 'PageUp')) return;
       event.preventDefault();
+      // A list that has the focus would keep showing the old step.
+      find('#tour-steps', root).blur();
       this.#go(this.#index + (event.key === 'PageDown' ? 1 : -1));
     });
     this.#route();
@@ -129,15 +136,22 @@ export class Slides {
     const verdict = take && (this.#watched.has(take.id) || take.verdict !== 'held') ? take.verdict : undefined;
     render(find('.slide-head', this.#root), [
       h('h2', { id: 'tour-heading', 'aria-live': 'polite' }, h('span', {}, `${this.#index + 1}/${this.#steps.length} `), step.title),
-      h('span', { class: 'source' }, this.#stage ? step.source : `${step.source} (recorded)`),
-      h('div', { class: 'dots', role: 'group', 'aria-label': 'Steps' }, this.#steps.map((each, index) => h('button', {
-        type: 'button', title: each.title, 'aria-label': each.title, 'aria-current': each === step && 'step', onclick: () => this.#go(index),
-      }))),
+      step.source && h('span', { class: 'source' }, this.#stage ? step.source : `${step.source} (recorded)`),
+      h('select', {
+        id: 'tour-steps', 'aria-label': 'Go to a step', value: this.#index,
+        onchange: (/** @type {Event} */ event) => this.#go(/** @type {HTMLSelectElement} */ (event.target).selectedIndex),
+      }, this.#steps.map(({ title }, index) => h('option', { value: String(index) }, `${index + 1}. ${title}`))),
       h('p', { id: 'tour-claim' }, step.claim),
     ]);
+    find('#player', this.#root).hidden = Boolean(step.commands);
+    render(find('#tour-commands', this.#root), (step.commands ?? [])
+      .flatMap(({ command, effect }) => [h('dt', {}, h('code', {}, command)), h('dd', {}, effect)]));
     render(find('.slide-foot', this.#root), [
       // Not `disabled`, which would drop the keyboard focus between two presses.
-      h('button', { id: 'tour-do', type: 'button', 'aria-disabled': String(isWaiting), 'data-prompt': take?.prompt ?? false, onclick: () => this.#press() },
+      !step.commands && h('button', {
+        id: 'tour-do', type: 'button', 'aria-disabled': String(isWaiting), 'data-prompt': take?.prompt ?? false,
+        onclick: () => this.#press(),
+      },
         !this.#stage ? 'Play the recording' : isWaiting ? 'Running …' : take?.prompt ?? (take ? 'Run again' : step.button)),
       h('p', { id: 'tour-verdict', role: 'status', 'data-verdict': verdict ?? false }, this.#problem || (verdict
         ? [h('b', {}, verdictWords[verdict]), ` ${take?.result} `, take?.report && h('a', { href: take.report, target: '_blank' }, 'Report')]

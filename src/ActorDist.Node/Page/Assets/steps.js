@@ -6,7 +6,7 @@ import { clockOf } from './rewind.js';
 
 /**
  * @typedef {{ at: number, kind: string, node: string, text: string, isFault: boolean, by?: string | null, outcome?: string,
- *   moves?: import('./history.js').Move[] }} Step
+ *   mechanism?: string | null, moves?: import('./history.js').Move[] }} Step
  */
 
 const shownSteps = 200;
@@ -18,13 +18,13 @@ const mergeMs = 3000;
 const explainedMs = 10_000;
 const injectedKinds = ['killed', 'paused', 'resumed', 'partitioned', 'cut', 'slowed', 'healed', 'clock'];
 
-/** The sentences for several nodes. @type {Record<string, (nodes: string, by: string, texts: string[]) => string>} */
+/** The sentences for several nodes. @type {Record<string, (nodes: string, by: string, mechanism?: string | null) => string>} */
 const plurals = {
   noticed: (nodes, by) => `the connections from ${by} to ${nodes} closed`,
-  unreachable: (nodes, by, texts) => (texts.every(text => text.includes('phi'))
+  unreachable: (nodes, by, mechanism) => (mechanism === 'phi'
     ? `${by} marked ${nodes} unreachable: their heartbeats stopped and phi passed the threshold` : `${nodes} are unreachable for ${by}`),
   reachable: (nodes, by) => `${nodes} are reachable again for ${by}`,
-  downed: (nodes, by, texts) => (texts.every(text => text.includes('crash evidence'))
+  downed: (nodes, by, mechanism) => (mechanism === 'crash-evidence'
     ? `${by} downed ${nodes} on crash evidence, not phi` : `${nodes} are Down, first seen by ${by}`),
   removed: nodes => `${nodes} are no longer members`,
   joined: (nodes, by) => `${nodes} are Up, first seen by ${by}`,
@@ -80,8 +80,16 @@ export function mergeSteps(steps) {
     const namesOf = (/** @type {'node' | 'by'} */ field) => [...new Set(group.flatMap(step => step[field] || []))].sort(byName).join(', ');
     const [first] = group;
     if (group.length === 1) return first;
-    return { ...first, text: plurals[first.kind](namesOf('node'), namesOf('by'), group.map(step => step.text)) };
+    const mechanism = group.every(step => step.mechanism === first.mechanism) ? first.mechanism : undefined;
+    return { ...first, text: plurals[first.kind](namesOf('node'), namesOf('by'), mechanism) };
   });
+}
+
+/** A step as a sentence of its own. Names of nodes keep their case. @param {Step} step */
+export function describeStep({ kind, text }) {
+  const capitalize = (/** @type {string} */ sentence) => sentence[0].toUpperCase() + sentence.slice(1);
+  if (['cut', 'slowed', 'healed', 'held', 'violated', 'unknown'].includes(kind)) return capitalize(`${kind}: ${text}`);
+  return ['clock', 'ended'].includes(kind) ? text.replace(/^the /, 'The ') : text;
 }
 
 /** @param {Step} step */

@@ -1,0 +1,33 @@
+import { isAbsent } from './ring.js';
+
+// The state of the four buttons of "remove two servers". It is a pure function of the run, so every tab agrees.
+
+/** @typedef {import('./run.js').Run} Run */
+/** @typedef {{ name: string, label: string, isEnabled: boolean, isRunning: boolean }} StoryButton `name` is part of the lab's route. */
+
+const labels = { remove: 'Remove two', kill: 'Kill its owner', retry: 'Retry', 'new-id': 'Retry with a new ID' };
+const errorShownMs = 20_000;
+
+/** The node that runs the latest request's shard, if it is known. @param {Run} run @returns {string | undefined} */
+const ownerOf = ({ attempts, history }) => history.last.owners[attempts.at(-1)?.shard ?? ''];
+
+/** @param {Run} run @returns {StoryButton[]} */
+export function buttonsOf(run) {
+  const { states } = run.history.last;
+  const owner = ownerOf(run);
+  const canSend = Object.values(states).includes('up');
+  const canResend = canSend && Boolean(run.attempts.at(-1)?.shard);
+  /** @type {Record<string, boolean>} */
+  const isPossible = { remove: canSend, kill: owner !== undefined && !isAbsent(states[owner]), retry: canResend, 'new-id': canResend };
+  const running = run.press?.button === 'remove-and-kill' ? 'remove' : run.press?.button;
+  return Object.entries(labels).map(([name, label]) =>
+    ({ name, label, isEnabled: !run.isPressing && isPossible[name], isRunning: run.isPressing && name === running }));
+}
+
+/** Why the latest press failed, for a while after it. @param {Run} run */
+export const errorOf = ({ press, now }) => (press?.error && now - (press.endedAt ?? 0) < errorShownMs ? press.error : '');
+
+/** What the user sees. The lab rejects a press if that has changed. @param {Run} run */
+export function seenOf(run) {
+  return { press: String(run.press?.number ?? 0), request: run.attempts.at(-1)?.id ?? '', owner: ownerOf(run) ?? '' };
+}

@@ -1,0 +1,46 @@
+using System.Text.Json.Nodes;
+using ActorDist.Lab.Stage;
+using Microsoft.Playwright;
+using Xunit;
+
+namespace ActorDist.SystemTests.Page;
+
+/// <summary>The committed recordings of the tour, played by the present scripts.</summary>
+[FullTier]
+public sealed class RecordedTourSpec : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("actordist-tour-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public async Task On_a_phone_every_step_shows_its_caption_and_buttons_and_the_last_says_how_to_run_the_cluster()
+    {
+        await using var browser = await Browser.StartAsync();
+        var committed = await browser.OpenAsync(new Uri(Path.Combine(Script.Root, "docs/tour.html")));
+        var recordings = JsonNode.Parse((await committed.TextContentAsync("#data"))!)!;
+        await committed.CloseAsync();
+        var file = Path.Combine(_folder, "tour.html");
+        await File.WriteAllTextAsync(file, TourExport.PageOf(recordings), TestContext.Current.CancellationToken);
+
+        var page = await browser.OpenAsync(new Uri(file));
+
+        await page.Locator("#tour-heading:has-text('two of my servers') span:text-matches('^1/')").WaitForAsync();
+        await Browser.PictureAsync(page, "tour-desktop");
+        await page.SetViewportSizeAsync(375, 667);
+        for (var step = 1; step <= recordings["steps"]!.AsArray().Count; step++)
+        {
+            await page.GetByLabel("Jump to the end").DispatchEventAsync("click");
+            foreach (var part in (string[])["#tour-claim", ".caption", "#tour-do", "#tour-next"])
+                await Assertions.Expect(page.Locator(part)).ToBeInViewportAsync(new() { Ratio = 1 });
+            Assert.True(await page.EvaluateAsync<bool>("() => document.documentElement.scrollWidth <= innerWidth"), $"Step {step} is wide");
+            await page.ClickAsync("#tour-next");
+        }
+
+        await Assertions.Expect(page.Locator("#tour-commands code:has-text('cluster.sh up 5')")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Browser.PictureAsync(page, "tour-phone-end");
+        await page.SelectOptionAsync("#tour-steps", new SelectOptionValue { Index = 0 });
+        await page.Locator("#tour-heading:has-text('two of my servers')").WaitForAsync();
+        Assert.Empty(browser.Complaints);
+    }
+}
