@@ -1,5 +1,3 @@
-using ActorDist.Cluster.Backups;
-using ActorDist.Cluster.Faults.Control;
 using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Storage;
 using ActorDist.Management.Files;
@@ -48,9 +46,7 @@ internal static class NodeProcess
     private static async Task<int> RunAsync(
         NodeOptions options, IReadOnlyList<Capability> more, Action<IServiceCollection> replace, CancellationToken cancellation)
     {
-        var faults = new FaultMemory();
-        var admission = new AdmissionMemory();
-        var restore = new RestoreMemory();
+        var memory = new ProcessMemory();
 
         // A return must not pick up an edit that is meant for the next start, or is half done.
         LoadedHocon? hocon = null;
@@ -74,8 +70,7 @@ internal static class NodeProcess
             }
         }
 
-        void AddServices(IServiceCollection services) =>
-            replace(services.AddSingleton(faults).AddSingleton(admission).AddSingleton(restore));
+        void AddServices(IServiceCollection services) => replace(memory.AddTo(services));
     }
 
     /// <summary>Runs the node once. Returns the exit code, or null to restart.</summary>
