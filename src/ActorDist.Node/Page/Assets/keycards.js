@@ -53,7 +53,7 @@ export function drawAgreement(copies, type, keepers) {
     .map(([name]) => name);
   const sides = [...groups, lacking.sort(byName)].filter(names => names.length > 0).map(names => names.join(', '));
   if (sides.length > 1) {
-    const remedy = remedies[type] ?? 'They merge by themselves once they can reach each other.';
+    const remedy = remedies[type] ?? 'They merge by themselves between members that can reach each other.';
     return line('unknown', `The copies differ: ${sides.join(' ≠ ')}`, remedy);
   }
   const hasSiblings = fresh.some(([, copy]) => copy.value.values.length > 1);
