@@ -29,6 +29,7 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
         var second = await OpenAsync(browser);
         await ShowsAsync(first, "#story-remove.next");
         await Browser.PictureAsync(first, "first-screen");
+        Assert.NotEqual(await ColorAsync(first, "--quiet"), await ColorAsync(first, "--good"), StringComparer.Ordinal);
 
         // The press waits for its new servers, which are stuck until the repair.
         await _user.TypeAsync("pbm cloud fault -k stuck");
@@ -78,11 +79,14 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
 
         await page.ClickAsync("#story-remove");
 
-        await ShowsAsync(page, $"#caption:has-text('bypassed the slow or silent owner {owner}'):has-text('deleted 2'):has-text('Heal')");
+        await ShowsAsync(page, $"#caption:has-text('bypassed the slow or silent owner {owner}'):has-text('Heal')");
         await ShowsAsync(page, $".card[data-node={owner}] .note:has-text('owns remove-1')");
         await ShowsAsync(page, "#route .bypass");
         await Browser.PictureAsync(page, "story-bypass");
+
+        // The group's reconciler may be on the slow node, and then deletes nothing before the heal.
         await page.ClickAsync("#fault-heal");
+        await ShowsAsync(page, "#caption:has-text('deleted 2')");
         await page.ClickAsync("#story-kill.next");
         await ShowsAsync(page, $"#caption:has-text('{owner} is dead')");
         Assert.Equal([owner], _user.Home.Nodes.Where(node => node.State == NodeState.Ended).Select(node => node.Name));
@@ -135,6 +139,9 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
 
     private static Task ShowsAsync(IPage page, string selector) =>
         page.Locator(selector).First.WaitForAsync(new() { State = WaitForSelectorState.Attached });
+
+    private static Task<string> ColorAsync(IPage page, string name) =>
+        page.EvaluateAsync<string>("name => getComputedStyle(document.querySelector('main')).getPropertyValue(name)", name);
 
     [GeneratedRegex(@"(?<node>n\d) (?:now )?owns (?<id>[a-z]+-\d+)", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex OwnerClaim();
