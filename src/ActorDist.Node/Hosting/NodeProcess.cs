@@ -1,4 +1,3 @@
-using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Storage;
 using ActorDist.Management.Files;
 using ActorDist.Node.Capabilities;
