@@ -135,8 +135,10 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
             .FirstOrDefault() ?? AnyNode();
         var sentAt = DateTimeOffset.UtcNow;
         var reply = await node.Client.SubmitAsync(request, Timeout, shutdown);
-        if (reply.Outcome != SubmitOutcome.Executed)
+        if (reply.Outcome == SubmitOutcome.Refused)
             throw new ClusterException($"{request.RequestId}: {reply.Error}");
+        if (reply.Outcome != SubmitOutcome.Executed)
+            throw new ClusterException($"{request.RequestId} got no result. If nodes are missing, press Repair. {reply.Error}");
         await UntilRecordedAsync(request, sentAt);
     }
 

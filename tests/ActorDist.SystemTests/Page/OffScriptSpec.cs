@@ -79,7 +79,7 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
 
         await page.ClickAsync("#story-remove");
 
-        await ShowsAsync(page, $"#caption:has-text('bypassed the slow or silent owner {owner}'):has-text('Heal')");
+        await ShowsAsync(page, $"#caption:has-text('bypassed the owner {owner}'):has-text('Heal')");
         await ShowsAsync(page, $".card[data-node={owner}] .note:has-text('owns remove-1')");
         await ShowsAsync(page, "#route .bypass");
         await Browser.PictureAsync(page, "story-bypass");

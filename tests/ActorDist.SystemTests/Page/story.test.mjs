@@ -5,20 +5,27 @@ import { load } from './served.mjs';
 
 const { narrate } = await load('narration.js');
 const { Run } = await load('run.js');
+const { buttonsOf, errorOf } = await load('storybuttons.js');
 const { mergeSteps } = await load('steps.js');
 
 const removal = (at, id, outcome) => ({ at, endedAt: at + 1, id, group: 'web', change: -2, via: 'n1', ranOn: 'n2', shard: '7', outcome });
 
 /** `deletions` has the time of each server's deletion in the cloud. `change` is the cluster's change at the time 50. */
-function caption(attempts, deletions, change = {}, seconds = []) {
+function runOf(attempts, deletions, change = {}, seconds = []) {
   const groups = [{ at: 0, name: 'web', servers: [], deleted: deletions.map((at, i) => ({ id: `srv-${i}`, at })) }];
   const first = { at: 0, states: { n1: 'up', n2: 'up', n3: 'up' }, owners: { 7: 'n2' }, coordinators: [], links: {} };
   const frames = [first, { ...first, at: 50, ...change }];
   const run = Object.assign(new Run(), { isLab: true, replicaSets: [{ at: 0, names: ['n1', 'n2', 'n3'] }] });
   run.take({ now: 100, frames, attempts, groups, steps: [], seconds });
+  return run;
+}
+
+function captionOf(run) {
   const { fact, next } = narrate(run, run.at(Infinity), Infinity);
   return { fact, next };
 }
+
+const caption = (...run) => captionOf(runOf(...run));
 
 test('a retry that removes nothing more leads to the last button', () => {
   const { fact, next } = caption([removal(10, 'a', 'executed'), removal(20, 'a', 'repeat')], [12, 12]);
@@ -54,6 +61,33 @@ test('a request is not credited with the late deletions of an earlier one', () =
   assert.equal(fact, 'n2 owns b and executed it, and the cloud deleted 4 servers, for 2 different IDs');
 });
 
+test('a request is not counted together with a failed one, or with one for another group', () => {
+  for (const other of [removal(10, 'a', 'failed'), { ...removal(10, 'a', 'executed'), group: 'api' }]) {
+    const { fact } = caption([other, removal(20, 'b', 'executed')], [22, 22]);
+    assert.equal(fact, 'n2 owns b and executed it, and the cloud deleted 2 servers');
+  }
+});
+
+test('a request is not credited with the deletions of another group', () => {
+  const run = runOf([removal(10, 'a', 'executed')], [12, 12]);
+  run.groups.push({ at: 30, name: 'api', servers: [], deleted: [{ id: 'srv-9', at: 25 }] });
+  assert.equal(captionOf(run).fact, 'n2 owns a and executed it, and the cloud deleted 2 servers');
+});
+
+test('no button works while the drawing is rewound', () => {
+  const run = runOf([removal(10, 'a', 'executed')], [12, 12]);
+  assert.deepEqual(buttonsOf(run, true).map(({ isEnabled }) => isEnabled), [true, true, true, true]);
+  assert.deepEqual(buttonsOf(run, false).map(({ isEnabled }) => isEnabled), [false, false, false, false]);
+});
+
+test('the error of a press ends with the repair', () => {
+  const run = runOf([], [], { states: { n1: 'up', n2: 'dead', n3: 'up' } });
+  const press = { error: 'Press Repair.', endedAt: 60 };
+  assert.equal(errorOf(run, press), 'Press Repair.');
+  run.take({ now: 200, frames: [{ ...run.at(0), at: 150 }], steps: [], seconds: [] });
+  assert.equal(errorOf(run, press), '');
+});
+
 test('a kill after a failed request replaces its caption', () => {
   const shown = caption([removal(10, 'a', 'failed')], [], { states: { n1: 'up', n2: 'dead', n3: 'up' } });
   assert.deepEqual(shown, { fact: 'n2 is dead. 1 shard waits for a new owner', next: 'Repair' });
@@ -61,7 +95,7 @@ test('a kill after a failed request replaces its caption', () => {
 
 test('a node that bypassed the owner is not called the owner', () => {
   const { fact } = caption([{ ...removal(10, 'a', 'executed'), ranOn: 'n1', bypassedOwner: true }], [12, 12]);
-  assert.equal(fact, 'n1 bypassed the slow or silent owner n2, so it executed a, and the cloud deleted 2 servers');
+  assert.equal(fact, 'n1 expected a long wait and bypassed the owner n2, so it executed a, and the cloud deleted 2 servers');
 });
 
 test('a node on the losing side of a partition is said to stay up and return', () => {

@@ -6,18 +6,18 @@ import { World } from './storyworld.mjs';
 
 const { narrate } = await load('narration.js');
 const { Run } = await load('run.js');
-const { buttonsOf } = await load('storybuttons.js');
+const { buttonsOf, seenOf } = await load('storybuttons.js');
 
-const seeds = Number(process.env.ACTORDIST_STORY_SEEDS ?? 48);
+const seeds = Number(process.env.ACTORDIST_STORY_SEEDS ?? 56);
 const ticks = 150;
 /** The numbers of nodes and of replicas. */
-const shapes = [[1, 1], [2, 1], [3, 3], [4, 3], [5, 5], [5, 3]];
+const shapes = [[1, 1], [2, 1], [3, 3], [4, 3], [4, 4], [5, 5], [5, 3]];
 
 /** Each statement that a caption can make, and its check against the model. */
 const claims = [
   [/(n\d) (?:now )?owns (id-\d+)/g, (world, node, id) => world.owners[world.shardOf(id)] === node && world.states[node] !== 'dead'],
   [/(id-\d+) has no owner yet/g, (world, id) => world.states[world.owners[world.shardOf(id)]] === 'dead'],
-  [/(n\d) bypassed the slow or silent owner (n\d)/g, (world, node, owner) => isLatest(world, node, true) && node !== owner],
+  [/(n\d) expected a long wait and bypassed the owner (n\d)/g, (world, node, owner) => isLatest(world, node, true) && node !== owner],
   [/(n\d) (?:executed|recognized|completed|owns id-\d+ and executed)/g, (world, node) => isLatest(world, node, false)],
   [/((?:n\d, )*n\d) (?:is|are) (dead|paused|starting|joining|unreachable)/g, (world, nodes, state) =>
     nodes.split(', ').every(node => world.states[node] === state)],
@@ -140,6 +140,15 @@ test('the suggested button is enabled, and none is while a press runs', () => {
     if (!world.press || world.press.endedAt) return;
     assert.deepEqual(buttons.filter(({ isEnabled }) => isEnabled), [], trail);
     assert.equal(next, undefined, trail);
+  });
+});
+
+test('Kill its owner aims at the living owner of the latest request', () => {
+  walk(({ world, tab, screen: { buttons }, trail }) => {
+    if (!buttons.find(({ name }) => name === 'kill').isEnabled) return;
+    const owner = world.owners[world.attempts.at(-1).shard];
+    assert.equal(seenOf(tab).owner, owner, trail);
+    assert.notEqual(world.states[owner], 'dead', trail);
   });
 });
 

@@ -63,7 +63,7 @@ export class ClusterView {
       outage: source.problem,
       offersButtons: source.isLab && !source.problem && !this.#scaling.isSending,
     });
-    this.#scaling.draw(next);
+    this.#scaling.draw(isLive, next);
     this.#application.draw(next);
   }
 

@@ -64,7 +64,8 @@ function removalsOf(run, attempts, time) {
 function describeBypass(run, attempt) {
   const owner = run.history.frameAt(attempt.at).owners[attempt.shard ?? ''];
   const isKnown = owner !== undefined && owner !== attempt.ranOn;
-  return isKnown ? `${attempt.ranOn} bypassed the slow or silent owner ${owner}` : `${attempt.ranOn} found no owner that could answer`;
+  if (!isKnown) return `${attempt.ranOn} found no owner that could answer`;
+  return `${attempt.ranOn} expected a long wait and bypassed the owner ${owner}`;
 }
 
 /** @param {Attempt} attempt @param {Attempt[]} attempts @param {Removals} removals @param {string} [owner] now @returns {Narration} */

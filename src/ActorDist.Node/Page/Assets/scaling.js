@@ -7,14 +7,12 @@ import { buttonsOf, errorOf, seenOf } from './storybuttons.js';
 
 /** @typedef {import('./run.js').Run} Run */
 
-const refusalShownMs = 20_000;
-
 export class ScalingButtons {
   #killsEarly = false;
   /** This tab's press, until the lab's history has it. @type {{ name: string, after: import('./run.js').Press | null } | undefined} */
   #sent;
   /** Why the lab did not run this tab's press. */
-  #refusal = { text: '', at: 0 };
+  #refusal = { error: '', endedAt: 0 };
   #run;
   #onAction;
 
@@ -26,14 +24,14 @@ export class ScalingButtons {
 
   get isSending() { return this.#sent !== undefined && this.#sent.after?.number === this.#run.press?.number; }
 
-  /** @param {string} [next] the label of the button to try next */
-  draw(next) {
+  /** @param {boolean} isLive @param {string} [next] the label of the button to try next */
+  draw(isLive, next) {
     const run = this.#run;
     find('#scaling').hidden = !run.isLab;
     if (!run.isLab) return;
     if (!this.isSending) this.#sent = undefined;
     const seen = seenOf(run);
-    const buttons = buttonsOf(run).map(({ name, label, isEnabled, isRunning }, i) => {
+    const buttons = buttonsOf(run, isLive).map(({ name, label, isEnabled, isRunning }, i) => {
       const isBusy = isRunning || name === this.#sent?.name;
       // Not `disabled`, which would drop the keyboard focus between two presses.
       return h('button', {
@@ -44,24 +42,23 @@ export class ScalingButtons {
     });
     const onchange = (/** @type {Event} */ event) => { this.#killsEarly = /** @type {HTMLInputElement} */ (event.target).checked; };
     const title = 'Remove two then slows the owner’s links, and kills it after the group has changed but before it answers';
-    const refusal = Date.now() - this.#refusal.at < refusalShownMs ? this.#refusal.text : '';
     render(find('#scaling'), [
       ...buttons,
       h('label', { title }, h('input', { id: 'story-early', type: 'checkbox', onchange }), ' Kill before the answer'),
-      h('p', { id: 'story-error', class: 'violated', role: 'alert' }, refusal || errorOf(run)),
+      h('p', { id: 'story-error', class: 'violated', role: 'alert' }, errorOf(run, this.#refusal) || errorOf(run, run.press)),
     ]);
   }
 
   /** @param {string} name @param {Record<string, string>} seen */
   async #press(name, seen) {
     this.#sent = { name, after: this.#run.press };
-    this.#refusal = { text: '', at: 0 };
+    this.#refusal = { error: '', endedAt: 0 };
     this.#onAction();
     const route = name === 'remove' && this.#killsEarly ? 'remove-and-kill' : name;
     const { error } = await request(`/lab/story/${route}?${new URLSearchParams(seen)}`, { method: 'POST' }).then(reply => reply.json())
       .catch(() => ({ error: 'The lab did not reply, so the outcome is unknown.' }));
     if (!error) return;
     this.#sent = undefined;
-    this.#refusal = { text: error, at: Date.now() };
+    this.#refusal = { error, endedAt: this.#run.now };
   }
 }

@@ -1,3 +1,4 @@
+import { faultsOf } from './condition.js';
 import { isAbsent } from './ring.js';
 
 // The state of the four buttons of "remove two servers". It is a pure function of the run, so every tab agrees.
@@ -11,8 +12,8 @@ const errorShownMs = 20_000;
 /** The node that runs the latest request's shard, if it is known. @param {Run} run @returns {string | undefined} */
 const ownerOf = ({ attempts, history }) => history.last.owners[attempts.at(-1)?.shard ?? ''];
 
-/** @param {Run} run @returns {StoryButton[]} */
-export function buttonsOf(run) {
+/** No button works in a rewound drawing, which may show another request and owner. @param {Run} run @returns {StoryButton[]} */
+export function buttonsOf(run, isLive = true) {
   const { states } = run.history.last;
   const owner = ownerOf(run);
   const canSend = Object.values(states).includes('up');
@@ -21,11 +22,19 @@ export function buttonsOf(run) {
   const isPossible = { remove: canSend, kill: owner !== undefined && !isAbsent(states[owner]), retry: canResend, 'new-id': canResend };
   const running = run.press?.button === 'remove-and-kill' ? 'remove' : run.press?.button;
   return Object.entries(labels).map(([name, label]) =>
-    ({ name, label, isEnabled: !run.isPressing && isPossible[name], isRunning: run.isPressing && name === running }));
+    ({ name, label, isEnabled: isLive && !run.isPressing && isPossible[name], isRunning: run.isPressing && name === running }));
 }
 
-/** Why the latest press failed, for a while after it. @param {Run} run */
-export const errorOf = ({ press, now }) => (press?.error && now - (press.endedAt ?? 0) < errorShownMs ? press.error : '');
+/**
+ * Why a press failed. It is shown for a while, or until the faults of that moment are repaired.
+ * @param {Run} run @param {{ error?: string | null, endedAt?: number | null } | null} press
+ */
+export function errorOf({ history, now }, press) {
+  if (!press?.error) return '';
+  const endedAt = press.endedAt ?? 0;
+  const isRepaired = faultsOf(history.frameAt(endedAt)).length > 0 && faultsOf(history.last).length === 0;
+  return isRepaired || now - endedAt >= errorShownMs ? '' : press.error;
+}
 
 /** What the user sees. The lab rejects a press if that has changed. @param {Run} run */
 export function seenOf(run) {
