@@ -96,9 +96,12 @@ internal sealed class ClusterCommands : CommandHandlerActor
     private void Leave(Address address, bool wait)
     {
         if (wait)
+        {
             Context.ActorOf(MemberRemovalWatch.Props(Sender, address));
-        else
-            ReplyAbout([address], "leaving ", new { Leaving = address.ToString() });
+            return;
+        }
+
+        ReplyAbout([address], "leaving ", new { Leaving = address.ToString() });
         _cluster.Leave(address);
     }
 

@@ -7,8 +7,8 @@ using AkkaCluster = Akka.Cluster.Cluster;
 namespace ActorDist.Management.Palettes;
 
 /// <summary>
-/// Serves <c>cluster leave --wait</c>: reports a member's status changes until it is removed. A node stops getting membership events during
-/// its own removal, so that case uses the cluster extension's callback.
+/// Serves <c>cluster leave --wait</c>: makes a member leave, and reports its status changes until it is removed. A node stops getting
+/// membership events during its own removal, so that case uses the cluster extension's callback.
 /// </summary>
 internal sealed class MemberRemovalWatch : ReceiveActor
 {
@@ -42,10 +42,12 @@ internal sealed class MemberRemovalWatch : ReceiveActor
     {
         Context.Watch(_client);
         _cluster.Subscribe(Self, ClusterEvent.SubscriptionInitialStateMode.InitialStateAsSnapshot, typeof(ClusterEvent.IMemberEvent));
-        if (!_address.Equals(_cluster.SelfAddress))
-            return;
         var self = Self;
-        _cluster.RegisterOnMemberRemoved(() => self.Tell(SelfRemoved.Instance));
+        if (_address.Equals(_cluster.SelfAddress))
+            _cluster.RegisterOnMemberRemoved(() => self.Tell(SelfRemoved.Instance));
+
+        // A leave that came before the subscription could finish its first steps unseen.
+        _cluster.Leave(_address);
     }
 
     protected override void PostStop() => _cluster.Unsubscribe(Self);
