@@ -2,7 +2,6 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Registers.Collection;
 using ActorDist.Cluster.Registers.Replication;
-using ActorDist.Cluster.Tests.Recipes;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Consensus.Accepting;
@@ -18,7 +17,7 @@ namespace ActorDist.Cluster.Tests.Registers;
 
 /// <summary>A node's tables and budgets, each filled to its bound and one past it.</summary>
 [FullTier]
-public sealed class NodeLimitSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
+public sealed class NodeLimitSpec(NodeLimitSpec.SharedNodes shared) : IClassFixture<NodeLimitSpec.SharedNodes>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -146,6 +145,17 @@ public sealed class NodeLimitSpec(RecipeNodes shared) : IClassFixture<RecipeNode
         promises.Check();
 
         Assert.Equal(40_000, promises.Check());
+    }
+
+    /// <summary>These limits are sizes. On a busy machine, the largest operations would reach the usual timeout first.</summary>
+    public sealed class SharedNodes : IAsyncLifetime
+    {
+        internal RegisterNodes Nodes { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync() => Nodes = await RegisterNodes.StartAsync(
+            3, Cancel, RegisterNodes.Settings with { OperationTimeout = Eventually.Patience }, machines: [.. RecipeMachines.All]);
+
+        public ValueTask DisposeAsync() => Nodes.DisposeAsync();
     }
 
     private sealed class Document : UntypedActor
