@@ -113,6 +113,8 @@ public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCra
         await Browser.ShowsAsync(one, "both edits", "() => document.getElementById('text').value === '<send 250 euros\\nend>!'");
         await Browser.PictureAsync(one, "document-elsewhere");
         await new ClusterControl(Home).StartAsync("n2", new Progress<string>(), Cancellation);
+        // The return reopens the stream, which briefly changes the status that the steps below check.
+        await Browser.ShowsAsync(one, "the page is back on n2", "() => document.getElementById('connection').dataset.state === 'here'");
         await BothShowAsync("<send 250 euros\nend>!");
 
         await one.PressAsync("#text", "Control+z");
