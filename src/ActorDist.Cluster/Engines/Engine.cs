@@ -114,7 +114,9 @@ internal abstract class Engine<TSelf> : IDisposable
         lock (_gate)
             _isClosing = true;
         WakeIfDue();
-        if (Thread.CurrentThread != _thread && _thread.ThreadState != ThreadState.Unstarted && !_thread.Join(CloseTimeout))
+        if (Thread.CurrentThread == _thread || _thread.ThreadState.HasFlag(ThreadState.Unstarted))
+            return;
+        if (!_thread.Join(CloseTimeout))
             throw new InvalidOperationException($"The thread '{_name}' did not end within {CloseTimeout.TotalSeconds:0} s.");
     }
 

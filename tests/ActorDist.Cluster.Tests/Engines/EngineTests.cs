@@ -21,6 +21,16 @@ public class EngineTests
     }
 
     [Fact]
+    public void An_engine_that_never_started_closes_and_takes_no_input()
+    {
+        var engine = Counter.Create();
+
+        engine.Dispose();
+
+        Assert.False(engine.Post(new Addition()));
+    }
+
+    [Fact]
     public async Task The_engines_own_thread_syncs_if_the_caller_must_not_block()
     {
         using var engine = await Counter.StartAsync();
@@ -132,10 +142,12 @@ public class EngineTests
 
         protected override bool IsMoreComing => IsPoolBusy;
 
+        public static Counter Create() => new(new(TaskCreationOptions.RunContinuationsAsynchronously));
+
         /// <summary>Starts an engine, and waits until its own thread is idle.</summary>
         public static async Task<Counter> StartAsync()
         {
-            var engine = new Counter(new(TaskCreationOptions.RunContinuationsAsynchronously));
+            var engine = Create();
             engine.Start();
             using var tooLate = new CancellationTokenSource(Deadline);
             while (!engine.TakesTurnHere())
