@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Runtime.InteropServices;
 using ActorDist.Node.Capabilities.Backups;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Provisioning;
@@ -92,7 +91,7 @@ internal static class NodeCommand
         command.Subcommands.Add(BackupCommand.Create());
         command.Subcommands.Add(CheckCommand.Create(options, Read));
         command.Subcommands.Add(Recovery.RecoverCommand.Create(options.Where(option => option != AwaitRestore), Read));
-        command.SetAction((parsed, cancellation) => UntilSignalAsync(stop => run(Read(parsed), stop), cancellation));
+        command.SetAction((parsed, cancellation) => run(Read(parsed), cancellation));
         return command;
     }
 
@@ -102,22 +101,6 @@ internal static class NodeCommand
     /// </summary>
     public static Task<int> InvokeAsync(RootCommand command, IReadOnlyList<string> arguments) =>
         command.Parse(arguments).InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = null });
-
-    /// <summary>A host handles these signals too, but a node that restarts within its process would forget them.</summary>
-    private static async Task<int> UntilSignalAsync(Func<CancellationToken, Task<int>> run, CancellationToken cancellation)
-    {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
-        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
-        using var quit = PosixSignalRegistration.Create(PosixSignal.SIGQUIT, Stop);
-        return await run(stop.Token);
-
-        void Stop(PosixSignalContext signal)
-        {
-            signal.Cancel = true;
-            stop.Cancel();
-        }
-    }
 
     private static NodeOptions Read(ParseResult parsed) => new()
     {

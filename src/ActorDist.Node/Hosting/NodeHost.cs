@@ -63,6 +63,7 @@ internal static class NodeHost
             kestrel.ListenPbm(settings.Pbm);
         });
         builder.Services.AddRoutingCore();
+        StopSignals.RemoveHostHandler(builder.Services);
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = ShutdownTimeout);
         AddFoundation(builder.Services, node, resources.LogLevel);
         foreach (var capability in capabilities)
@@ -152,6 +153,7 @@ internal static class NodeHost
         services.AddAkka(SystemName, (akka, provider) =>
         {
             akka.AddHocon(node.Settings.Config, HoconAddMode.Prepend)
+                .AddHocon(StopSignals.WithoutAkkaHandler, HoconAddMode.Prepend)
                 .ConfigureLoggers(loggers =>
                 {
                     loggers.ClearLoggers();

@@ -45,6 +45,7 @@ internal static class NodeProcess
     private static async Task<int> RunAsync(
         NodeOptions options, IReadOnlyList<Capability> more, Action<IServiceCollection> replace, CancellationToken cancellation)
     {
+        using var stop = new StopSignals(cancellation);
         var memory = new ProcessMemory();
 
         // A return must not pick up an edit that is meant for the next start, or is half done.
@@ -54,7 +55,7 @@ internal static class NodeProcess
             try
             {
                 hocon ??= LoadedHocon.Read(options);
-                if (await RunOnceAsync(options, hocon, more, AddServices, isAgain, cancellation) is { } exitCode)
+                if (await RunOnceAsync(options, hocon, more, AddServices, isAgain, stop.Token) is { } exitCode)
                     return exitCode;
             }
             catch (Exception e) when (NodeStartup.IsRefusal(e))
@@ -62,9 +63,9 @@ internal static class NodeProcess
                 await Console.Error.WriteLineAsync($"actordist cannot start: {e.Message.ReplaceLineEndings(" ")}");
                 return ExitCannotStart;
             }
-            catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+            catch (OperationCanceledException) when (stop.Token.IsCancellationRequested)
             {
-                // Cancelled while waiting for free disk space, or for a peer to verify the tokens.
+                // Stopped before the actor system started, for example while waiting for free disk space.
                 return 0;
             }
         }
@@ -88,6 +89,7 @@ internal static class NodeProcess
         IReadOnlyList<Capability> capabilities = [.. standard, .. more];
         if (isAgain)
             await WaitForRoomAsync(settings.Data, storageOptions, cancellation);
+        cancellation.ThrowIfCancellationRequested();
         settings.CheckPorts();
         if (!storageOptions.AcceptLoss)
             new RefusalFile(settings.Data).ThrowIfPresent();
@@ -98,13 +100,13 @@ internal static class NodeProcess
             if (startup.TokenWarning is { } warning)
                 log.Warning("{Warning:l}", warning);
             var failure = new NodeFailure(log);
-            int exitCode;
+            bool isDowned;
             using (var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.ReportStorage))
             {
                 directory.CountStart(storage);
                 KeepPrivate(directory, log);
                 var resources = new NodeResources(directory, storage, failure, log) { LogLevel = level };
-                exitCode = await RunAsync(settings, hocon.Given, capabilities, resources, replace, cancellation);
+                isDowned = await RunAsync(settings, hocon.Given, capabilities, resources, replace, cancellation);
             }
 
             // Closing the storage commits the last writes, which can also fail.
@@ -112,6 +114,9 @@ internal static class NodeProcess
                 return null;
             if (failure.IsReturn || failure.Reason is not { } reason)
             {
+                // A node that was asked to stop has done so, even if it was downed meanwhile.
+                var exitCode = isDowned && !cancellation.IsCancellationRequested ? ExitDowned : 0;
+
                 // Keep the wording of these messages, because cluster.sh status parses it.
                 if (exitCode == 0)
                     log.Information("The node has shut down: it left the cluster");
@@ -163,15 +168,22 @@ internal static class NodeProcess
             log.Warning("The setting {Path:l} does not apply as given. {Reason:l}", path, reason);
     }
 
-    /// <summary>A node that was asked to stop has done so, even if it was downed meanwhile.</summary>
-    private static int ExitCodeOf(ActorSystem system, CancellationToken stop)
+    /// <summary>The node leaves before its host stops, so that HTTP and pbm answer until the shards have moved.</summary>
+    private static async Task LeaveAsync(CoordinatedShutdown shutdown, IHostApplicationLifetime host)
     {
-        var isDowned = CoordinatedShutdown.Get(system).ShutdownReason is CoordinatedShutdown.ClusterDowningReason;
-        return isDowned && !stop.IsCancellationRequested ? ExitDowned : 0;
+        try
+        {
+            await shutdown.Run(CoordinatedShutdown.ClrExitReason.Instance);
+        }
+        finally
+        {
+            // The host awaits the same shutdown, so it reports a failure.
+            host.StopApplication();
+        }
     }
 
-    /// <summary>Runs the host, and returns the exit code that applies unless the node has failed.</summary>
-    private static async Task<int> RunAsync(
+    /// <summary>Runs the host, and returns whether Akka ended it as a downed node.</summary>
+    private static async Task<bool> RunAsync(
         NodeSettings settings,
         Config given,
         IReadOnlyList<Capability> capabilities,
@@ -190,16 +202,12 @@ internal static class NodeProcess
             () => WarnOfIgnoredSettings(given, app.Services.GetRequiredService<ActorSystem>(), settings.Peers, resources.Log));
         try
         {
-            await app.StartAsync(cancellation);
+            // A stop waits for the start, because an actor system that has begun to join must leave again.
+            await app.StartAsync(CancellationToken.None);
         }
         catch (Exception) when (failure.IsReturn || (failure.StartsAgain && !cancellation.IsCancellationRequested))
         {
-            return 0;
-        }
-        catch (OperationCanceledException) when (cancellation.IsCancellationRequested && failure.Reason is null)
-        {
-            // SIGTERM during the start is an ordinary stop, not a wrong setting.
-            return 0;
+            return false;
         }
         catch (Exception e)
         {
@@ -210,13 +218,13 @@ internal static class NodeProcess
 
         try
         {
-            // The host never removes its callback from a token, and the caller's token outlives many hosts.
-            using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-            await app.WaitForShutdownAsync(stop.Token);
             var system = app.Services.GetRequiredService<ActorSystem>();
+            var shutdown = CoordinatedShutdown.Get(system);
+            using var leave = cancellation.Register(() => _ = LeaveAsync(shutdown, app.Lifetime));
+            await app.WaitForShutdownAsync(CancellationToken.None);
             if (failure.StartsAgain && resources.Storage is NodeStorage { PendingWrite: not null } storage)
                 await WaitForDiskAsync(storage, system);
-            return ExitCodeOf(system, cancellation);
+            return shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason;
         }
         finally
         {
