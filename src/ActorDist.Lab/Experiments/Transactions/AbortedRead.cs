@@ -15,7 +15,7 @@ internal static class AbortedRead
     private const int MostRounds = 150;
 
     /// <summary>The number of staged values that the reader must miss before the test stops early.</summary>
-    private const int EnoughChances = 3;
+    private const int EnoughChances = 10;
 
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(15);
 
@@ -57,7 +57,10 @@ internal static class AbortedRead
                 Read = [new AskedRead(y, read.Responses[0].Version)],
             },
             CancellationToken.None);
-        var (seen, stood) = (play.LookAsync("n2", X, play.Level, transaction), play.LookAsync("n2", X, Isolation.ReadUncommitted, transaction));
+        var seen = play.LookAsync("n2", X, play.Level, transaction);
+
+        // At the observer's own level, whatever it sees is an aborted read. A second reader could miss that by chance.
+        var stood = play.Level == Isolation.ReadUncommitted ? seen : play.LookAsync("n2", X, Isolation.ReadUncommitted, transaction);
         await play.Door("n3").SendAsync(new TransactionAsk(AskedStep.Write(y, "20")).At(Isolation.None), CancellationToken.None);
         return ((await transaction).IsOutdated, await seen, await stood);
     }
