@@ -31,6 +31,9 @@ internal static class LabCredentials
         var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Parse(host));
+
+        // The certificates of `actordist init` have this name too, and the guide's HAProxy verifies it.
+        names.AddDnsName("localhost");
         request.CertificateExtensions.Add(names.Build());
         var authority = Authority.Value;
         using var certificate = request.Create(
