@@ -23,7 +23,9 @@ internal static class OwnNamespace
         foreach (var word in (string[])["--net", Environment.ProcessPath!, .. isHosted ? words : words[1..]])
             start.ArgumentList.Add(word);
         using var process = Tool.Start(start);
-        // The child also receives Ctrl+C, so wait for it to stop its processes and exit.
+
+        // Only Ctrl+C reaches the child by itself. It stops its processes before it exits, so the wait is not cancelled.
+        await using var stop = Tool.TerminateOn(process, cancellation);
         await process.WaitForExitAsync(CancellationToken.None);
         cancellation.ThrowIfCancellationRequested();
         return process.ExitCode;

@@ -12,7 +12,9 @@ namespace ActorDist.Lab.Benchmarks;
 internal static class BenchmarkTablesCommand
 {
     private static readonly string Checkout = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../.."));
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
+
+    /// <summary>The longest table, of client waits, takes 36 minutes.</summary>
+    private static readonly TimeSpan Timeout = TimeSpan.FromHours(1);
 
     public static Command Create()
     {
@@ -114,10 +116,7 @@ internal static class BenchmarkTablesCommand
         });
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         bound.CancelAfter(Timeout);
-        // SIGTERM lets the benchmark end its nodes.
-        await using var stop = ProcessTable.Current.Find(process.Id) is { } running
-            ? bound.Token.Register(() => ProcessTable.Current.Send(running, Signal.Terminate))
-            : default;
+        await using var stop = Tool.TerminateOn(process, bound.Token);
         var output = await process.StandardOutput.ReadToEndAsync(CancellationToken.None);
         await process.WaitForExitAsync(CancellationToken.None);
         cancellation.ThrowIfCancellationRequested();

@@ -33,6 +33,10 @@ internal static class Tool
         }
     }
 
+    /// <summary>Sends SIGTERM on cancellation, so that the command can end the processes that it has started.</summary>
+    public static CancellationTokenRegistration TerminateOn(Process process, CancellationToken cancellation) =>
+        ProcessIdentity.Of(process.Id) is { } running ? cancellation.Register(() => running.Send(Signal.Terminate)) : default;
+
     /// <summary>Starts a command.</summary>
     /// <exception cref="ClusterException">There is no such command.</exception>
     public static Process Start(ProcessStartInfo start)
