@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
+using ActorDist.Bench.Failover.ClientWait;
+using ActorDist.SystemTests.Faults;
 using Xunit;
 
 namespace ActorDist.SystemTests;
@@ -85,6 +87,19 @@ public sealed class BenchScriptSpec : IDisposable
         Assert.True(result.ExitCode == 0, $"{result}");
         var start = JsonNode.Parse(result.Output)!["start"]!;
         Assert.All([start["readyCpuMs"], start["young"]!["opsPerSecond"], start["warm"]!["opsPerSecond"]], figure => Assert.True((double)figure! > 0));
+    }
+
+    [Fact]
+    public async Task Should_measure_the_wait_of_a_client_and_of_HAProxy_after_a_kill()
+    {
+        await NamespaceSpec.SkipUnlessAllowedAsync(_home);
+        Assert.SkipUnless(File.Exists(GuideBalancer.Program), GuideBalancer.HowToInstall);
+
+        var result = await RunAsync("takeover --client-wait --fault kill --kills 1 --json");
+
+        Assert.True(result.ExitCode == 0, $"{result}");
+        var callers = JsonNode.Parse(result.Output)!["waits"]!.AsArray().Select(row => $"{row!["system"]}");
+        Assert.Equal([Caller.Client, Caller.Balancer], callers.Take(2), StringComparer.Ordinal);
     }
 
     [Fact]
