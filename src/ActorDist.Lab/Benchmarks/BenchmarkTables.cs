@@ -63,8 +63,8 @@ internal static class BenchmarkTables
         new(
             "client-wait",
             ["bench.sh", "takeover", "--client-wait", "--profile", "production", "--kills", "3"],
-            ["Median of the rounds (worst)", "`ActorDist.Client`", Caller.Balancer, "etcd's client", Caller.EtcdResending],
-            result => [.. ClientWaits(result), .. SlowShares(result)])
+            ["Longest wait in s; put rate", "`ActorDist.Client`", Caller.Balancer, "etcd's client", Caller.EtcdResending],
+            ClientWaits)
         {
             NeedsEtcd = true,
         },
@@ -96,22 +96,24 @@ internal static class BenchmarkTables
         ]),
     ];
 
-    private static IEnumerable<string[]> ClientWaits(JsonNode result) => ByCaller(
-        result["waits"],
-        row => $"{Capitalized($"{row["fault"]}")}: longest wait in s",
-        row => $"{Number(row["longestWait"]!["p50"], "0.0")} ({Number(row["longestWait"]!["max"], "0.0")})");
-
-    private static IEnumerable<string[]> SlowShares(JsonNode result) => ByCaller(
-        result["shares"],
-        row => $"{Capitalized($"{row["fault"]}")}: {row["operation"]}s, % of the healthy rate",
-        row => $"{Number(row["median"])} ({Number(row["worst"])})");
-
-    private static IEnumerable<string[]> ByCaller(JsonNode? rows, Func<JsonNode, string> title, Func<JsonNode, string> cell)
+    private static IEnumerable<string[]> ClientWaits(JsonNode result)
     {
-        foreach (var line in Each(rows).GroupBy(title, StringComparer.Ordinal))
+        var putShares = Each(result["shares"]).Where(row => (string?)row["operation"] is Caller.Put).ToDictionary(KeyOf);
+        foreach (var fault in Each(result["waits"]).GroupBy(row => $"{row["fault"]}", StringComparer.Ordinal))
         {
-            var cells = line.ToDictionary(row => $"{row["system"]}", cell, StringComparer.Ordinal);
-            yield return [line.Key, .. Callers.Select(caller => cells.GetValueOrDefault(caller, Cells.Nothing))];
+            var cells = fault.ToDictionary(row => $"{row["system"]}", CellOf, StringComparer.Ordinal);
+            yield return [Capitalized(fault.Key), .. Callers.Select(caller => cells.GetValueOrDefault(caller, Cells.Nothing))];
+        }
+
+        static (string, string) KeyOf(JsonNode row) => ($"{row["fault"]}", $"{row["system"]}");
+
+        string CellOf(JsonNode row)
+        {
+            var wait = $"{Number(row["longestWait"]!["p50"], "0.0")} ({Number(row["longestWait"]!["max"], "0.0")})";
+            if (!putShares.TryGetValue(KeyOf(row), out var share))
+                return wait;
+
+            return $"{wait}; {Number(share["median"])}% ({Number(share["worst"])}%)";
         }
     }
 

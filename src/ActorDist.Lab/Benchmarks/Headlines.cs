@@ -27,7 +27,7 @@ internal static class Headlines
 
     private static string Waits(string page, string fault)
     {
-        var figures = FiguresOf(page, $"{fault}: longest wait in s");
+        var figures = FiguresOf(page, fault);
         return $"{figures[0]} s | {figures[2]} s ({figures[3]} s with resending)";
     }
 

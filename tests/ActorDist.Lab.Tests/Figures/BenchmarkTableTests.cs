@@ -37,6 +37,24 @@ public sealed class BenchmarkTableTests
     }
 
     [Fact]
+    public void A_slow_fault_shows_each_callers_own_put_rate_beside_its_wait()
+    {
+        var result = JsonNode.Parse("""
+            {"waits":[{"system":"actordist","fault":"slow disk","longestWait":{"p50":1.2,"max":1.7}},
+                      {"system":"etcd","fault":"slow disk","longestWait":{"p50":2.1,"max":2.3}},
+                      {"system":"actordist","fault":"kill","longestWait":{"p50":0.1,"max":0.4}}],
+             "shares":[{"system":"actordist","fault":"slow disk","operation":"scaling request","median":115,"worst":109},
+                       {"system":"actordist","fault":"slow disk","operation":"put","median":98,"worst":95},
+                       {"system":"etcd","fault":"slow disk","operation":"put","median":2,"worst":1}]}
+            """)!;
+
+        var table = BenchmarkTables.All.Single(each => each.Name is "client-wait").Render(result, "here");
+
+        Assert.Contains("| Slow disk | 1.2 (1.7); 98% (95%) | - | 2.1 (2.3); 2% (1%) | - |", table, StringComparison.Ordinal);
+        Assert.Contains("| Kill | 0.1 (0.4) | - | - | - |", table, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Only_the_text_between_its_markers_is_replaced() => Assert.Equal(
         $"before {Contended.Marker}\n\nnew\n{End} after {End}", Contended.InsertInto($"before {Contended.Marker} old {End} after {End}", "new"));
 
