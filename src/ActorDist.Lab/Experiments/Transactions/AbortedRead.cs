@@ -59,7 +59,7 @@ internal static class AbortedRead
             CancellationToken.None);
         var seen = play.LookAsync("n2", X, play.Level, transaction);
 
-        // At the observer's own level, whatever it sees is an aborted read. A second reader could miss that by chance.
+        // At read uncommitted, the observer is also the reader. A second reader could miss the staged value by chance.
         var stood = play.Level == Isolation.ReadUncommitted ? seen : play.LookAsync("n2", X, Isolation.ReadUncommitted, transaction);
         await play.Door("n3").SendAsync(new TransactionAsk(AskedStep.Write(y, "20")).At(Isolation.None), CancellationToken.None);
         return ((await transaction).IsOutdated, await seen, await stood);
