@@ -4,6 +4,7 @@ using ActorDist.Core.Consensus;
 using ActorDist.Core.Consensus.Accepting;
 using ActorDist.Core.Consensus.Repair;
 using ActorDist.Core.Quorum;
+using ActorDist.Core.StateMachines;
 using ActorDist.Core.Tests.Consensus;
 using ActorDist.Core.Tests.Quorum;
 using Xunit;
@@ -75,7 +76,7 @@ public sealed class InvariantTests
         }
     }
 
-    private static Acceptor NewAcceptor() => new(new MemoryStore(), new ChosenMarks(8), new RegisterDigest(4));
+    private static Acceptor NewAcceptor() => new(new MemoryStore(), new ChosenMarks(8), new RegisterDigest(4), new StateMachineSet());
 
     private static Ballot BallotOf(long counter) => new(counter, new ReplicaId(0, 1), 1);
 }

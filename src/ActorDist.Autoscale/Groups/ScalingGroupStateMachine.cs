@@ -16,6 +16,12 @@ internal sealed class ScalingGroupStateMachine : IStateMachine
     /// <inheritdoc/>
     public string Kind => KindName;
 
+    /// <summary>Each scaling request rewrites its group, which is most of the bytes that it costs.</summary>
+    public StaleReadSupport StaleReads => StaleReadSupport.BetweenWrites;
+
+    /// <inheritdoc/>
+    public bool SharesProposer => true;
+
     /// <summary>Returns a group's register key.</summary>
     public static RegisterKey KeyOf(string tenant, Guid groupId) => new(KindName, $"{tenant}/{groupId}");
 

@@ -9,6 +9,12 @@ internal interface IStateMachine
     /// <summary>The first part of the keys it serves, as in <c>kind/name</c>.</summary>
     string Kind { get; }
 
+    /// <summary>When a stale read of this kind needs no quorum.</summary>
+    StaleReadSupport StaleReads => StaleReadSupport.Always;
+
+    /// <summary>Whether its registers have one preferred proposer by default, so that their writes share frames and fsyncs.</summary>
+    bool SharesProposer => false;
+
     /// <summary>Whether the command can never change the content.</summary>
     /// <param name="body">An encoded command.</param>
     /// <exception cref="FormatException">The body is malformed or breaks a limit; the message says which.</exception>

@@ -15,6 +15,10 @@ internal sealed class StateMachineSet
     /// <summary>The kinds served.</summary>
     public IEnumerable<string> Kinds => _machines.Keys;
 
+    /// <summary>A kind that only other nodes know gets full support, which is right for any kind.</summary>
+    public StaleReadSupport StaleReadsOf(ReadOnlySpan<char> kind) =>
+        TryGet(kind, out var machine) ? machine.StaleReads : StaleReadSupport.Always;
+
     /// <summary>Finds the machine of a kind.</summary>
     public bool TryGet(ReadOnlySpan<char> kind, [NotNullWhen(true)] out IStateMachine? machine) =>
 #if NET9_0_OR_GREATER

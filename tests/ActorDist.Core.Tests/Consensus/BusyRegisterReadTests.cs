@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
 using static ActorDist.Core.Consensus.RegisterProtocol;
@@ -10,12 +11,16 @@ namespace ActorDist.Core.Tests.Consensus;
 public sealed class BusyRegisterReadTests
 {
     [Theory]
-    [InlineData(3, 2)]
-    [InlineData(3, 4)]
-    [InlineData(5, 2)]
-    public void A_read_does_not_preempt_a_busy_writer_and_sees_every_acknowledged_write(int members, int reader)
+    [InlineData(3, 2, true)]
+    [InlineData(3, 4, true)]
+    [InlineData(5, 2, true)]
+    [InlineData(3, 2, false)]
+    [InlineData(3, 4, false)]
+    [InlineData(5, 2, false)]
+    public void A_read_does_not_preempt_a_busy_writer_and_sees_every_acknowledged_write(int members, int reader, bool storesTwoStates)
     {
-        var cluster = new TestCluster(members, spares: 1) { Latency = 1 };
+        var support = storesTwoStates ? StaleReadSupport.Always : StaleReadSupport.BetweenWrites;
+        var cluster = new TestCluster(members, spares: 1, (_, options) => SingleStateRecordTests.With(options, support)) { Latency = 1 };
         cluster.Step(cluster[1], outbox => cluster[1].Replica.Tell(cluster.Now, [Id(reader)], outbox));
         cluster.Reply(1, RegisterCommand.Increment(1));
         cluster.DeliverAll();

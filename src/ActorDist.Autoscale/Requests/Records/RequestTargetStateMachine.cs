@@ -29,6 +29,9 @@ internal sealed class RequestTargetStateMachine : IStateMachine
     /// <inheritdoc/>
     public string Kind => KindName;
 
+    /// <summary>A request's record is only read from a quorum.</summary>
+    public StaleReadSupport StaleReads => StaleReadSupport.Never;
+
     /// <summary>Returns a request's register key.</summary>
     public static RegisterKey KeyOf(string requestId) => new(KindName, requestId);
 

@@ -1,5 +1,5 @@
 using ActorDist.Core.Consensus;
-using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Core.StateMachines;
 using Akka.Util;
 
 namespace ActorDist.Cluster.Registers.Replication;
@@ -8,9 +8,9 @@ namespace ActorDist.Cluster.Registers.Replication;
 /// Chooses a register's preferred proposer, so that one replica keeps its prepared ballot. Uses rendezvous hashing (Thaler and Ravishankar,
 /// "A Name-Based Mapping Scheme for Rendezvous", 1996) over the unsuspected replicas. The choice affects only performance.
 /// </summary>
-/// <param name="isByKey">Whether to spread plain registers over the replicas. If not, they share one proposer, and therefore frames and
-/// fsyncs. Other kinds are always spread, because the large states of groups and recipes would saturate one node's links.</param>
-internal sealed class Affinity(bool isByKey)
+/// <param name="isByKey">Whether to spread all kinds over the replicas, despite <see cref="IStateMachine.SharesProposer"/>.</param>
+/// <param name="machines">The state machines by kind.</param>
+internal sealed class Affinity(bool isByKey, StateMachineSet machines)
 {
     /// <summary>How long a proposer that makes no progress is bypassed, in milliseconds.</summary>
     private const long PassedOverFor = 10_000;
@@ -60,7 +60,8 @@ internal sealed class Affinity(bool isByKey)
             Select();
         }
 
-        var hash = isByKey || !key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? (uint)MurmurHash.StringHash(key.Text) : 0;
+        var isShared = !isByKey && machines.TryGet(key.Kind, out var machine) && machine.SharesProposer;
+        var hash = isShared ? 0 : (uint)MurmurHash.StringHash(key.Text);
         var (preferred, highest) = (self, 0UL);
         foreach (var candidate in _candidates)
         {

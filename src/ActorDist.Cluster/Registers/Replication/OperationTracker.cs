@@ -37,7 +37,7 @@ internal sealed class OperationTracker(
 
     private readonly OperationIds _ids = new(options.Session);
     private readonly Action<ReplicaId, Schema.Changed> _sendChange = frames.Add;
-    private readonly Affinity _affinity = new(options.Settings.SpreadsProposers);
+    private readonly Affinity _affinity = new(options.Settings.SpreadsProposers, options.Machines);
     private readonly HashSet<Operation> _underWay = [];
     private readonly Dictionary<long, Operation> _forwarded = [];
     private readonly Dictionary<ReplicaId, long> _heard = [];

@@ -22,6 +22,9 @@ internal sealed class RegisterStateMachine : IStateMachine
     public string Kind => KindName;
 
     /// <inheritdoc/>
+    public bool SharesProposer => true;
+
+    /// <inheritdoc/>
     public bool IsRead(ReadOnlySpan<byte> body) => DecodedCommand.Read(body).Operation == RegisterOperation.Get;
 
     /// <inheritdoc/>

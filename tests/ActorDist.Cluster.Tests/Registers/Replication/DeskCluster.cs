@@ -27,7 +27,8 @@ internal sealed class DeskCluster : IReplicaChannel
     public DeskCluster()
     {
         var configuration = Configuration.Stable(1, Enumerable.Range(1, 3).Select(i => new Member(new ReplicaId(0, (ulong)i), $"n{i}")));
-        var preferred = new Affinity(isByKey: false).Preferred(new RegisterKey("register/any"), configuration, default);
+        var affinity = new Affinity(isByKey: false, new StateMachineSet(new RegisterStateMachine()));
+        var preferred = affinity.Preferred(new RegisterKey("register/any"), configuration, default);
         _nodes = [.. configuration.Members.OrderBy(member => member.Id != preferred).Select(member => new Node(member, this))];
         foreach (var node in _nodes)
             node.Replica.Install(0, configuration, node.Outbox);

@@ -183,7 +183,7 @@ public sealed class OperationTrackerTests : IReplicaChannel
     [InlineData("lock", false, 3)]
     public void Plain_registers_share_one_preferred_proposer_unless_spreading_is_on(string kind, bool isByKey, int proposers)
     {
-        var affinity = new Affinity(isByKey);
+        var affinity = new Affinity(isByKey, new StateMachineSet(new RegisterStateMachine()));
         Assert.Equal(proposers, Enumerable.Range(1, 100).Select(name => affinity.Preferred(new RegisterKey($"{kind}/{name}"), _replica.Configuration, Member(1).Id)).Distinct().Count());
     }
 
