@@ -42,6 +42,17 @@ public sealed class RequestLedgerTests
     }
 
     [Fact]
+    public void A_quiet_group_drops_its_old_entries_and_does_not_apply_their_copies()
+    {
+        const int Later = (int)RequestLedger.ClosedKeptMs + 11;
+        Complete(1, 11);
+        Complete(Later, Later);
+
+        Assert.Equal((ScaleStatus.Reserved, 12), (Send(10).Status, Size));
+        Assert.Equal((ScaleStatus.Decided, 12), (Send(11).Status, Size));
+    }
+
+    [Fact]
     public void The_watermark_never_falls()
     {
         Send(1);
