@@ -8,6 +8,8 @@ internal static class RocksDbSettings
     /// </summary>
     private const int LogPerWriteBuffer = 4;
 
+    private const int BaseLevelPerWriteBuffer = 2;
+
     private const int BlocksPerWriteBuffer = 128;
 
     /// <summary>Drops an incomplete last record, which was never acknowledged. Any other damage prevents opening.</summary>
@@ -33,6 +35,8 @@ internal static class RocksDbSettings
         $"max_open_files={options.MaxOpenFiles}",
         "max_background_jobs=2",
         "level_compaction_dynamic_level_bytes=true",
+        // Request IDs are random, so each merge of level 0 rewrites all of the next level. At the default, that grows to 256 MiB.
+        $"max_bytes_for_level_base={options.WriteBufferSize * BaseLevelPerWriteBuffer}",
         "compression=kLZ4Compression",
         // Most reads miss the memtable, and a Bloom filter avoids searching it.
         "memtable_prefix_bloom_size_ratio=0.005",

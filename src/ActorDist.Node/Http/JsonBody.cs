@@ -48,7 +48,7 @@ internal static class JsonBody
         try
         {
             var encoding = Encoding.GetEncoding(charset, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback);
-            using var reader = new StreamReader(new MemoryStream(body), encoding);
+            using var reader = new StreamReader(new MemoryStream(body), encoding, bufferSize: body.Length + 1);
             return reader.ReadToEnd();
         }
         catch (Exception e) when (e is ArgumentException or NotSupportedException)

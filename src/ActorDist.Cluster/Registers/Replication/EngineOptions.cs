@@ -26,7 +26,7 @@ internal sealed record EngineOptions(
     /// The number of prepared registers to cache. It is small, because reloading a promise from its record costs less than the GC work of
     /// caching it.
     /// </summary>
-    private const int PreparedRegisters = 1024;
+    private const int PreparedRegisters = 256;
 
     /// <summary>The number of registers whose freshness is tracked for stale reads. Each entry takes a few hundred bytes.</summary>
     private const int ChosenMarks = 32 * 1024;
