@@ -19,8 +19,17 @@ namespace ActorDist.SimulationHost;
 /// <summary>The shipped node on a simulated machine, under a supervisor that restarts it as systemd would.</summary>
 internal sealed class SimulatedNode
 {
-    /// <summary>Meters are static, so each node would report the measurements of all.</summary>
-    public const string NoTelemetry = "actordist.telemetry.enabled=off";
+    /// <summary>The settings in which a simulated node differs from a real one.</summary>
+    public static readonly string[] Differences =
+    [
+        // Meters are static, so each node would report the measurements of all.
+        "actordist.telemetry.enabled=off",
+
+        // Computing takes no virtual time, so the node's executor would run actors in one order. A busy node runs them in any order.
+        "akka.actor.default-dispatcher.executor=default-executor",
+        "akka.actor.internal-dispatcher.executor=default-executor",
+        "akka.remote.default-remote-dispatcher.executor=default-executor",
+    ];
 
     /// <summary>Exit codes.</summary>
     public const int Failed = 1, CannotStart = 2;
@@ -68,8 +77,8 @@ internal sealed class SimulatedNode
             Profile = plan.Profile,
             Overrides =
             [
-                NoTelemetry, $"actordist.autoscale.cloud.url=\"{cluster.Cloud!.Http}\"", .. plan.ShortRetention ? LeakCheck.Settings : [],
-                .. plan.Settings, .. _mutant.Settings,
+                .. Differences, $"actordist.autoscale.cloud.url=\"{cluster.Cloud!.Http}\"",
+                .. plan.ShortRetention ? LeakCheck.Settings : [], .. plan.Settings, .. _mutant.Settings,
             ],
         };
     }

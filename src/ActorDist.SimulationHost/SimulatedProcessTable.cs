@@ -30,7 +30,8 @@ internal sealed class SimulatedProcessTable : ProcessTable
         var command = NodeCommand.Create((options, _) => Node.Hosting.NodeProcess.RunAsync(options with { Data = machine.Disk.Root }, entry.Terminate.Token));
         machine.Start(async () =>
         {
-            var returned = await NodeCommand.InvokeAsync(command, [.. arguments, "--set", SimulatedNode.NoTelemetry]);
+            var differences = SimulatedNode.Differences.SelectMany(setting => (string[])["--set", setting]);
+            var returned = await NodeCommand.InvokeAsync(command, [.. arguments, .. differences]);
 
             // Unix reports only the low byte of an exit code, so -1 becomes 255.
             entry.ExitCode = returned & byte.MaxValue;
