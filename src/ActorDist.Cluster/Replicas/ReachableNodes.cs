@@ -10,6 +10,7 @@ namespace ActorDist.Cluster.Replicas;
 internal sealed class ReachableNodes(Akka.Cluster.Cluster cluster, NodeDirectory directory)
 {
     private volatile Snapshot? _last;
+    private volatile Membership? _membership;
 
     /// <summary>Returns the reachable members, including this one, by replica ID.</summary>
     public Dictionary<ReplicaId, NodeDescription> ByDisk() =>
@@ -55,13 +56,26 @@ internal sealed class ReachableNodes(Akka.Cluster.Cluster cluster, NodeDirectory
     /// <summary>Whether a member answers.</summary>
     public bool IsReachable(Address address)
     {
-        var state = cluster.State;
-        if (!state.Members.Any(member => member.Address.Equals(address)))
+        if (!Gossiped().TryGetValue(address, out var isReachable))
             return false;
         // In a large cluster, a node monitors only some members. Use the gossip for the rest.
-        return cluster.FailureDetector.IsMonitoring(address)
-            ? cluster.FailureDetector.IsAvailable(address)
-            : !state.Unreachable.Any(member => member.Address.Equals(address));
+        return cluster.FailureDetector.IsMonitoring(address) ? cluster.FailureDetector.IsAvailable(address) : isReachable;
+    }
+
+    /// <summary>Whether the gossip has each member as reachable. Several timers ask, so this is computed once per change.</summary>
+    private Dictionary<Address, bool> Gossiped()
+    {
+        var state = cluster.State;
+        if (_membership is { } last && ReferenceEquals(last.State, state))
+            return last.Reachable;
+
+        Dictionary<Address, bool> reachable = [];
+        foreach (var member in state.Members)
+            reachable[member.Address] = true;
+        foreach (var member in state.Members.Intersect(state.Unreachable))
+            reachable[member.Address] = false;
+        _membership = new Membership(state, reachable);
+        return reachable;
     }
 
     /// <summary>Parses the disk IDs and addresses once per change of the directory.</summary>
@@ -80,4 +94,6 @@ internal sealed class ReachableNodes(Akka.Cluster.Cluster cluster, NodeDirectory
     private sealed record KnownNode(ReplicaId Disk, NodeDescription Node, Address Address);
 
     private sealed record Snapshot(long Version, KnownNode[] Nodes);
+
+    private sealed record Membership(Akka.Cluster.ClusterEvent.CurrentClusterState State, Dictionary<Address, bool> Reachable);
 }

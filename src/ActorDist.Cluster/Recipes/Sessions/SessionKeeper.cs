@@ -19,7 +19,7 @@ internal sealed class SessionKeeper : ReceiveActor, IWithTimers
     public SessionKeeper(IRecipes recipes)
     {
         _recipes = recipes;
-        Receive<Keep>(keep => _sessions.Add(keep.Session.Id, keep.Session));
+        Receive<Keep>(Add);
         ReceiveAsync<Tick>(_ => RenewAsync());
     }
 
@@ -30,19 +30,25 @@ internal sealed class SessionKeeper : ReceiveActor, IWithTimers
     public static Props Props(IRecipes recipes) => Akka.Actor.Props.Create(() => new SessionKeeper(recipes));
 
     /// <inheritdoc />
-    protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Interval);
-
-    /// <inheritdoc />
     protected override void PostStop()
     {
         foreach (var session in _sessions.Values.ToArray())
             session.End();
     }
 
+    private void Add(Keep keep)
+    {
+        if (_sessions.Count == 0)
+            Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Interval);
+        _sessions.Add(keep.Session.Id, keep.Session);
+    }
+
     private async Task RenewAsync()
     {
         foreach (var gone in _sessions.Values.Where(session => session.Lost.IsCancellationRequested).ToArray())
             _sessions.Remove(gone.Id);
+        if (_sessions.Count == 0)
+            Timers.Cancel(nameof(Tick));
         var due = _sessions.Values.Where(session => session.IsDue).Select(session => session.Id).ToArray();
         if (due.Length == 0)
             return;

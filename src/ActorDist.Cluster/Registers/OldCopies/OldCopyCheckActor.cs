@@ -25,6 +25,8 @@ internal sealed class OldCopyCheckActor : ReceiveActor, IWithTimers
     private readonly ReachableNodes _reachable;
     private readonly DiskEvidenceSaver _saver;
     private List<NodeDescription> _connected = [];
+    private (NodeDescription Node, Address Address)[] _peers = [];
+    private long _peersVersion = -1;
     private ulong _announced;
     private long _ticks;
 
@@ -86,6 +88,8 @@ internal sealed class OldCopyCheckActor : ReceiveActor, IWithTimers
     {
         var before = _connected;
         _connected = [.. ConnectedPeers()];
+        if (_connected.SequenceEqual(before))
+            return;
         foreach (var peer in _connected.Except(before))
             ActorAt(peer.Address).Tell(Comparison());
     }
@@ -177,11 +181,22 @@ internal sealed class OldCopyCheckActor : ReceiveActor, IWithTimers
 
     /// <summary>The other processes that answer now. Two of them may have the same disk.</summary>
     private IEnumerable<NodeDescription> ConnectedPeers() =>
-        from node in _nodes.Nodes
-        let address = Address.Parse(node.Address)
-        where !address.Equals(_cluster.SelfAddress)
-        where _reachable.IsReachable(address) || _nodes.Contacts.Any(contact => contact.Node.Uid == node.Uid)
-        select node;
+        from peer in Peers()
+        where _reachable.IsReachable(peer.Address) || _nodes.Contacts.Any(contact => contact.Node.Uid == peer.Node.Uid)
+        select peer.Node;
+
+    /// <summary>Parses the addresses once per change of the directory.</summary>
+    private (NodeDescription Node, Address Address)[] Peers()
+    {
+        var version = _nodes.Version;
+        if (version == _peersVersion)
+            return _peers;
+
+        var nodes = _nodes.Nodes.Select(node => (Node: node, Address: Address.Parse(node.Address)));
+        _peers = [.. nodes.Where(each => !each.Address.Equals(_cluster.SelfAddress))];
+        _peersVersion = version;
+        return _peers;
+    }
 
     private void SendToAll(IRegistersMessage message)
     {
