@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs a benchmark together with its baseline. Commands with [options] accept --help.
 #   bench.sh figures [options]       the benchmarks of docs/reference/benchmarks.md; --write docs/reference/benchmarks.md updates that page
-#   bench.sh scaling [options]       scaling requests over HTTP, against etcd and another build; --first-load measures cold nodes
+#   bench.sh scaling [options]       scaling requests over HTTP, against etcd, PostgreSQL and another build; --first-load: cold nodes
 #   bench.sh requests                a scaling request through its shard region, against a bare Akka entity
 #   bench.sh clocks                  comparing and merging vector clocks with five entries
 #   bench.sh faults                  the overhead of fault injection on messages between two nodes
@@ -56,6 +56,9 @@ case "${1:-}" in
     what=$1
     shift
     "$root/scripts/build-lab.sh"
+    if [[ $what == scaling && ! " $* " =~ \ (--no-postgres|--first-load|--help)[\ =] ]]; then
+      "$root/scripts/build-lab.sh" --check src/ActorDist.SqlPeer
+    fi
     # Else the first points of a curve would be those of code that is still being compiled.
     [[ $what != curves ]] || . "$root/scripts/short-lived.env"
     [[ " $*" != *' --first-load'* ]] || . "$root/scripts/local-cluster.env"

@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
+using ActorDist.Bench.Autoscale.Scaling.Postgres;
 using ActorDist.Bench.Failover.ClientWait;
 using ActorDist.SystemTests.Faults;
+using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests;
@@ -27,6 +29,50 @@ public sealed class BenchScriptSpec : IDisposable
         Assert.Equal(
             [false, true, false, true],
             result.Error.Split('\n').Where(line => line.Contains("stale get", StringComparison.Ordinal)).Select(line => line.Contains("actordist", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task Should_alternate_both_clients_on_one_cluster_with_the_PostgreSQL_design()
+    {
+        RequirePostgres();
+
+        var result = await RunAsync("scaling --to-owners --no-cloud --no-etcd --clients 8 --rounds 2 --seconds 1 --warm-up 2 --json");
+
+        Assert.True(result.ExitCode == 0, $"{result}");
+        var rows = JsonNode.Parse(result.Output)!["rows"]!.AsArray();
+        Assert.Equal(["to owners", "actordist", "postgresql"], rows.Select(row => $"{row!["system"]}"), StringComparer.Ordinal);
+        Assert.All(rows, row => Assert.True((double)row!["ratios"]!["postgresql"]! > 0));
+        var log = result.Error.Split('\n');
+        Assert.Equal(2, log.Count(line => line.Contains("and warming it up", StringComparison.Ordinal)));
+        var ourWindows = log.Where(line => line.Contains("of 2, actordist", StringComparison.Ordinal));
+        Assert.Equal([true, false, false, true], ourWindows.Select(line => line.Contains("to owners", StringComparison.Ordinal)));
+        Assert.Empty(Directory.GetDirectories(_home, "actordist-*"));
+    }
+
+    [Fact]
+    public async Task Should_stop_PostgreSQL_when_it_is_interrupted()
+    {
+        RequirePostgres();
+        using var script = Script.Start("scripts/bench.sh", _home, "scaling", "--no-cloud", "--no-etcd", "--warm-up", "0");
+        var peerStarted = await Polling.UntilAsync(
+            () => script.HasEnded || PidFileOf("peer3") is not null, TimeSpan.FromMinutes(8), TestContext.Current.CancellationToken);
+        Assert.True(peerStarted && !script.HasEnded, "The benchmark did not start the PostgreSQL design.");
+        ProcessIdentity[] servers = [IdentityOf("postgres"), IdentityOf("peer3")];
+        Assert.All(servers, server => Assert.True(server.IsAlive));
+
+        // The lab handles SIGTERM as it does Ctrl+C.
+        script.Identity.Send(Signal.Terminate);
+        var result = await script.EndAsync();
+
+        Assert.True(result.ExitCode == 130, $"{result}");
+        Assert.All(servers, server => Assert.False(server.IsAlive));
+        Assert.Empty(Directory.GetDirectories(_home, "actordist-*"));
+
+        ProcessIdentity IdentityOf(string name) => ProcessIdentity.Parse(File.ReadAllText(PidFileOf(name)!));
+
+        string? PidFileOf(string name) => Directory.GetDirectories(_home, "actordist-bench-peer-*")
+            .Select(folder => Path.Combine(folder, name, "pid"))
+            .FirstOrDefault(File.Exists);
     }
 
     [Fact]
@@ -121,6 +167,16 @@ public sealed class BenchScriptSpec : IDisposable
 
         Assert.Equal(2, result.ExitCode);
         Assert.Contains($"'{value}' for option '{option}'", result.Error, StringComparison.Ordinal);
+    }
+
+    /// <summary>Under root the server runs as another user, who must be able to pass through the script's TMPDIR.</summary>
+    private void RequirePostgres()
+    {
+        Assert.SkipWhen(PostgresInstallation.Find() is null, PostgresInstallation.HowToInstall);
+        if (OperatingSystem.IsLinux())
+            File.SetUnixFileMode(_home, File.GetUnixFileMode(_home) | UnixFileMode.OtherExecute);
+        else
+            Assert.Skip("The scaling benchmark reads /proc.");
     }
 
     private async Task<Script.Result> RunAsync(string words, params string[] more)

@@ -82,7 +82,7 @@ internal static class BenchRecipesCommand
         var rows = new List<LockRow>();
         if (others.Length > 0)
         {
-            var measured = await new AlternatingWindows(systems, options.Load, options.Rounds, timeline).MeasureAsync(
+            var measured = await systems.InTurns().MeasureAsync(
                 workloads,
                 (system, _) => new LockRun(
                     system.Name,

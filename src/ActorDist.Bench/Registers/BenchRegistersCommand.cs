@@ -129,7 +129,7 @@ internal static class BenchRegistersCommand
         var report = new BenchReport(
             machine,
             options,
-            kill || keys is not null ? null : await new ComparisonRun(options, systems, timeline).RunAsync(cancellation),
+            kill || keys is not null ? null : await new ComparisonRun(options, systems).RunAsync(cancellation),
             kill ? await new KillRun(options, parsed.GetValue(Rate), systems, timeline).RunAsync(cancellation) : null,
             keys is { } count ? await new MemoryRun(count, systems, timeline).RunAsync(cancellation) : null);
         Print(report, parsed.GetValue(Json));

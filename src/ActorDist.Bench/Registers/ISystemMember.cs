@@ -3,14 +3,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Bench.Registers;
 
 /// <summary>One process of a system under test.</summary>
-internal interface ISystemMember
+internal interface ISystemMember : IMeasuredProcess
 {
-    /// <summary>Its name.</summary>
-    string Name { get; }
-
-    /// <summary>The current process ID.</summary>
-    int Pid { get; }
-
     /// <summary>Where it keeps its data.</summary>
     string DataFolder { get; }
 

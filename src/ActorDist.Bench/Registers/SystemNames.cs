@@ -12,6 +12,9 @@ internal static class SystemNames
     /// <summary>etcd, when it gets each write as an idempotent Txn.</summary>
     public const string EtcdIdempotent = "idempotent etcd";
 
+    /// <summary>Cluster.Sharding with Akka.Persistence.Sql on PostgreSQL.</summary>
+    public const string Postgres = "postgresql";
+
     /// <summary>The nodes of another version.</summary>
     public const string Other = "other version";
 

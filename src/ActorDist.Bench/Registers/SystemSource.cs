@@ -1,4 +1,5 @@
 using ActorDist.Bench.Registers.Etcd;
+using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Bench.Registers.Output;
 using ActorDist.Testbed.Processes;
@@ -21,6 +22,9 @@ internal sealed class SystemSource(BenchOptions options, BenchTimeline timeline)
         timeline.Say(EtcdInstallation.HowToInstall);
         return [SystemNames.Ours];
     }
+
+    /// <summary>Measures the requested systems that are installed, in turns.</summary>
+    public AlternatingWindows<ISystemUnderTest> InTurns() => new(Available(), Create, options.Load, options.Rounds, timeline);
 
     /// <summary>Starts a system, runs the work, and always stops it afterwards.</summary>
     /// <exception cref="ClusterException">It did not come up.</exception>

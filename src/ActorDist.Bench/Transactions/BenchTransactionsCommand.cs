@@ -59,7 +59,7 @@ internal static class BenchTransactionsCommand
         var systems = new SystemSource(options, timeline);
         var machine = BenchMachine.Here();
         timeline.Say(machine.ToString());
-        var measured = await new AlternatingWindows(systems, options.Load, options.Rounds, timeline).MeasureAsync(
+        var measured = await systems.InTurns().MeasureAsync(
             workloads, (system, progress) => new TransactionRun(system, options.Load, progress), cancellation);
         TransactionRow[] rows = [.. workloads.Select(RowOf)];
         if (json)

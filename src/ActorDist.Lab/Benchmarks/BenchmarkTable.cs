@@ -13,6 +13,8 @@ internal sealed record BenchmarkTable(string Name, string[] Arguments, string[] 
 
     public bool NeedsEtcd { get; init; }
 
+    public bool NeedsPostgres { get; init; }
+
     /// <summary>If set, the command is an experiment that runs this often, and <see cref="Rows"/> gets an array of all results.</summary>
     public int? ExperimentRuns { get; init; }
 

@@ -25,19 +25,8 @@ internal static class BenchmarkTables
 
     public static IReadOnlyList<BenchmarkTable> All { get; } =
     [
-        new("contended", ["bench.sh", "scaling"], [.. AgainstEtcd, "Private MiB per node (etcd)"], result =>
-            [Scaling("10 groups, with the cloud", result, SystemNames.Ours)]) { NeedsEtcd = true },
-        new(
-            "uncontended",
-            ["bench.sh", "scaling", "--groups", "1000", "--no-cloud", "--members", "6", "--to-owners"],
-            [.. AgainstEtcd, "Private MiB per node (etcd)", "CPU µs per request (etcd)", "On the busiest node"],
-            result =>
-            [
-                ScalingWithCpu("1,000 groups, no cloud", result, SystemNames.Ours),
-                ScalingWithCpu("The same, sent to the owner by `ActorDist.Client`", result, BenchScalingCommand.Routed),
-                ScalingWithCpu("The same client without routing, sent to one node", result, BenchScalingCommand.Unrouted),
-                ScalingWithCpu("Sent to any of six members, three of them replicas", result, BenchScalingCommand.Larger),
-            ]) { NeedsEtcd = true },
+        Scaling("contended", "10 groups"),
+        Scaling("uncontended", "1,000 groups", "--groups", "1000", "--no-cloud"),
         new("first-load", ["bench.sh", "scaling", "--first-load", "scripts/pbm", "--rounds", "3"], ["Workload", Rate], result =>
             [["The first 1,000 requests on five new nodes", RateOf(result["rows"]![0]!["median"]!)]]),
         new(
@@ -136,18 +125,39 @@ internal static class BenchmarkTables
     private static JsonNode RowOf(JsonNode result, string system) =>
         Each(result["rows"]).Single(row => string.Equals((string?)row["system"], system, StringComparison.Ordinal));
 
-    private static string[] ScalingWithCpu(string title, JsonNode result, string system)
+    /// <summary>An even number of rounds gives each of our two clients the first window equally often.</summary>
+    private static BenchmarkTable Scaling(string name, string groups, params string[] options) => new(
+        name,
+        ["bench.sh", "scaling", .. options, "--to-owners", "--rounds", "8", "--warm-up", "70"],
+        [.. AgainstEtcd, "Ratio to PostgreSQL", "CPU µs per request (etcd)", "Disk KiB per request (etcd)", "Private MiB per node (etcd)"],
+        result =>
+        [
+            ScalingCells($"{groups}, `ActorDist.Client`", result, ScalingRun.RoutedName(SystemNames.Ours)),
+            ScalingCells($"{groups}, any node", result, SystemNames.Ours),
+            ScalingCells($"{groups}, PostgreSQL design", result, SystemNames.Postgres),
+        ])
     {
-        return [.. Scaling(title, result, system), $"{Cpu(system)} ({Cpu(SystemNames.Etcd)})", Number(RowOf(result, system)["busiestCpuMicros"])];
+        NeedsEtcd = true,
+        NeedsPostgres = true,
+    };
 
-        string Cpu(string name) => Number(RowOf(result, name)["median"]!["serverCpuMicrosPerOp"]);
-    }
-
-    private static string[] Scaling(string title, JsonNode result, string system)
+    private static string[] ScalingCells(string title, JsonNode result, string system)
     {
-        var (ours, etcd) = (RowOf(result, system), RowOf(result, SystemNames.Etcd));
-        var memory = $"{Cells.Mebibytes((double)ours["privateBytes"]!)} ({Cells.Mebibytes((double)etcd["privateBytes"]!)})";
-        return [.. Compared(title, ours["median"]!, etcd["median"]!), memory];
+        var row = RowOf(result, system);
+        var etcd = RowOf(result, SystemNames.Etcd);
+        return
+        [
+            title,
+            RateOf(row["median"]!),
+            RateOf(etcd["median"]!),
+            Cells.Ratio((double?)row["ratios"]![SystemNames.Etcd]),
+            Cells.Ratio((double?)row["ratios"]![SystemNames.Postgres]),
+            BesideEtcd(each => Number(each["median"]!["serverCpuMicrosPerOp"])),
+            BesideEtcd(each => Cells.Kibibytes((double?)each["diskBytesPerRequest"])),
+            BesideEtcd(each => Cells.Mebibytes((double)each["privateBytes"]!)),
+        ];
+
+        string BesideEtcd(Func<JsonNode, string> cell) => $"{cell(row)} ({cell(etcd)})";
     }
 
     private static string[] Compared(JsonNode row) =>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using ActorDist.Bench.Autoscale.Scaling.Postgres;
 using ActorDist.Bench.Commands;
 using ActorDist.Bench.Registers.Etcd;
 using ActorDist.Bench.Registers.Output;
@@ -23,7 +24,7 @@ internal static class BenchmarkTablesCommand
         var write = new Option<FileInfo>("--write") { Description = "Also replace the tables in this Markdown page." }.AcceptExistingOnly();
         return new Command(
             "bench-figures",
-            "Measure all tables of the benchmarks page. Takes over an hour, and requires etcd, root and a source checkout. "
+            "Measure all tables of the benchmarks page. Takes over an hour, and requires etcd, PostgreSQL, root and a source checkout. "
             + "Exit code 0: success, 1: a table could not be measured. Example: bench.sh figures --write docs/reference/benchmarks.md")
         {
             only, write,
@@ -41,6 +42,8 @@ internal static class BenchmarkTablesCommand
             tables.ForEach(table => Updated(page, table, ""));
         if (tables.Exists(table => table.NeedsEtcd) && EtcdInstallation.Find() is null)
             throw new ClusterException(EtcdInstallation.HowToInstall);
+        if (tables.Exists(table => table.NeedsPostgres) && PostgresInstallation.Find() is null)
+            throw new ClusterException(PostgresInstallation.HowToInstall);
         var machine = BenchMachine.Here();
         var version = FileVersionInfo.GetVersionInfo(typeof(BenchmarkTablesCommand).Assembly.Location).ProductVersion!.Split('+')[0];
         var conditions = $"version {version} on {machine.Cores} cores ({machine.Cpu})";

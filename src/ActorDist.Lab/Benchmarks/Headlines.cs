@@ -8,9 +8,9 @@ internal static class Headlines
     {
         var rows = new Dictionary<string, string>(StringComparer.Ordinal)
         {
-            ["Scaling requests per second, on 10 contended groups"] = Rates(page, "10 groups, with the cloud"),
-            ["The same on 1,000 groups"] = Rates(page, "1,000 groups, no cloud"),
-            ["Register puts per second, ours with acknowledged idempotency keys"] = Rates(page, "Put, 64 clients"),
+            ["Scaling requests per second, on 10 contended groups"] = ScalingRates(page, "10 groups"),
+            ["The same on 1,000 groups"] = ScalingRates(page, "1,000 groups"),
+            ["Register puts per second, ours with acknowledged idempotency keys"] = $"{Rates(page, "Put, 64 clients")} | -",
             ["Longest wait of each system's client if one node is paused"] = Waits(page, "Pause"),
             ["The same if each node is isolated in turn"] = Waits(page, "One isolation after another"),
         };
@@ -18,6 +18,9 @@ internal static class Headlines
             readme = readme.Replace(RowOf(readme, title), $"| {title} | {figures} |", StringComparison.Ordinal);
         return readme;
     }
+
+    private static string ScalingRates(string page, string groups) =>
+        $"{Rates(page, $"{groups}, `ActorDist.Client`")} | {FiguresOf(page, $"{groups}, PostgreSQL design")[0]}";
 
     private static string Rates(string page, string title)
     {
@@ -28,7 +31,7 @@ internal static class Headlines
     private static string Waits(string page, string fault)
     {
         var figures = FiguresOf(page, fault);
-        return $"{figures[0]} s | {figures[2]} s ({figures[3]} s with resending)";
+        return $"{figures[0]} s | {figures[2]} s ({figures[3]} s with resending) | -";
     }
 
     /// <summary>The first word of each cell after the title.</summary>

@@ -11,8 +11,14 @@ namespace ActorDist.Testbed.Processes;
 internal readonly record struct ProcStat(char State, int Threads, long StartTicks)
 {
     private const int StateField = 0;
+    private const int CpuTicksField = 11;
+    private const int CpuTicksFields = 4;
     private const int ThreadsField = 17;
     private const int StartTicksField = 19;
+    private const double TicksPerSecond = 100;
+
+    /// <summary>Its user and system time, and that of the children that it has reaped.</summary>
+    public TimeSpan CpuTime { get; init; }
 
     /// <summary>
     /// Whether it ended. The first thread of a killed process may be a zombie while others still hold its sockets and files.
@@ -45,9 +51,13 @@ internal readonly record struct ProcStat(char State, int Threads, long StartTick
             throw new FormatException($"Not a line of /proc/PID/stat: '{line}'.");
         }
 
+        var cpuTicks = fields.Skip(CpuTicksField).Take(CpuTicksFields).Sum(ticks => long.Parse(ticks, CultureInfo.InvariantCulture));
         return new ProcStat(
             fields[StateField][0],
             int.Parse(fields[ThreadsField], CultureInfo.InvariantCulture),
-            long.Parse(fields[StartTicksField], CultureInfo.InvariantCulture));
+            long.Parse(fields[StartTicksField], CultureInfo.InvariantCulture))
+        {
+            CpuTime = TimeSpan.FromSeconds(cpuTicks / TicksPerSecond),
+        };
     }
 }

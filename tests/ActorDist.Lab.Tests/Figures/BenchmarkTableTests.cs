@@ -1,5 +1,8 @@
 using System.Text.Json.Nodes;
+using ActorDist.Bench.Autoscale.Scaling;
 using ActorDist.Bench.Failover.ClientWait;
+using ActorDist.Bench.Registers.Loads;
+using ActorDist.Bench.Registers.Output;
 using ActorDist.Corpora;
 using ActorDist.Lab.Benchmarks;
 using Xunit;
@@ -13,14 +16,32 @@ public sealed class BenchmarkTableTests
     private static readonly BenchmarkTable Contended = BenchmarkTables.All[0];
 
     [Fact]
-    public void A_table_shows_the_measurements_and_their_ratio()
+    public void A_scaling_table_leads_with_the_routed_client_and_shows_the_median_of_the_rounds_ratios()
     {
-        var result = JsonNode.Parse("""
-            {"rows":[{"system":"actordist","median":{"opsPerSecond":1500,"p50Ms":37,"p99Ms":75},"privateBytes":209715200},
-                     {"system":"etcd","median":{"opsPerSecond":2000,"p50Ms":7.5,"p99Ms":30},"privateBytes":52428800}]}
-            """)!;
+        ScalingRow[] rows =
+        [
+            Row("actordist", mebibytes: 200, diskBytes: 30_720, 500, 500, 500),
+            Row("to owners", mebibytes: 200, diskBytes: 20_480, 1000, 1500, 4000),
+            Row("postgresql", mebibytes: 150, diskBytes: 1536, 1000, 3000, 8000),
+            Row("etcd", mebibytes: 50, diskBytes: 5120, 2000, 1000, 2000),
+        ];
 
-        Assert.Contains("| 1,500 (37.0, 75.0) | 2,000 (7.50, 30.0) | 0.75x | 200 (50) |", Contended.Render(result, "here"), StringComparison.Ordinal);
+        var lines = Contended.Render(JsonNode.Parse(new ScalingReport(BenchMachine.Here(), rows).ToJson())!, "here").Split('\n');
+
+        // The ratio of the median rates would be 0.75x.
+        Assert.Equal(
+            "| 10 groups, `ActorDist.Client` | 1,500 (7.50, 30.0) | 2,000 (7.50, 30.0) | 1.50x | 0.50x | "
+            + "900 (900) | 20.0 (5.0) | 200 (50) |",
+            lines[2]);
+        Assert.StartsWith("| 10 groups, any node | 500 ", lines[3], StringComparison.Ordinal);
+        Assert.EndsWith("| 3.00x | 1.00x | 900 (900) | 1.5 (5.0) | 150 (50) |", lines[4], StringComparison.Ordinal);
+
+        static ScalingRow Row(string name, long mebibytes, double diskBytes, params double[] rates) =>
+            new(name, [.. rates.Select(rate => new Measurement(rate, 7.5, 30, 900, 0, 0, 0, null))])
+            {
+                PrivateBytes = mebibytes << 20,
+                DiskBytesPerRequest = diskBytes,
+            };
     }
 
     [Fact]

@@ -12,10 +12,10 @@ public sealed class ProcessIdentitySpec
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("41 (actordist) S 1 41 41 0 -1 4194560 9 0 0 0 1 2 0 0 20 0 30 0 123456 1 2", 'S', 30, 123456)]
-    [InlineData("41 (a) b (c) T 1 41 41 0 -1 4194560 9 0 0 0 1 2 0 0 20 0 1 0 99 1 2", 'T', 1, 99)]
-    public void Should_read_state_and_start_time_whatever_the_command_is_called(string line, char state, int threads, long start) =>
-        Assert.Equal(new ProcStat(state, threads, start), ProcStat.Parse(line));
+    [InlineData("41 (actordist) S 1 41 41 0 -1 4194560 9 0 0 0 1 2 0 0 20 0 30 0 123456 1 2", 'S', 30, 123456, 30)]
+    [InlineData("41 (a) b (c) T 1 41 41 0 -1 4194560 9 0 0 7 1 2 40 7 20 0 1 0 99 1 2", 'T', 1, 99, 500)]
+    public void Should_read_state_and_times_whatever_the_command_is_called(string line, char state, int threads, long start, int cpuMs) =>
+        Assert.Equal(new ProcStat(state, threads, start) { CpuTime = TimeSpan.FromMilliseconds(cpuMs) }, ProcStat.Parse(line));
 
     [Theory]
     [InlineData('S', 1, false)]

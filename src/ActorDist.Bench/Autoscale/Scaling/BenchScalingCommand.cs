@@ -1,12 +1,12 @@
 using System.CommandLine;
 using System.Text.Json;
+using ActorDist.Bench.Autoscale.Scaling.Postgres;
 using ActorDist.Bench.Commands;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Etcd;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Bench.Registers.Output;
-using ActorDist.Client;
 using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using static ActorDist.Bench.Commands.BoundedOption;
@@ -16,7 +16,7 @@ namespace ActorDist.Bench.Autoscale.Scaling;
 /// <summary><c>lab bench-scaling</c>.</summary>
 internal static class BenchScalingCommand
 {
-    public const string Larger = "more members", Routed = "to owners", Unrouted = "to one node";
+    private const string Larger = "more members";
     private const string Other = "beside";
 
     private static readonly Option<int> Clients = Number("--clients", "Concurrent clients.", 64, 1, 256);
@@ -27,9 +27,10 @@ internal static class BenchScalingCommand
     private static readonly Option<int> WarmUp = Number("--warm-up", "Seconds of load before the first round, per three nodes.", 150, 0, 600);
     private static readonly Option<bool> NoCloud = new("--no-cloud") { Description = "Run without the simulated cloud and convergence." };
     private static readonly Option<bool> NoEtcd = new("--no-etcd") { Description = "Do not compare with etcd." };
+    private static readonly Option<bool> NoPostgres = new("--no-postgres") { Description = "Do not compare with PostgreSQL." };
     private static readonly Option<bool> ToOwners = new("--to-owners")
     {
-        Description = "Also measure ActorDist.Client, sending to each shard's owner and to one node. --beside then uses it too.",
+        Description = "On each ActorDist cluster, also measure ActorDist.Client, which sends to each shard's owner.",
     };
 
     private static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object instead of a table." };
@@ -50,10 +51,11 @@ internal static class BenchScalingCommand
 
     public static Command Create() => new Command(
         "bench-scaling",
-        "Measure scaling requests over HTTP on three durable nodes with TLS and a simulated cloud, beside the same job on etcd. "
+        "Measure scaling requests over HTTP on three durable nodes with TLS and a simulated cloud, beside the same job on etcd "
+        + "and on Akka.Persistence with PostgreSQL. "
         + "Exit code 3: a request was not executed. Example: bench.sh scaling --groups 1000 --no-cloud")
     {
-        Clients, Groups, Stored, Rounds, Seconds, WarmUp, Members, ToOwners, Beside, FirstLoad, NoCloud, NoEtcd, Set, Json,
+        Clients, Groups, Stored, Rounds, Seconds, WarmUp, Members, ToOwners, Beside, FirstLoad, NoCloud, NoEtcd, NoPostgres, Set, Json,
     }.WithAction(RunAsync);
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
@@ -69,61 +71,74 @@ internal static class BenchScalingCommand
         var rows = parsed.GetValue(FirstLoad) is null
             ? await MeasureWarmAsync(parsed, names, timeline, cancellation)
             : await MeasureFirstLoadAsync(parsed, names, timeline, cancellation);
+        var report = new ScalingReport(machine, rows);
         if (parsed.GetValue(Json))
-            Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Rows = rows }, JsonSerializerOptions.Web));
+            Console.WriteLine(report.ToJson());
         else
-            Print(machine, rows);
+            report.Print();
         return rows.All(row => row.Median.IsClean) ? CommandAction.Done : CommandAction.NotClean;
     }
 
-    private static async Task<Row[]> MeasureWarmAsync(
+    private static async Task<ScalingRow[]> MeasureWarmAsync(
         ParseResult parsed, string[] names, BenchTimeline timeline, CancellationToken cancellation)
     {
         var times = new LoadOptions(0, TimeSpan.FromSeconds(parsed.GetValue(WarmUp)), TimeSpan.FromSeconds(parsed.GetValue(Seconds)));
         var load = new ScalingLoad(parsed.GetValue(Clients), parsed.GetValue(Groups), parsed.GetValue(Stored), times.WarmUp, times.Window);
-        var spares = parsed.GetValue(Members) - NodeSystem.Size ?? 0;
-        if (spares > 0)
+        if (parsed.GetValue(Members) is not null)
             names = [.. names, Larger];
-        if (parsed.GetValue(ToOwners))
-            names = [.. names, Routed, Unrouted];
-        var etcd = parsed.GetValue(NoEtcd) ? null : EtcdInstallation.Find();
-        if (etcd is not null)
+        if (!parsed.GetValue(NoPostgres) && HasPostgres(timeline))
+            names = [.. names, SystemNames.Postgres];
+        if (!parsed.GetValue(NoEtcd) && HasEtcd(timeline))
             names = [.. names, SystemNames.Etcd];
-        else if (!parsed.GetValue(NoEtcd))
-            timeline.Say(EtcdInstallation.HowToInstall);
-        var runs = new Dictionary<string, ScalingRun>(StringComparer.Ordinal);
-        var windows = await new AlternatingWindows(names, CreateSystem, times, parsed.GetValue(Rounds), timeline).MeasureAsync(
-            [load],
-            (system, progress) => runs[system.Name] = system is NodeSystem nodes
-                ? new NodeScalingRun(nodes, load with { WarmUp = load.WarmUp * nodes.Members.Count / NodeSystem.Size }, progress)
-                {
-                    Client = parsed.GetValue(ToOwners) ? ClientOf(nodes) : null,
-                    Busiest = spares > 0 ? new BusiestMember(nodes.Members) : null,
-                }
-                : new EtcdScalingRun(system, load with { WarmUp = times.WorkloadWarmUp }, progress),
-            cancellation);
-        return Array.ConvertAll(names, name => new Row(
-            name, Measurement.MedianOf([.. windows[(name, load)]]), runs[name].OperationsPerRequest, runs[name].PrivateBytes, runs[name].Busiest?.MicrosPerOperation));
 
-        ISystemUnderTest CreateSystem(string name, string[] settings) => name is SystemNames.Etcd
-            ? new EtcdSystem(etcd!, leaderOnly: true)
-            : new NodeSystem("production", [.. settings, .. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
+        var runs = new Dictionary<string, ScalingRun>(StringComparer.Ordinal);
+        var turns = new AlternatingWindows<IMeasuredSystem>(
+            names, (name, settings) => CreateSystem(parsed, name, settings), times, parsed.GetValue(Rounds), timeline);
+        var windows = await turns.MeasureAsync([load], (system, progress) => runs[system.Name] = Connect(system, progress), cancellation);
+        return [.. names.SelectMany(name => runs[name].VariantsOf(load), (name, each) => runs[name].RowOf(each, windows[(name, each)]))];
+
+        ScalingRun Connect(IMeasuredSystem system, IProgress<string> progress) => system switch
+        {
+            NodeSystem nodes => new NodeScalingRun(
+                nodes, load with { WarmUp = load.WarmUp * nodes.Members.Count / NodeSystem.Size }, progress)
             {
-                Name = name,
-                Spares = name is Larger ? spares : 0,
-                Cloud = CloudOf(parsed),
-            };
+                HasRoutingClient = parsed.GetValue(ToOwners),
+                Busiest = parsed.GetValue(Members) is null ? null : new BusiestMember(nodes.Members),
+            },
+            PostgresSystem postgres => new PostgresScalingRun(postgres, load, progress),
+            _ => new EtcdScalingRun((EtcdSystem)system, load with { WarmUp = times.WorkloadWarmUp }, progress),
+        };
     }
 
-    /// <summary>The client routes only among the nodes that it was given, so a single address turns routing off.</summary>
-    private static ClusterClient? ClientOf(NodeSystem nodes) => nodes.Name switch
+    private static IMeasuredSystem CreateSystem(ParseResult parsed, string name, string[] settings) => name switch
     {
-        Routed or Other => new(LabCredentials.Secure(new([.. nodes.Members.Select(nodes.HttpOf)]))),
-        Unrouted => new(LabCredentials.Secure(new([nodes.HttpOf(nodes.Members[0])]))),
-        _ => null,
+        SystemNames.Etcd => new EtcdSystem(EtcdInstallation.Find()!, leaderOnly: true),
+        SystemNames.Postgres => new PostgresSystem(PostgresInstallation.Find()!),
+        _ => new NodeSystem("production", [.. settings, .. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
+        {
+            Name = name,
+            Spares = name is Larger ? parsed.GetValue(Members)!.Value - NodeSystem.Size : 0,
+            Cloud = CloudOf(parsed),
+        },
     };
 
-    private static async Task<Row[]> MeasureFirstLoadAsync(
+    private static bool HasEtcd(BenchTimeline timeline) =>
+        IsPresent(EtcdInstallation.Find(), EtcdInstallation.HowToInstall, timeline);
+
+    private static bool HasPostgres(BenchTimeline timeline) =>
+        IsPresent(PostgresInstallation.Find(), PostgresInstallation.HowToInstall, timeline)
+        && IsPresent(PostgresInstallation.PeerProgram, PostgresInstallation.HowToBuild, timeline);
+
+    private static bool IsPresent(string? path, string advice, BenchTimeline timeline)
+    {
+        if (Path.Exists(path))
+            return true;
+
+        timeline.Say(advice);
+        return false;
+    }
+
+    private static async Task<ScalingRow[]> MeasureFirstLoadAsync(
         ParseResult parsed, string[] names, BenchTimeline timeline, CancellationToken cancellation)
     {
         var loads = Array.ConvertAll(names, _ => new List<Measurement>());
@@ -136,7 +151,7 @@ internal static class BenchScalingCommand
             }
         }
 
-        return [.. names.Zip(loads, (name, measured) => new Row(name, Measurement.MedianOf(measured), null, null))];
+        return [.. names.Zip(loads, (name, measured) => new ScalingRow(name, measured))];
     }
 
     private static async Task<Measurement> FirstLoadAsync(
@@ -161,26 +176,6 @@ internal static class BenchScalingCommand
     private static string? ProgramOf(ParseResult parsed, string name) => name is Other ? parsed.GetRequiredValue(Beside).FullName : null;
 
     private static CloudSpec? CloudOf(ParseResult parsed) => parsed.GetValue(NoCloud) ? null : CloudSpec.Of(freePort: true);
-
-    private static void Print(BenchMachine machine, Row[] rows)
-    {
-        Console.WriteLine(machine);
-        var table = new MarkdownTable(
-            "system", "requests/s", "ours / this", "p50 ms", "p99 ms", "server CPU us", "on the busiest",
-            "operations per request", "private MiB", "not done");
-        foreach (var (system, median, operations, bytes, busiest) in rows)
-        {
-            table.Add(
-                system, Cells.Count(median.OpsPerSecond), Cells.Ratio(rows[0].Median.OpsPerSecond / median.OpsPerSecond),
-                Cells.Milliseconds(median.P50Ms), Cells.Milliseconds(median.P99Ms), Cells.Count(median.ServerCpuMicrosPerOp), Cells.Count(busiest),
-                operations is null ? Cells.Nothing : $"{operations:0.00}", bytes is null ? Cells.Nothing : Cells.Mebibytes(bytes.Value),
-                Cells.Count(median.Failed + median.Unknown));
-        }
-
-        table.Print();
-    }
-
-    private sealed record Row(string System, Measurement Median, double? OperationsPerRequest, long? PrivateBytes, double? BusiestCpuMicros = null);
 
     private sealed record LoadSummary(double PerSecond, double P50Ms, double P99Ms, long Failed, long Unknown);
 }

@@ -9,11 +9,7 @@ internal sealed class BusiestMember(IReadOnlyList<ISystemMember> members)
     private const int IdleSamples = 4;
     private static readonly TimeSpan IdleWindow = TimeSpan.FromSeconds(2);
 
-    private readonly List<double> _windows = [];
     private double _idleShare = 1;
-
-    /// <summary>The median of the windows, without the idle cost.</summary>
-    public double? MicrosPerOperation => _windows is [] ? null : Measurement.Median(_windows);
 
     /// <summary>Takes the quietest member in the quietest sample, so that deferred work counts as little as possible as idle cost.</summary>
     public async Task MeasureIdleAsync(CancellationToken cancellation)
@@ -26,9 +22,7 @@ internal sealed class BusiestMember(IReadOnlyList<ISystemMember> members)
         }
     }
 
-    public void Add(LoadMeter meter, TimeSpan window)
-    {
-        if (meter.InWindow > 0)
-            _windows.Add((meter.MemberCpu.Max() - (_idleShare * window)).TotalMicroseconds / meter.InWindow);
-    }
+    /// <summary>Leaves out the idle cost. Returns null for a window without operations.</summary>
+    public double? MicrosPerOperation(LoadMeter meter, TimeSpan window) =>
+        meter.InWindow == 0 ? null : (meter.MemberCpu.Max() - (_idleShare * window)).TotalMicroseconds / meter.InWindow;
 }

@@ -12,7 +12,7 @@ namespace ActorDist.Bench.Autoscale.Scaling;
 /// newest state of each group, so an uncontended request takes one round trip. A group is only a number, and nothing converges it.
 /// </summary>
 internal sealed class EtcdScalingRun(ISystemUnderTest etcd, ScalingLoad load, IProgress<string> progress)
-    : ScalingRun(etcd, load, progress), IDisposable
+    : ScalingRun(etcd.Name, etcd.Members, load, progress), IDisposable
 {
     private readonly GrpcChannel[] _channels =
     [

@@ -2,12 +2,13 @@ using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Client;
 using ActorDist.Harness.Clients;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Autoscale.Scaling;
 
-/// <summary>Sends <c>PUT /v1/requests/ID</c> to each node in turn, or through <see cref="Client"/>. Requests name their groups.</summary>
+/// <summary>Sends <c>PUT /v1/requests/ID</c> to any node, or to the shard's owner. Requests name their groups.</summary>
 internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgress<string> progress)
-    : ScalingRun(nodes, load, progress), IDisposable
+    : ScalingRun(nodes.Name, nodes.Members, load, progress), IDisposable
 {
     private const int GroupsPerTenant = 1000;
     private const int MaxServers = 1000;
@@ -16,13 +17,11 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
     private readonly IReadOnlyList<ISystemMember> _members = nodes.Members;
     private readonly Uri _http = nodes.HttpOf(nodes.Members[0]);
     private readonly GroupHandle[] _groups = new GroupHandle[load.Groups + 1];
-
-    /// <summary>Sends the requests, and is disposed with this run. Without it, each client stays with one node.</summary>
-    public ClusterClient? Client { get; init; }
+    private readonly ClusterClient _routing = new(LabCredentials.Secure(new ClientOptions([.. nodes.Members.Select(nodes.HttpOf)])));
 
     public void Dispose()
     {
-        Client?.Dispose();
+        _routing.Dispose();
         Array.ForEach(_connections, connection => connection.Dispose());
     }
 
@@ -32,8 +31,8 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
     protected override Task<EndpointReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation)
     {
         var name = $"{_groups[group].Tenant}/{_groups[group].Name}";
-        if (Client is not null)
-            return ReplyOfAsync(Client.Groups.SubmitAsync(id, name, change, cancellation));
+        if (SendsToOwners)
+            return ReplyOfAsync(_routing.Groups.SubmitAsync(id, name, change, cancellation));
         var node = _connections[client % _connections.Length];
         return node.ChangeAsync(ScalingGroups.Submission(id, name, change), seen: null, cancellation);
     }

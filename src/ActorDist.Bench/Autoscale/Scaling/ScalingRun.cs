@@ -13,7 +13,8 @@ namespace ActorDist.Bench.Autoscale.Scaling;
 /// Each client adds a server to a random group and removes it a few requests later. A <see cref="ScalingAudit"/> checks the sizes after
 /// each window. Errors could cancel within a window, so one more client, which is not counted, reads its own group after each request.
 /// </summary>
-internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IProgress<string> progress) : IWorkloadRun<ScalingLoad>
+internal abstract class ScalingRun(string name, IReadOnlyList<IMeasuredProcess> processes, ScalingLoad load, IProgress<string> progress)
+    : IWorkloadRun<ScalingLoad>
 {
     private const int ServersPerClient = 3;
     private const int CheckedGroups = 100;
@@ -22,18 +23,36 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
 
     private readonly Queue<int>[] _added = [.. Enumerable.Range(0, load.Clients).Select(_ => new Queue<int>())];
     private readonly ScalingAudit _audit = new();
-    private long _measured;
-    private double? _operations = 0;
-
-    /// <summary>Operations of the store in the measured windows, including retries and convergence.</summary>
-    public double? OperationsPerRequest => _measured == 0 ? null : _operations / _measured;
-
-    /// <summary>The most private memory of any member at the end of a window.</summary>
-    public long PrivateBytes { get; private set; }
+    private readonly ScalingCosts _anyNodeCosts = new();
+    private readonly ScalingCosts _ownerCosts = new();
+    private long _privateBytes;
 
     public BusiestMember? Busiest { get; init; }
 
+    /// <summary>Whether a client that routes to the shard owners takes turns with the clients that send to any node.</summary>
+    public bool HasRoutingClient { get; init; }
+
+    /// <summary>Whether it is the routing client's turn.</summary>
+    protected bool SendsToOwners { get; private set; }
+
     private IEnumerable<int> Checked => Enumerable.Range(0, Math.Min(load.Groups, CheckedGroups)).Append(load.Groups);
+
+    public IReadOnlyList<ScalingLoad> VariantsOf(ScalingLoad workload) =>
+        HasRoutingClient ? [workload with { ToOwners = true }, workload] : [workload];
+
+    public ScalingRow RowOf(ScalingLoad variant, IEnumerable<Measurement> rounds)
+    {
+        var costs = CostsOf(variant);
+        return new ScalingRow(variant.ToOwners ? RoutedName(name) : name, [.. rounds])
+        {
+            OperationsPerRequest = costs.OperationsPerRequest,
+            DiskBytesPerRequest = costs.DiskBytesPerRequest,
+            BusiestCpuMicros = costs.BusiestCpuMicros,
+            PrivateBytes = _privateBytes,
+        };
+    }
+
+    public static string RoutedName(string system) => system is SystemNames.Ours ? "to owners" : $"{system} to owners";
 
     public async Task PrepareAsync(CancellationToken cancellation)
     {
@@ -42,11 +61,11 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
         // Give each checked group one server first. An empty group would ignore a repeated removal and so hide it.
         foreach (var group in Checked)
             await SendAsync(client: 0, group, change: 1, cancellation);
-        for (var stored = (await RunAsync(TimeSpan.Zero, load.WarmUp, cancellation)).Done; stored < load.Stored;)
+        for (var stored = await WarmUpAsync(cancellation); stored < load.Stored;)
         {
             progress.Report($"{stored} of {load.Stored} requests stored");
-            var meter = await RunAsync(TimeSpan.Zero, load.Window, cancellation);
-            stored += meter.Done > 0 ? meter.Done : throw new ClusterException($"{system.Name} executes no requests: {meter.FirstError}");
+            var meter = await RunAsync(load, TimeSpan.Zero, load.Window, cancellation);
+            stored += meter.Done > 0 ? meter.Done : throw new ClusterException($"{name} executes no requests: {meter.FirstError}");
         }
 
         if (Busiest is null)
@@ -57,15 +76,16 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
 
     public async Task<Measurement> MeasureAsync(ScalingLoad workload, TimeSpan warmUp, CancellationToken cancellation)
     {
-        var before = await OperationsAsync(cancellation);
-        var meter = await RunAsync(warmUp, load.Window, cancellation);
-        _operations += await OperationsAsync(cancellation) - before;
-        _measured += meter.Done;
-        Busiest?.Add(meter, load.Window);
+        var operationsBefore = await OperationsAsync(cancellation);
+        var bytesBefore = DiskWrites.SinceBoot();
+        var meter = await RunAsync(workload, warmUp, load.Window, cancellation);
+        var bytes = DiskWrites.SinceBoot() - bytesBefore;
+        var operations = await OperationsAsync(cancellation) - operationsBefore;
+        CostsOf(workload).Add(meter.Done, operations, bytes, Busiest?.MicrosPerOperation(meter, load.Window));
         foreach (var group in Checked)
             await CheckAsync(group, cancellation);
         if (_audit.Result().Judgement is { Verdict: not Verdict.Held } audit)
-            throw new ClusterException($"The audit of {system.Name} did not pass: {audit.Sentence}");
+            throw new ClusterException($"The audit of {name} did not pass: {audit.Sentence} {meter.FirstError}".TrimEnd());
         return Measurement.Of(meter, load.Window);
     }
 
@@ -75,14 +95,31 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
 
     protected abstract Task<int> SizeAsync(int group, CancellationToken cancellation);
 
-    protected abstract Task<double?> OperationsAsync(CancellationToken cancellation);
+    protected virtual Task<double?> OperationsAsync(CancellationToken cancellation) => Task.FromResult<double?>(null);
 
-    private async Task<LoadMeter> RunAsync(TimeSpan warmUp, TimeSpan window, CancellationToken cancellation)
+    private ScalingCosts CostsOf(ScalingLoad variant) => variant.ToOwners ? _ownerCosts : _anyNodeCosts;
+
+    /// <summary>The clients share the warm-up, so that the code of each is compiled. Returns the number of executed requests.</summary>
+    private async Task<long> WarmUpAsync(CancellationToken cancellation)
     {
-        var meter = new MeteredClients(system.Members, load.Clients)
+        var variants = VariantsOf(load);
+        var executed = 0L;
+        foreach (var variant in variants)
+        {
+            var meter = await RunAsync(variant, TimeSpan.Zero, load.WarmUp / variants.Count, cancellation);
+            executed += meter.Done;
+        }
+
+        return executed;
+    }
+
+    private async Task<LoadMeter> RunAsync(ScalingLoad variant, TimeSpan warmUp, TimeSpan window, CancellationToken cancellation)
+    {
+        SendsToOwners = variant.ToOwners;
+        var meter = new MeteredClients(processes, load.Clients)
             .RunAsync(warmUp, window, MeteredClients.OneAfterAnother((client, _, bound) => NextAsync(client, bound)), cancellation);
         await Task.WhenAll(meter, AuditEachRequestAsync(meter, cancellation));
-        PrivateBytes = Math.Max(PrivateBytes, system.Members.Max(member => MemberMemory.Of(member).AnonymousBytes));
+        _privateBytes = Math.Max(_privateBytes, processes.Max(MemberMemory.AnonymousBytesOf));
         return await meter;
     }
 
@@ -139,5 +176,7 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
 /// <summary>The load of <see cref="ScalingRun"/>. At least <c>Stored</c> requests are executed before the first window.</summary>
 internal sealed record ScalingLoad(int Clients, int Groups, int Stored, TimeSpan WarmUp, TimeSpan Window) : IWorkload
 {
-    public string Title => $"{Clients} clients, {Groups} groups";
+    public bool ToOwners { get; init; }
+
+    public string Title => $"{Clients} clients, {Groups} groups{(ToOwners ? ", to owners" : "")}";
 }

@@ -7,7 +7,7 @@ using ActorDist.Bench.Registers.Output;
 namespace ActorDist.Bench.Quorum.Loads;
 
 /// <summary>
-/// Compares the quorum store with Akka.DistributedData, each on three fresh nodes, alternating via <see cref="AlternatingWindows"/>.
+/// Compares the quorum store with Akka.DistributedData, each on three fresh nodes, in <see cref="AlternatingWindows{TSystem}"/>.
 /// </summary>
 internal sealed class StoreComparison(LoadOptions load, int rounds, string profile, IReadOnlyList<string> settings, BenchTimeline timeline)
 {
@@ -23,7 +23,9 @@ internal sealed class StoreComparison(LoadOptions load, int rounds, string profi
     /// <summary>Runs the benchmark and returns one row per store and workload.</summary>
     public async Task<IReadOnlyList<StoreRow>> RunAsync(CancellationToken cancellation)
     {
-        var measured = await new AlternatingWindows([SystemNames.Ours, Beside is null ? Other : SystemNames.Other], Create, load, rounds, timeline).MeasureAsync(StoreWorkload.All, Connect, cancellation);
+        string[] names = [SystemNames.Ours, Beside is null ? Other : SystemNames.Other];
+        var measured = await new AlternatingWindows<ISystemUnderTest>(names, Create, load, rounds, timeline)
+            .MeasureAsync(StoreWorkload.All, Connect, cancellation);
         return
         [
             .. measured.OrderBy(windows => IsOther(windows.Key.System)).Select(windows => new StoreRow(

@@ -12,23 +12,21 @@ namespace ActorDist.Bench.Registers.Loads;
 /// <param name="load">How long workloads run.</param>
 /// <param name="rounds">The number of windows per system and workload.</param>
 /// <param name="timeline">Receives progress.</param>
-internal sealed class AlternatingWindows(IReadOnlyList<string> names, Func<string, string[], ISystemUnderTest> create, LoadOptions load, int rounds, BenchTimeline timeline)
+internal sealed class AlternatingWindows<TSystem>(
+    IReadOnlyList<string> names, Func<string, string[], TSystem> create, LoadOptions load, int rounds, BenchTimeline timeline)
+    where TSystem : IMeasuredSystem
 {
     /// <summary>The warm-up after a switch, in which clients ramp up and overdue timers fire.</summary>
     private static readonly TimeSpan Change = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>Measures the source's systems that are installed.</summary>
-    public AlternatingWindows(SystemSource systems, LoadOptions load, int rounds, BenchTimeline timeline)
-        : this(systems.Available(), systems.Create, load, rounds, timeline)
-    {
-    }
 
     /// <summary>Starts the systems, measures them, and always stops them afterwards.</summary>
     /// <param name="workloads">In the order in which they run.</param>
     /// <param name="connect">Makes the clients of a system.</param>
     /// <param name="cancellation">Cancels the run.</param>
     public Task<ILookup<(string System, TWorkload Workload), Measurement>> MeasureAsync<TWorkload>(
-        IReadOnlyList<TWorkload> workloads, Func<ISystemUnderTest, IProgress<string>, IWorkloadRun<TWorkload>> connect, CancellationToken cancellation)
+        IReadOnlyList<TWorkload> workloads,
+        Func<TSystem, IProgress<string>, IWorkloadRun<TWorkload>> connect,
+        CancellationToken cancellation)
         where TWorkload : IWorkload
     {
         return timeline.ShowAsync(string.Join(" and ", names), progress => StartNextAsync([], progress));
@@ -56,13 +54,9 @@ internal sealed class AlternatingWindows(IReadOnlyList<string> names, Func<strin
         List<(string Name, TWorkload Workload, Measurement Measured)> windows = [];
         foreach (var workload in workloads)
         {
-            var turns = entrants
-                .Where(entrant => entrant.Run.Does(workload))
-                .SelectMany(entrant => entrant.Run.VariantsOf(workload), (entrant, variant) => (entrant, variant))
-                .ToList();
             for (var round = 1; round <= rounds; round++)
             {
-                foreach (var ((name, system, run), variant) in turns)
+                foreach (var ((name, system, run), variant) in TurnsOf(round, workload, entrants))
                 {
                     await system.ResumeAsync(cancellation);
                     var measured = await run.MeasureAsync(variant, round == 1 ? load.WorkloadWarmUp : Change, cancellation);
@@ -78,5 +72,17 @@ internal sealed class AlternatingWindows(IReadOnlyList<string> names, Func<strin
         return windows.ToLookup(window => (window.Name, window.Workload), window => window.Measured);
     }
 
-    private sealed record Entrant<TWorkload>(string Name, ISystemUnderTest System, IWorkloadRun<TWorkload> Run);
+    /// <summary>A system's first window follows its long pause, so even rounds run its variants in reverse order.</summary>
+    private static IEnumerable<(Entrant<TWorkload> Entrant, TWorkload Variant)> TurnsOf<TWorkload>(
+        int round, TWorkload workload, Entrant<TWorkload>[] entrants)
+    {
+        foreach (var entrant in entrants.Where(entrant => entrant.Run.Does(workload)))
+        {
+            var variants = entrant.Run.VariantsOf(workload);
+            foreach (var variant in int.IsEvenInteger(round) ? variants.Reverse() : variants)
+                yield return (entrant, variant);
+        }
+    }
+
+    private sealed record Entrant<TWorkload>(string Name, TSystem System, IWorkloadRun<TWorkload> Run);
 }

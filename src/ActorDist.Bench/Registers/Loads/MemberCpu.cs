@@ -8,14 +8,14 @@ internal static class MemberCpu
 {
     /// <summary>The members' total CPU time since they started.</summary>
     /// <exception cref="ClusterException">A process has ended.</exception>
-    public static TimeSpan Of(IEnumerable<ISystemMember> members) =>
-        members.Aggregate(TimeSpan.Zero, (sum, member) => sum + Of(member.Name, member.Pid));
+    public static TimeSpan Of(IEnumerable<IMeasuredProcess> members) =>
+        members.Aggregate(TimeSpan.Zero, (sum, member) => sum + member.CpuTime());
 
     /// <summary>Returns a function that gives each member's CPU time since this call.</summary>
-    public static Func<TimeSpan[]> FromNow(IReadOnlyList<ISystemMember> members)
+    public static Func<TimeSpan[]> FromNow(IReadOnlyList<IMeasuredProcess> members)
     {
-        var before = members.Select(member => Of(member.Name, member.Pid)).ToList();
-        return () => [.. members.Zip(before, (member, then) => Of(member.Name, member.Pid) - then)];
+        var before = members.Select(member => member.CpuTime()).ToList();
+        return () => [.. members.Zip(before, (member, then) => member.CpuTime() - then)];
     }
 
     /// <summary>One process's CPU time since it started.</summary>

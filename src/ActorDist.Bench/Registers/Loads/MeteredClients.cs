@@ -5,7 +5,7 @@ namespace ActorDist.Bench.Registers.Loads;
 /// <summary>Runs clients for a warm-up and a window, and measures client and member CPU time in the window.</summary>
 /// <param name="members">The members whose CPU time is measured.</param>
 /// <param name="clients">How many clients work at once.</param>
-internal sealed class MeteredClients(IReadOnlyList<ISystemMember> members, int clients)
+internal sealed class MeteredClients(IReadOnlyList<IMeasuredProcess> members, int clients)
 {
     /// <summary>How long after the end of the window an answer is waited for.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);

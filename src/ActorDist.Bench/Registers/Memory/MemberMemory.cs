@@ -14,24 +14,29 @@ internal sealed record MemberMemory(string Member, long ResidentBytes, long Anon
 
     /// <summary>Samples a member's memory from /proc and measures its data directory.</summary>
     /// <exception cref="ClusterException">The process ended.</exception>
-    public static MemberMemory Of(ISystemMember member)
-    {
-        try
-        {
-            var status = File.ReadAllLines($"/proc/{member.Pid}/status");
-            return new MemberMemory(member.Name, Field(status, "VmRSS:"), Field(status, "RssAnon:"), SizeOf(member.DataFolder));
-        }
-        catch (IOException e)
-        {
-            throw new ClusterException($"{member.Name} ended (pid {member.Pid}): {e.Message}", e);
-        }
-    }
+    public static MemberMemory Of(ISystemMember member) =>
+        new(member.Name, StatusField(member, "VmRSS:"), AnonymousBytesOf(member), SizeOf(member.DataFolder));
 
-    /// <summary>A field of /proc/PID/status in bytes, or 0 if it is missing because the process is exiting.</summary>
+    /// <exception cref="ClusterException">The process ended.</exception>
+    public static long AnonymousBytesOf(IMeasuredProcess process) => StatusField(process, "RssAnon:");
+
+    /// <summary>A KiB field of a file in /proc, in bytes. It is 0 if it is missing, as it is when a process exits.</summary>
     public static long Field(IEnumerable<string> status, string name) =>
         status.FirstOrDefault(line => line.StartsWith(name, StringComparison.Ordinal)) is { } found
             ? long.Parse(found.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture) * Kibibyte
             : 0;
+
+    private static long StatusField(IMeasuredProcess process, string name)
+    {
+        try
+        {
+            return Field(File.ReadAllLines($"/proc/{process.Pid}/status"), name);
+        }
+        catch (IOException e)
+        {
+            throw new ClusterException($"{process.Name} ended (pid {process.Pid}): {e.Message}", e);
+        }
+    }
 
     /// <summary>The total size of a folder's files. It tolerates files that vanish meanwhile, because the storage compacts them.</summary>
     private static long SizeOf(string folder) => new DirectoryInfo(folder)

@@ -24,6 +24,9 @@ internal static class Cells
     /// <summary>A number with two digits after the point.</summary>
     public static string Hundredths(double? value) => value?.ToString("0.00", CultureInfo.InvariantCulture) ?? Nothing;
 
+    /// <summary>Formats a byte count in KiB, with one digit after the point.</summary>
+    public static string Kibibytes(double? bytes) => (bytes / 1024)?.ToString("N1", CultureInfo.InvariantCulture) ?? Nothing;
+
     /// <summary>Formats a byte count in MiB.</summary>
     public static string Mebibytes(double bytes) => (bytes / (1024 * 1024)).ToString("N0", CultureInfo.InvariantCulture);
 }
