@@ -1,13 +1,16 @@
 using System.Globalization;
 using Serilog.Events;
 using Serilog.Formatting;
-using Serilog.Parsing;
+using Serilog.Formatting.Display;
 
 namespace ActorDist.Node.Logging;
 
 /// <summary>Formats an event as one line: time, level, message and any exception.</summary>
 internal sealed class OneLineFormatter : ITextFormatter
 {
+    /// <summary>The format <c>l</c> leaves out the quotes that Serilog puts around strings.</summary>
+    private static readonly MessageTemplateTextFormatter Message = new("{Message:l}", CultureInfo.InvariantCulture);
+
     /// <inheritdoc />
     public void Format(LogEvent logEvent, TextWriter output)
     {
@@ -19,35 +22,10 @@ internal sealed class OneLineFormatter : ITextFormatter
             LogEventLevel.Warning => " warn  ",
             _ => " error ",
         });
-        output.Write(OneLine(Text(logEvent)));
+        using var text = new StringWriter();
+        Message.Format(logEvent, text);
         if (logEvent.Exception is { } exception)
-        {
-            output.Write(" | ");
-            output.Write(OneLine(exception.ToString()));
-        }
-
-        output.WriteLine();
+            text.Write($"\n{exception}");
+        output.WriteLine(text.ToString().ReplaceLineEndings(" | "));
     }
-
-    /// <summary>Renders the message without the quotes that Serilog puts around strings.</summary>
-    private static string Text(LogEvent logEvent)
-    {
-        using var text = new StringWriter(CultureInfo.InvariantCulture);
-        foreach (var token in logEvent.MessageTemplate.Tokens)
-        {
-            if (token is PropertyToken property
-                && logEvent.Properties.GetValueOrDefault(property.PropertyName) is ScalarValue { Value: string literal })
-            {
-                text.Write(literal);
-            }
-            else
-            {
-                token.Render(logEvent.Properties, text, CultureInfo.InvariantCulture);
-            }
-        }
-
-        return text.ToString();
-    }
-
-    private static string OneLine(string text) => text.ReplaceLineEndings(" | ");
 }
