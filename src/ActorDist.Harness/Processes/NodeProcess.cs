@@ -1,10 +1,10 @@
-using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Harness.Applications;
 using ActorDist.Harness.Clients;
 using ActorDist.Management.Files;
 using ActorDist.Testbed.Processes;
+using CliWrap;
 
 namespace ActorDist.Harness.Processes;
 
@@ -87,17 +87,13 @@ internal sealed class NodeProcess : OwnedProcess
     /// <exception cref="ClusterException">The node's program cannot be run.</exception>
     public async Task<string?> CheckSettingsAsync(ClusterSpec cluster, CancellationToken cancellation)
     {
-        var start = new ProcessStartInfo(Executable, ["check", "--json", .. Arguments(cluster, cluster.Seeds())])
-        {
-            RedirectStandardOutput = true,
-            UseShellExecute = false,
-        };
-        DetachedProcess.UseOwnRuntime(start);
-        using var check = Tool.Start(start);
-        var output = await check.StandardOutput.ReadToEndAsync(cancellation);
-        await check.WaitForExitAsync(cancellation);
-        if (output.Split('\n').LastOrDefault(line => line.StartsWith('{')) is not { } report)
-            return $"'actordist check' ended with exit code {check.ExitCode}.";
+        var runtime = Environment.GetEnvironmentVariable("DOTNET_ROOT") ?? DetachedProcess.RuntimeRoot;
+        var command = Cli.Wrap(Executable)
+            .WithArguments(["check", "--json", .. Arguments(cluster, cluster.Seeds())])
+            .WithEnvironmentVariables(variables => variables.Set("DOTNET_ROOT", runtime));
+        var check = await Tool.ResultOfAsync(command, cancellation);
+        if (check.StandardOutput.Split('\n').LastOrDefault(line => line.StartsWith('{')) is not { } report)
+            return $"'actordist check' ended with exit code {check.ExitCode}. {check.StandardError}".TrimEnd();
 
         var settings = JsonNode.Parse(report)!["findings"]!.AsArray().First(finding => $"{finding!["about"]}" is "settings")!;
         return $"{settings["verdict"]}" is "fault" ? $"{settings["text"]}" : null;
