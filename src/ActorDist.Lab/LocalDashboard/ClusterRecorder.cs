@@ -210,7 +210,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             return;
         try
         {
-            await ReadEventsAsync(node, process, cancellation);
+            var lastEvent = await ReadEventsAsync(node, process, cancellation);
             if (_shardCount == 0 && !IsApp)
             {
                 var overview = await NodeHttp.GetAsync<Overview>(new Uri(node.Spec.Http, "cluster/overview"), ReadTimeout, cancellation);
@@ -221,11 +221,12 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             var view = _answers.GetValueOrDefault(process)?.View is { } last && AgreeThatAllAreUp(last, watch.Members)
                 ? last
                 : await NodeHttp.GetAsync<MembersView>(new Uri(node.Spec.Http, "cluster/members"), ReadTimeout, cancellation);
-            var at = new Uri(node.Spec.Http, "v1/faults/node");
-            var faults = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
-            var rules = faults.Status == 403 ? [] : faults.Read<NodeFaults>(at).Rules;
+
+            // A node records an event when it gets a rule.
+            var isStillHealthy = !IsApp && _answers.GetValueOrDefault(process) is { Rules: [] } known && known.LastEvent == lastEvent;
+            var rules = isStillHealthy ? [] : await ReadRulesAsync(node, cancellation);
             var lifecycle = view.Member(node.Name) is null ? await node.Client.StateAsync(cancellation) : "member";
-            var answer = new Answer(view, rules, lifecycle);
+            var answer = new Answer(view, rules, lifecycle, lastEvent);
 
             // Keep the last view of a node that is ending. Its empty member list would make it look as if it were starting.
             if (lifecycle is null or "leaving" or "stopping" && _answers.TryGetValue(process, out var earlier))
@@ -238,8 +239,16 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         }
     }
 
+    private static async Task<IReadOnlyList<LinkRule>> ReadRulesAsync(NodeProcess node, CancellationToken cancellation)
+    {
+        var at = new Uri(node.Spec.Http, "v1/faults/node");
+        var faults = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
+        return faults.Status == 403 ? [] : faults.Read<NodeFaults>(at).Rules;
+    }
+
     /// <summary>Each node is asked for its own events, because a partition would hold back those of the other side.</summary>
-    private async Task ReadEventsAsync(NodeProcess node, ProcessIdentity process, CancellationToken cancellation)
+    /// <returns>The number of the node's last event.</returns>
+    private async Task<long> ReadEventsAsync(NodeProcess node, ProcessIdentity process, CancellationToken cancellation)
     {
         var known = _positions.GetValueOrDefault(process) ?? new EventPosition(0, "");
         var at = new Uri(node.Spec.Http, $"cluster/local-events?kinds={EventKinds}&after={known.Last}");
@@ -255,6 +264,8 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
             else
                 Requests.Add(line);
         }
+
+        return last;
     }
 
     private void RecordTraffic()
@@ -274,7 +285,7 @@ internal sealed class ClusterRecorder(string folder, TimelineWatch watch) : IDis
         _traffic = traffic;
     }
 
-    private sealed record Answer(MembersView View, IReadOnlyList<LinkRule> Rules, string? Lifecycle);
+    private sealed record Answer(MembersView View, IReadOnlyList<LinkRule> Rules, string? Lifecycle, long LastEvent);
 
     private sealed record EventPosition(long Last, string Process);
 

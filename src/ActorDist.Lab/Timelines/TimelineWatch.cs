@@ -17,6 +17,9 @@ internal sealed class TimelineWatch : IAsyncDisposable
     /// <summary>A node may die with events uncollected, so the shards are listed again after this long without an event.</summary>
     private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(4);
 
+    /// <summary>A listing asks every shard, so an idle cluster is listed only this often.</summary>
+    private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(60);
+
     private readonly Lock _gate = new();
     private readonly Timeline _timeline = new();
     private readonly CancellationTokenSource _stop = new();
@@ -27,6 +30,7 @@ internal sealed class TimelineWatch : IAsyncDisposable
     private readonly AppFeed? _appFeed;
     private DateTimeOffset _lastFaultAt;
     private long _updatedAt;
+    private volatile bool _isListedSinceEvent;
     private NodeProcess? _witness;
     private string _position = "";
     private Task _following = Task.CompletedTask;
@@ -144,6 +148,7 @@ internal sealed class TimelineWatch : IAsyncDisposable
         {
             var candidates = new ClusterHome(_home.Folder).Running.ExceptBy(_avoided, node => node.Name, StringComparer.Ordinal);
             (_witness, view) = await Witness.FindAsync(candidates, cancellation);
+            _isListedSinceEvent = false;
         }
 
         Members = view;
@@ -153,7 +158,8 @@ internal sealed class TimelineWatch : IAsyncDisposable
             return;
         }
 
-        if (_witness is not null && view is not null && (Shards.Count == 0 || Stopwatch.GetElapsedTime(_updatedAt) > QuietTime))
+        var listAfter = _isListedSinceEvent ? IdleTime : QuietTime;
+        if (_witness is not null && view is not null && (Shards.Count == 0 || Stopwatch.GetElapsedTime(_updatedAt) > listAfter))
             await ListAsync(_witness, view, cancellation);
         lock (_gate)
         {
@@ -183,10 +189,13 @@ internal sealed class TimelineWatch : IAsyncDisposable
     private async Task ListAsync(NodeProcess witness, MembersView view, CancellationToken cancellation)
     {
         _updatedAt = Stopwatch.GetTimestamp();
+        _isListedSinceEvent = true;
 
         // List the shards only if all members can answer, because the query would wait seconds for a silent one.
         var canList = view.Unreachable.Count == 0 && _home.Nodes.Except(_home.Running).All(node => view.Member(node.Name) is null);
         var homes = canList && await Witness.ShardsAsync(_home, witness, cancellation) is { } shards ? ShardHomes.Of(shards) : null;
+        if (homes is null)
+            _isListedSinceEvent = false;
         lock (_gate)
         {
             ReadFaults();
@@ -221,6 +230,7 @@ internal sealed class TimelineWatch : IAsyncDisposable
                 if (line is not null && line.Time >= _startedAt)
                 {
                     _updatedAt = Stopwatch.GetTimestamp();
+                    _isListedSinceEvent = false;
                     lock (_gate)
                         _timeline.Add(line);
                 }
