@@ -24,7 +24,7 @@ public sealed class WorkloadCoverageSpec
         ["recipes"] = ["GET /v1/recipes/{kind}", "GET /v1/recipes/{kind}/{name}", "POST /v1/recipes/{kind}/{name}/{operation}"],
         ["long-locks"] = ["POST /v1/recipes/sessions", "POST /v1/recipes/sessions/renew"],
         ["lock"] = ["DELETE /v1/recipes/sessions/{session}"],
-        ["requests"] = ["PUT /v1/requests/{requestId}", $"GET {Group}"],
+        ["requests"] = ["PUT /v1/requests/{requestId}", "GET /v1/requests", "GET /v1/groups", $"GET {Group}"],
         ["groups"] = ["POST /v1.0/{tenant}/groups", $"POST {Policy}/execute", $"GET {Group}/state", $"GET {Group}/explain"],
         ["group-lifecycle"] =
         [
@@ -48,7 +48,7 @@ public sealed class WorkloadCoverageSpec
         ["They are constant."] = ["GET /v1/crdts/types", "GET /v1.0/openapi.json", "GET /v1.0/{tenant}/limits"],
         ["It is a benchmark baseline, and off by default."] = ["GET,PUT /v1/distributed-data/{key}"],
         ["They show the nodes' own records. The workloads check the effects instead."] =
-            ["GET /v1/requests", "GET /v1/groups", "GET /v1/transactions/{name}", $"GET {Group}/history"],
+            ["GET /v1/transactions/{name}", $"GET {Group}/history"],
         ["A document is a text CRDT, which state-crdts covers. Revisions and cursors belong to one node."] = ["GET,POST /v1/documents/*"],
         ["They change neither a group's size nor its choice of servers. OtterBehaviourSpec checks their rules."] =
         [

@@ -29,6 +29,8 @@ internal static class ExecutionDecisions
         if (outcome == GroupOutcome.Done)
             group = group with { Desired = desired, TouchedMs = scale.Stamp.NowMs };
         var isApplied = outcome is GroupOutcome.Done or GroupOutcome.NoChange;
+        if (isApplied)
+            group = group with { Totals = group.Totals.After(scale, group.DirtyVersion + 1) };
         var isLimited = isApplied && desired - from != scale.Change;
         if (!isLimited)
             return Logged(group, scale.Stamp, ActivityKind.ScaleAsked, from, outcome, Guid.Empty);

@@ -67,6 +67,16 @@ public abstract record GroupCommand(CommandStamp Stamp)
     {
         /// <summary>If set, a group with another name answers <see cref="GroupOutcome.NoSuchGroup"/>.</summary>
         internal string? ExpectedName { get; init; }
+
+        /// <summary>The sequence of the request's claim, which the <see cref="RequestLedger"/> fills in. Null without a claim.</summary>
+        internal long? Sequence { get; init; }
+    }
+
+    /// <summary>Completes the group's <see cref="RequestTotals"/> with the sum of the requests in their gap.</summary>
+    internal sealed record FillTotals(CommandStamp Stamp, TotalsGap Gap, long Requests, long Capacity) : GroupCommand(Stamp)
+    {
+        /// <inheritdoc />
+        public override bool IsKeyed => false;
     }
 
     /// <summary>Executes a policy through one of its webhooks.</summary>

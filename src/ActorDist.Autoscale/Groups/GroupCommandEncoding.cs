@@ -11,6 +11,7 @@ internal static class GroupCommandEncoding
     /// <summary>The operations are named after their commands.</summary>
     private static readonly FrozenDictionary<Type, Operation> Operations = typeof(GroupCommand).GetNestedTypes()
         .Append(typeof(GroupCommand.Adopt))
+        .Append(typeof(GroupCommand.FillTotals))
         .ToFrozenDictionary(type => type, type => Enum.Parse<Operation>(type.Name));
 
     private enum Operation : byte
@@ -40,6 +41,7 @@ internal static class GroupCommandEncoding
         Claim,
         Scale,
         Adopt,
+        FillTotals,
     }
 
     /// <summary>Writes a command.</summary>
@@ -54,7 +56,7 @@ internal static class GroupCommandEncoding
         var format = reader.Byte("command format");
         if (format != Format)
             throw new FormatException($"command format {format} is not known; this node reads format {Format}");
-        var operation = reader.OneOf("operation", Operation.Adopt);
+        var operation = reader.OneOf("operation", Operation.FillTotals);
         var command = operation == Operation.Get ? new GroupCommand.Get() : Read(operation, ref reader, encoded);
         reader.End("command");
         return command;
@@ -84,6 +86,11 @@ internal static class GroupCommandEncoding
                 break;
             case GroupCommand.Adopt adopt:
                 writer.Unsigned((ulong)adopt.Servers);
+                break;
+            case GroupCommand.FillTotals fill:
+                writer.Gap(fill.Gap);
+                writer.Unsigned((ulong)fill.Requests);
+                writer.Signed(fill.Capacity);
                 break;
             case GroupCommand.SetLaunch launch:
                 writer.Bytes(launch.Launch.Span);
@@ -183,6 +190,8 @@ internal static class GroupCommandEncoding
             Operation.Configure =>
                 new GroupCommand.Configure(stamp, reader.Configuration(buffer)) { Added = AddedFields.Read(ref reader, encoded) },
             Operation.Adopt => new GroupCommand.Adopt(stamp, reader.Count("servers", GroupLimits.MaxEntities)),
+            Operation.FillTotals =>
+                new GroupCommand.FillTotals(stamp, reader.Gap(), reader.NonNegative("requests"), reader.Signed("capacity")),
             Operation.SetLaunch => new GroupCommand.SetLaunch(stamp, encoded[reader.Bytes("launch", GroupLimits.MaxLaunchBytes)]),
             Operation.AddPolicies => new GroupCommand.AddPolicies(stamp, reader.Drafts(buffer)),
             Operation.PutPolicy => new GroupCommand.PutPolicy(stamp, reader.Id(buffer, "policy"), reader.Draft(buffer)),

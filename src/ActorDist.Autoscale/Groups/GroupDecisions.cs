@@ -30,6 +30,7 @@ internal static class GroupDecisions
         {
             GroupCommand.Configure configure => Bounded(group, Configure(group, configure)),
             GroupCommand.Adopt adopt => Adopt(group, adopt),
+            GroupCommand.FillTotals fill => RequestTotals.Fill(group, fill),
             GroupCommand.SetLaunch launch => Bounded(group, SetLaunch(group, launch)),
             GroupCommand.AddPolicies add => Bounded(group, PolicyDecisions.Add(group, add)),
             GroupCommand.PutPolicy put => Bounded(group, PolicyDecisions.Put(group, put)),

@@ -64,6 +64,8 @@ public sealed record GroupState(GroupConfiguration Configuration, ReadOnlyMemory
 
     internal AddedFields Added { get; init; }
 
+    internal RequestTotals Totals { get; init; }
+
     /// <summary>A copy of the request ledger. Store a changed one with <see cref="With(RequestLedger)"/>.</summary>
     internal RequestLedger Ledger => RequestLedger.Decode(Keys.Ledger);
 

@@ -48,7 +48,7 @@ internal static class GroupStateEncoding
             Added = AddedFields.Read(ref reader, encoded),
         };
         reader.End("group");
-        return group;
+        return group with { Totals = RequestTotalsEncoding.Read(group) };
     }
 
     /// <summary>Writes a group.</summary>
@@ -71,7 +71,7 @@ internal static class GroupStateEncoding
         writer.Bytes(group.Servers.Encoded.Span);
         group.History.WriteTo(ref writer);
         group.Keys.WriteTo(ref writer);
-        group.Added.WriteTo(ref writer);
+        RequestTotalsEncoding.Write(group).WriteTo(ref writer);
     });
 
     /// <summary>The encoded size that counts against <see cref="GroupLimits.MaxDefinitionBytes"/>.</summary>

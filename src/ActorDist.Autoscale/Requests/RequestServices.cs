@@ -39,10 +39,17 @@ internal static class RequestServices
             ? node.Get<RequestExecutor>()
             : new AsynchronousEffectStore(node.Get<RequestExecutor>(), AsynchronousEffectStore.UsualLag, node.Get<TimeProvider>()))
         .AddSingleton(CreateEffectStore)
+        .AddSingleton(CreateCapacities)
         .AddSingleton(CreateGroups);
 
     private static RequestExecutor CreateEffectStore(IServiceProvider node) =>
         new(node.Get<ScalingGroups>().Store, node.Get<IConsensus>(), node.Get<RegisterSettings>(), node.Get<TimeProvider>());
+
+    private static GroupCapacities CreateCapacities(IServiceProvider node)
+    {
+        var groups = node.Get<ScalingGroups>().Store;
+        return new GroupCapacities(groups.Reads, new TotalsBackfill(node.Get<IConsensus>(), node.Get<RequestExecutor>(), groups.Writes));
+    }
 
     private static ScalingGroups CreateGroups(IServiceProvider node)
     {

@@ -110,6 +110,8 @@ internal sealed class UpgradeLoad(Stopwatch clock, ClusterClient client)
             .Select(element => $"{node.Name}: element {element} of the set"));
         var recorded = await node.Client.EffectsAsync(cancellation);
         missing.AddRange(numbers["request"].Select(Request).Except(recorded).Select(request => $"{node.Name}: the record of {request.RequestId}"));
+        if (await new TotalsAudit(Auditor.Audit.Groups(), open: []).RunAsync(node.Client, cancellation) is { } wrongTotals)
+            missing.Add($"{node.Name}: {wrongTotals}");
         return missing;
     }
 

@@ -41,6 +41,7 @@ internal sealed class RequestClients : ISoakWorkload
     private readonly long _clockStarted;
     private readonly ConcurrentQueue<(ScalingRequest Request, TimeSpan At)> _sent = new();
     private bool _isRead;
+    private string? _wrongTotals;
 
     public RequestClients(WorkloadPlace place)
     {
@@ -85,6 +86,9 @@ internal sealed class RequestClients : ISoakWorkload
     public async Task FinishAsync(CancellationToken cancellation)
     {
         await _auditor.FinishAsync(_place.Nodes, _place.Cloud, cancellation);
+        var open = SentByGroup.SelectMany(sent => sent, (_, each) => each.Request)
+            .Where(request => !_flow.Acknowledged.ContainsKey(request.RequestId));
+        _wrongTotals = await new TotalsAudit(_auditor.Audit.Groups(), [.. open]).RunAsync(Node, cancellation);
         _isRead = true;
     }
 
@@ -104,8 +108,12 @@ internal sealed class RequestClients : ISoakWorkload
     });
 
     /// <inheritdoc/>
-    public Task<string?> CheckRestoredAsync(RestorePoint point) => SentByGroup.FirstViolationAsync(
-        sent => WorkloadPlace.EventuallyAsync(() => CompareAsync(sent.Key, sent.Sum(each => each.Request.Change))));
+    public async Task<string?> CheckRestoredAsync(RestorePoint point)
+    {
+        var wrongSize = await SentByGroup.FirstViolationAsync(
+            sent => WorkloadPlace.EventuallyAsync(() => CompareAsync(sent.Key, sent.Sum(each => each.Request.Change))));
+        return wrongSize ?? await new TotalsAudit(_auditor.Audit.Groups(), open: []).RunAsync(Node, CancellationToken.None);
+    }
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
@@ -118,6 +126,16 @@ internal sealed class RequestClients : ISoakWorkload
         yield return _flow.WrongAnswers.FirstOrDefault() is { } wrong
             ? Judgement.Violated("same-answer", "wrong-answer", $"A node gave an impossible reply: {wrong}.", [], size)
             : Judgement.Held("same-answer", "Every answer was about the request that was sent.", size);
+        yield return JudgeTotals(size);
+    }
+
+    private Judgement JudgeTotals(HistorySize size)
+    {
+        if (!_isRead)
+            return Judgement.Undecided("totals", UnknownReason.NothingTested, "The totals of the groups were not read.", size);
+        return _wrongTotals is null
+            ? Judgement.Held("totals", "Each group's totals equal the sum of its requests' records.", size)
+            : Judgement.Violated("totals", "wrong-totals", _wrongTotals, [], size);
     }
 
     /// <summary>

@@ -127,8 +127,8 @@ internal static class NodeJson
     /// <summary>The groups that requests changed.</summary>
     public sealed record GroupsBody(IReadOnlyList<GroupBody> Groups);
 
-    /// <summary>A group's total capacity change and its number of executed requests.</summary>
-    public sealed record GroupBody(string GroupId, long Capacity, int Requests);
+    /// <summary>A group's current name, the sum and the number of its executed requests, and its <c>TENANT/ID</c>.</summary>
+    public sealed record GroupBody(string GroupId, long Capacity, long Requests, string Id);
 
     /// <summary>
     /// The serializer options for responses. Relaxed escaping keeps "+2" readable in a terminal and is safe outside HTML. Types without a

@@ -4,6 +4,7 @@ using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Requests.Records;
+using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
@@ -37,6 +38,9 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
     public double FaultRate { get; set; }
 
     public long VersionFloor { get; set; }
+
+    /// <summary>The share of a group's writes that a node of 7260e2fc proposes. It keeps the stored totals without updating them.</summary>
+    public double UncountedRate { get; set; }
 
     public int Operations { get; private set; }
 
@@ -110,6 +114,9 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         Assert.True(Machines.TryGet(key.Kind, out var machine));
         var before = _registers.GetValueOrDefault(key);
         var transition = machine.Apply(before, body);
+        var changesGroup = machine is ScalingGroupStateMachine && transition.Kind == TransitionKind.Changed;
+        if (changesGroup && UncountedRate > 0 && Random.NextDouble() < UncountedRate)
+            transition = transition with { Content = WithTotalsOf(before, transition.Content) };
         Assert.True(machine.IsRead(body.Span) || transition.Reply.Length <= RegisterState.MaxReplyBytes);
         if (transition.Kind != TransitionKind.Unchanged)
             _registers[key] = new Snapshot(Math.Max(before.Version, VersionFloor) + 1, transition.Kind == TransitionKind.Changed, transition.Content);
@@ -119,6 +126,15 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         if (name is not null)
             _keyed[(key, name)] = (request, outcome);
         return outcome;
+    }
+
+    /// <summary>The totals are the only added field of a group that was never renamed.</summary>
+    private static byte[] WithTotalsOf(Snapshot before, ReadOnlyMemory<byte> content)
+    {
+        var keptLength = before.Exists ? AddedLength(before.Content) : 0;
+        return [.. content.Span[..^AddedLength(content)], .. before.Content.Span[^keptLength..]];
+
+        static int AddedLength(ReadOnlyMemory<byte> group) => GroupStateEncoding.Decode(group).Added.EncodedLength;
     }
 
     private void Observe(RegisterKey key, Snapshot before, Transition transition, ReadOnlyMemory<byte> body, string? name)
@@ -163,6 +179,8 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         public ScalingGroups Groups { get; }
 
         public RequestExecutor Store => field ??= new(_groups, this, Settings, this);
+
+        public GroupCapacities Capacities => new(_groups.Reads, new TotalsBackfill(this, Store, _groups.Writes));
 
         /// <summary>
         /// Acts as 7260e2fc does by default: it records an applied request in <c>request/ID</c>, and leaves the claim as it is.

@@ -1,6 +1,5 @@
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Requests.Records;
-using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;
@@ -74,7 +73,6 @@ public sealed class RegisterEffectStoreSpec
             var second = await store.ListAsync(first.Next!, 2);
             Assert.Equal("c", Assert.Single(second.Effects).RequestId);
             Assert.Null(second.Next);
-            Assert.Equal(new GroupCapacity("web", 3, 3), Assert.Single(await GroupCapacity.SumAsync(store)));
         }
     }
 
@@ -91,7 +89,6 @@ public sealed class RegisterEffectStoreSpec
         Assert.True(write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown, $"{write}");
         Assert.NotNull(write.Error);
         await Assert.ThrowsAsync<QuorumUnavailableException>(() => store.ListAsync("", 10));
-        await Assert.ThrowsAsync<QuorumUnavailableException>(() => GroupCapacity.SumAsync(store));
     }
 
     [Fact]

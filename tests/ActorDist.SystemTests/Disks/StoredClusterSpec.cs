@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Clients;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testing.Release;
 using Xunit;
@@ -75,11 +76,24 @@ public sealed class StoredClusterSpec() : StoredDataTest(nodes: 3)
         var decided = Fact("decidedRequest");
         Assert.Equal(3, await SizeAsync(decided));
         await DoneAsync("GET", $"v1/requests/cut-{decided}");
+        await AssertTotalsMatchSizesAsync();
 
         foreach (var i in Numbers())
         {
             await DoneAsync("PUT", $"v1/requests/cut-{i}", $$"""{"groupId":"cut/g{{i}}","change":2}""");
             Assert.Equal(3, await SizeAsync(i));
+        }
+
+        await AssertTotalsMatchSizesAsync();
+    }
+
+    private async Task AssertTotalsMatchSizesAsync()
+    {
+        var totals = await Home.Nodes[0].Client.GroupsAsync(Cancellation);
+        foreach (var i in Numbers())
+        {
+            var size = await SizeAsync(i);
+            Assert.Contains(new GroupView($"cut/g{i}", Capacity: size, Requests: size == 1 ? 1 : 2), totals);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Numerics;
+using ActorDist.Harness.Clients;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testing.Release;
 using Xunit;
@@ -91,6 +92,7 @@ public abstract class StoredDataTest(int nodes = 1) : ClusterTest(RealCluster.Of
         await Cluster.PbmAsync(node, "autoscale", "submit", "-i", "new", "-g", "shop", "-c", "1");
 
         Assert.Contains("\"desiredCapacity\":16", await ReadAsync(http, "../v1.0/acme/groups/shop/state"), StringComparison.Ordinal);
+        Assert.Contains(new GroupView("acme/shop", Capacity: 14, Requests: 3), await node.Client.GroupsAsync(Cancellation));
         Assert.Contains("""{"milk":"2"}""", await ReadAsync(http, "crdts/lww-map/prices"), StringComparison.Ordinal);
         Assert.Contains("""{"milk":4}""", await ReadAsync(http, "crdts/pncounter-map/stock"), StringComparison.Ordinal);
         Assert.Contains("""{"admins":["ada"]}""", await ReadAsync(http, "crdts/multimap/roles"), StringComparison.Ordinal);

@@ -14,4 +14,7 @@ internal enum AddedField
 
     /// <summary>In a register's state: the history and the call numbers of acknowledged keys. Since cluster version 11.</summary>
     AcknowledgedCalls = 4,
+
+    /// <summary>In a scaling group: the number and the sum of the requests that it has applied.</summary>
+    RequestTotals = 5,
 }

@@ -48,7 +48,7 @@ internal static class RequestRoutes
             });
         routes.MapGet("/v1/groups", GroupsAsync)
             .WithMetadata(new RouteDescription(
-                "requests", "Sums the executed requests of each group.")
+                "requests", "Lists the number and the sum of the requests that each group has applied.")
             { Answer = typeof(NodeJson.GroupsBody) });
     }
 
@@ -125,8 +125,8 @@ internal static class RequestRoutes
     }
 
     private static Task GroupsAsync(HttpContext http) =>
-        WriteReadAsync(http, () => GroupCapacity.SumAsync(Store(http)), groups => new NodeJson.GroupsBody(
-            [.. groups.Select(group => new NodeJson.GroupBody(group.GroupId, group.Capacity, group.Requests))]));
+        WriteReadAsync(http, http.RequestServices.GetRequiredService<GroupCapacities>().ListAsync, groups => new NodeJson.GroupsBody(
+            [.. groups.Select(group => new NodeJson.GroupBody(group.Name, group.Totals.Capacity, group.Totals.Requests, group.Group))]));
 
     /// <summary>Responds with the result of a quorum read, or with 503 if there is no quorum.</summary>
     private static async Task WriteReadAsync<TRead, TBody>(HttpContext http, Func<Task<TRead>> read, Func<TRead, TBody> body)
