@@ -68,7 +68,7 @@ public abstract record GroupCommand(CommandStamp Stamp)
         /// <summary>If set, a group with another name answers <see cref="GroupOutcome.NoSuchGroup"/>.</summary>
         internal string? ExpectedName { get; init; }
 
-        /// <summary>The sequence of the request's claim, which the <see cref="RequestLedger"/> fills in. Null without a claim.</summary>
+        /// <summary>The sequence of the request's claim, which a <see cref="ScaleBatch"/> carries. Null without a claim.</summary>
         internal long? Sequence { get; init; }
     }
 

@@ -23,14 +23,7 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
         reader.Byte("command format");
         var requests = new Request[reader.Count("requests", MaxRequests)];
         for (var i = 0; i < requests.Length; i++)
-        {
-            requests[i] = new Request(
-                reader.Text(body, "request ID"),
-                reader.Fixed64("token"),
-                reader.NonNegative("sequence"),
-                reader.NonNegative("reservation"),
-                new GroupCommand.Scale(reader.Stamp(body), (int)reader.Signed("change")));
-        }
+            requests[i] = ReadRequest(ref reader, body);
 
         var batch = new ScaleBatch(requests, ReadTokens(ref reader, body.Length), ReadTokens(ref reader, body.Length));
         for (var i = 0; i < requests.Length && reader.Position < body.Length; i++)
@@ -111,6 +104,16 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
         foreach (var result in all)
             result.Write(ref writer);
     });
+
+    private static Request ReadRequest(ref SpanReader reader, ReadOnlySpan<byte> body)
+    {
+        var id = reader.Text(body, "request ID");
+        var token = reader.Fixed64("token");
+        var sequence = reader.NonNegative("sequence");
+        var confirms = reader.NonNegative("reservation");
+        var command = new GroupCommand.Scale(reader.Stamp(body), (int)reader.Signed("change")) { Sequence = sequence };
+        return new Request(id, token, sequence, confirms, command);
+    }
 
     private static ulong[] ReadTokens(ref SpanReader reader, int limit)
     {
