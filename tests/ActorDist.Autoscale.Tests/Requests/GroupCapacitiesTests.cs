@@ -36,10 +36,10 @@ public sealed class GroupCapacitiesTests
         Submit("with-tenant", "acme/web", 2);
         Submit("by-id", web, 4);
         _cluster.Run(() => _node.RenameAsync(web, "www"));
-        Submit("renamed", "acme/www", -3);
+        Submit("renamed", "acme/www", -2);
         Submit("slash", "default/a/b", 1);
 
-        Assert.Equal([("acme/www", 4, 4), ("default/a/b", 1, 1)], List());
+        Assert.Equal([("acme/www", 4, 5), ("default/a/b", 1, 1)], List());
     }
 
     [Fact]
