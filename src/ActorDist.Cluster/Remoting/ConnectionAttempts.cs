@@ -16,7 +16,8 @@ internal sealed class ConnectionAttempts(PeerHandshakes handshakes)
     /// <summary>Connects after the pending attempt for this peer has succeeded, or throws that attempt's exception.</summary>
     public Task<AssociationHandle> ConnectAsync(Address peer, Func<Address, Task<AssociationHandle>> connect)
     {
-        var admits = handshakes.BeginOutbound(peer);
+        var replaced = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var admits = handshakes.BeginOutbound(peer, onReplaced: () => replaced.TrySetResult());
         lock (_lock)
         {
             foreach (var finished in _latest.Keys.Where(address => _latest[address].IsCompleted))
@@ -29,7 +30,7 @@ internal sealed class ConnectionAttempts(PeerHandshakes handshakes)
         async Task<AssociationHandle> AfterAsync(Task pending)
         {
             await pending;
-            return HandshakeGate.Guard(await connect(peer), admits);
+            return HandshakeGate.Guard(await connect(peer), admits, replaced.Task);
         }
     }
 

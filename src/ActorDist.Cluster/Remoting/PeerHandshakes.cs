@@ -33,13 +33,15 @@ internal sealed class PeerHandshakes(Func<Address, bool> isIdentified)
     }
 
     /// <summary>Notes an attempt to connect, and returns the decision on the peer's reply.</summary>
-    public Func<Address, ulong, bool> BeginOutbound(Address address)
+    /// <param name="address">The peer.</param>
+    /// <param name="onReplaced">Runs if a later process calls from that address. It runs under a lock, and must not block.</param>
+    public Func<Address, ulong, bool> BeginOutbound(Address address, Action? onReplaced = null)
     {
         lock (_lock)
         {
             var beganAt = ++_clock;
             PeerAt(address).DialledAt = beganAt;
-            return (_, uid) => AdmitsReply(address, uid, beganAt);
+            return (_, uid) => AdmitsReply(address, uid, beganAt, onReplaced);
         }
     }
 
@@ -57,11 +59,13 @@ internal sealed class PeerHandshakes(Func<Address, bool> isIdentified)
             var isDialling = peer.DialledAt > peer.RepliedAt;
             if (isDialling || !isKnownProcess)
                 peer.Callers.Add(uid);
+            if (!isKnownProcess)
+                peer.OnReplaced?.Invoke();
             return true;
         }
     }
 
-    private bool AdmitsReply(Address address, ulong uid, long beganAt)
+    private bool AdmitsReply(Address address, ulong uid, long beganAt, Action? onReplaced)
     {
         lock (_lock)
         {
@@ -69,6 +73,7 @@ internal sealed class PeerHandshakes(Func<Address, bool> isIdentified)
             var hasOtherCaller = peer.Callers.Any(caller => caller != uid);
             peer.Callers.Clear();
             peer.ReplyUid = uid;
+            peer.OnReplaced = onReplaced;
             peer.RepliedAt = ++_clock;
             if (isIdentified(address))
                 return true;
@@ -97,6 +102,9 @@ internal sealed class PeerHandshakes(Func<Address, bool> isIdentified)
         public HashSet<ulong> Callers { get; } = [];
 
         public ulong? ReplyUid { get; set; }
+
+        /// <summary>Belongs to the connection that received <see cref="ReplyUid"/>.</summary>
+        public Action? OnReplaced { get; set; }
 
         public long DialledAt { get; set; }
 

@@ -56,6 +56,22 @@ public sealed class ConnectionAttemptsTests
         Assert.Equal(!isAdmitted, outbound.IsClosed);
     }
 
+    [Fact]
+    public async Task The_connection_to_a_process_is_closed_once_its_successor_calls()
+    {
+        var outbound = new Connection();
+        var guarded = await _attempts.ConnectAsync(Peer, _ => Task.FromResult<AssociationHandle>(outbound));
+        var events = await ReceiveHandshakeAsync(guarded, outbound, uid: 1);
+        var inbound = new Connection();
+
+        await ReceiveHandshakeAsync(_attempts.BeginAccept()(inbound), inbound, uid: 2);
+
+        await Eventually.HoldsAsync(() => events.Count == 2);
+        Assert.IsType<Disassociated>(events[1]);
+        Assert.True(outbound.IsClosed);
+        Assert.False(inbound.IsClosed);
+    }
+
     private static async Task<List<IHandleEvent>> ReceiveHandshakeAsync(AssociationHandle guarded, Connection connection, ulong uid)
     {
         var akka = new Reader();
