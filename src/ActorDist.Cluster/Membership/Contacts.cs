@@ -9,7 +9,11 @@ internal sealed class Contacts
     /// <summary>How long a greeting proves that its link works, in milliseconds.</summary>
     public const long Lifetime = 3_000;
 
+    /// <summary>How long an answer is repeated, in milliseconds. It outlasts Akka's gate after a lost connection.</summary>
+    public const long RepeatFor = 1_000;
+
     private readonly Dictionary<string, (Greeting Greeting, long At)> _latest = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _unconfirmedAt = new(StringComparer.Ordinal);
 
     /// <summary>Why two nodes may not vote together without being members, or null if they may.</summary>
     public static string? Refusal(NodeDescription self, NodeDescription peer)
@@ -28,11 +32,25 @@ internal sealed class Contacts
         var worksBothWays = greeting.IsAnswer || greeting.Reaches.Contains(self.Uid);
         var known = Current(now).Find(each => string.Equals(each.Node.Address, peer.Address, StringComparison.Ordinal))?.Node;
         var isFromEarlierProcess = known?.Incarnation > peer.Incarnation;
-        if (!worksBothWays || isFromEarlierProcess)
+        if (isFromEarlierProcess)
             return false;
+        if (!worksBothWays)
+        {
+            _unconfirmedAt[peer.Address] = now;
+            return false;
+        }
 
+        _unconfirmedAt.Remove(peer.Address);
         _latest[peer.Address] = (greeting, now);
         return known?.Uid != peer.Uid;
+    }
+
+    /// <summary>The addresses of the peers that have just greeted this node, and have not received its answer.</summary>
+    public List<string> Unconfirmed(long now)
+    {
+        foreach (var (address, _) in _unconfirmedAt.Where(each => now - each.Value > RepeatFor))
+            _unconfirmedAt.Remove(address);
+        return [.. _unconfirmedAt.Keys];
     }
 
     /// <summary>Forgets the silent contacts, and returns the latest greeting of each other one.</summary>

@@ -41,6 +41,18 @@ public sealed class ContactsTests
     }
 
     [Fact]
+    public void An_answer_is_due_again_until_the_peer_confirms_it_or_falls_silent()
+    {
+        _contacts.Hear(Own, From(Peer) with { Reaches = [] }, now: 0);
+        Assert.Equal([Peer.Address], _contacts.Unconfirmed(Contacts.RepeatFor));
+        Assert.Empty(_contacts.Unconfirmed(Contacts.RepeatFor + 1));
+
+        _contacts.Hear(Own, From(Peer) with { Reaches = [] }, now: 2_000);
+        _contacts.Hear(Own, From(Peer), now: 2_000);
+        Assert.Empty(_contacts.Unconfirmed(now: 2_000));
+    }
+
+    [Fact]
     public void A_silent_contact_expires()
     {
         _contacts.Hear(Own, From(Peer), now: 0);

@@ -20,6 +20,7 @@ internal sealed class GreetingActor : ReceiveActor, IWithTimers
     private const int EagerRounds = 20, RoundsPerRetry = 6;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan ShortInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
@@ -37,6 +38,7 @@ internal sealed class GreetingActor : ReceiveActor, IWithTimers
         _savedPeers = savedPeers;
         Receive<Tick>(_ => OnTick());
         Receive<Greeting>(OnGreeting);
+        Receive<RepeatAnswers>(_ => OnRepeatAnswers());
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -80,10 +82,25 @@ internal sealed class GreetingActor : ReceiveActor, IWithTimers
         var isNew = _contacts.Hear(self, greeting, Environment.TickCount64);
         PublishContacts();
         ScheduleTick();
+        ScheduleAnswers();
 
         // The first answer is confirmed at once, so that the peer learns that the link works in both directions.
         if (!greeting.IsAnswer || isNew)
             Greet(self, Address.Parse(peer.Address), isAnswer: true);
+    }
+
+    /// <summary>
+    /// The first answers to a restarted peer are lost, because Akka drops all messages for a while after it has lost the old connection.
+    /// Clients may be waiting for that peer's vote.
+    /// </summary>
+    private void OnRepeatAnswers()
+    {
+        if (OwnDescription() is not { } self)
+            return;
+
+        foreach (var peer in _contacts.Unconfirmed(Environment.TickCount64))
+            Greet(self, Address.Parse(peer), isAnswer: true);
+        ScheduleAnswers();
     }
 
     /// <summary>Null until the node's listeners are bound, and its disk belongs to a cluster.</summary>
@@ -115,9 +132,19 @@ internal sealed class GreetingActor : ReceiveActor, IWithTimers
 
     private void ScheduleTick()
     {
+        // The first greeting leaves as soon as the node can describe itself.
+        var isStarting = _rounds == 0 && IsWaitingToBeUp;
         if (!Timers.IsTimerActive(nameof(Tick)))
-            Timers.StartSingleTimer(nameof(Tick), new Tick(), Interval);
+            Timers.StartSingleTimer(nameof(Tick), new Tick(), isStarting ? ShortInterval : Interval);
+    }
+
+    private void ScheduleAnswers()
+    {
+        if (_contacts.Unconfirmed(Environment.TickCount64).Count > 0 && !Timers.IsTimerActive(nameof(RepeatAnswers)))
+            Timers.StartSingleTimer(nameof(RepeatAnswers), new RepeatAnswers(), ShortInterval);
     }
 
     private sealed record Tick : INoSerializationVerificationNeeded;
+
+    private sealed record RepeatAnswers : INoSerializationVerificationNeeded;
 }
