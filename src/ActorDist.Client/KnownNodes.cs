@@ -24,6 +24,7 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
     private volatile Uri[] _avoided = [];
     private volatile Uri[] _validHere = [];
     private volatile string? _clusterId;
+    private volatile TaskCompletionSource _nextRestore = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private TimeSpan _unansweredWait;
     private long _nextRefreshMs = long.MinValue;
 
@@ -37,6 +38,9 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
 
     /// <summary>Whether there is or may soon be a second address.</summary>
     public bool HasChoice => _order.Length + _unproven.Length > 1;
+
+    /// <summary>Completes when the avoidance of any node ends.</summary>
+    public Task NextRestore => _nextRestore.Task;
 
     public bool IsAvoided(Uri node) => Array.IndexOf(_avoided, node) >= 0;
 
@@ -97,6 +101,9 @@ internal sealed class KnownNodes(IReadOnlyList<Uri> given, bool hasToken)
             _avoided = Array.FindAll(_avoided, other => other != node);
             if (!IsAvoided(preferred))
                 StartAt(Array.IndexOf(_order, preferred));
+
+            _nextRestore.SetResult();
+            _nextRestore = new(TaskCreationOptions.RunContinuationsAsynchronously);
         }
     }
 

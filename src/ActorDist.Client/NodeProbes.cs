@@ -89,17 +89,19 @@ internal sealed class NodeProbes(Attempts attempts, KnownNodes nodes)
     }
 
     /// <summary>Joins a node's next check. All its waiting calls share one schedule, so a long queue causes few probes.</summary>
-    /// <returns>Completes after the check, or as soon as the attempt has ended.</returns>
+    /// <returns>Completes after the check, or as soon as the attempt has ended or a hedge may have become possible.</returns>
     public async Task CheckAgainAsync(Uri node, Task attempt)
     {
+        // While no quorum answers, every node is avoided, and the call has no node to hedge to.
+        var news = nodes.IsAvoided(node) ? Task.WhenAny(attempt, nodes.NextRestore) : attempt;
         var previous = LatestCheck(node);
-        await attempt.WaitAsync(TimeUntilCheckAfter(previous)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (attempt.IsCompleted)
+        await news.WaitAsync(TimeUntilCheckAfter(previous)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (news.IsCompleted)
             return;
 
         // If another call has started a check meanwhile, this call adopts that one and its schedule.
         var verdict = LatestCheck(node) is { } latest && latest != previous ? latest.Verdict : CheckAsync(node);
-        await Task.WhenAny(attempt, verdict);
+        await Task.WhenAny(news, verdict);
     }
 
     /// <summary>Completes once the node has passed or failed. Concurrent callers share a probe.</summary>

@@ -195,6 +195,23 @@ public sealed class HedgingSpec : IAsyncLifetime
 
     [SimulatedFact]
     [FullTier]
+    public async Task A_call_on_an_avoided_node_can_hedge_as_soon_as_another_node_is_restored()
+    {
+        var nodes = new KnownNodes(Options.Nodes, hasToken: false);
+        using var attempts = new Attempts(Options, nodes);
+        _first.AnswerAlive = StubNode.StaySilentAsync;
+        nodes.Avoid(_first.Address);
+        nodes.Avoid(_second.Address);
+        var wake = new NodeProbes(attempts, nodes).CheckAgainAsync(_first.Address, new TaskCompletionSource().Task);
+        Assert.False(wake.IsCompleted);
+
+        nodes.Restore(_second.Address);
+
+        await wake.WaitAsync(TimeSpan.FromMilliseconds(50), Cancellation);
+    }
+
+    [SimulatedFact]
+    [FullTier]
     public async Task Calls_that_wait_on_one_node_share_its_probes()
     {
         var mayAnswer = new TaskCompletionSource();
