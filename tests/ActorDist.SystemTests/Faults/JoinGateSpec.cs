@@ -1,3 +1,4 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Processes;
 using Xunit;
@@ -28,5 +29,25 @@ public sealed class JoinGateSpec() : ClusterTest(RealCluster.Of(
             .Any(reason => reason.Contains("must reach every member", StringComparison.Ordinal)));
         var members = (await joining.Client.MembersAsync(Cancellation)).Members;
         Assert.Equal([("n1", false), ("n3", true), ("n4", true)], members.Select(member => (member.Name, member.IsUp)).Order());
+    }
+
+    [SimulatedFact]
+    public async Task A_load_balancer_may_use_a_replica_before_its_join_until_the_members_prove_to_serve_without_it()
+    {
+        var cutOff = Home.Node("n2");
+        await cutOff.StopAsync(ClusterControl.LeaveTimeout, Cancellation);
+        await Cluster.MembersBecomeAsync(Home.Alive, Home.Alive, Cancellation);
+        await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(new LinkFault.Partition(["n2"], ["n3"]), Cancellation);
+
+        cutOff.Start(Home.Spec, Home.Spec.Nodes);
+
+        await Eventually.HoldsAsync(async () => (await AskAsync("true")).IsDone);
+        Assert.Equal(503, (await AskAsync("false")).Status);
+        Assert.Equal(400, (await AskAsync("soon")).Status);
+        await Eventually.HoldsAsync(async () => (await AskAsync("true")).Status == 503);
+        Assert.Equal("awaiting-links", await cutOff.Client.StateAsync(Cancellation));
+
+        Task<Client.Reply> AskAsync(string beforeJoin) => NodeHttp.SendAsync(
+            HttpMethod.Get, new Uri(cutOff.Spec.Http, $"ready?before-join={beforeJoin}"), null, RealCluster.Deadline, Cancellation);
     }
 }

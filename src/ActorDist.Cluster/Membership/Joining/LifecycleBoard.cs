@@ -7,12 +7,20 @@ namespace ActorDist.Cluster.Membership.Joining;
 internal sealed class LifecycleBoard : IExtension
 {
     private volatile LifecycleStatus _status = LifecycleStatus.Starting;
+    private long _enteredAt = Environment.TickCount64;
 
     public LifecycleStatus Status
     {
         get => _status;
-        set => _status = value;
+        set
+        {
+            if (value.State != _status.State)
+                Volatile.Write(ref _enteredAt, Environment.TickCount64);
+            _status = value;
+        }
     }
+
+    public TimeSpan TimeInState => TimeSpan.FromMilliseconds(Environment.TickCount64 - Volatile.Read(ref _enteredAt));
 
     public static LifecycleBoard Get(ActorSystem system) => system.WithExtension<LifecycleBoard, Provider>();
 

@@ -14,6 +14,9 @@ namespace ActorDist.Node.Capabilities.Cluster;
 /// <summary>The liveness, readiness and diagnosis routes.</summary>
 internal static class HealthRoutes
 {
+    /// <summary>Longer than the members take to notice a silent one, after which they stop requiring a link to it.</summary>
+    private static readonly TimeSpan LinkGrace = TimeSpan.FromSeconds(10);
+
     /// <summary>Maps /alive, /ready, /v1/health and /v1/doctor.</summary>
     public static void MapHealthRoutes(this IEndpointRouteBuilder routes)
     {
@@ -24,7 +27,8 @@ internal static class HealthRoutes
             { Answer = typeof(NodeJson.Liveness) });
         routes.MapGet("/ready", ReadyAsync)
             .WithMetadata(new RouteDescription(
-                "cluster", "Returns 200 if the node can serve requests, else 503. The reasons list causes and warnings.")
+                "cluster", "Returns 200 if the node can serve requests, else 503. The reasons list causes and warnings.",
+                RouteInput.Switch("before-join", "Also return 200 from a replica that reaches a quorum while it waits to join."))
             { Answer = typeof(NodeJson.Readiness), OtherAnswers = [(503, typeof(NodeJson.Readiness))] });
         routes.MapGet("/v1/health", RefusedRequestException.Answered<ClusterDoctor>(
                 routes.ServiceProvider,
@@ -93,7 +97,14 @@ internal static class HealthRoutes
 
     private static async Task ReadyAsync(HttpContext http)
     {
-        var reasons = await ReasonsAsync(http.RequestServices);
+        var given = http.Request.Query["before-join"];
+        if (QuerySwitch.Of(given) is not { } beforeJoin)
+        {
+            await NodeJson.WriteErrorAsync(http, StatusCodes.Status400BadRequest, $"before-join must be true or false; it is '{given}'.");
+            return;
+        }
+
+        var reasons = await ReasonsAsync(http.RequestServices, beforeJoin);
         await NodeJson.WriteAsync(
             http,
             reasons.Count == 0 ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable,
@@ -110,11 +121,20 @@ internal static class HealthRoutes
             yield return finding.ToString();
     }
 
+    /// <summary>A node that keeps waiting for a link is not needed, because the members have a majority and can serve CRDTs too.</summary>
+    private static bool MayServeBeforeJoin(LifecycleBoard board) => board.Status.State switch
+    {
+        LifecycleState.Discovering => false,
+        LifecycleState.AwaitingLinks => board.TimeInState < LinkGrace,
+        _ => true,
+    };
+
     /// <summary>
     /// Returns the reasons why the node is not ready. A ready node is Up, its shard region has found the coordinator once, it can read
     /// from a quorum, and all its stores know the replica set. None of that depends on a particular other node.
+    /// With <paramref name="beforeJoin"/>, a replica needs neither its membership nor the coordinator.
     /// </summary>
-    internal static async Task<IReadOnlyList<string>> ReasonsAsync(IServiceProvider services)
+    internal static async Task<IReadOnlyList<string>> ReasonsAsync(IServiceProvider services, bool beforeJoin = false)
     {
         var lifecycle = LifecycleOf(services);
         if (lifecycle.State is LifecycleState.Leaving or LifecycleState.Stopping)
@@ -132,12 +152,13 @@ internal static class HealthRoutes
             return [conflict];
         }
 
-        if (lifecycle.State is not LifecycleState.Member)
+        var mustBeMember = !beforeJoin || !MayServeBeforeJoin(LifecycleBoard.Get(services.GetRequiredService<ActorSystem>()));
+        if (mustBeMember && lifecycle.State is not LifecycleState.Member)
         {
             return [lifecycle.Reason];
         }
 
-        if (await services.GetRequiredService<CoordinatorCheck>().FaultAsync() is { } noCoordinator)
+        if (mustBeMember && await services.GetRequiredService<CoordinatorCheck>().FaultAsync() is { } noCoordinator)
         {
             return [noCoordinator];
         }
