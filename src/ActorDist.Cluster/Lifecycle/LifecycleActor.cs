@@ -118,9 +118,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
             case LifecycleOutput.AbandonJoin:
                 AkkaJoin.Abandon(_cluster);
                 break;
-            case LifecycleOutput.Form:
-                _cluster.Join(_cluster.SelfAddress);
-                break;
             case LifecycleOutput.Leave:
                 _cluster.Leave(_cluster.SelfAddress);
                 break;

@@ -256,18 +256,11 @@ internal sealed class ClusterSearch(
     {
         _hasFormed = true;
         Await(LifecycleState.Joining, "the new cluster to form", logs: false);
-        if (view.PlainMembers.Count == 0)
-        {
-            const string Description = "No running cluster was found, and a majority of the replicas is present. This node re-forms the "
-                + "cluster for the others to join";
-            Attempts.Start(Description, new Form(), view);
-            return;
-        }
 
         // The first address forms a cluster if no other answers. If the first seed is a plain member, that must be the one.
         var isFirstSeedPlain = options.Seeds is [var first, ..] && view.PlainMembers.Contains(first);
         var through = isFirstSeedPlain ? view.PlainMembers : [options.Address, .. view.PlainMembers];
-        Attempts.Start($"The node is rejoining through {string.Join(", ", view.PlainMembers)}", new Join(through), view);
+        Attempts.Start("A majority of the replicas is present, so this node re-forms the cluster", new Join(through), view);
     }
 
     private void Await(LifecycleState state, string awaited, bool logs)

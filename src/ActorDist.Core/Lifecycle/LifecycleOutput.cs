@@ -20,8 +20,6 @@ internal abstract record LifecycleOutput
     /// <summary>Stops a join, which Akka would repeat for ever.</summary>
     public sealed record AbandonJoin : LifecycleOutput;
 
-    public sealed record Form : LifecycleOutput;
-
     public sealed record Leave : LifecycleOutput;
 
     /// <summary>Stops the shards without a hand-off. With <c>AtOnce</c>, the node does not wait until others have seen that.</summary>

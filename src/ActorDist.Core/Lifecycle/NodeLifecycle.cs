@@ -103,7 +103,7 @@ internal sealed class NodeLifecycle
 
         // An actor system that is ending still answers its peers, but must not start a join.
         if (_stopReason is not null)
-            _outputs.RemoveAll(output => output is Join or Form or RepeatJoin);
+            _outputs.RemoveAll(output => output is Join or RepeatJoin);
         return [.. _outputs];
     }
 

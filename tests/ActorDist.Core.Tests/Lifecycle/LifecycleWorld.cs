@@ -135,17 +135,17 @@ internal sealed class LifecycleWorld
             case LifecycleOutput.Send send when !IsCut(node, At(send.To)):
                 _inFlight.Add((At(send.To), At(send.To).Uid, new Reported(node.Key, send.Report)));
                 break;
-            case LifecycleOutput.Join join:
-                node.JoinsThrough = join.Through;
-                break;
             case LifecycleOutput.AbandonJoin:
                 node.JoinsThrough = [];
                 break;
-            case LifecycleOutput.Form:
+            case LifecycleOutput.Join { Through: [var only] } when only == node.Address:
                 Trace?.Invoke($"{node.Name} forms a cluster");
                 if (Nodes.Exists(other => other.Cluster?.Count >= 2))
                     Violation ??= $"{node.Name} formed a cluster beside one with a majority";
                 Admit(node, []);
+                break;
+            case LifecycleOutput.Join join:
+                node.JoinsThrough = join.Through;
                 break;
             case LifecycleOutput.DownSelf:
                 Down(node);
