@@ -39,7 +39,7 @@ internal sealed record NodeViewReader(
         return new NodeView(Environment.TickCount64, replica.Standing, StatusOf(cluster.SelfMember), [.. members.Values])
         {
             IsLoading = replica.IsLoading,
-            Announced = ByDisk(Directory.Nodes),
+            Announced = ByDisk(Directory.Nodes.Where(node => new NodeAddress(node.Address) != AddressOf(cluster.SelfAddress))),
             MemberDisks = ByDisk(Directory.Nodes.Where(node => addresses.Contains(new NodeAddress(node.Address)))).Keys,
             SavedPeers = [.. Peers.Of(cluster.SelfAddress).Select(AddressOf)],
             PlainMembers = [.. Plain.Addresses.Except([cluster.SelfAddress]).Select(AddressOf)],

@@ -70,11 +70,9 @@ internal sealed class ClusterSearch(
             step = Decide(view);
         }
 
-        if (!step.SearchesAlone)
-        {
-            var disks = Together(view).Union(view.Standing.Configuration.Members.Select(member => member.Id));
-            outputs.Add(new SavePeers(view.Announced, Keep: disks.Except([view.Standing.Self.Id]).ToHashSet()));
-        }
+        // Any former peer may lead a node back to its cluster.
+        var needed = Together(view).Union(view.Standing.Configuration.Members.Select(member => member.Id));
+        outputs.Add(new SavePeers(view.Announced, Keep: step.IsSettled ? needed.ToHashSet() : null));
 
         var missing = FindMissing(step, view);
         // Skip a peer that has only just left. If it accepts a connection while stopping and never answers, this node cannot reach its next
@@ -171,7 +169,7 @@ internal sealed class ClusterSearch(
 
         // Be quick during the bootstrap, so that the peers' addresses are saved even if the node is killed right afterwards.
         var isBootstrapping = IsMember(view) && view.Standing.Configuration.Epoch == 0;
-        if (isBootstrapping || step.SearchesAlone || view.Now - _heardAt < Rejoining.Fresh)
+        if (isBootstrapping || step.Says.HasMajority || view.Now - _heardAt < Rejoining.Fresh)
             return ShortestPause;
         return Math.Min(2 * _pause, LongestSearchPause);
     }

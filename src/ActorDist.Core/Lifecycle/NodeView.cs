@@ -14,7 +14,7 @@ internal sealed record NodeView(long Now, Standing Standing, AkkaStatus Status, 
     /// <summary>Whether the replica is still reading its stored state.</summary>
     public bool IsLoading { get; init; }
 
-    /// <summary>The nodes that have announced their disks. Some may be in another Akka cluster.</summary>
+    /// <summary>The other nodes that have announced their disks. Some may be in another Akka cluster.</summary>
     public IReadOnlyDictionary<ReplicaId, NodeAddress> Announced { get; init; } = new Dictionary<ReplicaId, NodeAddress>();
 
     /// <summary>The disks that members have announced.</summary>

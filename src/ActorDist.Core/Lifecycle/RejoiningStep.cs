@@ -20,10 +20,4 @@ internal sealed record RejoiningStep(Whereabouts Says)
 
     /// <summary>Whether this node is in the Akka cluster that has a majority of the replicas.</summary>
     public bool IsSettled => Says is { IsMember: true, HasMajority: true };
-
-    /// <summary>
-    /// Whether this node is the only replica and has not joined yet. It must keep its remembered peers and ask them often, because no
-    /// other replica can lead it to them.
-    /// </summary>
-    internal bool SearchesAlone => Says is { IsMember: false, HasMajority: true, Standing.Configuration.Members.Length: 1 };
 }

@@ -165,6 +165,19 @@ public sealed class NodeLifecycleTests
     }
 
     [Fact]
+    public void The_only_replica_keeps_its_peers_and_asks_them_often_until_it_is_a_member()
+    {
+        _view = _view with { Standing = new Standing(Disks[0], "cluster", Configuration.Stable(1, Disks[..1])) };
+
+        var waiting = Run(2_000);
+        Assert.Equal(4, waiting.OfType<Send>().Count());
+        Assert.All(waiting.OfType<SavePeers>(), save => Assert.Null(save.Keep));
+
+        Become(AkkaStatus.Up);
+        Assert.Equal([Disks[0].Id], Assert.Single(Run(500).OfType<SavePeers>()).Keep);
+    }
+
+    [Fact]
     public void A_crashed_cluster_daemon_is_no_reason_to_return()
     {
         Become(AkkaStatus.Up, Second);

@@ -48,23 +48,6 @@ public sealed class RejoiningTests
         Assert.Equal(forms, rejoining.Look(self, isMember: false, [], now).Begin);
     }
 
-    [Theory]
-    [InlineData(0, 1, false, true)]
-    [InlineData(0, 1, true, false)]
-    [InlineData(1, 1, false, false)]
-    [InlineData(0, 3, false, false)]
-    public void The_only_replica_searches_alone_until_it_is_a_member(int disk, int replicas, bool isMember, bool searchesAlone)
-    {
-        var configuration = Configuration.Stable(1, Disks[..replicas]);
-        var peer = new Standing(Disks[2], Cluster, configuration);
-        var rejoining = new Rejoining();
-        rejoining.Hear(new Whereabouts(peer, IsMember: false, HasMajority: false, Follows: null), 0);
-
-        var step = rejoining.Look(new Standing(Disks[disk], Cluster, configuration), isMember, [], 0);
-
-        Assert.Equal(searchesAlone, step.SearchesAlone);
-    }
-
     [Fact]
     public void A_majority_waits_for_the_other_replicas_and_old_reports_expire()
     {
