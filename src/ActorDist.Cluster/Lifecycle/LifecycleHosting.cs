@@ -47,12 +47,7 @@ internal static class LifecycleHosting
             if (!plan.IsEmbedded)
                 SaveMarksWhenDowned(CoordinatedShutdown.Get(system), engine);
 
-            (Standing, bool) ReadReplica()
-            {
-                var replica = engine.Replica;
-                var standing = new Standing(options.Node, engine.Cluster, replica?.Configuration ?? Configuration.None);
-                return (standing, replica is null && standing.Cluster is not null);
-            }
+            Standing ReadReplica() => new(options.Node, engine.Cluster, engine.Replica?.Configuration ?? Configuration.None);
         });
 
     internal static void Start(ActorSystem system, JoinPlan plan, NodeViewReader reader, Action<Exception> endNode)

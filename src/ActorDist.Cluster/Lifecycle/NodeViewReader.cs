@@ -15,9 +15,8 @@ namespace ActorDist.Cluster.Lifecycle;
 /// <param name="Directory">The members' disks.</param>
 /// <param name="Peers">The peers' last known addresses.</param>
 /// <param name="Plain">The members that do not run ActorDist.</param>
-/// <param name="ReadReplica">Returns the replica's state, and whether it is still loading that.</param>
-internal sealed record NodeViewReader(
-    NodeDirectory Directory, PeersFile Peers, PlainMembers Plain, Func<(Standing Standing, bool IsLoading)> ReadReplica)
+/// <param name="ReadReplica">Returns the replica's state.</param>
+internal sealed record NodeViewReader(NodeDirectory Directory, PeersFile Peers, PlainMembers Plain, Func<Standing> ReadReplica)
 {
     public static NodeAddress AddressOf(Address address) => new(address.ToString());
 
@@ -26,7 +25,6 @@ internal sealed record NodeViewReader(
     public NodeView Read(Akka.Cluster.Cluster cluster)
     {
         var state = cluster.State;
-        var replica = ReadReplica();
         var members = state.Members.ToDictionary(member => member.UniqueAddress, member => Describe(member) with
         {
             IsHeard = cluster.FailureDetector.IsAvailable(member.Address),
@@ -36,9 +34,8 @@ internal sealed record NodeViewReader(
 
         // A replica serves while it is still joining, so it can complete the majority.
         var heard = members.Where(member => member.Value is { IsStaying: true, IsHeard: true }).Select(member => member.Key);
-        return new NodeView(Environment.TickCount64, replica.Standing, StatusOf(cluster.SelfMember), [.. members.Values])
+        return new NodeView(Environment.TickCount64, ReadReplica(), StatusOf(cluster.SelfMember), [.. members.Values])
         {
-            IsLoading = replica.IsLoading,
             Announced = ByDisk(Directory.Nodes.Where(node => new NodeAddress(node.Address) != AddressOf(cluster.SelfAddress))),
             MemberDisks = ByDisk(Directory.Nodes.Where(node => addresses.Contains(new NodeAddress(node.Address)))).Keys,
             SavedPeers = [.. Peers.Of(cluster.SelfAddress).Select(AddressOf)],

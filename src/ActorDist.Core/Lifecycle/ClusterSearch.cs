@@ -55,12 +55,6 @@ internal sealed class ClusterSearch(
     /// <summary>Sends a round of reports, and plans the next one.</summary>
     public void Step(NodeView view)
     {
-        if (view.IsLoading)
-        {
-            DueAt = view.Now + Moment;
-            return;
-        }
-
         _rejoining.HasSilentPeers = Known(view, isSettled: false).Except(view.PlainMembers).Except(_addresses.Values).Any();
         var step = Decide(view);
         if (step.Begin)
@@ -167,9 +161,9 @@ internal sealed class ClusterSearch(
         if (step.IsSettled)
             return missesSamePeers ? Math.Min(2 * _pause, LongestSettledPause) : SettledPause;
 
-        // Be quick during the bootstrap, so that the peers' addresses are saved even if the node is killed right afterwards.
-        var isBootstrapping = IsMember(view) && view.Standing.Configuration.Epoch == 0;
-        if (isBootstrapping || step.Says.HasMajority || view.Now - _heardAt < Rejoining.Fresh)
+        // Be quick while the replica loads. Also be quick during the bootstrap, so that the peers' addresses are saved before a crash.
+        var expectsReplicas = view.Standing.Configuration.Epoch == 0 && (IsMember(view) || options.HasData);
+        if (expectsReplicas || step.Says.HasMajority || view.Now - _heardAt < Rejoining.Fresh)
             return ShortestPause;
         return Math.Min(2 * _pause, LongestSearchPause);
     }

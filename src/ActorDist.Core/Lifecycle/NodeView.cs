@@ -6,14 +6,11 @@ namespace ActorDist.Core.Lifecycle;
 
 /// <summary>What the node knows when an input arrives.</summary>
 /// <param name="Now">Milliseconds on a monotonic clock.</param>
-/// <param name="Standing">The node's durable state.</param>
+/// <param name="Standing">The node's durable state. It has no replica set until the replica has loaded that.</param>
 /// <param name="Status">Its own member status.</param>
 /// <param name="Members">The members in its gossip, including itself.</param>
 internal sealed record NodeView(long Now, Standing Standing, AkkaStatus Status, IReadOnlyList<SeenMember> Members)
 {
-    /// <summary>Whether the replica is still reading its stored state.</summary>
-    public bool IsLoading { get; init; }
-
     /// <summary>The other nodes that have announced their disks. Some may be in another Akka cluster.</summary>
     public IReadOnlyDictionary<ReplicaId, NodeAddress> Announced { get; init; } = new Dictionary<ReplicaId, NodeAddress>();
 

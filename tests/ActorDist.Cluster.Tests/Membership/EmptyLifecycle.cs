@@ -17,7 +17,7 @@ internal static class EmptyLifecycle
         var self = new Member(new ReplicaId(0, (ulong)Random.Shared.NextInt64()), "n1");
         var standing = new Standing(self, Cluster: null, Configuration.None);
         var peers = PeersFile.Load(folder.FullName);
-        var reader = new NodeViewReader(new NodeDirectory(), peers, new PlainMembers(folder.FullName), () => (standing, false));
+        var reader = new NodeViewReader(new NodeDirectory(), peers, new PlainMembers(folder.FullName), () => standing);
         LifecycleHosting.Start(system, plan, reader, endNode ?? (_ => { }));
     }
 }
