@@ -56,13 +56,10 @@ internal sealed class ClusterSearch(
     public void Step(NodeView view)
     {
         _rejoining.HasSilentPeers = Known(view, isSettled: false).Except(view.PlainMembers).Except(_addresses.Values).Any();
+
+        // Act first, so that the reports show a node that has formed a cluster as a member.
+        Follow(Decide(view), view);
         var step = Decide(view);
-        if (step.Begin)
-        {
-            // Form the cluster first, so that the reports show this node as a member.
-            Follow(step, view);
-            step = Decide(view);
-        }
 
         // Any former peer may lead a node back to its cluster.
         var needed = Together(view).Union(view.Standing.Configuration.Members.Select(member => member.Id));
@@ -81,7 +78,6 @@ internal sealed class ClusterSearch(
         _missing = missing;
         DueAt = view.Now + _pause;
         NoteOtherClusters(view);
-        Follow(step, view);
     }
 
     public void Hear(MemberKey sender, PeerReport report, NodeView view)
