@@ -198,13 +198,8 @@ internal sealed class Rejoining
         if (members.OrderByDescending(other => other.HasMajority).ThenBy(other => other.Standing.Self.Id).FirstOrDefault() is { } running)
             return step with { Join = running.Standing.Self.Id };
 
-        // The only replica needs no support, so it would form a new cluster before the running members could answer.
-        var isOnlyReplica = isSupported && configuration.Members.Length == 1;
-        if (isOnlyReplica && HasSilentPeers && now - _supportedSince < Settle)
-            return step with { Waits = "its peers to answer, because they may still be running" };
-
-        // A replica that does not support this node may be about to win its supporters over. Both would then form a cluster.
-        var isUnanimous = configuration.Members.All(member => supporters.Contains(member.Id));
+        // A replica that does not support this node may be about to win its supporters over, and a silent peer may be a member.
+        var isUnanimous = !HasSilentPeers && configuration.Members.All(member => supporters.Contains(member.Id));
         if (isSupported && (isUnanimous || now - _supportedSince >= Settle))
             return step with { Begin = true };
         if (candidate is not null)

@@ -80,6 +80,9 @@ public sealed class RejoiningTests
 
         rejoining.Hear(Waits(2, follows: 1), 1);
         Assert.True(rejoining.Look(Knows(1), isMember: false, [], 1).Begin);
+
+        rejoining.HasSilentPeers = true;
+        Assert.False(rejoining.Look(Knows(1), isMember: false, [], 1).Begin);
     }
 
     [Fact]
