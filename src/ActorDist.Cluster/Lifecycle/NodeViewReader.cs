@@ -2,7 +2,6 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Cluster.Replicas;
-using ActorDist.Core.Consensus;
 using ActorDist.Core.Consensus.Bootstrap;
 using ActorDist.Core.Lifecycle;
 using Akka.Actor;
@@ -30,23 +29,19 @@ internal sealed record NodeViewReader(NodeDirectory Directory, PeersFile Peers, 
             IsHeard = cluster.FailureDetector.IsAvailable(member.Address),
             RunsActorDist = cluster.IsParticipant(member, Directory),
         });
-        var addresses = members.Values.Select(member => member.Address).ToHashSet();
+        var others = Directory.Nodes.Where(node => new NodeAddress(node.Address) != AddressOf(cluster.SelfAddress));
 
         // A replica serves while it is still joining, so it can complete the majority.
         var heard = members.Where(member => member.Value is { IsStaying: true, IsHeard: true }).Select(member => member.Key);
         return new NodeView(Environment.TickCount64, ReadReplica(), StatusOf(cluster.SelfMember), [.. members.Values])
         {
-            Announced = ByDisk(Directory.Nodes.Where(node => new NodeAddress(node.Address) != AddressOf(cluster.SelfAddress))),
-            MemberDisks = ByDisk(Directory.Nodes.Where(node => addresses.Contains(new NodeAddress(node.Address)))).Keys,
+            Announced = ReplicaNodes.ByDisk(others).ToDictionary(node => node.Key, node => new NodeAddress(node.Value.Address)),
             SavedPeers = [.. Peers.Of(cluster.SelfAddress).Select(AddressOf)],
             PlainMembers = [.. Plain.Addresses.Except([cluster.SelfAddress]).Select(AddressOf)],
             HearsMajority = ReplicaMembership.Get(cluster.System).Current?.IsMajority(heard) is true,
             IsIgnored = IsIgnored(cluster, state),
         };
     }
-
-    private static Dictionary<ReplicaId, NodeAddress> ByDisk(IEnumerable<NodeDescription> nodes) =>
-        ReplicaNodes.ByDisk(nodes).ToDictionary(node => node.Key, node => new NodeAddress(node.Value.Address));
 
     private static AkkaStatus StatusOf(Member member) => member.Status switch
     {

@@ -125,8 +125,11 @@ internal sealed class ClusterSearch(
     private RejoiningStep Decide(NodeView view) => _rejoining.Look(view.Standing, IsMember(view), Together(view), view.Now);
 
     /// <summary>The disks in this node's Akka cluster. A member may have reported before it has announced its disk.</summary>
-    private HashSet<ReplicaId> Together(NodeView view) =>
-        IsMember(view) ? [.. view.MemberDisks, .. _addresses.Keys.Where(disk => view.MemberAt(_addresses[disk]) is not null)] : [];
+    private HashSet<ReplicaId> Together(NodeView view)
+    {
+        var peers = view.Announced.Concat(_addresses).Where(peer => view.MemberAt(peer.Value) is not null).Select(peer => peer.Key);
+        return IsMember(view) ? [view.Standing.Self.Id, .. peers] : [];
+    }
 
     /// <summary>A member with a majority needs no seeds. A node in no cluster adds the members that joined while it was away.</summary>
     private IEnumerable<NodeAddress> Known(NodeView view, bool isSettled)

@@ -14,9 +14,6 @@ internal sealed record NodeView(long Now, Standing Standing, AkkaStatus Status, 
     /// <summary>The other nodes that have announced their disks. Some may be in another Akka cluster.</summary>
     public IReadOnlyDictionary<ReplicaId, NodeAddress> Announced { get; init; } = new Dictionary<ReplicaId, NodeAddress>();
 
-    /// <summary>The disks that members have announced.</summary>
-    public IReadOnlyCollection<ReplicaId> MemberDisks { get; init; } = [];
-
     public IReadOnlyList<NodeAddress> SavedPeers { get; init; } = [];
 
     /// <summary>The saved addresses of the other members that do not run ActorDist.</summary>

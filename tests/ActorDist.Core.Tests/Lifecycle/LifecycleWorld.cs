@@ -122,7 +122,7 @@ internal sealed class LifecycleWorld
         var seen = members.ConvertAll(member => new SeenMember(member.Key, member.Status, IsHeard: !IsCutFor(DetectedAfter, node, member)));
         return new NodeView(Now, new Standing(node.Replica, "cluster", _replicas), node.Status, seen)
         {
-            MemberDisks = members.ConvertAll(member => member.Replica.Id),
+            Announced = members.Where(member => member != node).ToDictionary(member => member.Replica.Id, member => member.Address),
             SavedPeers = [.. Nodes.Where(peer => peer != node).Select(peer => peer.Address)],
             HearsMajority = seen.Count(member => member.IsHeard) >= 2,
         };
