@@ -169,7 +169,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         _log.Info("The node is still joining, so it repeats its request to {Member}", member.Text);
         var daemon = Context.ActorSelection($"{member.Text}{AkkaPaths.ClusterDaemon}");
         if (AkkaInternals.Check("Repeating a join", () => daemon.Tell(AkkaJoin.RequestOf(_cluster), ActorRefs.NoSender)) is { } error)
-            _log.Warning("{Error} Until then, the node restarts if no member has learned of its join", error);
+            _log.Warning("{Error} Until then, restart this node if it stays Joining", error);
     }
 
     private sealed record HurryShutdown;

@@ -28,6 +28,7 @@ internal sealed record NodeViewReader(NodeDirectory Directory, PeersFile Peers, 
         {
             IsHeard = cluster.FailureDetector.IsAvailable(member.Address),
             RunsActorDist = cluster.IsParticipant(member, Directory),
+            HasSeen = state.SeenBy.Contains(member.Address),
         });
         var others = Directory.Nodes.Where(node => new NodeAddress(node.Address) != AddressOf(cluster.SelfAddress));
 
@@ -39,7 +40,6 @@ internal sealed record NodeViewReader(NodeDirectory Directory, PeersFile Peers, 
             SavedPeers = [.. Peers.Of(cluster.SelfAddress).Select(AddressOf)],
             PlainMembers = [.. Plain.Addresses.Except([cluster.SelfAddress]).Select(AddressOf)],
             HearsMajority = ReplicaMembership.Get(cluster.System).Current?.IsMajority(heard) is true,
-            IsIgnored = IsIgnored(cluster, state),
         };
     }
 
@@ -52,13 +52,4 @@ internal sealed record NodeViewReader(NodeDirectory Directory, PeersFile Peers, 
         MemberStatus.Down => AkkaStatus.Down,
         _ => AkkaStatus.Removed,
     };
-
-    private static bool IsIgnored(Akka.Cluster.Cluster cluster, ClusterEvent.CurrentClusterState state)
-    {
-        var detector = cluster.FailureDetector;
-        var answering = state.Members.Where(member => member.Status is MemberStatus.Up).Select(member => member.Address)
-            .Where(address => detector.IsMonitoring(address) && detector.IsAvailable(address)).ToList();
-        var isJoining = cluster.SelfMember.Status is MemberStatus.Joining or MemberStatus.WeaklyUp;
-        return isJoining && answering.Count > 0 && !state.SeenBy.Overlaps(answering);
-    }
 }

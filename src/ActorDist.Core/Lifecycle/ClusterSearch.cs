@@ -41,7 +41,7 @@ internal sealed class ClusterSearch(
     /// <summary>Akka reports a new cluster later, and the node must not join another one meanwhile.</summary>
     private bool _hasFormed;
 
-    public JoinAttempts Attempts { get; } = new(options.Address, outputs);
+    public JoinAttempts Attempts { get; } = new(options, outputs);
 
     public long DueAt { get; private set; } = startedAt;
 
@@ -87,12 +87,15 @@ internal sealed class ClusterSearch(
         _addresses[disk] = peer;
         _reports[peer] = report;
         if (!report.WantsAnswer)
+        {
             _answeredAt[peer] = view.Now;
+            Attempts.RepeatIfOverdue(sender, view);
+        }
+
         if (report.MustReach.Count > 0 && view.Members.Count == 0)
             _servingHeardAt = view.Now;
         if (seeds.Seeds.Contains(peer))
             _rejoining.AddSeed(disk);
-        Attempts.RepeatIfOverdue(sender, view);
 
         var isNews = _rejoining.Hear(report.Whereabouts, view.Now);
         var step = Decide(view);

@@ -7,12 +7,11 @@ namespace ActorDist.Core.Lifecycle;
 /// The part of <see cref="NodeLifecycle"/> that gives each attempt to rejoin time to succeed, and then repeats or abandons it. If the
 /// member that admitted the node crashes before it gossips, the others ignore the node. So a node that stays Joining asks them too.
 /// </summary>
-internal sealed class JoinAttempts(NodeAddress self, List<LifecycleOutput> outputs)
+internal sealed class JoinAttempts(LifecycleOptions options, List<LifecycleOutput> outputs)
 {
     private const long Timeout = 5_000;
     private const long UsualJoinTime = 2_000;
 
-    private readonly HashSet<MemberKey> _repeatedTo = [];
     private string? _description;
     private long? _startedAt;
     private long? _askedAt;
@@ -45,25 +44,26 @@ internal sealed class JoinAttempts(NodeAddress self, List<LifecycleOutput> outpu
     /// <summary>Asks the members for a report, which shows the process that now runs at their address.</summary>
     public void AskMembersIfOverdue(NodeView view)
     {
+        // Akka alone decides about an application's first join.
+        if (view.IsJoining && !options.IsEmbedded)
+            _startedAt ??= view.Now;
         if (!IsOverdue(view) || view.Now - _askedAt < UsualJoinTime)
             return;
 
         _askedAt = view.Now;
-        _repeatedTo.Clear();
-        var others = view.Members.Where(member => member is { IsStaying: true, IsHeard: true } && member.Address != self);
-        outputs.AddRange(others.Select(member => new Identify(member.Address)));
+        var unaware = view.Members.Where(member => member is { IsStaying: true, IsHeard: true, HasSeen: false });
+        outputs.AddRange(unaware.Where(member => member.Address != options.Address).Select(member => new Identify(member.Address)));
     }
 
     /// <summary>
-    /// Repeats the join to a process that has just reported, once per round. It must be a member: a later process at that address may be in
-    /// another cluster. It must also be staying: a removed member may have admitted this node and downed the others in its gossip.
+    /// Repeats the join to a process that has just answered. It must be a member: a later process at that address may be in another
+    /// cluster. It must also be staying: a removed member may have admitted this node and downed the others in its gossip.
     /// </summary>
     public void RepeatIfOverdue(MemberKey sender, NodeView view)
     {
-        var isStayingMember = view.Members.Any(member => member.Key == sender && member.IsStaying);
-        if (IsOverdue(view) && isStayingMember && _repeatedTo.Add(sender))
+        if (IsOverdue(view) && view.Members.Any(member => member.Key == sender && member.IsStaying))
             outputs.Add(new RepeatJoin(new NodeAddress(sender.Address)));
     }
 
-    private bool IsOverdue(NodeView view) => view.Status is AkkaStatus.Joining && view.Now - _startedAt >= UsualJoinTime;
+    private bool IsOverdue(NodeView view) => view.IsJoining && view.Now - _startedAt >= UsualJoinTime;
 }

@@ -11,9 +11,6 @@ internal sealed class NodeLifecycle
 {
     private const long CheckInterval = 500;
 
-    /// <summary>Gossip normally arrives long before this. Checks are counted, not time, so that a pause does not use them up.</summary>
-    private const int MaxIgnoredChecks = 60;
-
     private readonly List<LifecycleOutput> _outputs = [];
 
     /// <summary>The peers that have quarantined this node, with their UIDs as members. Akka may never report that again.</summary>
@@ -24,7 +21,6 @@ internal sealed class NodeLifecycle
     private readonly ClusterSearch _search;
     private AkkaStatus _own = AkkaStatus.Removed;
     private long? _checkAt;
-    private int _ignoredChecks;
     private string? _stopReason;
     private bool _knowsMembers;
     private bool _isDowned;
@@ -122,9 +118,6 @@ internal sealed class NodeLifecycle
     private void Check(NodeView view)
     {
         _search.Attempts.AskMembersIfOverdue(view);
-        _ignoredChecks = view.IsIgnored ? _ignoredChecks + 1 : 0;
-        if (_ignoredChecks >= MaxIgnoredChecks)
-            FailJoin("the members that it reaches never learned of its join");
 
         // If a later process at the same address has joined, the quarantine has ended with the old one.
         foreach (var (peer, _) in _quarantining.Where(each => view.MemberAt(each.Key) is { } member && member.Key.Uid != each.Value))

@@ -22,8 +22,7 @@ internal sealed record NodeView(long Now, Standing Standing, AkkaStatus Status, 
     /// <summary>Whether the staying members that it hears include a majority of the replicas.</summary>
     public bool HearsMajority { get; init; }
 
-    /// <summary>Whether the node is joining, and members answer its heartbeats but not its gossip.</summary>
-    public bool IsIgnored { get; init; }
+    public bool IsJoining => Status is AkkaStatus.Joining or AkkaStatus.WeaklyUp;
 
     public SeenMember? MemberAt(NodeAddress address) => Members.FirstOrDefault(member => member.Address == address);
 }
@@ -37,8 +36,8 @@ internal readonly record struct NodeAddress(string Text)
 /// <summary>Akka's member statuses. Leaving includes Exiting, and a node in no cluster is Removed.</summary>
 internal enum AkkaStatus { Removed, Joining, WeaklyUp, Up, Leaving, Down }
 
-/// <summary>A member in this node's gossip. It is heard unless the local failure detector suspects it.</summary>
-internal sealed record SeenMember(MemberKey Key, AkkaStatus Status, bool IsHeard = true, bool RunsActorDist = true)
+/// <summary>A member in this node's gossip, which it may have seen. It is heard unless the local failure detector suspects it.</summary>
+internal sealed record SeenMember(MemberKey Key, AkkaStatus Status, bool IsHeard = true, bool RunsActorDist = true, bool HasSeen = false)
 {
     public NodeAddress Address => new(Key.Address);
 

@@ -54,17 +54,27 @@ public sealed class NodeLifecycleTests
     }
 
     [Fact]
-    public void A_node_restarts_after_30_seconds_in_which_the_members_ignore_it()
+    public void A_new_node_repeats_its_join_to_the_members_that_have_not_seen_its_gossip()
     {
-        Become(AkkaStatus.Joining, Second);
-        _view = _view with { IsIgnored = true };
+        _lifecycle = new(Options with { HasData = false }, now: 0);
+        Become(AkkaStatus.WeaklyUp, Second);
+        _view = _view with { Members = [.. _view.Members, new(Third, AkkaStatus.Up, HasSeen: true)] };
 
-        Assert.Empty(Run(29_500).OfType<Restart>());
-        Assert.Single(Run(500).OfType<Restart>());
+        Assert.Equal([new Identify(N2)], Run(2_500).OfType<Identify>());
+        Assert.Equal([new RepeatJoin(N2)], Handle(ReportOfMember(Second, disk: 1)).OfType<RepeatJoin>());
     }
 
     [Fact]
-    public void An_overdue_join_is_repeated_once_per_round_and_only_to_staying_members()
+    public void An_embedded_node_leaves_its_first_join_to_Akka()
+    {
+        _lifecycle = new(Options with { IsEmbedded = true }, now: 0);
+        Become(AkkaStatus.Joining, Second);
+
+        Assert.Empty(Run(10_000).OfType<Identify>());
+    }
+
+    [Fact]
+    public void An_overdue_join_is_repeated_once_per_answer_and_only_to_staying_members()
     {
         Handle(ReportOfMember(Second, disk: 1));
         Assert.Single(Run(100).OfType<Join>());
@@ -77,7 +87,7 @@ public sealed class NodeLifecycleTests
         Assert.Empty(Repeats(Second with { Uid = 23 }, disk: 1));
         Assert.Empty(Repeats(Third, disk: 2));
         Assert.Equal([new RepeatJoin(N2)], Repeats(Second, disk: 1));
-        Assert.Empty(Repeats(Second, disk: 1));
+        Assert.Empty(Handle(ReportOfMember(Second, disk: 1, wantsAnswer: true)).OfType<RepeatJoin>());
 
         Assert.Single(Run(2_000).OfType<Identify>());
         Assert.Single(Repeats(Second, disk: 1));
@@ -198,9 +208,9 @@ public sealed class NodeLifecycleTests
 
     private static Standing StandingOf(int disk) => new(Disks[disk], "cluster", Configuration.Stable(1, Disks));
 
-    private static Reported ReportOfMember(MemberKey from, int disk) => new(
+    private static Reported ReportOfMember(MemberKey from, int disk, bool wantsAnswer = false) => new(
         from,
-        new PeerReport(new Whereabouts(StandingOf(disk), IsMember: true, HasMajority: true, Follows: null), WantsAnswer: false, [N2]));
+        new PeerReport(new Whereabouts(StandingOf(disk), IsMember: true, HasMajority: true, Follows: null), wantsAnswer, [N2]));
 
     private IReadOnlyList<LifecycleOutput> Handle(LifecycleInput input) => _lifecycle.Handle(input, _view);
 
