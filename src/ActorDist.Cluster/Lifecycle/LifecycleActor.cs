@@ -88,11 +88,21 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
     {
         var view = _reader.Read(_cluster);
         var outputs = _lifecycle.Handle(input, view);
-        LifecycleBoard.Get(Context.System).Status = _lifecycle.Status;
+        Show(_lifecycle.Status);
         foreach (var output in outputs)
             CarryOut(output);
         if (_lifecycle.WakeAt is { } at)
             Timers.StartSingleTimer(nameof(Tick), new Tick(), TimeSpan.FromMilliseconds(Math.Max(0, at - view.Now)));
+    }
+
+    private void Show(LifecycleStatus status)
+    {
+        var board = LifecycleBoard.Get(Context.System);
+        if (!string.Equals(status.Reason, board.Status.Reason, StringComparison.Ordinal))
+            _log.Info("{Reason}", status.Reason);
+        if (status.Conflict is not null && board.Status.Conflict is null)
+            _log.Error("{Conflict}", status.Conflict);
+        board.Status = status;
     }
 
     private void CarryOut(LifecycleOutput output)
@@ -134,9 +144,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
                 break;
             case LifecycleOutput.SavePeers save:
                 _saver.Tell(save);
-                break;
-            case LifecycleOutput.Log log:
-                _log.Log(log.IsError ? LogLevel.ErrorLevel : LogLevel.InfoLevel, cause: null, "{0}", log.Text);
                 break;
         }
     }

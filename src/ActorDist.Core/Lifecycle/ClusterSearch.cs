@@ -20,7 +20,7 @@ internal sealed class ClusterSearch(
     /// <summary>The pauses of a member with a majority. They grow longer, because repairing a replica may take days.</summary>
     private const long SettledPause = 5_000, LongestSettledPause = 60_000;
 
-    /// <summary>The time before the node logs a missing link, or joins through members that do not run ActorDist.</summary>
+    /// <summary>The time before the node joins through members that do not run ActorDist.</summary>
     private const long StartupGrace = 5_000;
 
     /// <summary>How long an answer counts as proof of a working link.</summary>
@@ -36,7 +36,6 @@ internal sealed class ClusterSearch(
     private long _pause = ShortestPause;
     private long? _heardAt;
     private long? _servingHeardAt;
-    private string? _loggedWait;
 
     /// <summary>Akka reports a new cluster later, and the node must not join another one meanwhile.</summary>
     private bool _hasFormed;
@@ -211,13 +210,13 @@ internal sealed class ClusterSearch(
     /// <summary>An application's node joins its plain members even without a majority of the replicas.</summary>
     private void AwaitMajority(string awaited, NodeView view)
     {
-        Await(LifecycleState.AwaitingMajority, awaited, logs: true);
+        Wait = (LifecycleState.AwaitingMajority, awaited);
         if (view.Now - _startedAt <= StartupGrace)
             return;
 
         List<NodeAddress> plain = [.. _plainPeers.Except(_addresses.Values)];
         if (plain.Count > 0)
-            Attempts.Start("Trying to join through the known peers that do not run ActorDist", new Join(plain), view);
+            Attempts.Start(new Join(plain), view);
         else
             Attempts.AbandonIfTimedOut(view);
     }
@@ -233,15 +232,15 @@ internal sealed class ClusterSearch(
         if (silent.Count > 0)
         {
             var awaited = $"a connection to {string.Join(", ", silent)}, because a node must reach every member before it joins";
-            Await(LifecycleState.AwaitingLinks, awaited, logs: view.Now - _startedAt > StartupGrace);
+            Wait = (LifecycleState.AwaitingLinks, awaited);
             Attempts.AbandonIfTimedOut(view);
             return;
         }
 
         // A member without a majority may itself be waiting to join the plain members.
         var plain = report.Whereabouts.HasMajority ? [] : view.PlainMembers;
-        Await(LifecycleState.Joining, $"{member} to admit it", logs: false);
-        Attempts.Start("The node is rejoining its cluster", new Join([member, .. plain]), view);
+        Wait = (LifecycleState.Joining, $"{member} to admit it");
+        Attempts.Start(new Join([member, .. plain]), view);
 
         bool HasAnswered(NodeAddress peer) => _answeredAt.TryGetValue(peer, out var at) && view.Now - at <= AnswerLifetime;
     }
@@ -249,22 +248,12 @@ internal sealed class ClusterSearch(
     private void FormCluster(NodeView view)
     {
         _hasFormed = true;
-        Await(LifecycleState.Joining, "the new cluster to form", logs: false);
+        Wait = (LifecycleState.Joining, "the new cluster to form");
 
         // The first address forms a cluster if no other answers. If the first seed is a plain member, that must be the one.
         var isFirstSeedPlain = options.Seeds is [var first, ..] && view.PlainMembers.Contains(first);
         var through = isFirstSeedPlain ? view.PlainMembers : [options.Address, .. view.PlainMembers];
-        Attempts.Start("A majority of the replicas is present, so this node re-forms the cluster", new Join(through), view);
-    }
-
-    private void Await(LifecycleState state, string awaited, bool logs)
-    {
-        Wait = (state, awaited);
-        if (!logs || string.Equals(awaited, _loggedWait, StringComparison.Ordinal))
-            return;
-
-        _loggedWait = awaited;
-        outputs.Add(new Log($"The node's disk belongs to an existing cluster, so it will not bootstrap a new one. Waiting for {awaited}"));
+        Attempts.Start(new Join(through), view, isUrgent: true);
     }
 
     /// <summary>A conflict stays until the next restart, because the other cluster may be unreachable but still running.</summary>
@@ -278,6 +267,5 @@ internal sealed class ClusterSearch(
             + $"another ({other.Configuration}). This node rejects writes. If the new cluster is a mistake, save its data and stop all of "
             + "its nodes. Then start them with empty data directories and actordist.node.join-only = on. Otherwise stop the other cluster "
             + "for good, and restart this node.";
-        outputs.Add(new Log(Conflict, IsError: true));
     }
 }

@@ -12,32 +12,28 @@ internal sealed class JoinAttempts(LifecycleOptions options, List<LifecycleOutpu
     private const long Timeout = 5_000;
     private const long UsualJoinTime = 2_000;
 
-    private string? _description;
+    private bool _isUnderWay;
     private long? _startedAt;
     private long? _askedAt;
 
-    /// <summary>Starts an attempt, unless one with the same description is still under way.</summary>
-    public void Start(string description, LifecycleOutput join, NodeView view)
+    /// <summary>Starts an attempt, unless one is still under way. Another cluster's member could admit the node as well.</summary>
+    public void Start(Join join, NodeView view, bool isUrgent = false)
     {
-        var isSame = string.Equals(description, _description, StringComparison.Ordinal);
-        if (isSame && view.Now - _startedAt < Timeout)
+        if (_isUnderWay && view.Now - _startedAt < Timeout && !isUrgent)
             return;
 
-        _description = description;
+        _isUnderWay = true;
         _startedAt = view.Now;
-        if (!isSame)
-            outputs.Add(new Log(description));
         outputs.Add(join);
     }
 
     /// <summary>Akka would repeat the join although a link has broken since.</summary>
     public void AbandonIfTimedOut(NodeView view)
     {
-        if (_description is null || view.Now - _startedAt < Timeout)
+        if (!_isUnderWay || view.Now - _startedAt < Timeout)
             return;
 
-        _description = null;
-        outputs.Add(new Log("The attempt to join has timed out. The node abandons it, and waits before the next one"));
+        _isUnderWay = false;
         outputs.Add(new AbandonJoin());
     }
 

@@ -32,6 +32,4 @@ internal abstract record LifecycleOutput
 
     /// <summary>Adds addresses to the saved ones, and drops the disks outside <c>Keep</c> unless that is null.</summary>
     public sealed record SavePeers(IReadOnlyDictionary<ReplicaId, NodeAddress> Addresses, IReadOnlySet<ReplicaId>? Keep) : LifecycleOutput;
-
-    public sealed record Log(string Text, bool IsError = false) : LifecycleOutput;
 }

@@ -256,6 +256,6 @@ internal sealed class NodeLifecycle
             return new(LifecycleState.Discovering, _seeds.Describe());
 
         var contacts = _seeds.Seeds.Count == 0 ? "" : $" Contacting {string.Join(", ", _seeds.DescribeSeeds())}.";
-        return new(state, $"The node has not joined its cluster. Waiting for {awaited}.{contacts}");
+        return new(state, $"The node has not joined its cluster. Waiting for {awaited}.{contacts}{_seeds.Finding}");
     }
 }

@@ -12,10 +12,12 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
 
     private readonly Dictionary<NodeAddress, string> _errors = [];
     private long _pause = options.SeedRetry ?? 500;
-    private string? _finding;
     private bool _isJoining;
 
     public IReadOnlyList<NodeAddress> Seeds { get; private set; } = [.. options.Seeds.Except([options.Address])];
+
+    /// <summary>A sentence on the last round of discovery, to append to a reason. Empty without one.</summary>
+    public string Finding { get; private set; } = "";
 
     /// <summary>Null if no step is planned.</summary>
     public long? DueAt { get; private set; } = options.Discovery is null ? startedAt + options.SeedRetry : startedAt;
@@ -58,11 +60,7 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
         else if (_isJoining)
             outputs.Add(new AbandonJoin());
         _isJoining = through.Count > 0;
-
-        var text = $"{options.Discovery!.Value.Source}: {finding}";
-        if (!string.Equals(text, _finding, StringComparison.Ordinal))
-            outputs.Add(new Log($"Looking for the cluster at {text}"));
-        _finding = text;
+        Finding = $" Looking for the cluster at {options.Discovery!.Value.Source}: {finding}.";
         BackOff(view);
     }
 
@@ -78,10 +76,8 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
     public string Describe()
     {
         var waiting = LifecycleStatus.Starting.Reason;
-        if (_finding is not null)
-            return $"{waiting} Discovering peers at {_finding}.";
-        if (Seeds.Count == 0)
-            return waiting;
+        if (Finding.Length > 0 || Seeds.Count == 0)
+            return waiting + Finding;
 
         return $"{waiting} Waiting for a reply from {string.Join(" or ", DescribeSeeds())}. "
             + "Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
