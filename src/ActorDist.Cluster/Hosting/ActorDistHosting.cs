@@ -10,6 +10,7 @@ using ActorDist.Cluster.Registers.OldCopies;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Transactions;
+using ActorDist.Core.Lifecycle;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
@@ -98,7 +99,7 @@ public static class ActorDistHosting
             .AddHocon($"akka.cluster.roles = [{string.Join(", ", roles)}]", HoconAddMode.Prepend)
             .AddNodeDirectory(services.GetRequiredService<NodeDirectory>())
             .AddRegisters(isFirstSeed: null, seeds)
-            .AddLifecycle(new JoinPlan(seeds) { IsEmbedded = true })
+            .AddLifecycle(new LifecycleOptions([.. seeds.Select(NodeViewReader.AddressOf)]) { IsEmbedded = true }, search: null)
             .AddRecipes()
             .AddBackups()
             .WithActors((system, _) =>

@@ -1,5 +1,7 @@
 using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Discovery;
+using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Lifecycle;
@@ -28,19 +30,30 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly CancellationTokenSource _stopped = new();
-    private readonly JoinPlan _plan;
+    private readonly LifecycleOptions _options;
+    private readonly PeerSearch? _search;
     private readonly NodeViewReader _reader;
-    private readonly Action<Exception> _endNode;
     private readonly NodeLifecycle _lifecycle;
     private readonly IActorRef _saver;
 
-    public LifecycleActor(JoinPlan plan, NodeViewReader reader, Action<Exception> endNode)
+    /// <summary>Ends the node's host. With a <see cref="StartAgainException"/>, the process starts a new one.</summary>
+    private readonly Action<Exception> _endNode;
+
+    public LifecycleActor(LifecycleOptions options, PeerSearch? search, NodeViewReader reader, Action<Exception> endNode)
     {
-        _plan = plan;
+        _options = options with
+        {
+            Self = EvidenceActor.KeyOf(_cluster.SelfUniqueAddress),
+            Discovery = search is null ? null : ($"{search.List}", new Gathering($"{_cluster.SelfAddress}", search.Enough, search.Settled)),
+            AllowsPlainMembers = _cluster.SelectsByRole(),
+            RequiresAllLinks = ReplicaMembership.Get(Context.System).ResolvesPartitions,
+        };
+        _search = search;
         _reader = reader;
         _endNode = endNode;
-        _lifecycle = new NodeLifecycle(plan.OptionsFor(_cluster), Environment.TickCount64);
-        _saver = Context.ActorOf(Akka.Actor.Props.Create(() => new PeerSaver(reader, plan.Seeds)).WithDeploy(Deploy.Local), "peer-saver");
+        _lifecycle = new NodeLifecycle(_options, Environment.TickCount64);
+        var seeds = options.Seeds.Select(Parse).ToList();
+        _saver = Context.ActorOf(Props.Create(() => new PeerSaver(reader, seeds)).WithDeploy(Deploy.Local), "peer-saver");
         Receive<ShutdownBegan>(shutdown =>
         {
             Handle(shutdown);
@@ -58,12 +71,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
-
-    /// <param name="plan">How the node joins.</param>
-    /// <param name="reader">Reads the node's state.</param>
-    /// <param name="endNode">Ends the node's host. With a <see cref="StartAgainException"/>, the process starts a new one.</param>
-    public static Props Props(JoinPlan plan, NodeViewReader reader, Action<Exception> endNode) =>
-        Akka.Actor.Props.Create(() => new LifecycleActor(plan, reader, endNode)).WithDeploy(Deploy.Local);
 
     protected override void PreStart()
     {
@@ -116,7 +123,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
                 Peer(identify.Peer).Tell(new Identify(identify.Peer.Text));
                 break;
             case LifecycleOutput.Discover:
-                _ = _plan.Search!.RunAsync(_cluster.SelfAddress, _stopped.Token)
+                _ = _search!.RunAsync(_cluster.SelfAddress, _stopped.Token)
                     .PipeTo(Self, failure: error => new DiscoveryFailed(error.GetBaseException().Message));
                 break;
             case LifecycleOutput.Join join:
@@ -167,7 +174,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         _ = CoordinatedShutdown.Get(Context.System).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
 
         // The shutdown waits for the cluster daemon, which stops only after one or more leader steps. Requests fail meanwhile.
-        if (_plan.HurriesLeader)
+        if (_options.HurriesLeader)
             Context.ActorSelection(AkkaPaths.ClusterDaemon).Tell(AkkaTicks.LeaderActions);
     }
 

@@ -2,10 +2,11 @@ using ActorDist.Core.Membership;
 
 namespace ActorDist.Core.Lifecycle;
 
-/// <param name="Self">This process.</param>
 /// <param name="Seeds">The addresses of the seed nodes, in order.</param>
-internal sealed record LifecycleOptions(MemberKey Self, IReadOnlyList<NodeAddress> Seeds)
+internal sealed record LifecycleOptions(IReadOnlyList<NodeAddress> Seeds)
 {
+    public MemberKey Self { get; init; }
+
     public NodeAddress Address => new(Self.Address);
 
     /// <summary>Whether the node is part of an application. Akka then decides about its first join and its end.</summary>
@@ -19,6 +20,9 @@ internal sealed record LifecycleOptions(MemberKey Self, IReadOnlyList<NodeAddres
 
     /// <summary>The name of the discovery source and its rule, or null if the node has a seed list.</summary>
     public (string Source, Gathering Rule)? Discovery { get; init; }
+
+    /// <summary>Whether a node that has downed itself triggers Akka's leader steps.</summary>
+    public bool HurriesLeader { get; init; }
 
     /// <summary>Whether the cluster may have members that do not run ActorDist.</summary>
     public bool AllowsPlainMembers { get; init; }

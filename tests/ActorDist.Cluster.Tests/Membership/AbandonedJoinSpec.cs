@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Cluster.AkkaBindings;
-using ActorDist.Cluster.Lifecycle;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
+using ActorDist.Core.Lifecycle;
 using ActorDist.Core.Membership;
 using Akka.Actor;
 using Akka.Cluster;
@@ -87,7 +87,7 @@ public sealed class AbandonedJoinSpec : IAsyncDisposable
         var list = new ListedOnce(fails);
 
         var search = new PeerSearch(list, hello.EndPoint.Port, AddressFamily.InterNetwork, 1);
-        EmptyLifecycle.Start(node.System, new JoinPlan([]) { Search = search });
+        EmptyLifecycle.Start(node.System, new LifecycleOptions([]), search);
 
         await Eventually.HoldsAsync(() => list.Reads > 2);
         Assert.Contains(reason, LifecycleBoard.Get(node.System).Status.Reason, StringComparison.Ordinal);

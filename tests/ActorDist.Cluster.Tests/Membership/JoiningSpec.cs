@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Lifecycle;
 using ActorDist.Cluster.Membership.Joining;
+using ActorDist.Core.Lifecycle;
 using Akka.Actor;
 using Akka.Hosting;
 using Akka.Remote;
@@ -65,7 +66,7 @@ public sealed class JoiningSpec
 
     private static async Task<IHost> StartAsync(int port, int seed, Action<Exception>? onFatal = null)
     {
-        var plan = new JoinPlan([AddressOf(seed)]) { SeedRetry = port == seed ? null : TimeSpan.FromMilliseconds(100) };
+        var plan = new LifecycleOptions([NodeViewReader.AddressOf(AddressOf(seed))]) { SeedRetry = port == seed ? null : 100 };
         var host = new HostBuilder().ConfigureServices(services => services.AddAkka("joining", akka => akka
             .AddHocon(
                 """
@@ -75,8 +76,8 @@ public sealed class JoiningSpec
                 """,
                 HoconAddMode.Prepend)
             .WithRemoting("127.0.0.1", port)
-            .AddJoining(plan, "some")
-            .WithActors((system, _) => EmptyLifecycle.Start(system, plan, onFatal)))).Build();
+            .AddJoining(plan, search: null, "some")
+            .WithActors((system, _) => EmptyLifecycle.Start(system, plan, search: null, onFatal)))).Build();
         await host.StartAsync(Cancel);
         return host;
     }

@@ -10,6 +10,7 @@ using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Transactions;
+using ActorDist.Core.Lifecycle;
 using ActorDist.Core.StateMachines;
 using Akka.Actor;
 using Akka.Cluster.Hosting;
@@ -117,7 +118,7 @@ internal sealed class RegisterNode : IAsyncDisposable
             .AddHocon(TestProfile.NoResolver, HoconAddMode.Prepend)
             .AddNodeDirectory(provider.GetRequiredService<NodeDirectory>())
             .AddRegisters(seed is null)
-            .AddLifecycle(new JoinPlan([]) { IsEmbedded = true })
+            .AddLifecycle(new LifecycleOptions([]) { IsEmbedded = true }, search: null)
             .AddRecipes()
             .AddBackups()
             .StartQuorum(quorum is not null)));

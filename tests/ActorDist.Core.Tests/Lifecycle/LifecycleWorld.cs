@@ -42,7 +42,8 @@ internal sealed class LifecycleWorld
     {
         Kill(node);
         node.Uid++;
-        var options = new LifecycleOptions(node.Key, Nodes.ConvertAll(each => each.Address)) { HasData = true, RequiresAllLinks = true };
+        var seeds = Nodes.ConvertAll(each => each.Address);
+        var options = new LifecycleOptions(seeds) { Self = node.Key, HasData = true, RequiresAllLinks = true };
         node.Lifecycle = new NodeLifecycle(options, Now);
     }
 

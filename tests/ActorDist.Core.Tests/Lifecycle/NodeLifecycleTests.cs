@@ -16,7 +16,7 @@ public sealed class NodeLifecycleTests
     private static readonly MemberKey Second = new("n2", 22);
     private static readonly MemberKey Third = new("n3", 33);
     private static readonly NodeAddress N2 = new("n2");
-    private static readonly LifecycleOptions Options = new(Self, [new("n1"), N2]) { HasData = true, RequiresAllLinks = true };
+    private static readonly LifecycleOptions Options = new([new("n1"), N2]) { Self = Self, HasData = true, RequiresAllLinks = true };
 
     private NodeLifecycle _lifecycle = new(Options, now: 0);
     private NodeView _view = new(Now: 0, StandingOf(0), AkkaStatus.Removed, []);

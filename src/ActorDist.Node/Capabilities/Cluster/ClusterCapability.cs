@@ -11,6 +11,7 @@ using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Monitoring;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Lifecycle;
 using ActorDist.Faults.Hocon;
 using ActorDist.Management.Membership;
 using ActorDist.Node.Configuration;
@@ -54,8 +55,8 @@ internal sealed class ClusterCapability(Config config) : Capability
         var (node, directory) = (services.GetRequiredService<NodeFoundation>(), services.GetRequiredService<NodeDirectory>());
         akka.WithActors((system, _) => ClusterVersion.Get(system).StoreIn(node.Storage));
         var plan = PlanOf(node.Settings, services);
-        akka.AddJoining(plan, NodeRoles.Of(node.Settings.Name, node.Settings.Config))
-            .AddLifecycle(plan)
+        akka.AddJoining(plan, node.Settings.Peers.Search, NodeRoles.Of(node.Settings.Name, node.Settings.Config))
+            .AddLifecycle(plan, node.Settings.Peers.Search)
             .WithActors((system, _) => services.GetRequiredService<ShardHealth>().Start(system))
             .WithActors((system, _) => system.ActorOf(SharedSettingsCheck.Props(directory, node.Settings.Config), SharedSettingsCheck.Name))
             .AddNodeDirectory(directory)
@@ -99,24 +100,19 @@ internal sealed class ClusterCapability(Config config) : Capability
         return new QuorumProbe(consensus, replicas, time) { ReuseFor = TimeSpan.FromMilliseconds(100) };
     }
 
-    private JoinPlan PlanOf(NodeSettings settings, IServiceProvider services)
+    private LifecycleOptions PlanOf(NodeSettings settings, IServiceProvider services)
     {
         var peers = settings.Peers;
-        var plan = new JoinPlan(peers.Seeds)
-        {
-            HasData = services.BelongsToCluster(),
-            Search = peers.Search,
-            HurriesLeader = _takeover.IsAccelerated && MembershipRegistration.CanAccelerate(NoLogger.Instance),
-        };
-        if (plan.Search is not null)
-            return plan;
+        var hasData = services.BelongsToCluster();
+        var seeds = peers.Search is null ? peers.Seeds.Union(services.RememberedPeers(peers.Self)) : peers.Seeds;
 
         // Akka itself retries for the first seed, which forms a cluster after a timeout.
-        var retries = !plan.HasData && !peers.IsFirstSeed;
-        return plan with
+        var retries = peers.Search is null && !hasData && !peers.IsFirstSeed;
+        return new LifecycleOptions([.. seeds.Select(NodeViewReader.AddressOf)])
         {
-            Seeds = [.. peers.Seeds.Union(services.RememberedPeers(peers.Self))],
-            SeedRetry = retries ? settings.Config.Time("actordist.node.join-retry") : null,
+            HasData = hasData,
+            SeedRetry = retries ? (long)settings.Config.Time("actordist.node.join-retry").TotalMilliseconds : null,
+            HurriesLeader = _takeover.IsAccelerated && MembershipRegistration.CanAccelerate(NoLogger.Instance),
         };
     }
 }
