@@ -44,7 +44,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         _options = options with
         {
             Self = EvidenceActor.KeyOf(_cluster.SelfUniqueAddress),
-            Discovery = search is null ? null : ($"{search.List}", new Gathering($"{_cluster.SelfAddress}", search.Enough, search.Settled)),
+            Discovery = search is null ? null : ($"{search.List}", search.Enough, (long)search.Settled.TotalMilliseconds),
             AllowsPlainMembers = _cluster.SelectsByRole(),
             RequiresAllLinks = ReplicaMembership.Get(Context.System).ResolvesPartitions,
         };

@@ -13,7 +13,7 @@ internal abstract record LifecycleInput
     public sealed record Identified(NodeAddress Peer, bool RunsActorDist) : LifecycleInput;
 
     /// <summary>The listed nodes that answered, and the number that did not.</summary>
-    public sealed record Discovered(IReadOnlyList<string> Nodes, int Silent) : LifecycleInput;
+    public sealed record Discovered(IReadOnlyList<NodeAddress> Nodes, int Silent) : LifecycleInput;
 
     public sealed record DiscoveryFailed(string Error) : LifecycleInput;
 

@@ -18,8 +18,8 @@ internal sealed record LifecycleOptions(IReadOnlyList<NodeAddress> Seeds)
     /// <summary>The milliseconds before the seeds are tried again, or null if Akka does that.</summary>
     public long? SeedRetry { get; init; }
 
-    /// <summary>The name of the discovery source and its rule, or null if the node has a seed list.</summary>
-    public (string Source, Gathering Rule)? Discovery { get; init; }
+    /// <summary>The source's name, the nodes that a bootstrap requires, and the milliseconds for which their list must be stable.</summary>
+    public (string Source, int Enough, long Settled)? Discovery { get; init; }
 
     /// <summary>Whether a node that has downed itself triggers Akka's leader steps.</summary>
     public bool HurriesLeader { get; init; }

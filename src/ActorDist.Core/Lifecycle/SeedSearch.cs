@@ -12,6 +12,8 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
 
     private readonly Dictionary<NodeAddress, string> _errors = [];
     private long _pause = options.SeedRetry ?? 500;
+    private NodeAddress[] _found = [];
+    private long _foundSince;
     private bool _isJoining;
 
     public IReadOnlyList<NodeAddress> Seeds { get; private set; } = [.. options.Seeds.Except([options.Address])];
@@ -43,13 +45,17 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
         if (view.Status is not AkkaStatus.Removed)
             return;
 
-        var step = options.Discovery!.Value.Rule.Look(listing.Nodes, listing.Silent, TimeSpan.FromMilliseconds(view.Now));
-        NodeAddress[] found = [.. step.Seeds.Select(seed => new NodeAddress(seed))];
+        NodeAddress[] found = [.. listing.Nodes.Distinct().OrderBy(node => node.Text, StringComparer.Ordinal)];
+        if (!found.SequenceEqual(_found))
+            _foundSince = view.Now;
+        _found = found;
         Seeds = [.. found.Except([options.Address])];
         if (options.HasData)
             Conclude($"{Seeds.Count} other nodes were discovered", through: [], view);
+        else if (WhyNotBootstrap(listing.Silent, view) is { } reason)
+            Conclude(reason, Seeds, view);
         else
-            Conclude(step.Waits ?? "no other node is in a cluster", found, view);
+            Conclude("no other node is in a cluster", found, view);
     }
 
     /// <summary>Ends a round of discovery. If an attempt with this node as its first seed went on, Akka would form a cluster.</summary>
@@ -81,6 +87,21 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
 
         return $"{waiting} Waiting for a reply from {string.Join(" or ", DescribeSeeds())}. "
             + "Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
+    }
+
+    /// <summary>Only the lowest address may bootstrap. It waits for a stable list, because nodes see updates at different times.</summary>
+    private string? WhyNotBootstrap(int silent, NodeView view)
+    {
+        var (_, enough, settled) = options.Discovery!.Value;
+        if (!_found.Contains(options.Address))
+            return "this node is not among the discovered nodes";
+        if (silent > 0)
+            return $"{silent} of {_found.Length + silent} discovered nodes do not answer, and may already be in a cluster";
+        if (_found.Length < enough)
+            return $"{_found.Length} of {enough} nodes are present";
+        if (_found[0] != options.Address)
+            return $"{_found[0].Text} bootstraps the cluster";
+        return view.Now - _foundSince < settled ? "the set of discovered nodes has just changed" : null;
     }
 
     private void BackOff(NodeView view)

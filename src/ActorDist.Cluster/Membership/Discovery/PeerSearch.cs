@@ -27,6 +27,6 @@ internal sealed record PeerSearch(IPeerList List, int HelloPort, AddressFamily F
             .Select(address => new IPEndPoint(address, HelloPort));
         var hellos = await Task.WhenAll(places.Select(place => PeerHello.AskAsync(place, cancellation)));
         var found = hellos.OfType<Address>().Where(node => (node.Protocol, node.System) == (self.Protocol, self.System));
-        return new([.. found.Select(node => node.ToString())], hellos.Count(hello => hello is null));
+        return new([.. found.Select(node => new NodeAddress(node.ToString()))], hellos.Count(hello => hello is null));
     }
 }

@@ -1,22 +1,23 @@
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Bootstrap;
 using ActorDist.Core.Lifecycle;
+using ActorDist.Core.Membership;
 using Xunit;
 
 namespace ActorDist.Core.Tests.Lifecycle;
 
-public sealed class GatheringTests
+public sealed class SeedSearchTests
 {
-    private static readonly TimeSpan Settled = TimeSpan.FromSeconds(3);
-
     [Fact]
     public void The_first_node_bootstraps_once_all_discovered_nodes_answer_and_the_list_is_stable()
     {
-        var first = new Gathering("a", 3, Settled);
+        var first = new Discoverer("a");
         Assert.Equal(("2 of 3 nodes are present", "b"), Look(first, ["a", "b"], 0, 0));
         Assert.Equal(("the set of discovered nodes has just changed", "b c"), Look(first, ["c", "b", "a"], 0, 1));
         Assert.Equal(("1 of 4 discovered nodes do not answer, and may already be in a cluster", "b c"), Look(first, ["a", "b", "c"], 1, 9));
-        Assert.Equal((null, "a b c"), Look(first, ["a", "b", "c"], 0, 9));
+        Assert.Equal(("no other node is in a cluster", "a b c"), Look(first, ["a", "b", "c"], 0, 9));
 
-        var second = new Gathering("b", 3, Settled);
+        var second = new Discoverer("b");
         Assert.Equal(("a bootstraps the cluster", "a c"), Look(second, ["a", "b", "c"], 0, 0));
         Assert.Equal(("a bootstraps the cluster", "a c"), Look(second, ["a", "b", "c"], 0, 9));
         Assert.Equal(("this node is not among the discovered nodes", "c d e"), Look(second, ["c", "d", "e"], 0, 9));
@@ -38,9 +39,9 @@ public sealed class GatheringTests
                 foreach (var node in nodes.Where(node => !node.IsMember && node.Starts <= now && now % node.Interval == 0))
                 {
                     var listed = nodes.Where(other => other.Starts + node.Lag <= now).ToList();
-                    var step = node.Gathering.Look(listed.Select(other => other.Name), now < gone ? 1 : 0, TimeSpan.FromMilliseconds(now));
+                    var step = node.Discoverer.Look(listed.Select(other => other.Name), now < gone ? 1 : 0, now);
                     node.IsMember = step.Seeds.Any(name => nodes.Exists(other => other.IsMember && other.Name.Equals(name, StringComparison.Ordinal)));
-                    if (!node.IsMember && step.Waits is null)
+                    if (!node.IsMember && step.Seeds is [var first, ..] && first.Equals(node.Name, StringComparison.Ordinal))
                     {
                         node.IsMember = true;
                         founded.Add(node.Name);
@@ -52,17 +53,37 @@ public sealed class GatheringTests
         }
     }
 
-    private static (string? Waits, string Seeds) Look(Gathering gathering, string[] found, int silent, int seconds)
+    private static (string Finding, string Seeds) Look(Discoverer node, string[] found, int silent, int seconds)
     {
-        var step = gathering.Look(found, silent, TimeSpan.FromSeconds(seconds));
-        return (step.Waits, string.Join(' ', step.Seeds));
+        var step = node.Look(found, silent, 1000 * seconds);
+        return (step.Finding, string.Join(' ', step.Seeds));
+    }
+
+    /// <summary>An empty node that requires three nodes, listed for 3 s.</summary>
+    private sealed class Discoverer
+    {
+        private readonly List<LifecycleOutput> _outputs = [];
+        private readonly SeedSearch _search;
+
+        public Discoverer(string name) =>
+            _search = new(new LifecycleOptions([]) { Self = new MemberKey(name, 1), Discovery = ("dns", 3, 3_000) }, _outputs, 0);
+
+        /// <summary>Returns the seeds that the node joins through. If it is the first, it may bootstrap.</summary>
+        public (string Finding, List<string> Seeds) Look(IEnumerable<string> found, int silent, long now)
+        {
+            _outputs.Clear();
+            var view = new NodeView(now, new Standing(default, Cluster: null, Configuration.None), AkkaStatus.Removed, []);
+            _search.Found(new LifecycleInput.Discovered([.. found.Select(node => new NodeAddress(node))], silent), view);
+            var seeds = _outputs.OfType<LifecycleOutput.Join>().SelectMany(join => join.Through).Select(seed => seed.Text);
+            return (_search.Describe().Split("dns: ")[1].Split('.')[0], [.. seeds]);
+        }
     }
 
     private sealed class Node(string name, Random chance)
     {
         public string Name => name;
 
-        public Gathering Gathering { get; } = new(name, 3, Settled);
+        public Discoverer Discoverer { get; } = new(name);
 
         public int Starts { get; } = chance.Next(10_000);
 
