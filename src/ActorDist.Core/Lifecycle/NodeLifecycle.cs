@@ -252,10 +252,8 @@ internal sealed class NodeLifecycle
             return new(LifecycleState.Member, "The node is a member.");
         if (_own is not AkkaStatus.Removed)
             return new(LifecycleState.Joining, $"The member is {_own}, not Up.");
-        if (_search.Wait is not var (state, awaited))
-            return new(LifecycleState.Discovering, _seeds.Describe());
-
-        var contacts = _seeds.Seeds.Count == 0 ? "" : $" Contacting {string.Join(", ", _seeds.DescribeSeeds())}.";
-        return new(state, $"The node has not joined its cluster. Waiting for {awaited}.{contacts}{_seeds.Finding}");
+        if (_search.Wait is var (state, awaited))
+            return new(state, $"The node has not joined its cluster. Waiting for {awaited}.{_seeds.Describe()}");
+        return new(LifecycleState.Discovering, LifecycleStatus.Starting.Reason + _seeds.Describe());
     }
 }

@@ -14,12 +14,10 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
     private long _pause = options.SeedRetry ?? 500;
     private NodeAddress[] _found = [];
     private long _foundSince;
+    private string? _finding;
     private bool _isJoining;
 
     public IReadOnlyList<NodeAddress> Seeds { get; private set; } = [.. options.Seeds.Except([options.Address])];
-
-    /// <summary>A sentence on the last round of discovery, to append to a reason. Empty without one.</summary>
-    public string Finding { get; private set; } = "";
 
     /// <summary>Null if no step is planned.</summary>
     public long? DueAt { get; private set; } = options.Discovery is null ? startedAt + options.SeedRetry : startedAt;
@@ -66,7 +64,7 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
         else if (_isJoining)
             outputs.Add(new AbandonJoin());
         _isJoining = through.Count > 0;
-        Finding = $" Looking for the cluster at {options.Discovery!.Value.Source}: {finding}.";
+        _finding = finding;
         BackOff(view);
     }
 
@@ -76,17 +74,16 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
             _errors[peer] = $" ({error})";
     }
 
-    /// <summary>Each seed with its latest connection error.</summary>
-    public IEnumerable<string> DescribeSeeds() => Seeds.Select(seed => $"{seed}{_errors.GetValueOrDefault(seed)}");
-
+    /// <summary>The sentences to append to the reason of a node that is in no cluster. Each seed has its latest error.</summary>
     public string Describe()
     {
-        var waiting = LifecycleStatus.Starting.Reason;
-        if (Finding.Length > 0 || Seeds.Count == 0)
-            return waiting + Finding;
-
-        return $"{waiting} Waiting for a reply from {string.Join(" or ", DescribeSeeds())}. "
-            + "Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
+        var seeds = string.Join(", ", Seeds.Select(seed => $"{seed}{_errors.GetValueOrDefault(seed)}"));
+        var contacts = Seeds.Count == 0 ? "" : $" Contacting {seeds}.";
+        if (_finding is not null)
+            return $" Looking for the cluster at {options.Discovery!.Value.Source}: {_finding}.{contacts}";
+        if (Seeds.Count == 0 || options.HasData)
+            return contacts;
+        return $"{contacts} Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
     }
 
     /// <summary>Only the lowest address may bootstrap. It waits for a stable list, because nodes see updates at different times.</summary>
