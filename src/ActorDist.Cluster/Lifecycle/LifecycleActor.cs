@@ -3,7 +3,6 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
-using ActorDist.Core.Consensus;
 using ActorDist.Core.Lifecycle;
 using ActorDist.Core.Membership;
 using ActorDist.Management.Membership;
@@ -66,7 +65,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         Receive<ThisActorSystemQuarantinedEvent>(by => Handle(new QuarantinedBy(AddressOf(by.RemoteAddress))));
         Receive<AssociationErrorEvent>(error => Handle(
             new ConnectionFailed(AddressOf(error.RemoteAddress), error.Cause.Message, RemoteEndpoints.HasReachedQuarantinedPeer(error))));
-        Receive<ClusterEvent.IMemberEvent>(OnMemberEvent);
+        Receive<ClusterEvent.IMemberEvent>(change => Handle(new MemberChanged(Describe(change.Member))));
         Receive<HurryShutdown>(_ => OnHurryShutdown());
     }
 
@@ -153,13 +152,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
                 _saver.Tell(save);
                 break;
         }
-    }
-
-    private void OnMemberEvent(ClusterEvent.IMemberEvent change)
-    {
-        Handle(new MemberChanged(Describe(change.Member)));
-        if (change is ClusterEvent.MemberUp && _cluster.SelectsByRole())
-            _saver.Tell(new LifecycleOutput.SavePeers(new Dictionary<ReplicaId, NodeAddress>(), Keep: null));
     }
 
     /// <summary>

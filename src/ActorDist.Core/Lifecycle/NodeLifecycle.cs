@@ -68,6 +68,7 @@ internal sealed class NodeLifecycle
                 OnQuarantine(quarantine.Peer, view);
                 break;
             case MemberChanged change:
+                _outputs.Add(new SavePeers(view.Announced, Keep: null));
                 OnMemberChanged(change.Member);
                 break;
             case LinkBroken when _isShuttingDown && view.Status is AkkaStatus.Up:

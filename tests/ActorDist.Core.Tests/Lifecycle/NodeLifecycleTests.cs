@@ -47,10 +47,10 @@ public sealed class NodeLifecycleTests
     public void A_node_restarts_if_its_previous_process_is_a_member_that_is_not_down()
     {
         var previous = Self with { Uid = 10 };
-        Assert.Empty(Handle(new MemberChanged(new(Self, AkkaStatus.Up))));
-        Assert.Empty(Handle(new MemberChanged(new(previous, AkkaStatus.Down))));
+        Assert.IsType<SavePeers>(Assert.Single(Handle(new MemberChanged(new(Self, AkkaStatus.Up)))));
+        Assert.IsType<SavePeers>(Assert.Single(Handle(new MemberChanged(new(previous, AkkaStatus.Down)))));
 
-        Assert.IsType<Restart>(Assert.Single(Handle(new MemberChanged(new(previous, AkkaStatus.Up)))));
+        Assert.Single(Handle(new MemberChanged(new(previous, AkkaStatus.Up))).OfType<Restart>());
     }
 
     [Fact]
