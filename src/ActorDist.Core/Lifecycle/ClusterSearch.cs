@@ -34,7 +34,6 @@ internal sealed class ClusterSearch(
     private readonly long _startedAt = startedAt;
     private HashSet<NodeAddress> _missing = [];
     private long _pause = ShortestPause;
-    private long? _heardAt;
     private long? _servingHeardAt;
 
     /// <summary>Akka reports a new cluster later, and the node must not join another one meanwhile.</summary>
@@ -93,10 +92,8 @@ internal sealed class ClusterSearch(
 
         if (report.MustReach.Count > 0 && view.Members.Count == 0)
             _servingHeardAt = view.Now;
-        if (seeds.Seeds.Contains(peer))
-            _rejoining.AddSeed(disk);
 
-        var isNews = _rejoining.Hear(report.Whereabouts, view.Now);
+        var isNews = _rejoining.Hear(report.Whereabouts, view.Now, isSeed: seeds.Seeds.Contains(peer));
         var step = Decide(view);
         NoteOtherClusters(view);
         if (report.WantsAnswer)
@@ -104,7 +101,6 @@ internal sealed class ClusterSearch(
         if (Together(view).Contains(disk))
             return;
 
-        _heardAt = view.Now;
         if (isNews || step.Begin)
             DueAt = view.Now + Moment;
         else
@@ -164,7 +160,7 @@ internal sealed class ClusterSearch(
 
         // Be quick while the replica loads. Also be quick during the bootstrap, so that the peers' addresses are saved before a crash.
         var expectsReplicas = view.Standing.Configuration.Epoch == 0 && (IsMember(view) || options.HasData);
-        if (expectsReplicas || step.Says.HasMajority || view.Now - _heardAt < Rejoining.Fresh)
+        if (expectsReplicas || step.Says.HasMajority)
             return ShortestPause;
         return Math.Min(2 * _pause, LongestSearchPause);
     }

@@ -28,8 +28,7 @@ internal sealed class Rejoining
     /// </summary>
     private const long WaitForSeed = 15_000;
 
-    private readonly Dictionary<ReplicaId, (Whereabouts Report, long At)> _heard = [];
-    private readonly HashSet<ReplicaId> _seeds = [];
+    private readonly Dictionary<ReplicaId, (Whereabouts Report, long At, bool IsSeed)> _heard = [];
     private long? _supportedSince;
     private long? _apartSince;
 
@@ -41,17 +40,12 @@ internal sealed class Rejoining
 
     /// <summary>Records a peer's membership report.</summary>
     /// <returns>Whether the report is new or changed, so that this node should respond.</returns>
-    public bool Hear(Whereabouts other, long now)
+    public bool Hear(Whereabouts other, long now, bool isSeed = false)
     {
-        ArgumentNullException.ThrowIfNull(other);
         var isKnown = _heard.TryGetValue(other.Standing.Self.Id, out var last) && now - last.At <= Fresh;
-        var isNews = !isKnown || Differs(last.Report, other);
-        _heard[other.Standing.Self.Id] = (other, now);
-        return isNews;
+        _heard[other.Standing.Self.Id] = (other, now, isSeed || last.IsSeed);
+        return !isKnown || Differs(last.Report, other);
     }
-
-    /// <summary>Notes that a disk's node is one of this node's seeds. A node with an empty disk belongs to its seeds' cluster.</summary>
-    public void AddSeed(ReplicaId disk) => _seeds.Add(disk);
 
     /// <summary>Decides the next step. Called periodically and after a peer's report.</summary>
     /// <param name="self">This node's durable state.</param>
@@ -60,8 +54,6 @@ internal sealed class Rejoining
     /// <param name="now">The time in milliseconds.</param>
     public RejoiningStep Look(Standing self, bool isMember, IReadOnlyCollection<ReplicaId> together, long now)
     {
-        ArgumentNullException.ThrowIfNull(self);
-        ArgumentNullException.ThrowIfNull(together);
         var others = _heard.Values.Where(heard => now - heard.At <= Fresh).Select(heard => heard.Report)
             .Where(other => other.Standing.Self.Id != self.Self.Id && !together.Contains(other.Standing.Self.Id)).ToList();
         if (isMember)
@@ -99,7 +91,7 @@ internal sealed class Rejoining
     /// <summary>Whether this cluster was bootstrapped without a seed, and with a node that is a replica of the seed's cluster.</summary>
     private bool WasLeftOut(Standing seed, Standing self, IReadOnlyCollection<ReplicaId> together)
     {
-        if (self.Configuration.Epoch != 1 || !_seeds.Contains(seed.Self.Id) || HasName(self.Configuration, seed.Self.Name))
+        if (self.Configuration.Epoch != 1 || !_heard[seed.Self.Id].IsSeed || HasName(self.Configuration, seed.Self.Name))
             return false;
         var present = self.Configuration.Members.Where(member => member.Id == self.Self.Id || together.Contains(member.Id));
         return present.Any(member => HasName(seed.Configuration, member.Name));
@@ -117,7 +109,7 @@ internal sealed class Rejoining
 
     /// <summary>An empty disk belongs to another node's cluster if that node is a seed, or has a replica with this node's name.</summary>
     private bool EmptyDiskBelongsTo(Standing self, Standing other) =>
-        _seeds.Contains(other.Self.Id) || HasName(other.Configuration, self.Self.Name);
+        _heard[other.Self.Id].IsSeed || HasName(other.Configuration, self.Self.Name);
 
     private bool BelongsTo(Standing self, Standing other)
     {
@@ -162,7 +154,7 @@ internal sealed class Rejoining
         var isEmptyAndAlone = self.Cluster is null && together.All(disk => disk == self.Self.Id);
         if (!isEmptyAndAlone)
             return null;
-        var seeds = others.Where(other => other is { IsMember: true, Standing.Cluster: null } && _seeds.Contains(other.Standing.Self.Id));
+        var seeds = others.Where(other => other is { IsMember: true, Standing.Cluster: null } && _heard[other.Standing.Self.Id].IsSeed);
         return seeds.MinBy(other => other.Standing.Self.Id)?.Standing.Self;
     }
 
