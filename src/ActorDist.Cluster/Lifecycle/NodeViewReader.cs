@@ -45,8 +45,7 @@ internal sealed record NodeViewReader(NodeDirectory Directory, PeersFile Peers, 
 
     private static AkkaStatus StatusOf(Member member) => member.Status switch
     {
-        MemberStatus.Joining => AkkaStatus.Joining,
-        MemberStatus.WeaklyUp => AkkaStatus.WeaklyUp,
+        MemberStatus.Joining or MemberStatus.WeaklyUp => AkkaStatus.Joining,
         MemberStatus.Up => AkkaStatus.Up,
         MemberStatus.Leaving or MemberStatus.Exiting => AkkaStatus.Leaving,
         MemberStatus.Down => AkkaStatus.Down,

@@ -41,7 +41,7 @@ internal sealed class JoinAttempts(LifecycleOptions options, List<LifecycleOutpu
     public void AskMembersIfOverdue(NodeView view)
     {
         // Akka alone decides about an application's first join.
-        if (view.IsJoining && !options.IsEmbedded)
+        if (view.Status is AkkaStatus.Joining && !options.IsEmbedded)
             _startedAt ??= view.Now;
         if (!IsOverdue(view) || view.Now - _askedAt < UsualJoinTime)
             return;
@@ -61,5 +61,5 @@ internal sealed class JoinAttempts(LifecycleOptions options, List<LifecycleOutpu
             outputs.Add(new RepeatJoin(new NodeAddress(sender.Address)));
     }
 
-    private bool IsOverdue(NodeView view) => view.IsJoining && view.Now - _startedAt >= UsualJoinTime;
+    private bool IsOverdue(NodeView view) => view.Status is AkkaStatus.Joining && view.Now - _startedAt >= UsualJoinTime;
 }

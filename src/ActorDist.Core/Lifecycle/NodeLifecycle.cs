@@ -22,7 +22,6 @@ internal sealed class NodeLifecycle
     private AkkaStatus _own = AkkaStatus.Removed;
     private long? _checkAt;
     private string? _stopReason;
-    private bool _knowsMembers;
     private bool _isDowned;
     private bool _isShuttingDown;
     private bool _isLeaving;
@@ -62,7 +61,7 @@ internal sealed class NodeLifecycle
                 _seeds.Conclude(failure.Error, through: [], view);
                 break;
             case ConnectionFailed failure:
-                OnConnectionFailed(failure);
+                OnConnectionFailed(failure, view);
                 break;
             case QuarantinedBy quarantine:
                 OnQuarantine(quarantine.Peer, view);
@@ -136,16 +135,16 @@ internal sealed class NodeLifecycle
     /// Akka quarantines a running peer if it accepts a very late connection from the peer's previous process. Among members, the resolver
     /// ends that. A node that has not joined would wait for ever.
     /// </summary>
-    private void OnConnectionFailed(ConnectionFailed failure)
+    private void OnConnectionFailed(ConnectionFailed failure, NodeView view)
     {
         _seeds.NoteError(failure.Peer, failure.Error);
-        if (failure.HasQuarantinedPeer && !_knowsMembers)
+        if (failure.HasQuarantinedPeer && view.Members.Count == 0)
             FailJoin($"it has quarantined {failure.Peer}, which is still running");
     }
 
     private void OnQuarantine(NodeAddress peer, NodeView view)
     {
-        if (!_knowsMembers)
+        if (view.Members.Count == 0)
         {
             // Its Welcome message was lost or late.
             FailJoin($"{peer} removed it before its join completed");
@@ -186,7 +185,6 @@ internal sealed class NodeLifecycle
 
     private void OnMemberChanged(SeenMember member)
     {
-        _knowsMembers = true;
         if (member.Key == _options.Self)
         {
             _own = member.Status;
@@ -252,7 +250,7 @@ internal sealed class NodeLifecycle
         if (_own is AkkaStatus.Up)
             return new(LifecycleState.Member, "The node is a member.");
         if (_own is not AkkaStatus.Removed)
-            return new(LifecycleState.Joining, $"The member is {_own}, not Up.");
+            return new(LifecycleState.Joining, "The member is not Up yet.");
         if (_search.Wait is var (state, awaited))
             return new(state, $"The node has not joined its cluster. Waiting for {awaited}.{_seeds.Describe()}");
         return new(LifecycleState.Discovering, LifecycleStatus.Starting.Reason + _seeds.Describe());

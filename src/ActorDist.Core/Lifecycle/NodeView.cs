@@ -22,8 +22,6 @@ internal sealed record NodeView(long Now, Standing Standing, AkkaStatus Status, 
     /// <summary>Whether the staying members that it hears include a majority of the replicas.</summary>
     public bool HearsMajority { get; init; }
 
-    public bool IsJoining => Status is AkkaStatus.Joining or AkkaStatus.WeaklyUp;
-
     public SeenMember? MemberAt(NodeAddress address) => Members.FirstOrDefault(member => member.Address == address);
 }
 
@@ -33,8 +31,8 @@ internal readonly record struct NodeAddress(string Text)
     public override string ToString() => Text[(Text.IndexOf('@', StringComparison.Ordinal) + 1)..];
 }
 
-/// <summary>Akka's member statuses. Leaving includes Exiting, and a node in no cluster is Removed.</summary>
-internal enum AkkaStatus { Removed, Joining, WeaklyUp, Up, Leaving, Down }
+/// <summary>Akka's member statuses. Joining includes WeaklyUp, Leaving includes Exiting, and a node in no cluster is Removed.</summary>
+internal enum AkkaStatus { Removed, Joining, Up, Leaving, Down }
 
 /// <summary>A member in this node's gossip, which it may have seen. It is heard unless the local failure detector suspects it.</summary>
 internal sealed record SeenMember(MemberKey Key, AkkaStatus Status, bool IsHeard = true, bool RunsActorDist = true, bool HasSeen = false)
@@ -42,5 +40,5 @@ internal sealed record SeenMember(MemberKey Key, AkkaStatus Status, bool IsHeard
     public NodeAddress Address => new(Key.Address);
 
     /// <summary>A Joining member counts, because after a full restart only such members may be left.</summary>
-    public bool IsStaying => Status is AkkaStatus.Joining or AkkaStatus.WeaklyUp or AkkaStatus.Up;
+    public bool IsStaying => Status is AkkaStatus.Joining or AkkaStatus.Up;
 }

@@ -27,10 +27,11 @@ public sealed class NodeLifecycleTests
         foreach (var quarantine in (LifecycleInput[])[new QuarantinedBy(N2), new ConnectionFailed(N2, "", HasQuarantinedPeer: true)])
         {
             _lifecycle = new(Options, now: 0);
+            _view = _view with { Members = [] };
             Assert.IsType<Restart>(Assert.Single(Handle(quarantine)));
 
             _lifecycle = new(Options, now: 0);
-            Handle(new MemberChanged(new(Second, AkkaStatus.Up)));
+            _view = _view with { Members = [new(Second, AkkaStatus.Up)] };
             Assert.Empty(Handle(quarantine));
         }
     }
@@ -57,7 +58,7 @@ public sealed class NodeLifecycleTests
     public void A_new_node_repeats_its_join_to_the_members_that_have_not_seen_its_gossip()
     {
         _lifecycle = new(Options with { HasData = false }, now: 0);
-        Become(AkkaStatus.WeaklyUp, Second);
+        Become(AkkaStatus.Joining, Second);
         _view = _view with { Members = [.. _view.Members, new(Third, AkkaStatus.Up, HasSeen: true)] };
 
         Assert.Equal([new Identify(N2)], Run(2_500).OfType<Identify>());
