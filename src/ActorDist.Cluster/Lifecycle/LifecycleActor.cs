@@ -3,6 +3,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
+using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Core.Lifecycle;
 using ActorDist.Core.Membership;
 using ActorDist.Management.Membership;
@@ -12,7 +13,6 @@ using Akka.Configuration;
 using Akka.Event;
 using Akka.Remote;
 using static ActorDist.Cluster.Lifecycle.NodeViewReader;
-using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;
 using static ActorDist.Core.Lifecycle.LifecycleInput;
 
 namespace ActorDist.Cluster.Lifecycle;

@@ -33,22 +33,22 @@ internal sealed class RegistersSerializer : ProtobufSerializer
             m => new BootstrapProtocol.Join(m.Cluster));
         Bind(
             "rw", Schema.Whereabouts.Parser,
-            (RejoiningProtocol.Here m) => new Schema.Whereabouts
+            (Here m) => new Schema.Whereabouts
             {
-                Standing = Encode(m.Report.Whereabouts.Standing),
-                IsMember = m.Report.Whereabouts.IsMember,
-                HasMajority = m.Report.Whereabouts.HasMajority,
-                Follows = m.Report.Whereabouts.Follows is { } leader ? ReplicaWire.Encode(leader) : null,
+                Standing = Encode(m.Report.Standing),
+                IsMember = m.Report.IsMember,
+                HasMajority = m.Report.HasMajority,
+                Follows = m.Report.Follows is { } leader ? ReplicaWire.Encode(leader) : null,
                 WantsAnswer = m.Report.WantsAnswer,
                 MustReach = { m.Report.MustReach.Select(member => member.Text) },
                 Uid = m.Uid,
             },
-            m => new RejoiningProtocol.Here(
-                new PeerReport(
-                    new Whereabouts(
-                        Decode(m.Standing), m.IsMember, m.HasMajority, m.Follows is { } leader ? ReplicaWire.Decode(leader) : null),
-                    m.WantsAnswer,
-                    m.MustReach.Select(member => new NodeAddress(member)).ToArray()),
+            m => new Here(
+                new Whereabouts(Decode(m.Standing), m.IsMember, m.HasMajority, m.Follows is { } leader ? ReplicaWire.Decode(leader) : null)
+                {
+                    WantsAnswer = m.WantsAnswer,
+                    MustReach = m.MustReach.Select(member => new NodeAddress(member)).ToArray(),
+                },
                 m.Uid));
         Bind("ra", Schema.AskReport.Parser, ReplicaProtocol.AskReport.Instance);
         Bind("rr", Schema.Report.Parser, Encode, Decode);

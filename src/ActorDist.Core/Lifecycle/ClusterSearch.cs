@@ -28,7 +28,7 @@ internal sealed class ClusterSearch(
 
     private readonly Rejoining _rejoining = new();
     private readonly Dictionary<ReplicaId, NodeAddress> _addresses = [];
-    private readonly Dictionary<NodeAddress, PeerReport> _reports = [];
+    private readonly Dictionary<NodeAddress, Whereabouts> _reports = [];
     private readonly Dictionary<NodeAddress, long> _answeredAt = [];
     private readonly HashSet<NodeAddress> _plainPeers = [];
     private readonly long _startedAt = startedAt;
@@ -78,10 +78,10 @@ internal sealed class ClusterSearch(
         NoteOtherClusters(view);
     }
 
-    public void Hear(MemberKey sender, PeerReport report, NodeView view)
+    public void Hear(MemberKey sender, Whereabouts report, NodeView view)
     {
         var peer = new NodeAddress(sender.Address);
-        var disk = report.Whereabouts.Standing.Self.Id;
+        var disk = report.Standing.Self.Id;
         _addresses[disk] = peer;
         _reports[peer] = report;
         if (!report.WantsAnswer)
@@ -93,7 +93,7 @@ internal sealed class ClusterSearch(
         if (report.MustReach.Count > 0 && view.Members.Count == 0)
             _servingHeardAt = view.Now;
 
-        var isNews = _rejoining.Hear(report.Whereabouts, view.Now, isSeed: seeds.Seeds.Contains(peer));
+        var isNews = _rejoining.Hear(report, view.Now, isSeed: seeds.Seeds.Contains(peer));
         var step = Decide(view);
         NoteOtherClusters(view);
         if (report.WantsAnswer)
@@ -148,7 +148,7 @@ internal sealed class ClusterSearch(
         // A renamed member may still be reachable by its old name. Akka breaks the working connection whenever that name is dialled.
         var together = Together(view);
         if (step.IsSettled)
-            missing.ExceptWith(_reports.Keys.Where(peer => together.Contains(_reports[peer].Whereabouts.Standing.Self.Id)));
+            missing.ExceptWith(_reports.Keys.Where(peer => together.Contains(_reports[peer].Standing.Self.Id)));
         return missing;
     }
 
@@ -169,12 +169,12 @@ internal sealed class ClusterSearch(
     /// A serving cluster names the members that a newcomer must reach. One without a majority needs any newcomer. A node that has just
     /// joined cannot count the replicas yet, so it relies on the members that let it in.
     /// </summary>
-    private PeerReport ReportOf(RejoiningStep step, bool wantsAnswer, NodeView view)
+    private Whereabouts ReportOf(RejoiningStep step, bool wantsAnswer, NodeView view)
     {
         var isServing = view.HearsMajority || view.Now - _servingHeardAt <= Rejoining.Fresh;
         var heard = view.Members.Where(member => member is { IsStaying: true, IsHeard: true, RunsActorDist: true });
         var mustReach = options.RequiresAllLinks && isServing ? heard : [];
-        return new PeerReport(step.Says, wantsAnswer, [.. mustReach.Select(member => member.Address)]);
+        return step.Says with { WantsAnswer = wantsAnswer, MustReach = [.. mustReach.Select(member => member.Address)] };
     }
 
     private void Follow(RejoiningStep step, NodeView view)
@@ -234,7 +234,7 @@ internal sealed class ClusterSearch(
         }
 
         // A member without a majority may itself be waiting to join the plain members.
-        var plain = report.Whereabouts.HasMajority ? [] : view.PlainMembers;
+        var plain = report.HasMajority ? [] : view.PlainMembers;
         Wait = (LifecycleState.Joining, $"{member} to admit it");
         Attempts.Start(new Join([member, .. plain]), view);
 

@@ -7,7 +7,7 @@ internal abstract record LifecycleInput
 {
     public sealed record Tick : LifecycleInput;
 
-    public sealed record Reported(MemberKey From, PeerReport Report) : LifecycleInput;
+    public sealed record Reported(MemberKey From, Whereabouts Report) : LifecycleInput;
 
     /// <summary>The reply to <see cref="LifecycleOutput.Identify"/>.</summary>
     public sealed record Identified(NodeAddress Peer, bool RunsActorDist) : LifecycleInput;
@@ -42,9 +42,3 @@ internal abstract record LifecycleInput
     /// <summary>Akka's coordinated shutdown has begun. Akka calls it a downing whenever the cluster daemon has stopped.</summary>
     public sealed record ShutdownBegan(bool IsDowning) : LifecycleInput;
 }
-
-/// <summary>The message between the lifecycles of two nodes.</summary>
-/// <param name="Whereabouts">The sender's state.</param>
-/// <param name="WantsAnswer">False if this is an answer, which shows that the link works in both directions.</param>
-/// <param name="MustReach">The members that a node must reach before it joins through the sender.</param>
-internal sealed record PeerReport(Whereabouts Whereabouts, bool WantsAnswer, IReadOnlyList<NodeAddress> MustReach);

@@ -5,7 +5,7 @@ namespace ActorDist.Core.Lifecycle;
 /// <summary>Something that <see cref="NodeLifecycle"/> tells its actor to do.</summary>
 internal abstract record LifecycleOutput
 {
-    public sealed record Send(NodeAddress To, PeerReport Report) : LifecycleOutput;
+    public sealed record Send(NodeAddress To, Whereabouts Report) : LifecycleOutput;
 
     /// <summary>Asks whether a peer runs ActorDist. One that does not could not deserialize a report.</summary>
     public sealed record Identify(NodeAddress Peer) : LifecycleOutput;

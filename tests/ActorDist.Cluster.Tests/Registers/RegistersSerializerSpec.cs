@@ -1,11 +1,11 @@
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Consensus.Bootstrap;
 using ActorDist.Core.Lifecycle;
 using Akka.Actor;
 using Akka.TestKit.Xunit;
 using Xunit;
-using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;
 
 namespace ActorDist.Cluster.Tests.Registers;
 
@@ -19,7 +19,7 @@ public sealed class RegistersSerializerSpec(ITestOutputHelper output) : TestKit(
         var serializer = new RegistersSerializer((ExtendedActorSystem)Sys);
         var standing = new Standing(new Member(new ReplicaId(0, 1), "n1"), "test", Configuration.None);
         var whereabouts = new Whereabouts(standing, IsMember: true, HasMajority: true, Follows: null);
-        var sent = new Here(new PeerReport(whereabouts, WantsAnswer: true, MustReach: [new("akka.tcp://actordist@127.0.0.1:4053")]), uid);
+        var sent = new Here(whereabouts with { WantsAnswer = true, MustReach = [new("akka.tcp://actordist@127.0.0.1:4053")] }, uid);
 
         var received = Assert.IsType<Here>(serializer.FromBinary(serializer.ToBinary(sent), serializer.Manifest(sent)));
 
