@@ -29,7 +29,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly CancellationTokenSource _stopped = new();
-    private readonly LifecycleOptions _options;
     private readonly PeerSearch? _search;
     private readonly NodeViewReader _reader;
     private readonly NodeLifecycle _lifecycle;
@@ -40,7 +39,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
 
     public LifecycleActor(LifecycleOptions options, PeerSearch? search, NodeViewReader reader, Action<Exception> endNode)
     {
-        _options = options with
+        options = options with
         {
             Self = EvidenceActor.KeyOf(_cluster.SelfUniqueAddress),
             Discovery = search is null ? null : ($"{search.List}", search.Enough, (long)search.Settled.TotalMilliseconds),
@@ -50,7 +49,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         _search = search;
         _reader = reader;
         _endNode = endNode;
-        _lifecycle = new NodeLifecycle(_options, Environment.TickCount64);
+        _lifecycle = new NodeLifecycle(options, Environment.TickCount64);
         var seeds = options.Seeds.Select(Parse).ToList();
         _saver = Context.ActorOf(Props.Create(() => new PeerSaver(reader, seeds)).WithDeploy(Deploy.Local), "peer-saver");
         Receive<ShutdownBegan>(shutdown =>
@@ -166,7 +165,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         _ = CoordinatedShutdown.Get(Context.System).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
 
         // The shutdown waits for the cluster daemon, which stops only after one or more leader steps. Requests fail meanwhile.
-        if (_options.HurriesLeader)
+        if (TakeoverSettings.From(Context.System.Settings.Config).IsAccelerated && MembershipRegistration.CanAccelerate(NoLogger.Instance))
             Context.ActorSelection(AkkaPaths.ClusterDaemon).Tell(AkkaTicks.LeaderActions);
     }
 

@@ -21,9 +21,6 @@ internal sealed record LifecycleOptions(IReadOnlyList<NodeAddress> Seeds)
     /// <summary>The source's name, the nodes that a bootstrap requires, and the milliseconds for which their list must be stable.</summary>
     public (string Source, int Enough, long Settled)? Discovery { get; init; }
 
-    /// <summary>Whether a node that has downed itself triggers Akka's leader steps.</summary>
-    public bool HurriesLeader { get; init; }
-
     /// <summary>Whether the cluster may have members that do not run ActorDist.</summary>
     public bool AllowsPlainMembers { get; init; }
 

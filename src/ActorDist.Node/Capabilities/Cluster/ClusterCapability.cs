@@ -17,7 +17,6 @@ using ActorDist.Management.Membership;
 using ActorDist.Node.Configuration;
 using Akka.Actor;
 using Akka.Configuration;
-using Akka.Event;
 using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities.Cluster;
@@ -112,7 +111,6 @@ internal sealed class ClusterCapability(Config config) : Capability
         {
             HasData = hasData,
             SeedRetry = retries ? (long)settings.Config.Time("actordist.node.join-retry").TotalMilliseconds : null,
-            HurriesLeader = _takeover.IsAccelerated && MembershipRegistration.CanAccelerate(NoLogger.Instance),
         };
     }
 }
