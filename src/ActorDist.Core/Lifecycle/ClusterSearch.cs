@@ -207,11 +207,8 @@ internal sealed class ClusterSearch(
     private void AwaitMajority(string awaited, NodeView view)
     {
         Wait = (LifecycleState.AwaitingMajority, awaited);
-        if (view.Now - _startedAt <= StartupGrace)
-            return;
-
         List<NodeAddress> plain = [.. _plainPeers.Except(_addresses.Values)];
-        if (plain.Count > 0)
+        if (plain.Count > 0 && view.Now - _startedAt > StartupGrace)
             Attempts.Start(new Join(plain), view);
         else
             Attempts.AbandonIfTimedOut(view);

@@ -12,17 +12,15 @@ internal sealed class JoinAttempts(LifecycleOptions options, List<LifecycleOutpu
     private const long Timeout = 5_000;
     private const long UsualJoinTime = 2_000;
 
-    private bool _isUnderWay;
     private long? _startedAt;
     private long? _askedAt;
 
     /// <summary>Starts an attempt, unless one is still under way. Another cluster's member could admit the node as well.</summary>
     public void Start(Join join, NodeView view, bool isUrgent = false)
     {
-        if (_isUnderWay && view.Now - _startedAt < Timeout && !isUrgent)
+        if (view.Now - _startedAt < Timeout && !isUrgent)
             return;
 
-        _isUnderWay = true;
         _startedAt = view.Now;
         outputs.Add(join);
     }
@@ -30,10 +28,10 @@ internal sealed class JoinAttempts(LifecycleOptions options, List<LifecycleOutpu
     /// <summary>Akka would repeat the join although a link has broken since.</summary>
     public void AbandonIfTimedOut(NodeView view)
     {
-        if (!_isUnderWay || view.Now - _startedAt < Timeout)
+        if (_startedAt is null || view.Now - _startedAt < Timeout)
             return;
 
-        _isUnderWay = false;
+        _startedAt = null;
         outputs.Add(new AbandonJoin());
     }
 
