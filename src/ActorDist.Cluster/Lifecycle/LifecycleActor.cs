@@ -28,7 +28,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly CancellationTokenSource _stopped = new();
     private readonly PeerSearch? _search;
     private readonly NodeViewReader _reader;
     private readonly NodeLifecycle _lifecycle;
@@ -78,13 +77,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         Self.Tell(new Tick());
     }
 
-    protected override void PostStop()
-    {
-        _cluster.Unsubscribe(Self);
-        _stopped.Cancel();
-        _stopped.Dispose();
-    }
-
     private static Address Parse(NodeAddress address) => Address.Parse(address.Text);
 
     private static ActorSelection Peer(NodeAddress address) => Context.ActorSelection($"{address.Text}/user/{Name}");
@@ -121,8 +113,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
                 Peer(identify.Peer).Tell(new Identify(identify.Peer.Text));
                 break;
             case LifecycleOutput.Discover:
-                _ = _search!.RunAsync(_cluster.SelfAddress, _stopped.Token)
-                    .PipeTo(Self, failure: error => new DiscoveryFailed(error.GetBaseException().Message));
+                _ = _search!.RunAsync(_cluster.SelfAddress).PipeTo(Self, failure: error => new DiscoveryFailed(error.GetBaseException().Message));
                 break;
             case LifecycleOutput.Join join:
                 _cluster.JoinSeedNodes(join.Through.Select(Parse));

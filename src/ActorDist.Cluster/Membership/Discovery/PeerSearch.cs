@@ -17,15 +17,15 @@ internal sealed record PeerSearch(IPeerList List, int HelloPort, AddressFamily F
 
     /// <summary>Asks each listed machine for its node's address. It ignores nodes with another protocol or actor system name.</summary>
     /// <exception cref="PeerListException">The list cannot be read.</exception>
-    public async Task<LifecycleInput.Discovered> RunAsync(Address self, CancellationToken cancellation)
+    public async Task<LifecycleInput.Discovered> RunAsync(Address self)
     {
-        var listed = await List.ReadAsync(cancellation);
+        var listed = await List.ReadAsync(CancellationToken.None);
         // Use one address family, so that a dual-stack machine counts once. Fall back to IPv4, because a node that listens on :: may have
         // IPv4-only peers.
         var family = listed.Any(address => address.AddressFamily == Family) ? Family : AddressFamily.InterNetwork;
         var places = listed.Where(address => address.AddressFamily == family).Distinct()
             .Select(address => new IPEndPoint(address, HelloPort));
-        var hellos = await Task.WhenAll(places.Select(place => PeerHello.AskAsync(place, cancellation)));
+        var hellos = await Task.WhenAll(places.Select(place => PeerHello.AskAsync(place, CancellationToken.None)));
         var found = hellos.OfType<Address>().Where(node => (node.Protocol, node.System) == (self.Protocol, self.System));
         return new([.. found.Select(node => new NodeAddress(node.ToString()))], hellos.Count(hello => hello is null));
     }
