@@ -60,9 +60,10 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         Receive<Here>(here => Handle(new Reported(new MemberKey(Sender.Path.Address.ToString(), here.Uid), here.Report)));
         Receive<ActorIdentity>(reply => Handle(new Identified(new NodeAddress((string)reply.MessageId), reply.Subject is not null)));
         Receive<string>(Downing.NoticeFor(_cluster.SelfUniqueAddress).Equals, _ => Handle(new Dismissed()));
-        Receive<ThisActorSystemQuarantinedEvent>(by => Handle(new QuarantinedBy(AddressOf(by.RemoteAddress))));
-        Receive<AssociationErrorEvent>(error => Handle(
-            new ConnectionFailed(AddressOf(error.RemoteAddress), error.Cause.Message, RemoteEndpoints.HasReachedQuarantinedPeer(error))));
+        Receive<ThisActorSystemQuarantinedEvent>(by => Handle(new Quarantined(AddressOf(by.RemoteAddress), IsOwn: false)));
+        Receive<AssociationErrorEvent>(
+            RemoteEndpoints.HasReachedQuarantinedPeer, error => Handle(new Quarantined(AddressOf(error.RemoteAddress), IsOwn: true)));
+        Receive<AssociationErrorEvent>(error => Handle(new ConnectionFailed(AddressOf(error.RemoteAddress), error.Cause.Message)));
         Receive<ClusterEvent.IMemberEvent>(change => Handle(new MemberChanged(Describe(change.Member))));
         Receive<HurryShutdown>(_ => OnHurryShutdown());
     }

@@ -17,9 +17,10 @@ internal abstract record LifecycleInput
 
     public sealed record DiscoveryFailed(string Error) : LifecycleInput;
 
-    public sealed record ConnectionFailed(NodeAddress Peer, string Error, bool HasQuarantinedPeer) : LifecycleInput;
+    public sealed record ConnectionFailed(NodeAddress Peer, string Error) : LifecycleInput;
 
-    public sealed record QuarantinedBy(NodeAddress Peer) : LifecycleInput;
+    /// <summary>A running peer has quarantined this node, or with <c>IsOwn</c>, this node has quarantined it.</summary>
+    public sealed record Quarantined(NodeAddress Peer, bool IsOwn) : LifecycleInput;
 
     public sealed record MemberChanged(SeenMember Member) : LifecycleInput;
 

@@ -61,10 +61,10 @@ internal sealed class NodeLifecycle
                 _seeds.Conclude(failure.Error, through: [], view);
                 break;
             case ConnectionFailed failure:
-                OnConnectionFailed(failure, view);
+                _seeds.NoteError(failure.Peer, failure.Error);
                 break;
-            case QuarantinedBy quarantine:
-                OnQuarantine(quarantine.Peer, view);
+            case Quarantined quarantine:
+                OnQuarantine(quarantine.Peer, quarantine.IsOwn, view);
                 break;
             case MemberChanged change:
                 _outputs.Add(new SavePeers(view.Announced, Keep: null));
@@ -132,24 +132,16 @@ internal sealed class NodeLifecycle
     }
 
     /// <summary>
-    /// Akka quarantines a running peer if it accepts a very late connection from the peer's previous process. Among members, the resolver
-    /// ends that. A node that has not joined would wait for ever.
+    /// Akka quarantines a running peer if it accepts a very late connection from the peer's previous process. A peer quarantines this node
+    /// if its Welcome was lost or late. Among members, the resolver ends either. A node that has not joined would wait for ever.
     /// </summary>
-    private void OnConnectionFailed(ConnectionFailed failure, NodeView view)
-    {
-        _seeds.NoteError(failure.Peer, failure.Error);
-        if (failure.HasQuarantinedPeer && view.Members.Count == 0)
-            FailJoin($"it has quarantined {failure.Peer}, which is still running");
-    }
-
-    private void OnQuarantine(NodeAddress peer, NodeView view)
+    private void OnQuarantine(NodeAddress peer, bool isOwn, NodeView view)
     {
         if (view.Members.Count == 0)
         {
-            // Its Welcome message was lost or late.
-            FailJoin($"{peer} removed it before its join completed");
+            FailJoin(isOwn ? $"it has quarantined {peer}, which is still running" : $"{peer} removed it before its join completed");
         }
-        else if (_search.Knows(peer, view))
+        else if (!isOwn && _search.Knows(peer, view))
         {
             _quarantining[peer] = view.MemberAt(peer)?.Key.Uid;
             _checkAt ??= view.Now + CheckInterval;

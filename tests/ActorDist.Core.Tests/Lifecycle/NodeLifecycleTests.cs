@@ -24,7 +24,7 @@ public sealed class NodeLifecycleTests
     [Fact]
     public void A_quarantine_in_either_direction_restarts_a_node_only_until_it_knows_a_member()
     {
-        foreach (var quarantine in (LifecycleInput[])[new QuarantinedBy(N2), new ConnectionFailed(N2, "", HasQuarantinedPeer: true)])
+        foreach (var quarantine in (LifecycleInput[])[new Quarantined(N2, IsOwn: false), new Quarantined(N2, IsOwn: true)])
         {
             _lifecycle = new(Options, now: 0);
             _view = _view with { Members = [] };
@@ -41,7 +41,7 @@ public sealed class NodeLifecycleTests
     {
         _lifecycle = new(Options with { IsEmbedded = true }, now: 0);
 
-        Assert.Empty(Handle(new QuarantinedBy(N2)));
+        Assert.Empty(Handle(new Quarantined(N2, IsOwn: false)));
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class NodeLifecycleTests
     public void A_member_yields_if_the_nodes_that_have_not_quarantined_it_are_no_majority()
     {
         Become(AkkaStatus.Up, Second, Third);
-        Handle(new QuarantinedBy(N2));
+        Handle(new Quarantined(N2, IsOwn: false));
         Assert.Empty(Run(2_000).OfType<DownSelf>());
 
         Become(AkkaStatus.Up, Second);
@@ -113,7 +113,7 @@ public sealed class NodeLifecycleTests
     {
         _lifecycle = new(Options with { IsEmbedded = true }, now: 0);
         Become(AkkaStatus.Up, Second);
-        Handle(new QuarantinedBy(N2));
+        Handle(new Quarantined(N2, IsOwn: false));
         Assert.Empty(Run(2_000).OfType<Restart>());
 
         Become(AkkaStatus.Up);
@@ -133,7 +133,7 @@ public sealed class NodeLifecycleTests
     public void A_quarantine_ends_when_a_later_process_at_its_address_has_joined()
     {
         Become(AkkaStatus.Up, Second, Third);
-        Handle(new QuarantinedBy(N2));
+        Handle(new Quarantined(N2, IsOwn: false));
 
         Become(AkkaStatus.Up, Second with { Uid = 23 });
 
