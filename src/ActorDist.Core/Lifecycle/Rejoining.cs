@@ -176,8 +176,9 @@ internal sealed class Rejoining
         var present = configuration.Members.Where(member => standings.Exists(standing => standing.Self.Id == member.Id)).ToList();
         var report = new Whereabouts(self, IsMember: false, IsMajority(configuration, present.Select(member => member.Id)), Follows: null);
 
-        // Nodes may see different peers, but each supports only one candidate, so at most one has a majority at a time.
-        var candidate = FindCandidate(present, [report, .. others]);
+        // Each node supports the replica with the lowest ID that reaches a majority, so at most one has a majority of supporters at a time.
+        var eligible = others.Append(report).Where(each => each.HasMajority && configuration.IndexOf(each.Standing.Self.Id) >= 0);
+        var candidate = eligible.MinBy(each => configuration.IndexOf(each.Standing.Self.Id))?.Standing.Self;
         var step = new RejoiningStep(report with { Follows = candidate?.Id });
         var supporters = others.Where(other => other.Follows == self.Self.Id).Select(other => other.Standing.Self.Id).Append(self.Self.Id);
         var isSupported = candidate?.Id == self.Self.Id && IsMajority(configuration, supporters);
@@ -199,17 +200,5 @@ internal sealed class Rejoining
 
         var presentNames = present.Count == 0 ? "none" : Names(present);
         return step with { Waits = $"a majority of its replicas {Names(configuration.Members)} (present: {presentNames})" };
-    }
-
-    /// <summary>The replica with the lowest ID that reaches a majority. Any other could never collect enough support.</summary>
-    private static Member? FindCandidate(List<Member> present, List<Whereabouts> reports)
-    {
-        foreach (var replica in present)
-        {
-            if (reports.Exists(report => report.Standing.Self.Id == replica.Id && report.HasMajority))
-                return replica;
-        }
-
-        return null;
     }
 }
