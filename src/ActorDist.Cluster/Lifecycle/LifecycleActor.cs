@@ -114,7 +114,8 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
                 Peer(identify.Peer).Tell(new Identify(identify.Peer.Text));
                 break;
             case LifecycleOutput.Discover:
-                _ = _search!.RunAsync(_cluster.SelfAddress).PipeTo(Self, failure: error => new DiscoveryFailed(error.GetBaseException().Message));
+                _ = _search!.RunAsync(_cluster.SelfAddress)
+                    .PipeTo(Self, failure: error => new DiscoveryFailed(error.GetBaseException().Message));
                 break;
             case LifecycleOutput.Join join:
                 _cluster.JoinSeedNodes(join.Through.Select(Parse));

@@ -53,7 +53,8 @@ internal static class LifecycleHosting
             Standing ReadReplica() => new(options.Node, engine.Cluster, engine.Replica?.Configuration ?? Configuration.None);
         });
 
-    internal static void Start(ActorSystem system, LifecycleOptions plan, PeerSearch? search, NodeViewReader reader, Action<Exception> endNode)
+    internal static void Start(
+        ActorSystem system, LifecycleOptions plan, PeerSearch? search, NodeViewReader reader, Action<Exception> endNode)
     {
         var props = Props.Create(() => new LifecycleActor(plan, search, reader, endNode)).WithDeploy(Deploy.Local);
         var lifecycle = system.ActorOf(props, LifecycleActor.Name);

@@ -211,7 +211,11 @@ public sealed class NodeLifecycleTests
 
     private static Reported ReportOfMember(MemberKey from, int disk, bool wantsAnswer = false) => new(
         from,
-        new Whereabouts(StandingOf(disk), IsMember: true, HasMajority: true, Follows: null) { WantsAnswer = wantsAnswer, MustReach = [N2] });
+        new Whereabouts(StandingOf(disk), IsMember: true, HasMajority: true, Follows: null)
+        {
+            WantsAnswer = wantsAnswer,
+            MustReach = [N2],
+        });
 
     private IReadOnlyList<LifecycleOutput> Handle(LifecycleInput input) => _lifecycle.Handle(input, _view);
 

@@ -40,7 +40,7 @@ public sealed class SeedSearchTests
                 {
                     var listed = nodes.Where(other => other.Starts + node.Lag <= now).ToList();
                     var step = node.Discoverer.Look(listed.Select(other => other.Name), now < gone ? 1 : 0, now);
-                    node.IsMember = step.Seeds.Any(name => nodes.Exists(other => other.IsMember && other.Name.Equals(name, StringComparison.Ordinal)));
+                    node.IsMember = nodes.Exists(other => other.IsMember && step.Seeds.Contains(other.Name, StringComparer.Ordinal));
                     if (!node.IsMember && step.Seeds is [var first, ..] && first.Equals(node.Name, StringComparison.Ordinal))
                     {
                         node.IsMember = true;
@@ -49,7 +49,8 @@ public sealed class SeedSearchTests
                 }
             }
 
-            Assert.True(founded.Count == 1 && nodes.TrueForAll(node => node.IsMember), $"seed {seed}: founded by {string.Join(", ", founded)}");
+            var isOneCluster = founded.Count == 1 && nodes.TrueForAll(node => node.IsMember);
+            Assert.True(isOneCluster, $"seed {seed}: founded by {string.Join(", ", founded)}");
         }
     }
 
