@@ -1,7 +1,9 @@
 using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Discovery;
+using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Joining;
-using ActorDist.Core.Consensus;
+using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Core.Lifecycle;
 using ActorDist.Core.Membership;
 using ActorDist.Management.Membership;
@@ -11,7 +13,6 @@ using Akka.Configuration;
 using Akka.Event;
 using Akka.Remote;
 using static ActorDist.Cluster.Lifecycle.NodeViewReader;
-using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;
 using static ActorDist.Core.Lifecycle.LifecycleInput;
 
 namespace ActorDist.Cluster.Lifecycle;
@@ -27,20 +28,29 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly CancellationTokenSource _stopped = new();
-    private readonly JoinPlan _plan;
+    private readonly PeerSearch? _search;
     private readonly NodeViewReader _reader;
-    private readonly Action<Exception> _endNode;
     private readonly NodeLifecycle _lifecycle;
     private readonly IActorRef _saver;
 
-    public LifecycleActor(JoinPlan plan, NodeViewReader reader, Action<Exception> endNode)
+    /// <summary>Ends the node's host. With a <see cref="StartAgainException"/>, the process starts a new one.</summary>
+    private readonly Action<Exception> _endNode;
+
+    public LifecycleActor(LifecycleOptions options, PeerSearch? search, NodeViewReader reader, Action<Exception> endNode)
     {
-        _plan = plan;
+        options = options with
+        {
+            Self = EvidenceActor.KeyOf(_cluster.SelfUniqueAddress),
+            Discovery = search is null ? null : ($"{search.List}", search.Enough, (long)search.Settled.TotalMilliseconds),
+            AllowsPlainMembers = _cluster.SelectsByRole(),
+            RequiresAllLinks = ReplicaMembership.Get(Context.System).ResolvesPartitions,
+        };
+        _search = search;
         _reader = reader;
         _endNode = endNode;
-        _lifecycle = new NodeLifecycle(plan.OptionsFor(_cluster), Environment.TickCount64);
-        _saver = Context.ActorOf(Akka.Actor.Props.Create(() => new PeerSaver(reader, plan.Seeds)).WithDeploy(Deploy.Local), "peer-saver");
+        _lifecycle = new NodeLifecycle(options, Environment.TickCount64);
+        var seeds = options.Seeds.Select(Parse).ToList();
+        _saver = Context.ActorOf(Props.Create(() => new PeerSaver(reader, seeds)).WithDeploy(Deploy.Local), "peer-saver");
         Receive<ShutdownBegan>(shutdown =>
         {
             Handle(shutdown);
@@ -50,20 +60,15 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         Receive<Here>(here => Handle(new Reported(new MemberKey(Sender.Path.Address.ToString(), here.Uid), here.Report)));
         Receive<ActorIdentity>(reply => Handle(new Identified(new NodeAddress((string)reply.MessageId), reply.Subject is not null)));
         Receive<string>(Downing.NoticeFor(_cluster.SelfUniqueAddress).Equals, _ => Handle(new Dismissed()));
-        Receive<ThisActorSystemQuarantinedEvent>(by => Handle(new QuarantinedBy(AddressOf(by.RemoteAddress))));
-        Receive<AssociationErrorEvent>(error => Handle(
-            new ConnectionFailed(AddressOf(error.RemoteAddress), error.Cause.Message, RemoteEndpoints.HasReachedQuarantinedPeer(error))));
-        Receive<ClusterEvent.IMemberEvent>(OnMemberEvent);
+        Receive<ThisActorSystemQuarantinedEvent>(by => Handle(new Quarantined(AddressOf(by.RemoteAddress), IsOwn: false)));
+        Receive<AssociationErrorEvent>(
+            RemoteEndpoints.HasReachedQuarantinedPeer, error => Handle(new Quarantined(AddressOf(error.RemoteAddress), IsOwn: true)));
+        Receive<AssociationErrorEvent>(error => Handle(new ConnectionFailed(AddressOf(error.RemoteAddress), error.Cause.Message)));
+        Receive<ClusterEvent.IMemberEvent>(change => Handle(new MemberChanged(Describe(change.Member))));
         Receive<HurryShutdown>(_ => OnHurryShutdown());
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
-
-    /// <param name="plan">How the node joins.</param>
-    /// <param name="reader">Reads the node's state.</param>
-    /// <param name="endNode">Ends the node's host. With a <see cref="StartAgainException"/>, the process starts a new one.</param>
-    public static Props Props(JoinPlan plan, NodeViewReader reader, Action<Exception> endNode) =>
-        Akka.Actor.Props.Create(() => new LifecycleActor(plan, reader, endNode)).WithDeploy(Deploy.Local);
 
     protected override void PreStart()
     {
@@ -71,13 +76,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         Context.System.EventStream.Subscribe<ThisActorSystemQuarantinedEvent>(Self);
         Context.System.EventStream.Subscribe<AssociationErrorEvent>(Self);
         Self.Tell(new Tick());
-    }
-
-    protected override void PostStop()
-    {
-        _cluster.Unsubscribe(Self);
-        _stopped.Cancel();
-        _stopped.Dispose();
     }
 
     private static Address Parse(NodeAddress address) => Address.Parse(address.Text);
@@ -88,11 +86,21 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
     {
         var view = _reader.Read(_cluster);
         var outputs = _lifecycle.Handle(input, view);
-        LifecycleBoard.Get(Context.System).Status = _lifecycle.Status;
+        Show(_lifecycle.Status);
         foreach (var output in outputs)
             CarryOut(output);
         if (_lifecycle.WakeAt is { } at)
             Timers.StartSingleTimer(nameof(Tick), new Tick(), TimeSpan.FromMilliseconds(Math.Max(0, at - view.Now)));
+    }
+
+    private void Show(LifecycleStatus status)
+    {
+        var board = LifecycleBoard.Get(Context.System);
+        if (!string.Equals(status.Reason, board.Status.Reason, StringComparison.Ordinal))
+            _log.Info("{Reason}", status.Reason);
+        if (status.Conflict is not null && board.Status.Conflict is null)
+            _log.Error("{Conflict}", status.Conflict);
+        board.Status = status;
     }
 
     private void CarryOut(LifecycleOutput output)
@@ -106,7 +114,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
                 Peer(identify.Peer).Tell(new Identify(identify.Peer.Text));
                 break;
             case LifecycleOutput.Discover:
-                _ = _plan.Search!.RunAsync(_cluster.SelfAddress, _stopped.Token)
+                _ = _search!.RunAsync(_cluster.SelfAddress)
                     .PipeTo(Self, failure: error => new DiscoveryFailed(error.GetBaseException().Message));
                 break;
             case LifecycleOutput.Join join:
@@ -117,9 +125,6 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
                 break;
             case LifecycleOutput.AbandonJoin:
                 AkkaJoin.Abandon(_cluster);
-                break;
-            case LifecycleOutput.Form:
-                _cluster.Join(_cluster.SelfAddress);
                 break;
             case LifecycleOutput.Leave:
                 _cluster.Leave(_cluster.SelfAddress);
@@ -138,17 +143,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
             case LifecycleOutput.SavePeers save:
                 _saver.Tell(save);
                 break;
-            case LifecycleOutput.Log log:
-                _log.Log(log.IsError ? LogLevel.ErrorLevel : LogLevel.InfoLevel, cause: null, "{0}", log.Text);
-                break;
         }
-    }
-
-    private void OnMemberEvent(ClusterEvent.IMemberEvent change)
-    {
-        Handle(new MemberChanged(Describe(change.Member)));
-        if (change is ClusterEvent.MemberUp && _cluster.SelectsByRole())
-            _saver.Tell(new LifecycleOutput.SavePeers(new Dictionary<ReplicaId, NodeAddress>(), Keep: null));
     }
 
     /// <summary>
@@ -163,7 +158,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         _ = CoordinatedShutdown.Get(Context.System).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
 
         // The shutdown waits for the cluster daemon, which stops only after one or more leader steps. Requests fail meanwhile.
-        if (_plan.HurriesLeader)
+        if (TakeoverSettings.From(Context.System.Settings.Config).IsAccelerated && MembershipRegistration.CanAccelerate(NoLogger.Instance))
             Context.ActorSelection(AkkaPaths.ClusterDaemon).Tell(AkkaTicks.LeaderActions);
     }
 
@@ -172,7 +167,7 @@ internal sealed class LifecycleActor : ReceiveActor, IWithTimers
         _log.Info("The node is still joining, so it repeats its request to {Member}", member.Text);
         var daemon = Context.ActorSelection($"{member.Text}{AkkaPaths.ClusterDaemon}");
         if (AkkaInternals.Check("Repeating a join", () => daemon.Tell(AkkaJoin.RequestOf(_cluster), ActorRefs.NoSender)) is { } error)
-            _log.Warning("{Error} Until then, the node restarts if no member has learned of its join", error);
+            _log.Warning("{Error} Until then, restart this node if it stays Joining", error);
     }
 
     private sealed record HurryShutdown;

@@ -2,7 +2,6 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Cluster.Replicas;
-using ActorDist.Core.Consensus;
 using ActorDist.Core.Consensus.Bootstrap;
 using ActorDist.Core.Lifecycle;
 using Akka.Actor;
@@ -15,9 +14,8 @@ namespace ActorDist.Cluster.Lifecycle;
 /// <param name="Directory">The members' disks.</param>
 /// <param name="Peers">The peers' last known addresses.</param>
 /// <param name="Plain">The members that do not run ActorDist.</param>
-/// <param name="ReadReplica">Returns the replica's state, and whether it is still loading that.</param>
-internal sealed record NodeViewReader(
-    NodeDirectory Directory, PeersFile Peers, PlainMembers Plain, Func<(Standing Standing, bool IsLoading)> ReadReplica)
+/// <param name="ReadReplica">Returns the replica's state.</param>
+internal sealed record NodeViewReader(NodeDirectory Directory, PeersFile Peers, PlainMembers Plain, Func<Standing> ReadReplica)
 {
     public static NodeAddress AddressOf(Address address) => new(address.ToString());
 
@@ -26,47 +24,31 @@ internal sealed record NodeViewReader(
     public NodeView Read(Akka.Cluster.Cluster cluster)
     {
         var state = cluster.State;
-        var replica = ReadReplica();
         var members = state.Members.ToDictionary(member => member.UniqueAddress, member => Describe(member) with
         {
             IsHeard = cluster.FailureDetector.IsAvailable(member.Address),
             RunsActorDist = cluster.IsParticipant(member, Directory),
+            HasSeen = state.SeenBy.Contains(member.Address),
         });
-        var addresses = members.Values.Select(member => member.Address).ToHashSet();
+        var others = Directory.Nodes.Where(node => new NodeAddress(node.Address) != AddressOf(cluster.SelfAddress));
 
         // A replica serves while it is still joining, so it can complete the majority.
         var heard = members.Where(member => member.Value is { IsStaying: true, IsHeard: true }).Select(member => member.Key);
-        return new NodeView(Environment.TickCount64, replica.Standing, StatusOf(cluster.SelfMember), [.. members.Values])
+        return new NodeView(Environment.TickCount64, ReadReplica(), StatusOf(cluster.SelfMember), [.. members.Values])
         {
-            IsLoading = replica.IsLoading,
-            Announced = ByDisk(Directory.Nodes),
-            MemberDisks = ByDisk(Directory.Nodes.Where(node => addresses.Contains(new NodeAddress(node.Address)))).Keys,
+            Announced = ReplicaNodes.ByDisk(others).ToDictionary(node => node.Key, node => new NodeAddress(node.Value.Address)),
             SavedPeers = [.. Peers.Of(cluster.SelfAddress).Select(AddressOf)],
             PlainMembers = [.. Plain.Addresses.Except([cluster.SelfAddress]).Select(AddressOf)],
             HearsMajority = ReplicaMembership.Get(cluster.System).Current?.IsMajority(heard) is true,
-            IsIgnored = IsIgnored(cluster, state),
         };
     }
 
-    private static Dictionary<ReplicaId, NodeAddress> ByDisk(IEnumerable<NodeDescription> nodes) =>
-        ReplicaNodes.ByDisk(nodes).ToDictionary(node => node.Key, node => new NodeAddress(node.Value.Address));
-
     private static AkkaStatus StatusOf(Member member) => member.Status switch
     {
-        MemberStatus.Joining => AkkaStatus.Joining,
-        MemberStatus.WeaklyUp => AkkaStatus.WeaklyUp,
+        MemberStatus.Joining or MemberStatus.WeaklyUp => AkkaStatus.Joining,
         MemberStatus.Up => AkkaStatus.Up,
         MemberStatus.Leaving or MemberStatus.Exiting => AkkaStatus.Leaving,
         MemberStatus.Down => AkkaStatus.Down,
         _ => AkkaStatus.Removed,
     };
-
-    private static bool IsIgnored(Akka.Cluster.Cluster cluster, ClusterEvent.CurrentClusterState state)
-    {
-        var detector = cluster.FailureDetector;
-        var answering = state.Members.Where(member => member.Status is MemberStatus.Up).Select(member => member.Address)
-            .Where(address => detector.IsMonitoring(address) && detector.IsAvailable(address)).ToList();
-        var isJoining = cluster.SelfMember.Status is MemberStatus.Joining or MemberStatus.WeaklyUp;
-        return isJoining && answering.Count > 0 && !state.SeenBy.Overlaps(answering);
-    }
 }

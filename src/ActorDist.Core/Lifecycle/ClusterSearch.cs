@@ -20,7 +20,7 @@ internal sealed class ClusterSearch(
     /// <summary>The pauses of a member with a majority. They grow longer, because repairing a replica may take days.</summary>
     private const long SettledPause = 5_000, LongestSettledPause = 60_000;
 
-    /// <summary>The time before the node logs a missing link, or joins through members that do not run ActorDist.</summary>
+    /// <summary>The time before the node joins through members that do not run ActorDist.</summary>
     private const long StartupGrace = 5_000;
 
     /// <summary>How long an answer counts as proof of a working link.</summary>
@@ -28,20 +28,18 @@ internal sealed class ClusterSearch(
 
     private readonly Rejoining _rejoining = new();
     private readonly Dictionary<ReplicaId, NodeAddress> _addresses = [];
-    private readonly Dictionary<NodeAddress, PeerReport> _reports = [];
+    private readonly Dictionary<NodeAddress, Whereabouts> _reports = [];
     private readonly Dictionary<NodeAddress, long> _answeredAt = [];
     private readonly HashSet<NodeAddress> _plainPeers = [];
     private readonly long _startedAt = startedAt;
     private HashSet<NodeAddress> _missing = [];
     private long _pause = ShortestPause;
-    private long? _heardAt;
     private long? _servingHeardAt;
-    private string? _loggedWait;
 
     /// <summary>Akka reports a new cluster later, and the node must not join another one meanwhile.</summary>
     private bool _hasFormed;
 
-    public JoinAttempts Attempts { get; } = new(options.Address, outputs);
+    public JoinAttempts Attempts { get; } = new(options, outputs);
 
     public long DueAt { get; private set; } = startedAt;
 
@@ -55,26 +53,15 @@ internal sealed class ClusterSearch(
     /// <summary>Sends a round of reports, and plans the next one.</summary>
     public void Step(NodeView view)
     {
-        if (view.IsLoading)
-        {
-            DueAt = view.Now + Moment;
-            return;
-        }
-
         _rejoining.HasSilentPeers = Known(view, isSettled: false).Except(view.PlainMembers).Except(_addresses.Values).Any();
-        var step = Decide(view);
-        if (step.Begin)
-        {
-            // Form the cluster first, so that the reports show this node as a member.
-            Follow(step, view);
-            step = Decide(view);
-        }
 
-        if (!step.SearchesAlone)
-        {
-            var disks = Together(view).Union(view.Standing.Configuration.Members.Select(member => member.Id));
-            outputs.Add(new SavePeers(view.Announced, Keep: disks.Except([view.Standing.Self.Id]).ToHashSet()));
-        }
+        // Act first, so that the reports show a node that has formed a cluster as a member.
+        Follow(Decide(view), view);
+        var step = Decide(view);
+
+        // Any former peer may lead a node back to its cluster.
+        var needed = Together(view).Union(view.Standing.Configuration.Members.Select(member => member.Id));
+        outputs.Add(new SavePeers(view.Announced, Keep: step.IsSettled ? needed.ToHashSet() : null));
 
         var missing = FindMissing(step, view);
         // Skip a peer that has only just left. If it accepts a connection while stopping and never answers, this node cannot reach its next
@@ -89,24 +76,24 @@ internal sealed class ClusterSearch(
         _missing = missing;
         DueAt = view.Now + _pause;
         NoteOtherClusters(view);
-        Follow(step, view);
     }
 
-    public void Hear(MemberKey sender, PeerReport report, NodeView view)
+    public void Hear(MemberKey sender, Whereabouts report, NodeView view)
     {
         var peer = new NodeAddress(sender.Address);
-        var disk = report.Whereabouts.Standing.Self.Id;
+        var disk = report.Standing.Self.Id;
         _addresses[disk] = peer;
         _reports[peer] = report;
         if (!report.WantsAnswer)
+        {
             _answeredAt[peer] = view.Now;
+            Attempts.RepeatIfOverdue(sender, view);
+        }
+
         if (report.MustReach.Count > 0 && view.Members.Count == 0)
             _servingHeardAt = view.Now;
-        if (seeds.Seeds.Contains(peer))
-            _rejoining.AddSeed(disk);
-        Attempts.RepeatIfOverdue(sender, view);
 
-        var isNews = _rejoining.Hear(report.Whereabouts, view.Now);
+        var isNews = _rejoining.Hear(report, view.Now, isSeed: seeds.Seeds.Contains(peer));
         var step = Decide(view);
         NoteOtherClusters(view);
         if (report.WantsAnswer)
@@ -114,7 +101,6 @@ internal sealed class ClusterSearch(
         if (Together(view).Contains(disk))
             return;
 
-        _heardAt = view.Now;
         if (isNews || step.Begin)
             DueAt = view.Now + Moment;
         else
@@ -137,8 +123,11 @@ internal sealed class ClusterSearch(
     private RejoiningStep Decide(NodeView view) => _rejoining.Look(view.Standing, IsMember(view), Together(view), view.Now);
 
     /// <summary>The disks in this node's Akka cluster. A member may have reported before it has announced its disk.</summary>
-    private HashSet<ReplicaId> Together(NodeView view) =>
-        IsMember(view) ? [.. view.MemberDisks, .. _addresses.Keys.Where(disk => view.MemberAt(_addresses[disk]) is not null)] : [];
+    private HashSet<ReplicaId> Together(NodeView view)
+    {
+        var peers = view.Announced.Concat(_addresses).Where(peer => view.MemberAt(peer.Value) is not null).Select(peer => peer.Key);
+        return IsMember(view) ? [view.Standing.Self.Id, .. peers] : [];
+    }
 
     /// <summary>A member with a majority needs no seeds. A node in no cluster adds the members that joined while it was away.</summary>
     private IEnumerable<NodeAddress> Known(NodeView view, bool isSettled)
@@ -159,7 +148,7 @@ internal sealed class ClusterSearch(
         // A renamed member may still be reachable by its old name. Akka breaks the working connection whenever that name is dialled.
         var together = Together(view);
         if (step.IsSettled)
-            missing.ExceptWith(_reports.Keys.Where(peer => together.Contains(_reports[peer].Whereabouts.Standing.Self.Id)));
+            missing.ExceptWith(_reports.Keys.Where(peer => together.Contains(_reports[peer].Standing.Self.Id)));
         return missing;
     }
 
@@ -169,9 +158,9 @@ internal sealed class ClusterSearch(
         if (step.IsSettled)
             return missesSamePeers ? Math.Min(2 * _pause, LongestSettledPause) : SettledPause;
 
-        // Be quick during the bootstrap, so that the peers' addresses are saved even if the node is killed right afterwards.
-        var isBootstrapping = IsMember(view) && view.Standing.Configuration.Epoch == 0;
-        if (isBootstrapping || step.SearchesAlone || view.Now - _heardAt < Rejoining.Fresh)
+        // Be quick while the replica loads. Also be quick during the bootstrap, so that the peers' addresses are saved before a crash.
+        var expectsReplicas = view.Standing.Configuration.Epoch == 0 && (IsMember(view) || options.HasData);
+        if (expectsReplicas || step.Says.HasMajority)
             return ShortestPause;
         return Math.Min(2 * _pause, LongestSearchPause);
     }
@@ -180,12 +169,12 @@ internal sealed class ClusterSearch(
     /// A serving cluster names the members that a newcomer must reach. One without a majority needs any newcomer. A node that has just
     /// joined cannot count the replicas yet, so it relies on the members that let it in.
     /// </summary>
-    private PeerReport ReportOf(RejoiningStep step, bool wantsAnswer, NodeView view)
+    private Whereabouts ReportOf(RejoiningStep step, bool wantsAnswer, NodeView view)
     {
         var isServing = view.HearsMajority || view.Now - _servingHeardAt <= Rejoining.Fresh;
         var heard = view.Members.Where(member => member is { IsStaying: true, IsHeard: true, RunsActorDist: true });
         var mustReach = options.RequiresAllLinks && isServing ? heard : [];
-        return new PeerReport(step.Says, wantsAnswer, [.. mustReach.Select(member => member.Address)]);
+        return step.Says with { WantsAnswer = wantsAnswer, MustReach = [.. mustReach.Select(member => member.Address)] };
     }
 
     private void Follow(RejoiningStep step, NodeView view)
@@ -217,13 +206,10 @@ internal sealed class ClusterSearch(
     /// <summary>An application's node joins its plain members even without a majority of the replicas.</summary>
     private void AwaitMajority(string awaited, NodeView view)
     {
-        Await(LifecycleState.AwaitingMajority, awaited, logs: true);
-        if (view.Now - _startedAt <= StartupGrace)
-            return;
-
+        Wait = (LifecycleState.AwaitingMajority, awaited);
         List<NodeAddress> plain = [.. _plainPeers.Except(_addresses.Values)];
-        if (plain.Count > 0)
-            Attempts.Start("Trying to join through the known peers that do not run ActorDist", new Join(plain), view);
+        if (plain.Count > 0 && view.Now - _startedAt > StartupGrace)
+            Attempts.Start(new Join(plain), view);
         else
             Attempts.AbandonIfTimedOut(view);
     }
@@ -239,15 +225,15 @@ internal sealed class ClusterSearch(
         if (silent.Count > 0)
         {
             var awaited = $"a connection to {string.Join(", ", silent)}, because a node must reach every member before it joins";
-            Await(LifecycleState.AwaitingLinks, awaited, logs: view.Now - _startedAt > StartupGrace);
+            Wait = (LifecycleState.AwaitingLinks, awaited);
             Attempts.AbandonIfTimedOut(view);
             return;
         }
 
         // A member without a majority may itself be waiting to join the plain members.
-        var plain = report.Whereabouts.HasMajority ? [] : view.PlainMembers;
-        Await(LifecycleState.Joining, $"{member} to admit it", logs: false);
-        Attempts.Start("The node is rejoining its cluster", new Join([member, .. plain]), view);
+        var plain = report.HasMajority ? [] : view.PlainMembers;
+        Wait = (LifecycleState.Joining, $"{member} to admit it");
+        Attempts.Start(new Join([member, .. plain]), view);
 
         bool HasAnswered(NodeAddress peer) => _answeredAt.TryGetValue(peer, out var at) && view.Now - at <= AnswerLifetime;
     }
@@ -255,29 +241,12 @@ internal sealed class ClusterSearch(
     private void FormCluster(NodeView view)
     {
         _hasFormed = true;
-        Await(LifecycleState.Joining, "the new cluster to form", logs: false);
-        if (view.PlainMembers.Count == 0)
-        {
-            const string Description = "No running cluster was found, and a majority of the replicas is present. This node re-forms the "
-                + "cluster for the others to join";
-            Attempts.Start(Description, new Form(), view);
-            return;
-        }
+        Wait = (LifecycleState.Joining, "the new cluster to form");
 
         // The first address forms a cluster if no other answers. If the first seed is a plain member, that must be the one.
         var isFirstSeedPlain = options.Seeds is [var first, ..] && view.PlainMembers.Contains(first);
         var through = isFirstSeedPlain ? view.PlainMembers : [options.Address, .. view.PlainMembers];
-        Attempts.Start($"The node is rejoining through {string.Join(", ", view.PlainMembers)}", new Join(through), view);
-    }
-
-    private void Await(LifecycleState state, string awaited, bool logs)
-    {
-        Wait = (state, awaited);
-        if (!logs || string.Equals(awaited, _loggedWait, StringComparison.Ordinal))
-            return;
-
-        _loggedWait = awaited;
-        outputs.Add(new Log($"The node's disk belongs to an existing cluster, so it will not bootstrap a new one. Waiting for {awaited}"));
+        Attempts.Start(new Join(through), view, isUrgent: true);
     }
 
     /// <summary>A conflict stays until the next restart, because the other cluster may be unreachable but still running.</summary>
@@ -291,6 +260,5 @@ internal sealed class ClusterSearch(
             + $"another ({other.Configuration}). This node rejects writes. If the new cluster is a mistake, save its data and stop all of "
             + "its nodes. Then start them with empty data directories and actordist.node.join-only = on. Otherwise stop the other cluster "
             + "for good, and restart this node.";
-        outputs.Add(new Log(Conflict, IsError: true));
     }
 }

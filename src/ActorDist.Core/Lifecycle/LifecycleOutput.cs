@@ -5,7 +5,7 @@ namespace ActorDist.Core.Lifecycle;
 /// <summary>Something that <see cref="NodeLifecycle"/> tells its actor to do.</summary>
 internal abstract record LifecycleOutput
 {
-    public sealed record Send(NodeAddress To, PeerReport Report) : LifecycleOutput;
+    public sealed record Send(NodeAddress To, Whereabouts Report) : LifecycleOutput;
 
     /// <summary>Asks whether a peer runs ActorDist. One that does not could not deserialize a report.</summary>
     public sealed record Identify(NodeAddress Peer) : LifecycleOutput;
@@ -20,8 +20,6 @@ internal abstract record LifecycleOutput
     /// <summary>Stops a join, which Akka would repeat for ever.</summary>
     public sealed record AbandonJoin : LifecycleOutput;
 
-    public sealed record Form : LifecycleOutput;
-
     public sealed record Leave : LifecycleOutput;
 
     /// <summary>Stops the shards without a hand-off. With <c>AtOnce</c>, the node does not wait until others have seen that.</summary>
@@ -34,6 +32,4 @@ internal abstract record LifecycleOutput
 
     /// <summary>Adds addresses to the saved ones, and drops the disks outside <c>Keep</c> unless that is null.</summary>
     public sealed record SavePeers(IReadOnlyDictionary<ReplicaId, NodeAddress> Addresses, IReadOnlySet<ReplicaId>? Keep) : LifecycleOutput;
-
-    public sealed record Log(string Text, bool IsError = false) : LifecycleOutput;
 }

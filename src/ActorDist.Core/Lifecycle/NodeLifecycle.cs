@@ -11,9 +11,6 @@ internal sealed class NodeLifecycle
 {
     private const long CheckInterval = 500;
 
-    /// <summary>Gossip normally arrives long before this. Checks are counted, not time, so that a pause does not use them up.</summary>
-    private const int MaxIgnoredChecks = 60;
-
     private readonly List<LifecycleOutput> _outputs = [];
 
     /// <summary>The peers that have quarantined this node, with their UIDs as members. Akka may never report that again.</summary>
@@ -24,9 +21,7 @@ internal sealed class NodeLifecycle
     private readonly ClusterSearch _search;
     private AkkaStatus _own = AkkaStatus.Removed;
     private long? _checkAt;
-    private int _ignoredChecks;
     private string? _stopReason;
-    private bool _knowsMembers;
     private bool _isDowned;
     private bool _isShuttingDown;
     private bool _isLeaving;
@@ -66,12 +61,13 @@ internal sealed class NodeLifecycle
                 _seeds.Conclude(failure.Error, through: [], view);
                 break;
             case ConnectionFailed failure:
-                OnConnectionFailed(failure);
+                _seeds.NoteError(failure.Peer, failure.Error);
                 break;
-            case QuarantinedBy quarantine:
-                OnQuarantine(quarantine.Peer, view);
+            case Quarantined quarantine:
+                OnQuarantine(quarantine.Peer, quarantine.IsOwn, view);
                 break;
             case MemberChanged change:
+                _outputs.Add(new SavePeers(view.Announced, Keep: null));
                 OnMemberChanged(change.Member);
                 break;
             case LinkBroken when _isShuttingDown && view.Status is AkkaStatus.Up:
@@ -103,7 +99,7 @@ internal sealed class NodeLifecycle
 
         // An actor system that is ending still answers its peers, but must not start a join.
         if (_stopReason is not null)
-            _outputs.RemoveAll(output => output is Join or Form or RepeatJoin);
+            _outputs.RemoveAll(output => output is Join or RepeatJoin);
         return [.. _outputs];
     }
 
@@ -122,9 +118,6 @@ internal sealed class NodeLifecycle
     private void Check(NodeView view)
     {
         _search.Attempts.AskMembersIfOverdue(view);
-        _ignoredChecks = view.IsIgnored ? _ignoredChecks + 1 : 0;
-        if (_ignoredChecks >= MaxIgnoredChecks)
-            FailJoin("the members that it reaches never learned of its join");
 
         // If a later process at the same address has joined, the quarantine has ended with the old one.
         foreach (var (peer, _) in _quarantining.Where(each => view.MemberAt(each.Key) is { } member && member.Key.Uid != each.Value))
@@ -139,24 +132,16 @@ internal sealed class NodeLifecycle
     }
 
     /// <summary>
-    /// Akka quarantines a running peer if it accepts a very late connection from the peer's previous process. Among members, the resolver
-    /// ends that. A node that has not joined would wait for ever.
+    /// Akka quarantines a running peer if it accepts a very late connection from the peer's previous process. A peer quarantines this node
+    /// if its Welcome was lost or late. Among members, the resolver ends either. A node that has not joined would wait for ever.
     /// </summary>
-    private void OnConnectionFailed(ConnectionFailed failure)
+    private void OnQuarantine(NodeAddress peer, bool isOwn, NodeView view)
     {
-        _seeds.NoteError(failure.Peer, failure.Error);
-        if (failure.HasQuarantinedPeer && !_knowsMembers)
-            FailJoin($"it has quarantined {failure.Peer}, which is still running");
-    }
-
-    private void OnQuarantine(NodeAddress peer, NodeView view)
-    {
-        if (!_knowsMembers)
+        if (view.Members.Count == 0)
         {
-            // Its Welcome message was lost or late.
-            FailJoin($"{peer} removed it before its join completed");
+            FailJoin(isOwn ? $"it has quarantined {peer}, which is still running" : $"{peer} removed it before its join completed");
         }
-        else if (_search.Knows(peer, view))
+        else if (!isOwn && _search.Knows(peer, view))
         {
             _quarantining[peer] = view.MemberAt(peer)?.Key.Uid;
             _checkAt ??= view.Now + CheckInterval;
@@ -192,7 +177,6 @@ internal sealed class NodeLifecycle
 
     private void OnMemberChanged(SeenMember member)
     {
-        _knowsMembers = true;
         if (member.Key == _options.Self)
         {
             _own = member.Status;
@@ -258,11 +242,9 @@ internal sealed class NodeLifecycle
         if (_own is AkkaStatus.Up)
             return new(LifecycleState.Member, "The node is a member.");
         if (_own is not AkkaStatus.Removed)
-            return new(LifecycleState.Joining, $"The member is {_own}, not Up.");
-        if (_search.Wait is not var (state, awaited))
-            return new(LifecycleState.Discovering, _seeds.Describe());
-
-        var contacts = _seeds.Seeds.Count == 0 ? "" : $" Contacting {string.Join(", ", _seeds.DescribeSeeds())}.";
-        return new(state, $"The node has not joined its cluster. Waiting for {awaited}.{contacts}");
+            return new(LifecycleState.Joining, "The member is not Up yet.");
+        if (_search.Wait is var (state, awaited))
+            return new(state, $"The node has not joined its cluster. Waiting for {awaited}.{_seeds.Describe()}");
+        return new(LifecycleState.Discovering, LifecycleStatus.Starting.Reason + _seeds.Describe());
     }
 }

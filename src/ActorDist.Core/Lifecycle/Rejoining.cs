@@ -28,8 +28,7 @@ internal sealed class Rejoining
     /// </summary>
     private const long WaitForSeed = 15_000;
 
-    private readonly Dictionary<ReplicaId, (Whereabouts Report, long At)> _heard = [];
-    private readonly HashSet<ReplicaId> _seeds = [];
+    private readonly Dictionary<ReplicaId, (Whereabouts Report, long At, bool IsSeed)> _heard = [];
     private long? _supportedSince;
     private long? _apartSince;
 
@@ -41,17 +40,12 @@ internal sealed class Rejoining
 
     /// <summary>Records a peer's membership report.</summary>
     /// <returns>Whether the report is new or changed, so that this node should respond.</returns>
-    public bool Hear(Whereabouts other, long now)
+    public bool Hear(Whereabouts other, long now, bool isSeed = false)
     {
-        ArgumentNullException.ThrowIfNull(other);
         var isKnown = _heard.TryGetValue(other.Standing.Self.Id, out var last) && now - last.At <= Fresh;
-        var isNews = !isKnown || Differs(last.Report, other);
-        _heard[other.Standing.Self.Id] = (other, now);
-        return isNews;
+        _heard[other.Standing.Self.Id] = (other, now, isSeed || last.IsSeed);
+        return !isKnown || Differs(last.Report, other);
     }
-
-    /// <summary>Notes that a disk's node is one of this node's seeds. A node with an empty disk belongs to its seeds' cluster.</summary>
-    public void AddSeed(ReplicaId disk) => _seeds.Add(disk);
 
     /// <summary>Decides the next step. Called periodically and after a peer's report.</summary>
     /// <param name="self">This node's durable state.</param>
@@ -60,8 +54,6 @@ internal sealed class Rejoining
     /// <param name="now">The time in milliseconds.</param>
     public RejoiningStep Look(Standing self, bool isMember, IReadOnlyCollection<ReplicaId> together, long now)
     {
-        ArgumentNullException.ThrowIfNull(self);
-        ArgumentNullException.ThrowIfNull(together);
         var others = _heard.Values.Where(heard => now - heard.At <= Fresh).Select(heard => heard.Report)
             .Where(other => other.Standing.Self.Id != self.Self.Id && !together.Contains(other.Standing.Self.Id)).ToList();
         if (isMember)
@@ -99,7 +91,7 @@ internal sealed class Rejoining
     /// <summary>Whether this cluster was bootstrapped without a seed, and with a node that is a replica of the seed's cluster.</summary>
     private bool WasLeftOut(Standing seed, Standing self, IReadOnlyCollection<ReplicaId> together)
     {
-        if (self.Configuration.Epoch != 1 || !_seeds.Contains(seed.Self.Id) || HasName(self.Configuration, seed.Self.Name))
+        if (self.Configuration.Epoch != 1 || !_heard[seed.Self.Id].IsSeed || HasName(self.Configuration, seed.Self.Name))
             return false;
         var present = self.Configuration.Members.Where(member => member.Id == self.Self.Id || together.Contains(member.Id));
         return present.Any(member => HasName(seed.Configuration, member.Name));
@@ -117,7 +109,7 @@ internal sealed class Rejoining
 
     /// <summary>An empty disk belongs to another node's cluster if that node is a seed, or has a replica with this node's name.</summary>
     private bool EmptyDiskBelongsTo(Standing self, Standing other) =>
-        _seeds.Contains(other.Self.Id) || HasName(other.Configuration, self.Self.Name);
+        _heard[other.Self.Id].IsSeed || HasName(other.Configuration, self.Self.Name);
 
     private bool BelongsTo(Standing self, Standing other)
     {
@@ -162,7 +154,7 @@ internal sealed class Rejoining
         var isEmptyAndAlone = self.Cluster is null && together.All(disk => disk == self.Self.Id);
         if (!isEmptyAndAlone)
             return null;
-        var seeds = others.Where(other => other is { IsMember: true, Standing.Cluster: null } && _seeds.Contains(other.Standing.Self.Id));
+        var seeds = others.Where(other => other is { IsMember: true, Standing.Cluster: null } && _heard[other.Standing.Self.Id].IsSeed);
         return seeds.MinBy(other => other.Standing.Self.Id)?.Standing.Self;
     }
 
@@ -184,8 +176,9 @@ internal sealed class Rejoining
         var present = configuration.Members.Where(member => standings.Exists(standing => standing.Self.Id == member.Id)).ToList();
         var report = new Whereabouts(self, IsMember: false, IsMajority(configuration, present.Select(member => member.Id)), Follows: null);
 
-        // Nodes may see different peers, but each supports only one candidate, so at most one has a majority at a time.
-        var candidate = FindCandidate(present, [report, .. others]);
+        // Each node supports the replica with the lowest ID that reaches a majority, so at most one has a majority of supporters at a time.
+        var eligible = others.Append(report).Where(each => each.HasMajority && configuration.IndexOf(each.Standing.Self.Id) >= 0);
+        var candidate = eligible.MinBy(each => configuration.IndexOf(each.Standing.Self.Id))?.Standing.Self;
         var step = new RejoiningStep(report with { Follows = candidate?.Id });
         var supporters = others.Where(other => other.Follows == self.Self.Id).Select(other => other.Standing.Self.Id).Append(self.Self.Id);
         var isSupported = candidate?.Id == self.Self.Id && IsMajority(configuration, supporters);
@@ -198,13 +191,8 @@ internal sealed class Rejoining
         if (members.OrderByDescending(other => other.HasMajority).ThenBy(other => other.Standing.Self.Id).FirstOrDefault() is { } running)
             return step with { Join = running.Standing.Self.Id };
 
-        // The only replica needs no support, so it would form a new cluster before the running members could answer.
-        var isOnlyReplica = isSupported && configuration.Members.Length == 1;
-        if (isOnlyReplica && HasSilentPeers && now - _supportedSince < Settle)
-            return step with { Waits = "its peers to answer, because they may still be running" };
-
-        // A replica that does not support this node may be about to win its supporters over. Both would then form a cluster.
-        var isUnanimous = configuration.Members.All(member => supporters.Contains(member.Id));
+        // A replica that does not support this node may be about to win its supporters over, and a silent peer may be a member.
+        var isUnanimous = !HasSilentPeers && configuration.Members.All(member => supporters.Contains(member.Id));
         if (isSupported && (isUnanimous || now - _supportedSince >= Settle))
             return step with { Begin = true };
         if (candidate is not null)
@@ -212,17 +200,5 @@ internal sealed class Rejoining
 
         var presentNames = present.Count == 0 ? "none" : Names(present);
         return step with { Waits = $"a majority of its replicas {Names(configuration.Members)} (present: {presentNames})" };
-    }
-
-    /// <summary>The replica with the lowest ID that reaches a majority. Any other could never collect enough support.</summary>
-    private static Member? FindCandidate(List<Member> present, List<Whereabouts> reports)
-    {
-        foreach (var replica in present)
-        {
-            if (reports.Exists(report => report.Standing.Self.Id == replica.Id && report.HasMajority))
-                return replica;
-        }
-
-        return null;
     }
 }

@@ -12,6 +12,8 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
 
     private readonly Dictionary<NodeAddress, string> _errors = [];
     private long _pause = options.SeedRetry ?? 500;
+    private NodeAddress[] _found = [];
+    private long _foundSince;
     private string? _finding;
     private bool _isJoining;
 
@@ -41,13 +43,17 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
         if (view.Status is not AkkaStatus.Removed)
             return;
 
-        var step = options.Discovery!.Value.Rule.Look(listing.Nodes, listing.Silent, TimeSpan.FromMilliseconds(view.Now));
-        NodeAddress[] found = [.. step.Seeds.Select(seed => new NodeAddress(seed))];
+        NodeAddress[] found = [.. listing.Nodes.Distinct().OrderBy(node => node.Text, StringComparer.Ordinal)];
+        if (!found.SequenceEqual(_found))
+            _foundSince = view.Now;
+        _found = found;
         Seeds = [.. found.Except([options.Address])];
         if (options.HasData)
             Conclude($"{Seeds.Count} other nodes were discovered", through: [], view);
+        else if (WhyNotBootstrap(listing.Silent, view) is { } reason)
+            Conclude(reason, Seeds, view);
         else
-            Conclude(step.Waits ?? "no other node is in a cluster", found, view);
+            Conclude("no other node is in a cluster", found, view);
     }
 
     /// <summary>Ends a round of discovery. If an attempt with this node as its first seed went on, Akka would form a cluster.</summary>
@@ -58,11 +64,7 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
         else if (_isJoining)
             outputs.Add(new AbandonJoin());
         _isJoining = through.Count > 0;
-
-        var text = $"{options.Discovery!.Value.Source}: {finding}";
-        if (!string.Equals(text, _finding, StringComparison.Ordinal))
-            outputs.Add(new Log($"Looking for the cluster at {text}"));
-        _finding = text;
+        _finding = finding;
         BackOff(view);
     }
 
@@ -72,19 +74,31 @@ internal sealed class SeedSearch(LifecycleOptions options, List<LifecycleOutput>
             _errors[peer] = $" ({error})";
     }
 
-    /// <summary>Each seed with its latest connection error.</summary>
-    public IEnumerable<string> DescribeSeeds() => Seeds.Select(seed => $"{seed}{_errors.GetValueOrDefault(seed)}");
-
+    /// <summary>The sentences to append to the reason of a node that is in no cluster. Each seed has its latest error.</summary>
     public string Describe()
     {
-        var waiting = LifecycleStatus.Starting.Reason;
+        var seeds = string.Join(", ", Seeds.Select(seed => $"{seed}{_errors.GetValueOrDefault(seed)}"));
+        var contacts = Seeds.Count == 0 ? "" : $" Contacting {seeds}.";
         if (_finding is not null)
-            return $"{waiting} Discovering peers at {_finding}.";
-        if (Seeds.Count == 0)
-            return waiting;
+            return $" Looking for the cluster at {options.Discovery!.Value.Source}: {_finding}.{contacts}";
+        if (Seeds.Count == 0 || options.HasData)
+            return contacts;
+        return $"{contacts} Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
+    }
 
-        return $"{waiting} Waiting for a reply from {string.Join(" or ", DescribeSeeds())}. "
-            + "Only the first seed can start a new cluster. If it is gone for good, remove it from the seeds of every node.";
+    /// <summary>Only the lowest address may bootstrap. It waits for a stable list, because nodes see updates at different times.</summary>
+    private string? WhyNotBootstrap(int silent, NodeView view)
+    {
+        var (_, enough, settled) = options.Discovery!.Value;
+        if (!_found.Contains(options.Address))
+            return "this node is not among the discovered nodes";
+        if (silent > 0)
+            return $"{silent} of {_found.Length + silent} discovered nodes do not answer, and may already be in a cluster";
+        if (_found.Length < enough)
+            return $"{_found.Length} of {enough} nodes are present";
+        if (_found[0] != options.Address)
+            return $"{_found[0].Text} bootstraps the cluster";
+        return view.Now - _foundSince < settled ? "the set of discovered nodes has just changed" : null;
     }
 
     private void BackOff(NodeView view)

@@ -42,7 +42,8 @@ internal sealed class LifecycleWorld
     {
         Kill(node);
         node.Uid++;
-        var options = new LifecycleOptions(node.Key, Nodes.ConvertAll(each => each.Address)) { HasData = true, RequiresAllLinks = true };
+        var seeds = Nodes.ConvertAll(each => each.Address);
+        var options = new LifecycleOptions(seeds) { Self = node.Key, HasData = true, RequiresAllLinks = true };
         node.Lifecycle = new NodeLifecycle(options, Now);
     }
 
@@ -122,7 +123,7 @@ internal sealed class LifecycleWorld
         var seen = members.ConvertAll(member => new SeenMember(member.Key, member.Status, IsHeard: !IsCutFor(DetectedAfter, node, member)));
         return new NodeView(Now, new Standing(node.Replica, "cluster", _replicas), node.Status, seen)
         {
-            MemberDisks = members.ConvertAll(member => member.Replica.Id),
+            Announced = members.Where(member => member != node).ToDictionary(member => member.Replica.Id, member => member.Address),
             SavedPeers = [.. Nodes.Where(peer => peer != node).Select(peer => peer.Address)],
             HearsMajority = seen.Count(member => member.IsHeard) >= 2,
         };
@@ -135,17 +136,17 @@ internal sealed class LifecycleWorld
             case LifecycleOutput.Send send when !IsCut(node, At(send.To)):
                 _inFlight.Add((At(send.To), At(send.To).Uid, new Reported(node.Key, send.Report)));
                 break;
-            case LifecycleOutput.Join join:
-                node.JoinsThrough = join.Through;
-                break;
             case LifecycleOutput.AbandonJoin:
                 node.JoinsThrough = [];
                 break;
-            case LifecycleOutput.Form:
+            case LifecycleOutput.Join { Through: [var only] } when only == node.Address:
                 Trace?.Invoke($"{node.Name} forms a cluster");
                 if (Nodes.Exists(other => other.Cluster?.Count >= 2))
                     Violation ??= $"{node.Name} formed a cluster beside one with a majority";
                 Admit(node, []);
+                break;
+            case LifecycleOutput.Join join:
+                node.JoinsThrough = join.Through;
                 break;
             case LifecycleOutput.DownSelf:
                 Down(node);

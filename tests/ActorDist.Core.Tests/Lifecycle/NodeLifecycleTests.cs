@@ -16,7 +16,7 @@ public sealed class NodeLifecycleTests
     private static readonly MemberKey Second = new("n2", 22);
     private static readonly MemberKey Third = new("n3", 33);
     private static readonly NodeAddress N2 = new("n2");
-    private static readonly LifecycleOptions Options = new(Self, [new("n1"), N2]) { HasData = true, RequiresAllLinks = true };
+    private static readonly LifecycleOptions Options = new([new("n1"), N2]) { Self = Self, HasData = true, RequiresAllLinks = true };
 
     private NodeLifecycle _lifecycle = new(Options, now: 0);
     private NodeView _view = new(Now: 0, StandingOf(0), AkkaStatus.Removed, []);
@@ -24,13 +24,14 @@ public sealed class NodeLifecycleTests
     [Fact]
     public void A_quarantine_in_either_direction_restarts_a_node_only_until_it_knows_a_member()
     {
-        foreach (var quarantine in (LifecycleInput[])[new QuarantinedBy(N2), new ConnectionFailed(N2, "", HasQuarantinedPeer: true)])
+        foreach (var quarantine in (LifecycleInput[])[new Quarantined(N2, IsOwn: false), new Quarantined(N2, IsOwn: true)])
         {
             _lifecycle = new(Options, now: 0);
+            _view = _view with { Members = [] };
             Assert.IsType<Restart>(Assert.Single(Handle(quarantine)));
 
             _lifecycle = new(Options, now: 0);
-            Handle(new MemberChanged(new(Second, AkkaStatus.Up)));
+            _view = _view with { Members = [new(Second, AkkaStatus.Up)] };
             Assert.Empty(Handle(quarantine));
         }
     }
@@ -40,31 +41,41 @@ public sealed class NodeLifecycleTests
     {
         _lifecycle = new(Options with { IsEmbedded = true }, now: 0);
 
-        Assert.Empty(Handle(new QuarantinedBy(N2)));
+        Assert.Empty(Handle(new Quarantined(N2, IsOwn: false)));
     }
 
     [Fact]
     public void A_node_restarts_if_its_previous_process_is_a_member_that_is_not_down()
     {
         var previous = Self with { Uid = 10 };
-        Assert.Empty(Handle(new MemberChanged(new(Self, AkkaStatus.Up))));
-        Assert.Empty(Handle(new MemberChanged(new(previous, AkkaStatus.Down))));
+        Assert.IsType<SavePeers>(Assert.Single(Handle(new MemberChanged(new(Self, AkkaStatus.Up)))));
+        Assert.IsType<SavePeers>(Assert.Single(Handle(new MemberChanged(new(previous, AkkaStatus.Down)))));
 
-        Assert.IsType<Restart>(Assert.Single(Handle(new MemberChanged(new(previous, AkkaStatus.Up)))));
+        Assert.Single(Handle(new MemberChanged(new(previous, AkkaStatus.Up))).OfType<Restart>());
     }
 
     [Fact]
-    public void A_node_restarts_after_30_seconds_in_which_the_members_ignore_it()
+    public void A_new_node_repeats_its_join_to_the_members_that_have_not_seen_its_gossip()
     {
+        _lifecycle = new(Options with { HasData = false }, now: 0);
         Become(AkkaStatus.Joining, Second);
-        _view = _view with { IsIgnored = true };
+        _view = _view with { Members = [.. _view.Members, new(Third, AkkaStatus.Up, HasSeen: true)] };
 
-        Assert.Empty(Run(29_500).OfType<Restart>());
-        Assert.Single(Run(500).OfType<Restart>());
+        Assert.Equal([new Identify(N2)], Run(2_500).OfType<Identify>());
+        Assert.Equal([new RepeatJoin(N2)], Handle(ReportOfMember(Second, disk: 1)).OfType<RepeatJoin>());
     }
 
     [Fact]
-    public void An_overdue_join_is_repeated_once_per_round_and_only_to_staying_members()
+    public void An_embedded_node_leaves_its_first_join_to_Akka()
+    {
+        _lifecycle = new(Options with { IsEmbedded = true }, now: 0);
+        Become(AkkaStatus.Joining, Second);
+
+        Assert.Empty(Run(10_000).OfType<Identify>());
+    }
+
+    [Fact]
+    public void An_overdue_join_is_repeated_once_per_answer_and_only_to_staying_members()
     {
         Handle(ReportOfMember(Second, disk: 1));
         Assert.Single(Run(100).OfType<Join>());
@@ -77,7 +88,7 @@ public sealed class NodeLifecycleTests
         Assert.Empty(Repeats(Second with { Uid = 23 }, disk: 1));
         Assert.Empty(Repeats(Third, disk: 2));
         Assert.Equal([new RepeatJoin(N2)], Repeats(Second, disk: 1));
-        Assert.Empty(Repeats(Second, disk: 1));
+        Assert.Empty(Handle(ReportOfMember(Second, disk: 1, wantsAnswer: true)).OfType<RepeatJoin>());
 
         Assert.Single(Run(2_000).OfType<Identify>());
         Assert.Single(Repeats(Second, disk: 1));
@@ -89,7 +100,7 @@ public sealed class NodeLifecycleTests
     public void A_member_yields_if_the_nodes_that_have_not_quarantined_it_are_no_majority()
     {
         Become(AkkaStatus.Up, Second, Third);
-        Handle(new QuarantinedBy(N2));
+        Handle(new Quarantined(N2, IsOwn: false));
         Assert.Empty(Run(2_000).OfType<DownSelf>());
 
         Become(AkkaStatus.Up, Second);
@@ -102,7 +113,7 @@ public sealed class NodeLifecycleTests
     {
         _lifecycle = new(Options with { IsEmbedded = true }, now: 0);
         Become(AkkaStatus.Up, Second);
-        Handle(new QuarantinedBy(N2));
+        Handle(new Quarantined(N2, IsOwn: false));
         Assert.Empty(Run(2_000).OfType<Restart>());
 
         Become(AkkaStatus.Up);
@@ -122,7 +133,7 @@ public sealed class NodeLifecycleTests
     public void A_quarantine_ends_when_a_later_process_at_its_address_has_joined()
     {
         Become(AkkaStatus.Up, Second, Third);
-        Handle(new QuarantinedBy(N2));
+        Handle(new Quarantined(N2, IsOwn: false));
 
         Become(AkkaStatus.Up, Second with { Uid = 23 });
 
@@ -165,6 +176,19 @@ public sealed class NodeLifecycleTests
     }
 
     [Fact]
+    public void The_only_replica_keeps_its_peers_and_asks_them_often_until_it_is_a_member()
+    {
+        _view = _view with { Standing = new Standing(Disks[0], "cluster", Configuration.Stable(1, Disks[..1])) };
+
+        var waiting = Run(2_000);
+        Assert.Equal(4, waiting.OfType<Send>().Count());
+        Assert.All(waiting.OfType<SavePeers>(), save => Assert.Null(save.Keep));
+
+        Become(AkkaStatus.Up);
+        Assert.Equal([Disks[0].Id], Assert.Single(Run(500).OfType<SavePeers>()).Keep);
+    }
+
+    [Fact]
     public void A_crashed_cluster_daemon_is_no_reason_to_return()
     {
         Become(AkkaStatus.Up, Second);
@@ -185,9 +209,13 @@ public sealed class NodeLifecycleTests
 
     private static Standing StandingOf(int disk) => new(Disks[disk], "cluster", Configuration.Stable(1, Disks));
 
-    private static Reported ReportOfMember(MemberKey from, int disk) => new(
+    private static Reported ReportOfMember(MemberKey from, int disk, bool wantsAnswer = false) => new(
         from,
-        new PeerReport(new Whereabouts(StandingOf(disk), IsMember: true, HasMajority: true, Follows: null), WantsAnswer: false, [N2]));
+        new Whereabouts(StandingOf(disk), IsMember: true, HasMajority: true, Follows: null)
+        {
+            WantsAnswer = wantsAnswer,
+            MustReach = [N2],
+        });
 
     private IReadOnlyList<LifecycleOutput> Handle(LifecycleInput input) => _lifecycle.Handle(input, _view);
 
