@@ -75,11 +75,11 @@ internal sealed class TestCluster
         RegisterKey? key = null,
         long patience = Patience)
     {
-        var request = new RegisterRequest(
-            key ?? Key, purpose, new Command(operation ?? NextOperation(), body), Now + patience, Tag: null);
+        var tag = new object();
+        var request = new RegisterRequest(key ?? Key, purpose, new Command(operation ?? NextOperation(), body), Now + patience, tag);
         var target = this[node];
         Step(target, outbox => target.Replica.Submit(Now, request, outbox));
-        return () => target.Answers.TryGetValue(request, out var outcome) ? outcome : null;
+        return () => target.Answers.TryGetValue(tag, out var outcome) ? outcome : null;
     }
 
     /// <summary>Submits a request, and runs until it is answered.</summary>
@@ -187,7 +187,7 @@ internal sealed class TestCluster
         }
 
         foreach (var (request, outcome) in outbox.Completions)
-            node.Answers.Add(request, outcome);
+            node.Answers.Add(request.Tag ?? request, outcome);
         if (!node.HoldDisk && node.Store.HasUncommitted)
             Step(node, next => node.Replica.Durable(Now, node.Store.Commit(), next));
     }

@@ -18,5 +18,6 @@ internal sealed class TestNode(int number, ReplicaOptions options, MemoryStore s
     /// <summary>Nothing becomes durable while set.</summary>
     public bool HoldDisk { get; set; }
 
-    public Dictionary<RegisterRequest, Outcome> Answers { get; } = [];
+    /// <summary>By the tag of each request, because a replica may complete a changed copy.</summary>
+    public Dictionary<object, Outcome> Answers { get; } = [];
 }
