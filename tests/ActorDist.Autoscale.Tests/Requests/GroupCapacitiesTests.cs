@@ -114,6 +114,20 @@ public sealed class GroupCapacitiesTests
     }
 
     [Fact]
+    public void A_listing_after_an_upgrade_includes_every_page_of_groups_and_requests()
+    {
+        const int Groups = 130, RequestsEach = 4;
+        _cluster.UncountedRate = 1;
+        for (var i = 0; i < Groups * RequestsEach; i++)
+            Submit($"r{i}", $"g{i % Groups}", 1);
+        _cluster.UncountedRate = 0;
+
+        var rows = List();
+        Assert.Equal(Groups, rows.Count);
+        Assert.All(rows, row => Assert.Equal(RequestsEach, row.Requests));
+    }
+
+    [Fact]
     public void A_listing_fails_if_a_group_cannot_be_read()
     {
         Submit("r1", "web", 1);

@@ -160,6 +160,10 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
     [Fact]
     public async Task A_renewed_session_outlives_its_lease_and_a_disposed_one_releases_its_locks_at_once()
     {
+        // A node without sessions stops its renewal timer, so the next session must start it again.
+        await (await _nodes["n1"].Recipes.StartAsync(Lease, "earlier")).DisposeAsync();
+        await Task.Delay(RecipeLimits.MinLease, Cancel);
+
         await using var waiting = await _nodes["n2"].Recipes.StartAsync(Lease, "waits");
         var lease = TimeSpan.FromSeconds(3);
         var session = await _nodes["n1"].Recipes.StartAsync(lease, "holds");

@@ -1,5 +1,7 @@
 using System.Text;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Consensus.Accepting;
+using ActorDist.Core.Consensus.Repair;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
@@ -61,6 +63,23 @@ public sealed class SingleStateRecordTests
         cluster.RunUntil(() => cluster[1].Replica.NextWake == long.MaxValue);
 
         Assert.DoesNotContain(cluster.Sent, envelope => envelope.Message is ChosenNotice);
+    }
+
+    [Fact]
+    public void A_replica_reports_only_the_replaced_state_as_chosen_and_only_if_it_is_new_enough()
+    {
+        var machines = new StateMachineSet(new Machine(StaleReadSupport.BetweenWrites));
+        var acceptor = new Acceptor(new MemoryStore(), new ChosenMarks(8), new RegisterDigest(4), machines);
+        var first = new Ballot(1, Id(1), 1);
+        var second = first.Next();
+        acceptor.Accept(new Accept(Key, first, "chosen"u8.ToArray(), Chosen: Ballot.None));
+        acceptor.Accept(new Accept(Key, second, "proposed"u8.ToArray(), Chosen: first));
+
+        var sample = Assert.IsType<ChosenSample>(ReadAtLeast(first));
+        Assert.Equal((first, "chosen"), (sample.Chosen, Encoding.UTF8.GetString(sample.State.Span)));
+        Assert.IsType<Sample>(ReadAtLeast(second));
+
+        Message ReadAtLeast(Ballot enough) => acceptor.Read(new Read(Key, Round: 1, Known: Ballot.None) { Enough = enough }).Message;
     }
 
     internal static ReplicaOptions With(ReplicaOptions options, StaleReadSupport support) =>
