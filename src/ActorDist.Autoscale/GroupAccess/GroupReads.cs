@@ -26,7 +26,7 @@ internal sealed class GroupReads(IConsensus consensus)
     public async Task<GroupState?> PeekAsync(string group) =>
         await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known } ? GroupStateEncoding.Decode(known) : await ReadAsync(group);
 
-    /// <summary>Looks up <c>TENANT/NAME</c> on the local replica, without a quorum. Falls back to the group's ID.</summary>
+    /// <summary>Looks up <c>TENANT/NAME</c>, with a quorum only during a write. Falls back to the group's ID.</summary>
     public async Task<string> NameOfAsync(string group) => group.Split('/') is [var tenant, var id]
         && TenantStateMachine.IsValid(tenant) && Guid.TryParse(id, out _)
         && await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known }

@@ -73,7 +73,7 @@ public abstract record GroupCommand(CommandStamp Stamp)
     }
 
     /// <summary>Completes the group's <see cref="RequestTotals"/> with the sum of the requests in their gap.</summary>
-    internal sealed record FillTotals(CommandStamp Stamp, TotalsGap Gap, long Requests, long Capacity) : GroupCommand(Stamp)
+    internal sealed record FillTotals(CommandStamp Stamp, TotalsGap Gap, GapSum Sum) : GroupCommand(Stamp)
     {
         /// <inheritdoc />
         public override bool IsKeyed => false;

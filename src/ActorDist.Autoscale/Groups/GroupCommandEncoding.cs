@@ -89,8 +89,9 @@ internal static class GroupCommandEncoding
                 break;
             case GroupCommand.FillTotals fill:
                 writer.Gap(fill.Gap);
-                writer.Unsigned((ulong)fill.Requests);
-                writer.Signed(fill.Capacity);
+                writer.Unsigned((ulong)fill.Sum.Requests);
+                writer.Signed(fill.Sum.Capacity);
+                writer.Flag(fill.Sum.HasKeyed);
                 break;
             case GroupCommand.SetLaunch launch:
                 writer.Bytes(launch.Launch.Span);
@@ -190,8 +191,8 @@ internal static class GroupCommandEncoding
             Operation.Configure =>
                 new GroupCommand.Configure(stamp, reader.Configuration(buffer)) { Added = AddedFields.Read(ref reader, encoded) },
             Operation.Adopt => new GroupCommand.Adopt(stamp, reader.Count("servers", GroupLimits.MaxEntities)),
-            Operation.FillTotals =>
-                new GroupCommand.FillTotals(stamp, reader.Gap(), reader.NonNegative("requests"), reader.Signed("capacity")),
+            Operation.FillTotals => new GroupCommand.FillTotals(
+                stamp, reader.Gap(), new GapSum(reader.NonNegative("requests"), reader.Signed("capacity"), reader.Flag("has keyed"))),
             Operation.SetLaunch => new GroupCommand.SetLaunch(stamp, encoded[reader.Bytes("launch", GroupLimits.MaxLaunchBytes)]),
             Operation.AddPolicies => new GroupCommand.AddPolicies(stamp, reader.Drafts(buffer)),
             Operation.PutPolicy => new GroupCommand.PutPolicy(stamp, reader.Id(buffer, "policy"), reader.Draft(buffer)),

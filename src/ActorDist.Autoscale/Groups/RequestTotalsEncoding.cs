@@ -9,8 +9,8 @@ namespace ActorDist.Autoscale.Groups;
 /// </summary>
 internal static class RequestTotalsEncoding
 {
-    /// <summary>Five numbers of at most ten bytes, and a flag.</summary>
-    private const int MaxBytes = 51;
+    /// <summary>Seven numbers of at most ten bytes, and a flag.</summary>
+    private const int MaxBytes = 71;
 
     /// <summary>If the field is absent or outdated, all requests so far form a gap.</summary>
     public static RequestTotals Read(GroupState group)
@@ -39,11 +39,17 @@ internal static class RequestTotalsEncoding
     }
 
     public static TotalsGap Gap(this ref SpanReader reader) =>
-        new(reader.NonNegative("sequence of the gap"), reader.NonNegative("dirty version of the gap"));
+        new(reader.NonNegative("sequence of the gap"), reader.NonNegative("dirty version of the gap"))
+        {
+            Calls = reader.NonNegative("calls in the gap"),
+            CallCapacity = reader.Signed("capacity of the calls"),
+        };
 
     public static void Gap(this ref SpanWriter writer, TotalsGap gap)
     {
         writer.Unsigned((ulong)gap.Sequence);
         writer.Unsigned((ulong)gap.DirtyVersion);
+        writer.Unsigned((ulong)gap.Calls);
+        writer.Signed(gap.CallCapacity);
     }
 }

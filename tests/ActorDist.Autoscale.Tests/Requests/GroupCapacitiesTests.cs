@@ -128,6 +128,29 @@ public sealed class GroupCapacitiesTests
     }
 
     [Fact]
+    public void Scale_calls_during_the_first_sum_are_counted_and_do_not_make_the_next_listing_sum_again()
+    {
+        const int Calls = 30;
+        var web = RequestModelTests.Create(_cluster, "default", "web");
+        _cluster.UncountedRate = 1;
+        Submit("released", web, 1);
+        _cluster.UncountedRate = 0;
+
+        _cluster.After(0, () => _ = _node.Capacities.ListAsync());
+        _cluster.Run(ScaleRepeatedlyAsync);
+
+        Assert.Equal(1, CostOfListing());
+        Assert.Equal([("web", 1 + Calls, 1 + (2 * Calls))], List());
+
+        async Task<bool> ScaleRepeatedlyAsync()
+        {
+            for (var i = 0; i < Calls; i++)
+                await _node.Groups.DecideAsync(web, $"call-{i}", stamp => new GroupCommand.Scale(stamp, 2));
+            return true;
+        }
+    }
+
+    [Fact]
     public void A_listing_fails_if_a_group_cannot_be_read()
     {
         Submit("r1", "web", 1);

@@ -27,22 +27,25 @@ internal sealed class TotalsBackfill(IConsensus consensus, IEffectStore requests
         var sums = await SumAsync(gaps);
         foreach (var some in gaps.Chunk(WritesAtOnce))
             await Task.WhenAll(some.Select(gap => StoreAsync(gap.Key, gap.Value, sums.GetValueOrDefault(gap.Key))));
-        return [.. groups.Select(Completed)];
-
-        GroupCapacity Completed(GroupCapacity group) =>
-            group with { Totals = sums.GetValueOrDefault(group.Group).Plus(group.Totals.Requests, group.Totals.Capacity) };
+        return [.. groups.Select(group => group with { Totals = group.Totals.Completed(sums.GetValueOrDefault(group.Group)) })];
     }
 
-    private async Task<Dictionary<string, RequestTotals>> SumAsync(Dictionary<string, TotalsGap> gaps)
+    private async Task<Dictionary<string, GapSum>> SumAsync(Dictionary<string, TotalsGap> gaps)
     {
-        var sums = new Dictionary<string, RequestTotals>(StringComparer.Ordinal);
+        var sums = new Dictionary<string, GapSum>(StringComparer.Ordinal);
         var after = "";
         while (await consensus.ListAsync(Kind, after, Page) is { Count: > 0 } keys)
         {
             var ids = keys.Select(key => key.Text[(Kind.Length + 1)..]).ToList();
             var found = await Task.WhenAll(ids.Select(id => FindAppliedAsync(id, gaps)));
-            foreach (var target in found.OfType<RequestTarget>())
-                sums[target.Group] = sums.GetValueOrDefault(target.Group).Plus(1, target.Effect.Change);
+            foreach (var record in found.OfType<RequestRecord>())
+            {
+                var target = record.Target!;
+                var sum = sums.GetValueOrDefault(target.Group);
+                var hasKeyed = sum.HasKeyed || record.Claim is null;
+                sums[target.Group] = new GapSum(sum.Requests + 1, sum.Capacity + target.Effect.Change, hasKeyed);
+            }
+
             after = ids[^1];
         }
 
@@ -50,7 +53,7 @@ internal sealed class TotalsBackfill(IConsensus consensus, IEffectStore requests
     }
 
     /// <summary>Returns a request if it lies in its group's gap, and the group has applied it.</summary>
-    private async Task<RequestTarget?> FindAppliedAsync(string id, Dictionary<string, TotalsGap> gaps)
+    private async Task<RequestRecord?> FindAppliedAsync(string id, Dictionary<string, TotalsGap> gaps)
     {
         var record = await ReadAsync(id);
         if (IsInGap(record, gaps) && record.State is RequestState.Claimed or RequestState.Keyed)
@@ -61,7 +64,7 @@ internal sealed class TotalsBackfill(IConsensus consensus, IEffectStore requests
             record = await ReadAsync(id);
         }
 
-        return IsInGap(record, gaps) && record.Effect == record.Target!.Effect ? record.Target : null;
+        return IsInGap(record, gaps) && record.Effect == record.Target!.Effect ? record : null;
     }
 
     private static bool IsInGap(RequestRecord record, Dictionary<string, TotalsGap> gaps) =>
@@ -76,9 +79,9 @@ internal sealed class TotalsBackfill(IConsensus consensus, IEffectStore requests
     }
 
     /// <summary>The caller's answer does not depend on the outcome. If the sum is not stored, the gap stays for the next listing.</summary>
-    private Task<ConsensusAnswer> StoreAsync(string group, TotalsGap gap, RequestTotals sum)
+    private Task<ConsensusAnswer> StoreAsync(string group, TotalsGap gap, GapSum sum)
     {
-        var fill = new GroupCommand.FillTotals(writes.Stamp(key: null, []), gap, sum.Requests, sum.Capacity);
+        var fill = new GroupCommand.FillTotals(writes.Stamp(key: null, []), gap, sum);
 
         // During an upgrade, the preferred proposer may not know this command.
         return consensus.ExecuteAsync(
