@@ -1,5 +1,4 @@
 using ActorDist.Cluster.Scheduling;
-using ActorDist.Testing;
 using Akka.Dispatch;
 using Xunit;
 
