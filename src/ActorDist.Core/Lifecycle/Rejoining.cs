@@ -6,7 +6,7 @@ namespace ActorDist.Core.Lifecycle;
 /// <summary>
 /// Decides how a restarted node rejoins its cluster. It joins a running Akka cluster if it finds one. Otherwise one node forms a new one,
 /// but only with the support of a majority of the replicas, because a partitioned node cannot tell whether the others are running. Two Akka
-/// clusters can still arise, if a minority survived or a wiped node started alone. The one without a majority then restarts. This class
+/// clusters can still arise, if a minority survived or a wiped node started alone. One without a majority then restarts. This class
 /// does no I/O: each call receives the node's state.
 /// </summary>
 internal sealed class Rejoining
@@ -28,9 +28,13 @@ internal sealed class Rejoining
     /// </summary>
     private const long WaitForSeed = 15_000;
 
+    /// <summary>How many milliseconds a minority lasts before it yields to another one. So a new cluster has time to grow.</summary>
+    private const long StrandedAfter = 12_000;
+
     private readonly Dictionary<ReplicaId, (Whereabouts Report, long At, bool IsSeed)> _heard = [];
     private long? _supportedSince;
     private long? _apartSince;
+    private long? _minoritySince;
 
     /// <summary>Whether a seed or a remembered peer has not answered yet.</summary>
     internal bool HasSilentPeers { get; set; }
@@ -128,11 +132,12 @@ internal sealed class Rejoining
     {
         var hasMajority = IsMajority(self.Configuration, together.Append(self.Self.Id));
         var step = new RejoiningStep(new Whereabouts(self, IsMember: true, hasMajority, Follows: null));
-        var inMajority = others.Find(other => other is { IsMember: true, HasMajority: true } && BelongsTo(self, other.Standing));
-        if (!hasMajority && inMajority is not null)
+        _minoritySince = hasMajority ? null : _minoritySince ?? now;
+        var isStranded = self.Configuration.Epoch > 0 && now - _minoritySince >= StrandedAfter;
+        var rival = others.Find(other => other.IsMember && (other.HasMajority || isStranded) && BelongsTo(self, other.Standing));
+        if (!hasMajority && rival is not null)
         {
-            var name = inMajority.Standing.Self.Name;
-            var reason = $"{name} is in the cluster that has a majority of the replicas, and this node is in another";
+            var reason = $"{rival.Standing.Self.Name} is in another Akka cluster, and this node's has no majority of the replicas";
             return RestartAfter(Settle, reason, step, now);
         }
 

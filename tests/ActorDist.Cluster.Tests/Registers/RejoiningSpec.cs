@@ -18,6 +18,7 @@ public sealed class RejoiningSpec
         var apart = await nodes.StartApartAsync("n3", cancel);
         using var told = new Timer(_ => Array.ForEach(["n1", "n2"], name => apart.Hear(nodes[name])), null, TimeSpan.Zero, TimeSpan.FromMilliseconds(100));
         Assert.Contains(
-            "is in the cluster that has a majority of the replicas, and this node is in another", await apart.StartsAgain.WaitAsync(TimeSpan.FromSeconds(30), cancel), StringComparison.Ordinal);
+            "is in another Akka cluster, and this node's has no majority of the replicas",
+            await apart.StartsAgain.WaitAsync(TimeSpan.FromSeconds(30), cancel), StringComparison.Ordinal);
     }
 }

@@ -119,6 +119,32 @@ public sealed class RejoiningTests
         Assert.Null(rejoining.Look(self, isMember: true, [Disks[1].Id], Rejoining.Settle).StartAgain);
     }
 
+    [Theory]
+    [InlineData(0, 15_000)]
+    [InlineData(60_000, 60_000 + Rejoining.Settle)]
+    public void A_minority_that_has_lasted_15_seconds_restarts_if_it_meets_another_minority(long meetsAt, long restartsAt)
+    {
+        var rejoining = new Rejoining();
+        for (var now = 0L; now <= restartsAt; now += 1000)
+        {
+            if (now >= meetsAt)
+                rejoining.Hear(new Whereabouts(Knows(2), IsMember: true, HasMajority: false, Follows: null), now);
+            Assert.Equal(now == restartsAt, rejoining.Look(Knows(1), isMember: true, [], now).StartAgain is not null);
+        }
+    }
+
+    [Fact]
+    public void A_majority_never_yields_and_has_15_seconds_again_once_it_is_a_minority()
+    {
+        var rejoining = new Rejoining();
+        for (var now = 0L; now <= 76_000; now += 1000)
+        {
+            ReplicaId[] together = now is >= 10_000 and <= 60_000 ? [Disks[2].Id] : [];
+            rejoining.Hear(new Whereabouts(Knows(2), IsMember: true, HasMajority: false, Follows: null), now);
+            Assert.Equal(now == 76_000, rejoining.Look(Knows(1), isMember: true, together, now).StartAgain is not null);
+        }
+    }
+
     /// <summary>
     /// Five nodes wait, under every combination of broken links. At most one may form the cluster. One must do so if some node reaches a
     /// majority, and all such nodes reach each other.
