@@ -42,12 +42,14 @@ internal sealed class RegistersSerializer : ProtobufSerializer
                 WantsAnswer = m.Report.WantsAnswer,
                 MustReach = { m.Report.MustReach.Select(member => member.Text) },
                 Uid = m.Uid,
+                LowestDisk = m.Report.LowestDisk is { } lowest ? ReplicaWire.Encode(lowest) : null,
             },
             m => new Here(
                 new Whereabouts(Decode(m.Standing), m.IsMember, m.HasMajority, m.Follows is { } leader ? ReplicaWire.Decode(leader) : null)
                 {
                     WantsAnswer = m.WantsAnswer,
                     MustReach = m.MustReach.Select(member => new NodeAddress(member)).ToArray(),
+                    LowestDisk = m.LowestDisk is { } lowest ? ReplicaWire.Decode(lowest) : null,
                 },
                 m.Uid));
         Bind("ra", Schema.AskReport.Parser, ReplicaProtocol.AskReport.Instance);

@@ -166,10 +166,10 @@ internal sealed class NodeLifecycle
         Yield($"{_quarantining.Keys.First()} has removed it, and its own side has no majority of the replicas");
     }
 
-    /// <summary>Leaves the wrong Akka cluster. A hand-off of its shards would take long, and serve nobody.</summary>
+    /// <summary>Leaves the wrong Akka cluster. A graceful leave could take long, and the node would not vote meanwhile.</summary>
     private void Yield(string cause)
     {
-        if (_own is AkkaStatus.Up && !_options.IsEmbedded)
+        if (_own is AkkaStatus.Up or AkkaStatus.Joining && !_options.IsEmbedded)
             Down(ToRejoin(cause), atOnce: true);
         else
             RestartFor(ToRejoin(cause));

@@ -28,13 +28,9 @@ internal sealed class Rejoining
     /// </summary>
     private const long WaitForSeed = 15_000;
 
-    /// <summary>How many milliseconds a minority lasts before it yields to another one. So a new cluster has time to grow.</summary>
-    private const long StrandedAfter = 12_000;
-
     private readonly Dictionary<ReplicaId, (Whereabouts Report, long At, bool IsSeed)> _heard = [];
     private long? _supportedSince;
     private long? _apartSince;
-    private long? _minoritySince;
 
     /// <summary>Whether a seed or a remembered peer has not answered yet.</summary>
     internal bool HasSilentPeers { get; set; }
@@ -124,6 +120,10 @@ internal sealed class Rejoining
         return IsSameCluster(self, other) && other.Configuration.Epoch >= self.Configuration.Epoch;
     }
 
+    /// <summary>A member of the Akka cluster that must continue. A node yields and joins by the same order, or it could go back.</summary>
+    private static Whereabouts? BestMember(IEnumerable<Whereabouts> others) => others.Where(other => other.IsMember)
+        .MinBy(other => (!other.HasMajority, other.LowestDisk, other.Standing.Self.Id));
+
     private static string Names(IEnumerable<Member> members) =>
         string.Join(", ", members.Select(member => member.Name).Order(StringComparer.Ordinal));
 
@@ -131,11 +131,10 @@ internal sealed class Rejoining
     private RejoiningStep LookForOtherCluster(Standing self, IReadOnlyCollection<ReplicaId> together, List<Whereabouts> others, long now)
     {
         var hasMajority = IsMajority(self.Configuration, together.Append(self.Self.Id));
-        var step = new RejoiningStep(new Whereabouts(self, IsMember: true, hasMajority, Follows: null));
-        _minoritySince = hasMajority ? null : _minoritySince ?? now;
-        var isStranded = self.Configuration.Epoch > 0 && now - _minoritySince >= StrandedAfter;
-        var rival = others.Find(other => other.IsMember && (other.HasMajority || isStranded) && BelongsTo(self, other.Standing));
-        if (!hasMajority && rival is not null)
+        ReplicaId? lowest = self.Configuration.Epoch > 0 ? together.Append(self.Self.Id).Min() : null;
+        var step = new RejoiningStep(new Whereabouts(self, IsMember: true, hasMajority, Follows: null) { LowestDisk = lowest });
+        var rival = BestMember(others.Where(other => BelongsTo(self, other.Standing)));
+        if (!hasMajority && rival is not null && (rival.HasMajority || rival.LowestDisk < lowest))
         {
             var reason = $"{rival.Standing.Self.Name} is in another Akka cluster, and this node's has no majority of the replicas";
             return RestartAfter(Settle, reason, step, now);
@@ -192,8 +191,7 @@ internal sealed class Rejoining
         else
             _supportedSince = null;
 
-        var members = others.Where(other => other.IsMember);
-        if (members.OrderByDescending(other => other.HasMajority).ThenBy(other => other.Standing.Self.Id).FirstOrDefault() is { } running)
+        if (BestMember(others) is { } running)
             return step with { Join = running.Standing.Self.Id };
 
         // A replica that does not support this node may be about to win its supporters over, and a silent peer may be a member.

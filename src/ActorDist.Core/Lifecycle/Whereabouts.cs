@@ -13,6 +13,9 @@ internal sealed record Whereabouts(Standing Standing, bool IsMember, bool HasMaj
     /// <summary>False if this is an answer, which shows that the link works in both directions.</summary>
     public bool WantsAnswer { get; init; }
 
+    /// <summary>The lowest disk in that cluster. Of two clusters without a majority, the one with the lower disk continues.</summary>
+    public ReplicaId? LowestDisk { get; init; }
+
     /// <summary>The members that a node must reach before it joins through the sender.</summary>
     public IReadOnlyList<NodeAddress> MustReach { get; init; } = [];
 }

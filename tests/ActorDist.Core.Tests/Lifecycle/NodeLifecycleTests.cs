@@ -108,6 +108,17 @@ public sealed class NodeLifecycleTests
         Assert.Single(Run(500).OfType<DownSelf>());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_member_of_the_wrong_cluster_downs_itself_instead_of_leaving(bool isUp)
+    {
+        Become(isUp ? AkkaStatus.Up : AkkaStatus.Joining);
+        Handle(ReportOfMember(Second, disk: 1));
+
+        Assert.Equal([new DownSelf(AtOnce: true)], Run(Rejoining.Fresh).Where(output => output is DownSelf or Restart));
+    }
+
     [Fact]
     public void An_embedded_node_yields_to_a_quarantine_only_once_that_peer_is_no_member()
     {

@@ -119,30 +119,64 @@ public sealed class RejoiningTests
         Assert.Null(rejoining.Look(self, isMember: true, [Disks[1].Id], Rejoining.Settle).StartAgain);
     }
 
-    [Theory]
-    [InlineData(0, 15_000)]
-    [InlineData(60_000, 60_000 + Rejoining.Settle)]
-    public void A_minority_that_has_lasted_15_seconds_restarts_if_it_meets_another_minority(long meetsAt, long restartsAt)
+    /// <summary>The clusters {n1, n5} and {n2, n3} meet through n5 and n3 alone, so the nodes' own IDs would pick the wrong side.</summary>
+    [Fact]
+    public void Of_two_minorities_only_the_one_without_the_lowest_disk_restarts_and_it_joins_the_other()
     {
-        var rejoining = new Rejoining();
-        for (var now = 0L; now <= restartsAt; now += 1000)
+        var n3 = new Rejoining();
+        var n5 = new Rejoining();
+        for (var now = 0L; now <= 60_000; now += 1000)
         {
-            if (now >= meetsAt)
-                rejoining.Hear(new Whereabouts(Knows(2), IsMember: true, HasMajority: false, Follows: null), now);
-            Assert.Equal(now == restartsAt, rejoining.Look(Knows(1), isMember: true, [], now).StartAgain is not null);
+            n3.Hear(ReportOf(5, together: 1), now);
+            n5.Hear(ReportOf(3, together: 2), now);
+            Assert.Equal(now >= Rejoining.Settle, n3.Look(OneOfFive(3), isMember: true, [Disks[1].Id], now).StartAgain is not null);
+            Assert.Null(n5.Look(OneOfFive(5), isMember: true, [Disks[0].Id], now).StartAgain);
         }
+
+        var restarted = new Rejoining();
+        restarted.Hear(ReportOf(2, together: 3), 0);
+        restarted.Hear(ReportOf(5, together: 1), 0);
+        Assert.Equal(Disks[4].Id, restarted.Look(OneOfFive(3), isMember: false, [], 0).Join);
     }
 
-    [Fact]
-    public void A_majority_never_yields_and_has_15_seconds_again_once_it_is_a_minority()
+    [Theory]
+    [InlineData("nothing", true)]
+    [InlineData("the other is no member", false)]
+    [InlineData("the other is in a foreign cluster", false)]
+    [InlineData("the other has an older replica set", false)]
+    [InlineData("the other is in this Akka cluster", false)]
+    [InlineData("this node has a majority", false)]
+    [InlineData("this node has an empty disk", false)]
+    public void A_minority_yields_to_a_lower_one_unless(string exception, bool yields)
     {
-        var rejoining = new Rejoining();
-        for (var now = 0L; now <= 76_000; now += 1000)
+        var report = ReportOf(1, together: 2);
+        report = exception switch
         {
-            ReplicaId[] together = now is >= 10_000 and <= 60_000 ? [Disks[2].Id] : [];
-            rejoining.Hear(new Whereabouts(Knows(2), IsMember: true, HasMajority: false, Follows: null), now);
-            Assert.Equal(now == 76_000, rejoining.Look(Knows(1), isMember: true, together, now).StartAgain is not null);
+            "the other is no member" => report with { IsMember = false },
+            "the other is in a foreign cluster" => report with { Standing = report.Standing with { Cluster = "other" } },
+            _ => report,
+        };
+        var self = exception switch
+        {
+            "the other has an older replica set" => new Standing(Disks[2], Cluster, Configuration.Stable(2, Disks)),
+            "this node has an empty disk" => new Standing(Disks[2], null, Configuration.None),
+            _ => OneOfFive(3),
+        };
+        ReplicaId[] together = exception switch
+        {
+            "the other is in this Akka cluster" => [Disks[0].Id],
+            "this node has a majority" => [Disks[3].Id, Disks[4].Id],
+            _ => [],
+        };
+        var rejoining = new Rejoining();
+        var hasYielded = false;
+        for (var now = 0L; now <= 60_000; now += 1000)
+        {
+            rejoining.Hear(report, now);
+            hasYielded |= rejoining.Look(self, isMember: true, together, now).StartAgain is not null;
         }
+
+        Assert.Equal(yields, hasYielded);
     }
 
     /// <summary>
@@ -192,6 +226,11 @@ public sealed class RejoiningTests
     }
 
     private static Standing Knows(int node) => new(Disks[node - 1], Cluster, Three);
+
+    private static Standing OneOfFive(int node) => new(Disks[node - 1], Cluster, Five);
+
+    private static Whereabouts ReportOf(int member, int together) =>
+        new Rejoining().Look(OneOfFive(member), isMember: true, [Disks[together - 1].Id], 0).Says;
 
     private static Whereabouts Waits(int node, int follows) => new(Knows(node), IsMember: false, HasMajority: true, Disks[follows - 1].Id);
 }
