@@ -39,6 +39,8 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         Assert.Contains("does not stop n3", changed.Error);
         Assert.Equal(started, Home.Nodes.Select(node => node.Identity!.Value));
 
+        await RefusedAsync("No traffic has run", "traffic", "--stop");
+
         await DoneAsync("n2 is paused", "pause", "n2");
         Assert.Equal("paused", (await StatusAsync("n2")).GetProperty("process").GetString());
         await RefusedAsync("n2 is paused and cannot leave", "stop", "n2");
@@ -89,7 +91,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
     [InlineData("There is no cluster", "start", "n1")]
     [InlineData("There is no cluster", "status")]
     [InlineData("There is no cluster", "traffic")]
-    [InlineData("No traffic has run", "traffic", "--stop")]
+    [InlineData("There is no cluster", "traffic", "--stop")]
     [InlineData("--rate must be 1 to 1000; it is 0", "traffic", "--rate", "0")]
     [InlineData("Name the nodes to kill", "kill")]
     [InlineData("'break'", "break")]
