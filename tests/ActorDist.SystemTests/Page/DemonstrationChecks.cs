@@ -12,6 +12,7 @@ internal static class DemonstrationChecks
     {
         await Browser.ViewAsync(page, "data");
         await SendAsync(page, "PUT", "registers/savings", "7");
+        await WaitUntilListedAsync(page, "savings");
         await CheckBothStoresAsync(page);
         await CheckAccountsAsync(page);
         await CheckTracesAsync(page);
@@ -53,6 +54,7 @@ internal static class DemonstrationChecks
         await page.ClickAsync("#accounts-details summary");
         await page.GetByText("Open with 100 each").ClickAsync();
         await page.Locator("#accounts-state:has-text('savings 100')").WaitForAsync();
+        await WaitUntilListedAsync(page, $"{Prefix}checking");
         await page.GetByText("Move 10 to savings").DblClickAsync(new() { Delay = 200 });
         await page.Locator("#accounts:not(:has([aria-disabled]))").WaitForAsync();
         Assert.Equal("110", await SendAsync(page, "GET", $"registers/{Prefix}savings"));
@@ -102,6 +104,9 @@ internal static class DemonstrationChecks
     }
 
     /// <summary>Sends a request with the page's token.</summary>
+    /// <summary>A new row in the list of keys moves the buttons below it, so a slow click would miss.</summary>
+    private static Task WaitUntilListedAsync(IPage page, string key) => page.Locator($"#keys:has-text('{key}')").WaitForAsync();
+
     private static Task<string> SendAsync(IPage page, string method, string route, string? body = null) => page.EvaluateAsync<string>(
         "async ([method, route, body]) => (await (await import('/access.js')).request(`/v1/${route}`, { method, body })).text()",
         new[] { method, route, body });
