@@ -62,18 +62,6 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         return health!;
     }
 
-    /// <summary>Nodes that consider themselves members, although no node with a majority does. Akka admits them again only after a restart.</summary>
-    public IEnumerable<string> Stranded()
-    {
-        // A stranded node reaches the registers too, so only members that are Up can vouch for a node.
-        var known = Views.Where(view => Registers(view) is "available" && IsUp(view)).SelectMany(view => view.Nodes)
-            .Where(node => node.State is not "gone").Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
-        return known.Count == 0 || HasCutLinks ? [] : Views.Where(view => view.Reaches().Length > 0 && !known.Contains(view.Node)).Select(view => view.Node);
-
-        static bool IsUp(HealthView view) =>
-            view.Nodes.Any(node => node.State is "up" && string.Equals(node.Name, view.Node, StringComparison.Ordinal));
-    }
-
     /// <summary>Omits the deaths that the caller has just reported. If one start repairs the cluster, recommends that start.</summary>
     public ClusterHealth AfterKill(IReadOnlyList<string> killed)
     {

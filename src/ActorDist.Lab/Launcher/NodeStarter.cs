@@ -20,18 +20,12 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
     /// <summary>How long to wait while a partition or an unreachable member keeps Akka from admitting nodes. Downing may end that.</summary>
     private static readonly TimeSpan BlockedTimeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>
-    /// How long a node must look stranded before that counts. One that has just joined looks the same until gossip has spread.
-    /// </summary>
-    private static readonly TimeSpan StrandedTimeout = TimeSpan.FromSeconds(10);
-
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
     private readonly SortedSet<string> _wanted = new(names, StringComparer.Ordinal);
     private readonly HashSet<string> _interrupted = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _starts = new(StringComparer.Ordinal);
     private readonly Stopwatch _blocked = new();
-    private Dictionary<string, long> _strandedSince = new(StringComparer.Ordinal);
     private HashSet<DateTimeOffset> _earlierFaults = [];
     private string? _earlierShutdown;
 
@@ -70,7 +64,7 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
         await SideProcesses.StartDashboardAsync(home, cancellation);
     }
 
-    /// <summary>Waits until all the nodes are ready, and restarts those that end or are stranded.</summary>
+    /// <summary>Waits until all the nodes are ready, and restarts those that end.</summary>
     /// <returns>False if they wait for other nodes or for a partition to heal, or if the user has killed, stopped or paused one.</returns>
     /// <exception cref="ClusterException">A node cannot start, or is not ready for no visible reason.</exception>
     public async Task<bool> WaitAsync(IProgress<string> progress, CancellationToken cancellation)
@@ -80,7 +74,6 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
         {
             await RestartEndedAsync(cancellation);
             var health = await ClusterHealth.ReadAsync(home, cancellation);
-            await EndStrandedAsync(health.Stranded().Where(_wanted.Contains), progress, cancellation);
             if (IncludesReplicas && AddMissingReplicas(health))
                 continue;
 
@@ -150,8 +143,7 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
         else
             _blocked.Reset();
 
-        var answering = health.Views.Select(view => view.Node).Except(health.Stranded(), StringComparer.Ordinal);
-        if (!_wanted.IsSubsetOf(answering))
+        if (!_wanted.IsSubsetOf(health.Views.Select(view => view.Node)))
             return false;
         return health.Views.All(LacksMajority) || _blocked.Elapsed > BlockedTimeout;
 
@@ -159,17 +151,6 @@ internal sealed class NodeStarter(ClusterHome home, IEnumerable<string> names)
         {
             var replicas = view.Nodes.Where(node => node.IsReplica).ToList();
             return replicas.Count > 0 && replicas.Count(node => expected.Contains(node.Name)) * 2 <= replicas.Count;
-        }
-    }
-
-    private async Task EndStrandedAsync(IEnumerable<string> stranded, IProgress<string> progress, CancellationToken cancellation)
-    {
-        _strandedSince = stranded.ToDictionary(name => name, name => _strandedSince.GetValueOrDefault(name, Stopwatch.GetTimestamp()), StringComparer.Ordinal);
-        foreach (var (name, _) in _strandedSince.Where(each => Stopwatch.GetElapsedTime(each.Value) > StrandedTimeout).ToList())
-        {
-            progress.Report($"restarting {name}, which the majority does not know as a member");
-            _strandedSince.Remove(name);
-            await home.Node(name).EndAsync(TimeSpan.Zero, cancellation);
         }
     }
 

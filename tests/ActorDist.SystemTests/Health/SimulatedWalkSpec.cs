@@ -54,30 +54,14 @@ public abstract class SimulatedWalkSpec : HealthWalk
             Assert.InRange((Cluster.Clock.Elapsed - before).TotalSeconds, 0, 10);
         }
 
-        [SimulatedFact]
-        public async Task Up_should_restart_a_stranded_node()
-        {
-            await StrandAsync();
-            var before = Cluster.Clock.Elapsed;
-            await TypeAsync("cluster.sh up");
-
-            // Unless its gossip excludes it, the node restarts itself only 25 s later.
-            Assert.InRange((Cluster.Clock.Elapsed - before).TotalSeconds, 0, 24);
-            Assert.Empty(await ClusterControl.NotUpAsync(Home.Nodes, Cancellation));
-        }
-
-        [SimulatedFact]
-        public async Task A_stranded_node_should_rejoin_by_itself()
-        {
-            var node = await StrandAsync();
-
-            await Eventually.HoldsAsync(() => node.Client.IsReadyAsync(Cancellation), () => "n3 is ready", TimeSpan.FromMinutes(2));
-        }
-
-        [SimulatedFact]
-        public async Task A_node_that_kept_its_disk_should_repeat_its_join_instead_of_restarting()
+        [SimulatedTheory]
+        [InlineData(false)]
+        [InlineData(true)]
+        public async Task A_node_that_joined_through_a_removed_member_should_repeat_its_join_instead_of_restarting(bool hasEmptyDisk)
         {
             await RemoveTwoAsync();
+            if (hasEmptyDisk)
+                Home.Node("n3").WipeDisk();
             var node = await JoinThroughRemovedMemberAsync();
             await Task.Delay(TimeSpan.FromSeconds(1), Cancellation);
             var stranded = (await node.Client.MembersAsync(Cancellation)).Member("n3");
@@ -99,18 +83,6 @@ public abstract class SimulatedWalkSpec : HealthWalk
             await TypeAsync("cluster.sh kill n3");
             await TypeAsync("cluster.sh pause n1");
             await Eventually.HoldsAsync(async () => (await Home.Node("n2").Client.MembersAsync(Cancellation)).Member("n1") is null, "n1 is removed");
-        }
-
-        /// <summary>n3 gets an empty disk, because a node that kept its disk repeats its join to the other members.</summary>
-        private async Task<NodeProcess> StrandAsync()
-        {
-            await RemoveTwoAsync();
-            Home.Node("n3").WipeDisk();
-            var node = await JoinThroughRemovedMemberAsync();
-            await Task.Delay(TimeSpan.FromSeconds(5), Cancellation);
-            Assert.NotNull((await node.Client.MembersAsync(Cancellation)).Member("n3"));
-            Assert.Null(await SeenByMajorityAsync("n3"));
-            return node;
         }
 
         /// <summary>n3 joins through n1, which does not know yet that it was removed. A short pause keeps the others from answering first.</summary>
