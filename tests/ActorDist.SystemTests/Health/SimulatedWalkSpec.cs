@@ -3,6 +3,7 @@ using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.Launcher;
 using ActorDist.SystemTests.Doors;
+using ActorDist.Testbed;
 using Xunit;
 
 namespace ActorDist.SystemTests.Health;
