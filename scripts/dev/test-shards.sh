@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Divides the full tier into shards of about equal duration, by the times in tests/full-tier-times.tsv.
-#   test-shards.sh --record [FOLDER...]   updates those times from runs of `test.sh --full`, its shards or its gate (default: the latest run)
+#   test-shards.sh --record [FOLDER...]   updates those times from runs of the full tier, its shards or its gate (default: the latest run)
 #   test-shards.sh I N                    reads the full names of test methods, and prints the classes of shard I of N
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -8,10 +8,10 @@ times=$root/tests/full-tier-times.tsv
 export LC_ALL=C
 
 record() {
-  local folder updated
+  local folder updated tiers='-(full|gate)-'
   [[ $# -gt 0 ]] || set -- "$root/artifacts/test-results/latest"
   for folder; do
-    if [[ ! -s $folder/timings.tsv || ! $(basename "$(cd "$folder" && pwd -P)") =~ -(full|gate)- ]]; then
+    if [[ ! -s $folder/timings.tsv || ! $(basename "$(cd "$folder" && pwd -P)") =~ $tiers ]]; then
       echo "$folder has no results of the full tier. Run: ./scripts/test.sh --full" >&2
       exit 2
     fi
