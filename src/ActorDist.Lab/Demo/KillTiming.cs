@@ -14,11 +14,10 @@ namespace ActorDist.Lab.Demo;
 /// <param name="flow">Sends the extra requests, and no others.</param>
 internal sealed class KillTiming(NodeProcess victim, NodeClient witness, RequestFlow flow)
 {
-    private const int Burst = 8;
+    private const int Burst = BurstTiming.Requests;
     private const int MaxAttempts = 30;
     private const int MaxLookups = 2000;
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan MaxSpread = TimeSpan.FromSeconds(2);
 
     /// <summary>The number of extra requests.</summary>
     public int Sent { get; private set; }
@@ -29,7 +28,7 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
     /// <summary>Returns the IDs of the requests that the pause caught. If there are none, the node is still running.</summary>
     public async Task<IReadOnlyList<string>> FreezeAsync(CancellationToken cancellation)
     {
-        var spread = TimeSpan.Zero;
+        var timing = new BurstTiming(TimeSpan.Zero);
         for (var attempt = 0; attempt <= MaxAttempts; attempt++)
         {
             var prefix = $"timed-{attempt:D2}-";
@@ -37,21 +36,20 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
             if (burst.Length < Burst)
                 return [];
             var before = await SizesAsync(burst, cancellation);
-            // A survivor would bypass the paused owner, and finish the requests before they are seen. It gets only the retries.
-            flow.UseOnly([victim.Client]);
-            Send(burst, spread, cancellation);
-            flow.UseOnly([witness]);
 
             // The first burst creates the groups, and the second measures how long a request takes on this machine.
             if (attempt < 2)
             {
+                Send(burst, timing, () => { }, cancellation);
                 await Sending;
-                spread = burst.Select(request => flow.Acknowledged.GetValueOrDefault(request.RequestId))
-                    .Min(answer => answer?.At - answer?.SentAt) ?? MaxSpread;
+                timing = new BurstTiming(burst.Select(request => flow.Acknowledged.GetValueOrDefault(request.RequestId))
+                    .Min(answer => answer?.At - answer?.SentAt) ?? BurstTiming.MaxSpread);
                 continue;
             }
 
-            await victim.PauseAsync(cancellation);
+            Task<TimeSpan>? pause = null;
+            Send(burst, timing, () => pause = Task.Run(() => PauseAsync(cancellation), cancellation), cancellation);
+            var pausing = await pause!;
             var (applied, caught) = await LookAsync(burst, before, prefix, cancellation);
             // In the first attempts, require two interrupted requests, because the record of a single one could still be on its way to the
             // replicas.
@@ -59,26 +57,41 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
                 return caught;
             await victim.ResumeAsync(cancellation);
             await Sending;
-            spread = applied > Burst / 2 || spread > MaxSpread ? spread * 0.6 : spread * 1.5;
+            timing = timing.AfterMiss(applied, pausing);
         }
 
         return [];
     }
 
-    /// <summary>Spaces the requests evenly, so that each is at a different stage when the node is paused.</summary>
-    private void Send(ScalingRequest[] burst, TimeSpan spread, CancellationToken cancellation)
+    private void Send(ScalingRequest[] burst, BurstTiming timing, Action startPause, CancellationToken cancellation)
     {
-        var (clock, sending) = (Stopwatch.StartNew(), new List<Task>());
-        foreach (var request in burst)
+        List<Task> sending = [];
+        (TimeSpan At, Action Take)[] steps =
+        [
+            .. burst.Select((request, i) => (timing.SendAt(i), (Action)(() => sending.Add(flow.SendAsync(request, cancellation))))),
+            (timing.PauseAt, startPause),
+        ];
+        // A survivor would bypass the paused owner, and finish the requests before they are seen. It gets only the retries.
+        flow.UseOnly([victim.Client]);
+        var clock = Stopwatch.StartNew();
+        foreach (var (at, take) in steps.OrderBy(step => step.At))
         {
-            sending.Add(flow.SendAsync(request, cancellation));
             // Busy-wait, because timers are too coarse for a fast machine.
-            while (clock.Elapsed < spread * sending.Count / Burst)
+            while (clock.Elapsed < at)
                 Thread.Yield();
+            take();
         }
 
+        flow.UseOnly([witness]);
         Sent += burst.Length;
         Sending = Task.WhenAll(sending);
+    }
+
+    private async Task<TimeSpan> PauseAsync(CancellationToken cancellation)
+    {
+        var clock = Stopwatch.StartNew();
+        await victim.PauseAsync(cancellation);
+        return clock.Elapsed;
     }
 
     private async Task<(int Applied, string[] Unrecorded)> LookAsync(

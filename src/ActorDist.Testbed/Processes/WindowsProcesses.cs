@@ -12,7 +12,9 @@ internal static class WindowsProcesses
 {
     private const int CtrlBreak = 1;
 
-    public static bool IsSuspended(Process process) => process.Threads.Cast<ProcessThread>().Min(SuspendCount) > 0;
+    /// <summary>Stops at the first running thread, because every signal waits for this check.</summary>
+    public static bool IsSuspended(Process process) =>
+        process.Threads.Cast<ProcessThread>().Select(SuspendCount).OfType<int>().DefaultIfEmpty().All(count => count > 0);
 
     public static bool Send(Process process, Signal signal)
     {
