@@ -5,7 +5,7 @@ namespace ActorDist.Lab.Demo;
 /// <param name="Lead">
 /// How long before the end of that period the pause starts. On Windows and macOS, a pause can take longer to act than a whole request.
 /// </param>
-internal readonly record struct BurstTiming(TimeSpan Spread, TimeSpan Lead = default)
+internal sealed record BurstTiming(TimeSpan Spread, TimeSpan Lead = default)
 {
     public const int Requests = 8;
 
