@@ -20,7 +20,7 @@ public sealed class BurstTimingTests
         Assert.Empty(missed);
     }
 
-    /// <summary>A request is applied but not recorded in the last third of its time. The first measurement is of slower, cold code.</summary>
+    /// <summary>A request is applied but not recorded in the last third of its time. The first one runs on cold code.</summary>
     private static bool Catches(Random random, double requestMs, double pauseMs)
     {
         TimeSpan About(double ms) => TimeSpan.FromMilliseconds(ms * (0.75 + (random.NextDouble() / 2)));
