@@ -36,6 +36,13 @@ public sealed class CascadeVerdictTests
         [(Climb(800, offered: 1500), Collapsed), (Protected, Climb(50, offered: 50)), (Protected, Climb(490))],
         pair => Assert.Equal(Verdict.Unknown, CascadeVerdict.Of(pair.Item1, pair.Item2).Verdict));
 
+    [Fact]
+    public void A_collapse_counts_as_soon_as_the_load_exceeds_the_capacity()
+    {
+        Assert.Equal(Verdict.Held, CascadeVerdict.Of(Protected, Climb(goodput: 0, offered: 1900, rejected: 0)).Verdict);
+        Assert.Equal(Verdict.Unknown, CascadeVerdict.Of(Protected, Climb(goodput: 0, offered: 1000, rejected: 0)).Verdict);
+    }
+
     private static LoadRampResult Climb(double goodput, double offered = 3000, double? rejected = null, double p99Ms = 400) => new(
         Capacity: 1000,
         [.. LoadRampResult.Steps.Select(step => step < 3 ? new OfferedLoad.Window(500, 500, 0, 20) : new(offered, goodput, rejected ?? offered - goodput, p99Ms))],

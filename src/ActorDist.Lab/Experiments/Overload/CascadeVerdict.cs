@@ -40,7 +40,8 @@ internal static class CascadeVerdict
         if ((killProblem ?? ProblemOf(on)) is { } problem)
             return Finding.Violated($"With admission control, {problem}.", counts);
 
-        var offeredEnough = Math.Min(on.Overload, off.Overload) >= LeastOverload;
+        // Admission control must withstand a large overload, but a collapse counts under any overload.
+        var offeredEnough = on.Overload >= LeastOverload && off.Overload > 1;
         if (!offeredEnough || without >= Collapsed)
             return Finding.Unknown($"The clients could not overload the nodes. {seen}", counts);
 
