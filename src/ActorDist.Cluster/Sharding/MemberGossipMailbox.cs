@@ -25,10 +25,9 @@ internal sealed class MemberGossipMailbox(Settings settings, Config config)
             if (PreviousProcess.IsSubjectOf(envelope.Message, cluster.SelfUniqueAddress))
                 return;
 
-            if (ReplicatorWire.KindOf(envelope.Message) is not ReplicatorWire.Kind.Status || IsMember(envelope.Sender.Path.Address))
+            var startsExchange = ReplicatorWire.KindOf(envelope.Message) is ReplicatorWire.Kind.Status;
+            if (!startsExchange || cluster.HasMemberAt(envelope.Sender.Path.Address))
                 Enqueue(receiver, envelope);
         }
-
-        private bool IsMember(Address sender) => cluster.State.Members.Any(member => member.Address.Equals(sender));
     }
 }

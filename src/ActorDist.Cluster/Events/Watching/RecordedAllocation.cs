@@ -54,7 +54,7 @@ internal sealed class RecordedAllocation(string type, NodeEventLog log) : IActor
             var isKnown = _homes.TryGetValue(shardId, out var before);
             _homes[shardId] = home;
             var kind = !isKnown || before.Address.Equals(home.Address) ? EventKind.ShardAllocated
-                : IsMember(before.Address) ? EventKind.ShardHandedOff
+                : _cluster.HasMemberAt(before.Address) ? EventKind.ShardHandedOff
                 : EventKind.ShardRecovered;
             log.Record(kind, $"{type}/{shardId}", isKnown ? before.Name : null, home.Name);
         }
@@ -107,8 +107,6 @@ internal sealed class RecordedAllocation(string type, NodeEventLog log) : IActor
         var address = region.Path.Address.HasLocalScope ? _cluster.SelfAddress : region.Path.Address;
         return (address, NameOf(address));
     }
-
-    private bool IsMember(Address address) => _cluster.State.Members.Any(member => member.Address.Equals(address));
 
     private string NameOf(Address address) =>
         _cluster.State.Members.FirstOrDefault(member => member.Address.Equals(address)) is { } member
