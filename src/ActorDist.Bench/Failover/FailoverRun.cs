@@ -41,6 +41,7 @@ internal sealed class FailoverRun(FailoverOptions options, BenchTimeline timelin
         var home = new ClusterHome(Directory.CreateTempSubdirectory("actordist-takeover-").FullName);
         var control = new ClusterControl(home);
         List<FailoverKill> kills = [];
+        var keepsLogs = false;
         try
         {
             await control.StartAllAsync(
@@ -67,10 +68,16 @@ internal sealed class FailoverRun(FailoverOptions options, BenchTimeline timelin
 
             return kills;
         }
+        catch (ClusterException)
+        {
+            keepsLogs = true;
+            throw;
+        }
         finally
         {
             await control.KillAllAsync();
-            Directory.Delete(home.Folder, recursive: true);
+            if (!keepsLogs)
+                Directory.Delete(home.Folder, recursive: true);
         }
     }
 

@@ -13,6 +13,7 @@ internal sealed class WaitedNodes(ClusterSpec spec) : IWaitedCluster
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-takeover-").FullName);
     private GuideBalancer? _balancer;
     private ClusterClient? _client;
+    private bool _keepsLogs;
 
     public string Name => Registers.SystemNames.Ours;
 
@@ -35,7 +36,16 @@ internal sealed class WaitedNodes(ClusterSpec spec) : IWaitedCluster
 
     public async Task<int> SettleAsync(CancellationToken cancellation)
     {
-        await FailoverRun.RestoreAsync(_home, new ClusterControl(_home), new Progress<string>(), cancellation);
+        try
+        {
+            await FailoverRun.RestoreAsync(_home, new ClusterControl(_home), new Progress<string>(), cancellation);
+        }
+        catch (ClusterException)
+        {
+            _keepsLogs = true;
+            throw;
+        }
+
         var members = await _home.Nodes[0].Client.MembersAsync(cancellation);
         return NodeSpec.NumberOf(members.OldestName!) - 1;
     }
@@ -62,7 +72,8 @@ internal sealed class WaitedNodes(ClusterSpec spec) : IWaitedCluster
             await _balancer.KillAsync(CancellationToken.None);
 
         await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
+        if (!_keepsLogs)
+            Directory.Delete(_home.Folder, recursive: true);
     }
 
     /// <summary>A removal would not create its group.</summary>
