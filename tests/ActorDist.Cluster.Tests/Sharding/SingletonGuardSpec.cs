@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Hosting;
 using Akka.Actor;
+using Akka.Actor.Dsl;
 using Akka.Cluster;
 using Akka.Cluster.Tools.Singleton;
 using Akka.Cluster.Tools.Singleton.Serialization;
@@ -37,21 +38,21 @@ public sealed class SingletonGuardSpec : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_member_can_take_the_singleton()
+    public async Task A_leaving_node_hands_the_singleton_over()
     {
         _other.Join(_oldest.SelfAddress);
         await Eventually.HoldsAsync(() => _oldest.State.Members.Count(member => member.Status is MemberStatus.Up) == 2);
 
-        await RequestHandOverAsync();
+        _oldest.Leave(_oldest.SelfAddress);
 
-        Assert.False(await SingletonRunsAsync(_oldest));
+        await Eventually.HoldsAsync(() => SingletonRunsAsync(_other));
     }
 
     /// <summary>Returns once the manager has handled the request, because both messages take the same connection and mailbox.</summary>
     private async Task RequestHandOverAsync()
     {
         var handOverToMe = new ClusterSingletonMessageSerializer((ExtendedActorSystem)_other.System).FromBinary([], "A");
-        var manager = _other.System.ActorSelection($"{_oldest.SelfAddress}/user/manager");
+        var manager = _other.System.ActorSelection($"{_oldest.SelfAddress}/user/parent/manager");
         manager.Tell(handOverToMe, _other.System.ActorOf(Props.Empty));
         await manager.ResolveOne(Eventually.Patience, Cancel);
     }
@@ -59,7 +60,7 @@ public sealed class SingletonGuardSpec : IAsyncLifetime
     /// <summary>A manager stops its singleton with a message, which this question cannot overtake.</summary>
     private static async Task<bool> SingletonRunsAsync(Akka.Cluster.Cluster node)
     {
-        var singleton = node.System.ActorSelection("/user/manager/singleton");
+        var singleton = node.System.ActorSelection("/user/parent/manager/singleton");
         var identity = await singleton.Ask<ActorIdentity>(new Identify("running"), Eventually.Patience, Cancel);
         return identity.Subject is not null;
     }
@@ -72,7 +73,11 @@ public sealed class SingletonGuardSpec : IAsyncLifetime
             {{MailboxType}} = "{{ConfigurationFactory.FromResource<EmbeddedConfig>("actordist.conf").GetString(MailboxType)}}"
             """);
         var system = ActorSystem.Create("guarded", config.WithFallback(ClusterSingleton.DefaultConfig()));
-        system.ActorOf(ClusterSingletonManager.Props(Props.Empty, ClusterSingletonManagerSettings.Create(system)), "manager");
+
+        // With this margin, only a hand-over can move the singleton. The manager is a child, as in Cluster.Sharding.
+        var settings = ClusterSingletonManagerSettings.Create(system).WithRemovalMargin(TimeSpan.FromHours(1));
+        var manager = ClusterSingletonManager.Props(Props.Empty, settings);
+        system.ActorOf(parent => parent.OnPreStart = context => context.ActorOf(manager, "manager"), "parent");
         return Akka.Cluster.Cluster.Get(system);
     }
 }
