@@ -64,7 +64,9 @@ public sealed class RegistersSpec
     [Fact]
     public async Task Increments_from_all_nodes_at_once_add_up()
     {
-        await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
+        // A stall of this machine must not start a second proposer. StalledProposerTests covers that case, in which a write may be unknown.
+        var patient = RegisterNodes.Settings with { HedgeAfter = TimeSpan.FromSeconds(20), OperationTimeout = TimeSpan.FromSeconds(30) };
+        await using var nodes = await RegisterNodes.StartAsync(3, Cancel, patient);
         var increments = Enumerable.Range(0, 300).Select(i => nodes[$"n{i % 3 + 1}"].Registers.IncrementAsync("hot")).ToArray();
         var results = await Task.WhenAll(increments);
         Assert.All(results, result => Assert.True(result.IsOk, result.Error));

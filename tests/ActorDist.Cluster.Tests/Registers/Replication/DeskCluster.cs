@@ -54,12 +54,19 @@ internal sealed class DeskCluster : IReplicaChannel
     private Node Origin => _nodes[1];
 
     /// <summary>Starts an operation at a node that is not the preferred proposer.</summary>
-    public Operation Start(RegisterKey key, byte[] body, IdempotentOperation? named = null)
+    public Operation Start(RegisterKey key, byte[] body, IdempotentOperation? named = null) => StartAt(1, key, body, named);
+
+    /// <summary>Starts an operation at node 0, 1 or 2. Node 0 is the preferred proposer.</summary>
+    public Operation StartAt(int index, RegisterKey key, byte[] body, IdempotentOperation? named = null)
     {
+        var node = _nodes[index];
         var operation = new Operation(key, body, named, read: null, stays: false, Timeout);
-        Origin.Desk.Take(operation, Origin.Replica, _now, Origin.Outbox);
+        node.Desk.Take(operation, node.Replica, _now, node.Outbox);
         return operation;
     }
+
+    /// <summary>Pauses a node. Its frames wait for it in order, as they do in a socket.</summary>
+    public void Stall(int index, long milliseconds) => _nodes[index].StalledUntil = _now + milliseconds;
 
     public async Task<Outcome> FinishAsync(Operation operation)
     {
@@ -114,15 +121,22 @@ internal sealed class DeskCluster : IReplicaChannel
         {
             Assert.True(_now < end, "the cluster made no progress");
             for (var left = _network.Count; left > 0; left--)
-                Deliver(ReceivedFrame.Decode(_network.Dequeue()));
-            foreach (var node in _nodes)
+            {
+                var frame = ReceivedFrame.Decode(_network.Dequeue());
+                _nodes.Single(node => node.Id == frame.To).Inbox.Enqueue(frame);
+            }
+
+            foreach (var node in _nodes.Where(node => node.StalledUntil <= _now))
+            {
+                while (node.Inbox.TryDequeue(out var frame))
+                    Deliver(node, frame);
                 node.Step(_now);
+            }
         }
     }
 
-    private void Deliver(ReceivedFrame frame)
+    private void Deliver(Node node, ReceivedFrame frame)
     {
-        var node = _nodes.Single(each => each.Id == frame.To);
         if (node == Origin && IsOriginDeaf)
             return;
         if (frame.From == Preferred.Id && IsPreferredSilent)
@@ -168,6 +182,10 @@ internal sealed class DeskCluster : IReplicaChannel
         public OperationTracker Desk { get; }
 
         public Replica Replica { get; }
+
+        public Queue<ReceivedFrame> Inbox { get; } = new();
+
+        public long StalledUntil { get; set; }
 
         public Outcome? Last { get; set; }
 
