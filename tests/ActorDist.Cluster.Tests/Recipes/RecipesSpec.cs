@@ -23,6 +23,9 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
 {
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+
+    /// <summary>The lease of a session that must get its grants before it expires. A stall of this length fails any operation.</summary>
+    private static readonly TimeSpan Unrenewed = RegisterNodes.Settings.OperationTimeout;
     private readonly RegisterNodes _nodes = shared.Nodes;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -137,7 +140,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
         var (dying, living) = (_nodes["n1"].Recipes, _nodes["n2"].Recipes);
 
         // This session is never renewed, as if its process were killed or paused.
-        var (paused, _) = await dying.OpenAsync(TimeSpan.FromMilliseconds(RecipeLimits.MinLease), "paused");
+        var (paused, _) = await dying.OpenAsync(Unrenewed, "paused");
         var acquire = new RecipeCommand(RecipeOperation.Acquire) { Session = $"{paused}" };
         var first = await dying.ExecuteAsync(LockMachine.KindName, "x", acquire);
         Assert.True(first.IsOk, first.Error);
@@ -241,11 +244,12 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
         const int Items = 30;
         foreach (var item in Enumerable.Range(0, Items))
             await Put(item);
-        var (dead, _) = await _nodes["n1"].Recipes.OpenAsync(TimeSpan.FromMilliseconds(RecipeLimits.MinLease), "dies");
+        var (dead, _) = await _nodes["n1"].Recipes.OpenAsync(Unrenewed, "dies");
         for (var i = 0; i < 3; i++)
         {
-            Assert.True((await _nodes["n1"].Recipes.ExecuteAsync(
-                WorkQueueMachine.KindName, "jobs", new RecipeCommand(RecipeOperation.Take) { Session = $"{dead}" })).IsOk);
+            var abandoned = await _nodes["n1"].Recipes.ExecuteAsync(
+                WorkQueueMachine.KindName, "jobs", new RecipeCommand(RecipeOperation.Take) { Session = $"{dead}" });
+            Assert.True(abandoned.IsOk, $"{abandoned}");
         }
 
         var done = new List<string>();
