@@ -1,3 +1,4 @@
+using System.Text;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Channel;
@@ -79,6 +80,23 @@ internal sealed class DeskCluster : IReplicaChannel
         Submit(new RegisterRequest(key, RequestPurpose.Command, new Command(new OpId(++_sessions, 1), body) { Settled = 1 }, 0, null));
 
     public RegisterState Read(RegisterKey key) => Submit(new RegisterRequest(key, RequestPurpose.Inspect, null, 0, null)).State!;
+
+    /// <summary>The numbers in a register whose appends each add a number and a comma.</summary>
+    public IEnumerable<int> Appended(RegisterKey key) =>
+        Encoding.UTF8.GetString(Read(key).Content.Span).Split(',', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse);
+
+    /// <summary>Checks that each append, numbered by its position, took effect as often as its outcome says.</summary>
+    public void AssertAppendsMatch(RegisterKey key, IEnumerable<Outcome> outcomes, int seed)
+    {
+        var applied = Appended(key).ToLookup(number => number);
+        foreach (var (number, outcome) in outcomes.Index())
+        {
+            var times = applied[number].Count();
+            Assert.True(
+                (outcome.Kind, times) is (OutcomeKind.Done, 1) or (OutcomeKind.Failed, 0) or (OutcomeKind.Unknown, 0 or 1),
+                $"seed {seed}: append {number} ended as {outcome.Kind} and was applied {times} times");
+        }
+    }
 
     public void Release(RegisterKey key, OpId keyed) =>
         Submit(new RegisterRequest(key, RequestPurpose.Release, null, 0, null) { Archived = [keyed] });

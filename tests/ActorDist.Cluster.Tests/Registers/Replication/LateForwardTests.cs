@@ -151,15 +151,7 @@ public sealed class LateForwardTests
             cluster.IsOriginDeaf = false;
             var outcomes = await Task.WhenAll(operations.Select(cluster.FinishAsync));
             cluster.DeliverHeld();
-            var applied = Encoding.UTF8.GetString(cluster.Read(Key).Content.Span).Split(',').ToLookup(each => each, StringComparer.Ordinal);
-            foreach (var (number, outcome) in outcomes.Index())
-            {
-                var times = applied[$"{number}"].Count();
-                Assert.True(
-                    (outcome.Kind, times) is (OutcomeKind.Done, 1) or (OutcomeKind.Failed, 0) or (OutcomeKind.Unknown, 0 or 1),
-                    $"seed {seed}: append {number} ended as {outcome.Kind} and was applied {times} times");
-            }
-
+            cluster.AssertAppendsMatch(Key, outcomes, seed);
             done += outcomes.Count(outcome => outcome.Kind == OutcomeKind.Done);
         }
 

@@ -24,7 +24,7 @@ public sealed class StalledProposerTests
         var outcomes = await Task.WhenAll(operations.Select(cluster.FinishAsync));
 
         Assert.All(outcomes, outcome => Assert.Equal(OutcomeKind.Done, outcome.Kind));
-        Assert.Equal(Enumerable.Range(0, Burst), Applied(cluster).Order());
+        Assert.Equal(Enumerable.Range(0, Burst), cluster.Appended(Key).Order());
     }
 
     [Fact]
@@ -41,15 +41,8 @@ public sealed class StalledProposerTests
             var outcomes = await Task.WhenAll(operations.Select(cluster.FinishAsync));
             cluster.RunFor(1000);
 
-            var applied = Applied(cluster).ToLookup(number => number);
-            foreach (var (number, outcome) in outcomes.Index())
-            {
-                var times = applied[number].Count();
-                Assert.True(
-                    (outcome.Kind, times) is (OutcomeKind.Done, 1) or (OutcomeKind.Unknown, 0 or 1),
-                    $"seed {seed}: append {number} ended as {outcome.Kind} and was applied {times} times");
-            }
-
+            cluster.AssertAppendsMatch(Key, outcomes, seed);
+            Assert.DoesNotContain(outcomes, outcome => outcome.Kind == OutcomeKind.Failed);
             all.AddRange(outcomes);
         }
 
@@ -70,7 +63,4 @@ public sealed class StalledProposerTests
             cluster.RunFor(random.Next(10));
         }
     }
-
-    private static IEnumerable<int> Applied(DeskCluster cluster) =>
-        Encoding.UTF8.GetString(cluster.Read(Key).Content.Span).Split(',', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse);
 }
