@@ -23,8 +23,8 @@ case ${1:-} in
   updates | spread)
     what=$1
     shift
-    "$root/scripts/build-lab.sh"
-    exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "bench-crdt-$what" "$@"
+    "$root/scripts/build-lab.sh" Benchmarks
+    exec dotnet "$root/artifacts/bin/ActorDist.Tools/release/actordist-tools.dll" "bench-crdt-$what" "$@"
     ;;
   text) shift ;;
 esac

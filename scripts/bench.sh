@@ -55,14 +55,14 @@ case "${1:-}" in
   figures | registers | transactions | curves | upkeep | repair | start | takeover | recipes | quorum | autoscale | scaling | judge | telemetry)
     what=$1
     shift
-    "$root/scripts/build-lab.sh"
+    "$root/scripts/build-lab.sh" Benchmarks
     if [[ $what == scaling && ! " $* " =~ \ (--no-postgres|--first-load|--help)[\ =] ]]; then
-      "$root/scripts/build-lab.sh" --check src/ActorDist.SqlPeer
+      "$root/scripts/build-lab.sh" --check src/tools/ActorDist.SqlPeer
     fi
     # Else the first points of a curve would be those of code that is still being compiled.
     [[ $what != curves ]] || . "$root/scripts/short-lived.env"
     [[ " $*" != *' --first-load'* ]] || . "$root/scripts/local-cluster.env"
-    exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "bench-$what" "$@"
+    exec dotnet "$root/artifacts/bin/ActorDist.Tools/release/actordist-tools.dll" "bench-$what" "$@"
     ;;
   compare)
     if [[ $# -lt 2 || $2 == -* ]]; then
@@ -71,14 +71,14 @@ case "${1:-}" in
     fi
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
-    "$root/scripts/build-lab.sh"
+    "$root/scripts/build-lab.sh" Benchmarks
     programs=(--beside "$("$root/scripts/build-version.sh" "$2" "$work/old")")
     shift 2
     if [[ $# -gt 0 && $1 != -* ]]; then
       programs+=(--program "$("$root/scripts/build-version.sh" "$1" "$work/new")")
       shift
     fi
-    dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" bench-registers "${programs[@]}" "$@"
+    dotnet "$root/artifacts/bin/ActorDist.Tools/release/actordist-tools.dll" bench-registers "${programs[@]}" "$@"
     ;;
   backup)
     export ACTORDIST_BACKUP_ENTRIES=${2:-100000}

@@ -1,40 +1,33 @@
 #!/usr/bin/env bash
 # Builds in Release, with progress on standard error. Prints nothing if no source has changed.
-#   build-lab.sh                    the node, the lab, pbm, the mutants and the simulator
-#   build-lab.sh --demo             only the node and the lab
+#   build-lab.sh                    all programs
+#   build-lab.sh NAME               only the programs in build/NAME.slnf, such as Demo
 #   build-lab.sh --check PROJECT    a project or the solution, with locked packages, as test.sh does
+# Precompiling saves a few seconds at each start of a cluster, but doubles the first build. So it begins with the first tests or benchmarks.
 set -euo pipefail
-# Arrays that may be empty are expanded as ${a[@]+"${a[@]}"}, because bash 3.2 treats them as unset.
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-programs=(Node/release/actordist Lab/release/lab.dll)
-restore=(build/Programs.slnf)
-case ${1:-} in
-  '')
-    target=build/Programs.slnf stamps=(lab demo)
-    programs+=(Mutants/release/actordist-mutant Pbm/release/pbm)
-    ;;
-  --demo) target=build/Demo.slnf stamps=(demo) ;;
-  --check)
-    target=${2:?--check requires a project} stamps=() restore=("$target" --locked-mode)
-    [[ $target != ActorDist.sln ]] || stamps=(lab demo)
-    ;;
-  *)
-    sed -n '2,/^set /{s/^# \{0,1\}//p;}' scripts/build-lab.sh
-    [[ $1 == --help ]] && exit 0 || exit 2
-    ;;
-esac
+name=${1:-Programs}
+target=build/$name.slnf
+restore=("$target")
+if [[ $name == --check ]]; then
+  target=${2:?--check requires a project}
+  restore=("$target" --locked-mode)
+elif [[ ! -e $target ]]; then
+  sed -n '2,/^set /{s/^# \{0,1\}//p;}' scripts/build-lab.sh
+  [[ $1 == --help ]] && exit 0 || exit 2
+fi
 
 is_built() {
-  [[ ${1:-} != --check ]] || return 1
-  local stamp=artifacts/build-${stamps[0]}.stamp program
-  for program in "${programs[@]}"; do
-    [[ -e artifacts/bin/ActorDist.$program ]] || return 1
+  local stamp
+  [[ $name != --check && -e artifacts/bin/ActorDist.Lab/release/lab.dll ]] || return 1
+  for stamp in "artifacts/build-$name.stamp" artifacts/build-Solution.stamp; do
+    [[ -e $stamp && -z $(find src hocon build Directory.* global.json ! -name '*.md' -newer "$stamp" -print -quit) ]] && return 0
   done
-  [[ -e $stamp && -z $(find src hocon build Directory.* global.json ! -name '*.md' -newer "$stamp" -print -quit) ]]
+  return 1
 }
 
-is_built "$@" && exit 0
+is_built && exit 0
 command -v dotnet >/dev/null || {
   echo "dotnet was not found. Install the .NET 10 SDK and add it to PATH." >&2
   exit 1
@@ -45,7 +38,7 @@ exec 9>artifacts/build-lab.lock
 if command -v flock >/dev/null && ! flock --nonblock 9; then
   echo "Waiting for another build of this checkout ..." >&2
   flock --timeout 600 9
-  is_built "$@" && exit 0
+  is_built && exit 0
 fi
 
 log=artifacts/build.log
@@ -83,7 +76,7 @@ run() {
 
 # The compiler server outlives the build by ten minutes, as with any `dotnet build`. A warm compiler is several times faster.
 build() {
-  dotnet build "$1" -c Release --no-restore -v minimal -nologo -tl:off -nodeReuse:false -p:Precompile=true -p:UseSharedCompilation=true
+  dotnet build "$1" -c Release --no-restore -v minimal -nologo -tl:off -nodeReuse:false -p:Precompile="$precompile" -p:UseSharedCompilation=true
 }
 
 # Libraries copy no packages, so they can be built while the packages are compiled to machine code.
@@ -99,12 +92,14 @@ build_libraries() {
 echo "Building ActorDist. The first build takes a minute or two." >&2
 # The stamps get the start time, so a file that changes during the build is built next time.
 touch artifacts/build.started
+precompile=false
+[[ $name != --check && $name != Benchmarks && ! -e artifacts/precompiled/stamp ]] || precompile=true
+needs_packages() { $precompile && ! scripts/precompile.sh --is-done; }
 progress "restoring packages"
-[[ ${1:-} != --check ]] || scripts/precompile.sh --is-done || restore=(ActorDist.sln --locked-mode)
+if needs_packages; then restore[0]=ActorDist.sln; fi
 run restoring dotnet restore "${restore[@]}" -v quiet -nodeReuse:false
 progress "compiling"
-scripts/precompile.sh --is-done || run compiling build_libraries 3>&2
+if needs_packages; then run compiling build_libraries 3>&2; fi
 run compiling build "$target"
-for stamp in ${stamps[@]+"${stamps[@]}"}; do
-  touch -r artifacts/build.started "artifacts/build-$stamp.stamp"
-done
+[[ $target != ActorDist.sln ]] || name=Solution
+[[ $name == --check ]] || touch -r artifacts/build.started "artifacts/build-$name.stamp"

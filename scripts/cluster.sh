@@ -9,7 +9,10 @@ lab=$root/artifacts/bin/ActorDist.Lab/release/lab.dll
 # Only a new process needs new code. The other commands must also work while the source does not compile.
 starts=' (up|start|restart) '
 if [[ ! -e $lab || " ${*:-} " =~ $starts ]]; then
-  "$root/scripts/build-lab.sh"
+  # An application's cluster needs no ActorDist node.
+  programs=Application
+  [[ ! -e $root/artifacts/bin/ActorDist.Node/release/actordist.dll && (" ${*:-} " != *" up "* || " ${*:-}" == *" --app"*) ]] || programs=Cluster
+  "$root/scripts/build-lab.sh" $programs
 fi
 . "$root/scripts/local-cluster.env"
 export ACTORDIST_HOME="${ACTORDIST_HOME:-$root/.actordist}"

@@ -8,15 +8,8 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/scripts/short-lived.env"
 
-case " $*" in
-  *" --mutant"*) "$root/scripts/build-lab.sh" ;;
-  *) "$root/scripts/build-lab.sh" --demo ;;
-esac
-command=demo
-if [[ ${1:-} == --stage ]]; then
-  command=stage
-  shift
-else
-  . "$root/scripts/demo.env"
-fi
-exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "$command" "$@"
+[[ ${1:-} != --stage ]] || exec "$root/scripts/lab.sh" stage "${@:2}"
+[[ " ${*:-}" != *" --mutant"* ]] || exec "$root/scripts/lab.sh" demo "$@"
+"$root/scripts/build-lab.sh" Demo
+. "$root/scripts/demo.env"
+exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" demo "$@"

@@ -15,6 +15,10 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/scripts/short-lived.env"
 
-"$root/scripts/build-lab.sh"
+case " ${*:-} " in
+  " simulate "* | " killmatrix "* | *" --mutant"*) "$root/scripts/build-lab.sh" ;;
+  " node "* | " judge "* | " rejudge "* | " report "* | " list "* | " --help ") "$root/scripts/build-lab.sh" Exercises ;;
+  *) "$root/scripts/build-lab.sh" Experiments ;;
+esac
 
-exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "$@"
+exec dotnet "$root/artifacts/bin/ActorDist.Tools/release/actordist-tools.dll" "$@"

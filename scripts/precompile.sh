@@ -6,7 +6,7 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 stamp=$root/artifacts/precompiled/stamp
 
-if [[ -e $stamp && -z $(find "$root/build" "$root/global.json" "$root"/src/*/packages.lock.json -newer "$stamp" -print -quit) ]]; then
+if [[ -e $stamp && -z $(find "$root/build" "$root/global.json" "$root"/src/{,tools/}*/packages.lock.json -newer "$stamp" -print -quit) ]]; then
   exit 0
 fi
 [[ ${1:-} != --is-done ]] || exit 1

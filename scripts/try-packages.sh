@@ -65,7 +65,9 @@ pack() {
 pack_all() {
   local tool project projects=''
   for tool in "${tools[@]}"; do
-    pack "src/ActorDist.$tool" "$1"
+    project=src/ActorDist.$tool
+    [[ $tool != Lab ]] || project=src/tools/ActorDist.Tools
+    pack "$project" "$1"
   done
   # All libraries at once, so that their shared projects are built once.
   mkdir -p "$sources/artifacts"

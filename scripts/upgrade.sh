@@ -27,9 +27,9 @@ if [[ ${#versions[@]} -lt 1 || ${#versions[@]} -gt 2 ]]; then
   exit 2
 fi
 
-scripts/build-lab.sh
+scripts/build-lab.sh Experiments
 old=$(scripts/build-version.sh "${versions[0]}")
 new=$PWD/artifacts/bin/ActorDist.Node/release/actordist
 [[ ${#versions[@]} -eq 1 ]] || new=$(scripts/build-version.sh "${versions[1]}")
 . scripts/short-lived.env
-dotnet artifacts/bin/ActorDist.Lab/release/lab.dll upgrade --from "$old" --to "$new" "${options[@]}"
+dotnet artifacts/bin/ActorDist.Tools/release/actordist-tools.dll upgrade --from "$old" --to "$new" "${options[@]}"

@@ -75,7 +75,7 @@ done
 cd "$copy"
 scripts/build-lab.sh
 . scripts/short-lived.env
-[[ runs -nt artifacts/build-lab.stamp ]] || rm -rf runs
+[[ runs -nt artifacts/build-Programs.stamp ]] || rm -rf runs
 mkdir -p runs
 : >runs/results.log
 

@@ -87,6 +87,7 @@ internal static class NodeCommand
             command.Options.Add(option);
         }
 
+        command.Options.OfType<VersionOption>().Single().Action = new PrintVersion();
         command.Subcommands.Add(InitCommand.Create());
         command.Subcommands.Add(BackupCommand.Create());
         command.Subcommands.Add(CheckCommand.Create(options, Read));

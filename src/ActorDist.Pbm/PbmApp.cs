@@ -1,4 +1,4 @@
-using System.Reflection;
+using ActorDist.Management;
 using ActorDist.Pbm.CommandLine;
 using ActorDist.Pbm.Interactive;
 using ActorDist.Pbm.Protocol;
@@ -76,8 +76,5 @@ internal static class PbmApp
     }
 
     /// <summary>The output of <c>--version</c>.</summary>
-    public static string Version => $"pbm {Number} of ActorDist";
-
-    private static string Number =>
-        typeof(PbmApp).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+')[0] ?? "unknown";
+    public static string Version => $"pbm {ProductVersion.Current} of ActorDist";
 }

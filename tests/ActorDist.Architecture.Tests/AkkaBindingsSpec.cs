@@ -26,7 +26,7 @@ public sealed partial class AkkaBindingsSpec
     public void Only_the_AkkaBindings_folders_bind_Akkas_internals()
     {
         var files = Directory.EnumerateFiles(Sources, "*.cs", SearchOption.AllDirectories)
-            .ToLookup(file => Path.GetRelativePath(Sources, file).Split(Path.DirectorySeparatorChar)[1] is "AkkaBindings");
+            .ToLookup(file => Path.GetFileName(Path.GetDirectoryName(file)) is "AkkaBindings");
 
         // The search must recognise every known binding, or it would miss a new one too.
         Assert.NotEmpty(files[true]);

@@ -18,9 +18,17 @@ public sealed class DependencySpec
     private const string Client = "ActorDist.Client";
     private const string Management = "ActorDist.Management";
     private const string Dashboard = "ActorDist.Dashboard";
+    private const string Agent = "ActorDist.Agent";
+    private const string Lab = "lab";
+    private const string Course = "ActorDist.Course";
+    private const string NodeVerification = "ActorDist.NodeVerification";
 
-    private static readonly string[] All = [Core, Faults, Verification, Testbed, Bench, Cluster, Autoscale, Client, "actordist", "pbm", "lab", "actordist-mutant",
-        "ActorDist.Simulation", "actordist-sim", "ActorDist.Testbed.Simulation", Management, Dashboard, Harness];
+    private static readonly string[] All =
+    [
+        Core, Faults, Verification, Testbed, Cluster, Autoscale, Client, Management, Dashboard, "actordist", "pbm",
+        "ActorDist.Simulation", "ActorDist.Testbed.Simulation",
+        Agent, Harness, Lab, Course, NodeVerification, Bench, "actordist-tools", "actordist-mutant", "actordist-sim", "actordist-exercise",
+    ];
 
     /// <summary>Each assembly, and the assemblies that it may reference.</summary>
     public static TheoryData<string, string[]> Allowed => new()
@@ -30,15 +38,18 @@ public sealed class DependencySpec
         { Client, [] },
         { Faults, [Core] },
         { Testbed, [Client, Verification, Faults, Management, Core] },
-        { Harness, [Testbed, Client, Verification, Management, Core] },
-        { Bench, [Harness, Testbed, Client, Verification, Core] },
         { Management, [Core] },
         { Dashboard, [Management, Core] },
         { Cluster, [Management, Faults, Core] },
         { Autoscale, [Cluster, Management, Faults, Core] },
         { "actordist", [Autoscale, Cluster, Dashboard, Management, Faults, Core] },
         { "pbm", [] },
-        { "lab", [Bench, Harness, Testbed, Client, Verification, Faults, Management, Core] },
+        { Agent, [Faults, Management, Core] },
+        { Harness, [Testbed, Client, Verification, Management, Core] },
+        { Lab, [Harness, Testbed, Client, Verification, Faults, Management, Core] },
+        { NodeVerification, [Harness, Testbed, Client, Verification, Management, Core] },
+        { Course, [Lab, NodeVerification, Harness, Testbed, Client, Verification, Management, Core] },
+        { Bench, [Harness, Testbed, Client, Verification, Management, Core] },
     };
 
     [Theory]

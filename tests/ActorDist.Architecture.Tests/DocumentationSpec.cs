@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using ActorDist.Lab;
+using ActorDist.Tools;
 using Xunit;
 
 namespace ActorDist.Architecture.Tests;
@@ -43,7 +43,7 @@ public sealed partial class DocumentationSpec
     [MemberData(nameof(Pages))]
     public void Every_documented_lab_command_parses(string page)
     {
-        var lab = LabCommand.Create();
+        var lab = AllCommands.Create();
         var wrong = Command().Matches(Text(page)).Select(command => command.Value)
             // Skip commands with placeholders such as NAME or FILE. The placeholder N is replaced with a number.
             .Where(command => !Placeholder().IsMatch(command))

@@ -12,10 +12,12 @@ public sealed class FolderCycleSpec
     [Theory]
     [InlineData("ActorDist.Autoscale", "ActorDist.Autoscale")]
     [InlineData("ActorDist.Cluster", "ActorDist.Cluster")]
+    [InlineData("ActorDist.Course", "ActorDist.Course")]
     [InlineData("ActorDist.Dashboard", "ActorDist.Dashboard")]
     [InlineData("ActorDist.Lab", "lab")]
     [InlineData("ActorDist.Management", "ActorDist.Management")]
     [InlineData("ActorDist.Node", "actordist")]
+    [InlineData("ActorDist.NodeVerification", "ActorDist.NodeVerification")]
     public void Folders_form_no_cycle(string project, string assembly)
     {
         var folders = FoldersOfTypes(project);

@@ -18,9 +18,14 @@ internal sealed partial record SourceFile(string[] PathParts, string Namespace, 
         @"^(?:public|internal) [a-z ]*(?:class|record|struct|interface|enum|delegate \S+) (?<name>\w+)", RegexOptions.Multiline, 10_000)]
     private static partial Regex Declaration { get; }
 
+    /// <summary>The folder of each project in src and src/tools, by the project's name.</summary>
+    public static IReadOnlyDictionary<string, string> Projects { get; } = new[] { Root, Path.Combine(Root, "tools") }
+        .SelectMany(parent => Directory.GetDirectories(parent, "ActorDist.*"))
+        .ToDictionary(folder => Path.GetFileName(folder), StringComparer.Ordinal);
+
     public static IEnumerable<SourceFile> In(string project)
     {
-        var folder = Path.Combine(Root, project);
+        var folder = Projects[project];
         foreach (var path in Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories))
         {
             var text = File.ReadAllText(path);

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using ActorDist.Architecture.Tests.Compatibility;
 using ActorDist.Cluster.Crdts.Types;
-using ActorDist.Lab.Workloads;
-using ActorDist.Lab.Workloads.Crdts;
+using ActorDist.NodeVerification.Workloads;
+using ActorDist.NodeVerification.Workloads.Crdts;
 using Xunit;
 
 namespace ActorDist.Architecture.Tests;

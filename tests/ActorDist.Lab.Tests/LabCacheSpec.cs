@@ -1,7 +1,7 @@
 using System.Net;
+using ActorDist.Course.Tour;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.LocalDashboard;
-using ActorDist.Lab.Stage;
 using ActorDist.Lab.Timelines;
 using ActorDist.Testing.Http;
 using Microsoft.AspNetCore.Builder;

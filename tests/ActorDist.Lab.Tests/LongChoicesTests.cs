@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorDist.Tools;
 using Xunit;
 
 namespace ActorDist.Lab.Tests;
@@ -15,7 +16,7 @@ public sealed class LongChoicesTests
     public void Long_lists_of_choices_do_not_widen_the_columns_of_the_help(string line, string said)
     {
         using var help = new StringWriter();
-        Assert.Equal(0, LabCommand.Create().Parse(line).Invoke(new InvocationConfiguration { Output = help }));
+        Assert.Equal(0, AllCommands.Create().Parse(line).Invoke(new InvocationConfiguration { Output = help }));
         Assert.Contains(said, help.ToString(), StringComparison.Ordinal);
         Assert.DoesNotContain(new string(' ', 60), help.ToString(), StringComparison.Ordinal);
     }

@@ -15,12 +15,12 @@ public sealed class InstalledLabSpec : IDisposable
     public InstalledLabSpec()
     {
         var store = Directory.CreateDirectory(_tools[".store/actordist.lab/0.1.0/actordist.lab.any/0.1.0/tools/net10.0/any"]).FullName;
-        var built = Path.Combine(Script.Root, "artifacts/bin/ActorDist.Lab/release");
+        var built = Path.Combine(Script.Root, "artifacts/bin/ActorDist.Tools/release");
         foreach (var file in Directory.GetFiles(built))
             File.Copy(file, Path.Combine(store, Path.GetFileName(file)));
         Directory.CreateSymbolicLink(Path.Combine(store, "runtimes"), Path.Combine(built, "runtimes"));
         File.CreateSymbolicLink(_tools["actordist"], Machines.Machine.Executable);
-        _lab = Path.Combine(store, "lab");
+        _lab = Path.Combine(store, "actordist-tools");
     }
 
     public void Dispose() => _tools.Dispose();

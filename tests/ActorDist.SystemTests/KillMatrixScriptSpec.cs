@@ -1,6 +1,6 @@
 using System.Text.Json;
-using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Nemeses.Disks;
+using ActorDist.Harness.Nemeses;
+using ActorDist.Harness.Nemeses.Disks;
 using Xunit;
 
 namespace ActorDist.SystemTests;

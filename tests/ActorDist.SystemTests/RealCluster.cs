@@ -3,7 +3,6 @@ using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Processes;
 using ActorDist.Harness.Requests;
-using ActorDist.Lab.Workloads;
 using ActorDist.Testbed.Processes;
 using Xunit;
 using Xunit.Sdk;

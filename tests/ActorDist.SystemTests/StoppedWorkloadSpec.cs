@@ -1,6 +1,6 @@
 using ActorDist.Harness.Processes;
-using ActorDist.Lab.Runs;
-using ActorDist.Lab.Workloads;
+using ActorDist.Harness.Runs;
+using ActorDist.NodeVerification.Workloads;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Xunit;

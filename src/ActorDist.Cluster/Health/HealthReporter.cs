@@ -1,4 +1,4 @@
-using System.Reflection;
+using ActorDist.Management;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Health;
@@ -7,9 +7,6 @@ namespace ActorDist.Cluster.Health;
 internal sealed class HealthReporter : ReceiveActor
 {
     public const string Name = "health-reporter";
-
-    private static readonly string ProductVersion = typeof(HealthReporter).Assembly
-        .GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+')[0] ?? "unknown";
 
     public HealthReporter(TimeProvider clock, Func<Task<IReadOnlyList<HealthFinding>>> check)
     {
@@ -20,9 +17,9 @@ internal sealed class HealthReporter : ReceiveActor
         void Answer(long askedAt) => _ = check().PipeTo(
             Sender,
             Self,
-            findings => new Report(ProductVersion, askedAt, Now(), findings),
+            findings => new Report(ProductVersion.Current, askedAt, Now(), findings),
             e => new Report(
-                ProductVersion, askedAt, Now(), [new("nodes", HealthStatus.Warning, $"A check failed: {e.Message}", "Read its log.")]));
+                ProductVersion.Current, askedAt, Now(), [new("nodes", HealthStatus.Warning, $"A check failed: {e.Message}", "Read its log.")]));
     }
 
     public static Props Props(TimeProvider clock, Func<Task<IReadOnlyList<HealthFinding>>> check) =>

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Net;
-using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
+using ActorDist.Management;
 using ActorDist.Management.Commands;
 using ActorDist.Management.Membership;
 using ActorDist.Management.Overview;
@@ -135,8 +135,7 @@ public sealed class ClusterDashboard : IExtension
         {
             AcceptsToken = shown => token is null || CryptographicOperations.FixedTimeEquals(token, Encoding.UTF8.GetBytes(shown ?? "")),
         };
-        var version = typeof(ClusterDashboard).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
-        var identity = new PbmListenerIdentity(NameOf(_cluster.SelfMember), version.Split('+')[0], PbmNodes);
+        var identity = new PbmListenerIdentity(NameOf(_cluster.SelfMember), ProductVersion.Current, PbmNodes);
         var listener = LoopbackListener.Bind(options.PbmPort);
         PbmEndPoint = (IPEndPoint)listener.LocalEndPoint!;
         _ = LoopbackListener.RunAsync(listener, new CommandServer(settings, identity, _ => Task.FromResult(host)), system);

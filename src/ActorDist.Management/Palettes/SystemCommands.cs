@@ -27,7 +27,8 @@ internal sealed class SystemCommands : CommandHandlerActor
 
     private void Version()
     {
-        var (product, akka) = (VersionOf(typeof(SystemCommands)), VersionOf(typeof(ActorSystem)));
+        var product = ProductVersion.Current;
+        var akka = VersionOf(typeof(ActorSystem));
         var runtime = RuntimeInformation.FrameworkDescription;
         Reply($"ActorDist {product}\nAkka.NET {akka}\n{runtime}", new { ActorDist = product, Akka = akka, Runtime = runtime });
     }

@@ -1,4 +1,3 @@
-using System.Reflection;
 using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
@@ -8,6 +7,7 @@ using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tls;
 using ActorDist.Core.StateMachines;
+using ActorDist.Management;
 using ActorDist.Management.Commands;
 using ActorDist.Management.Membership;
 using ActorDist.Management.Pbm;
@@ -33,10 +33,6 @@ internal static class NodeHost
 {
     /// <summary>The actor system's name, the same on every node of a cluster.</summary>
     public const string SystemName = PeerSettings.SystemName;
-
-    /// <summary>The package version. The assembly version is the same in every release.</summary>
-    private static readonly string Version =
-        typeof(NodeHost).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+')[0];
 
     /// <summary>How long SIGTERM may take: the sum of the phases that leave the cluster.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(30);
@@ -73,7 +69,7 @@ internal static class NodeHost
         }
 
         builder.Services.AddPbmListener(settings.Pbm, services => new PbmListenerIdentity(
-            settings.Name, Version, () => CommandNodes(services.GetRequiredService<NodeDirectory>()))
+            settings.Name, ProductVersion.Current, () => CommandNodes(services.GetRequiredService<NodeDirectory>()))
         {
             Outage = () => services.GetRequiredService<ClusterDoctor>().Outage(),
             ClusterId = () => node.Directory.Identity.ClusterId,
@@ -83,7 +79,7 @@ internal static class NodeHost
 
         var hasTelemetry = NodeTelemetry.IsEnabled(settings.Config);
         if (hasTelemetry)
-            builder.AddNodeTelemetry(settings.Name, Version, node.Directory.Path);
+            builder.AddNodeTelemetry(settings.Name, ProductVersion.Current, node.Directory.Path);
 
         replace(builder.Services);
         var app = builder.Build();

@@ -1,6 +1,6 @@
-using ActorDist.Lab;
 using ActorDist.Node;
 using ActorDist.Testing.Release;
+using ActorDist.Tools;
 using Mono.Cecil;
 using Xunit;
 
@@ -75,7 +75,7 @@ public sealed class CompatibilitySpec
     public void The_released_pbm_commands_are_intact() => Check("commands-pbm.txt", ProgramSurfaces.Pbm());
 
     [Fact]
-    public void The_released_lab_commands_are_intact() => Check("commands-lab.txt", ProgramSurfaces.Commands("lab", LabCommand.Create()));
+    public void The_released_lab_commands_are_intact() => Check("commands-lab.txt", ProgramSurfaces.Commands("lab", AllCommands.Create()));
 
     [Fact]
     public void The_released_node_commands_are_intact() =>

@@ -20,12 +20,12 @@ internal sealed class PackedProject
         _project = XDocument.Load(file);
     }
 
-    public static IEnumerable<PackedProject> All => Directory.GetDirectories(Path.Combine(Root, "src"))
+    public static IEnumerable<PackedProject> All => SourceFile.Projects.Values
         .SelectMany(folder => Directory.GetFiles(folder, "*.csproj"))
         .Select(file => new PackedProject(file))
         .Where(project => project.Imports(PackageProps));
 
-    public string Name => Path.GetFileNameWithoutExtension(_file);
+    public string Name => Property(_project, "PackageId") ?? Path.GetFileNameWithoutExtension(_file);
 
     public string AssemblyName => Property(_project, "AssemblyName") ?? Name;
 
@@ -33,7 +33,7 @@ internal sealed class PackedProject
     public bool HasAssembly => Property(_project, "IncludeBuildOutput") is not "false";
 
     /// <summary>A tool carries its dependencies inside, so only a library's can conflict with those of an application.</summary>
-    public bool IsLibrary => HasAssembly && Property(_project, "OutputType") is not "Exe";
+    public bool IsLibrary => HasAssembly && Property(_project, "OutputType") is not "Exe" && !Imports("LabProgram.props");
 
     public IEnumerable<string> Frameworks => Imports(OlderApplicationsProps)
         ? Property(BuildFile(OlderApplicationsProps), "TargetFrameworks")!.Split(';')

@@ -3,17 +3,17 @@ using System.CommandLine.Completions;
 using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using ActorDist.Agent;
 using ActorDist.Cluster.Commands;
-using ActorDist.Lab.Agent;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Tests.Http;
 using ActorDist.Testing.Http;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
-using Command = System.CommandLine.Command;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Xunit;
+using Command = System.CommandLine.Command;
 
 namespace ActorDist.Architecture.Tests.Compatibility;
 

@@ -1,5 +1,5 @@
+using ActorDist.Agent;
 using ActorDist.Cluster.Commands;
-using ActorDist.Lab.Agent;
 using Xunit;
 
 namespace ActorDist.Architecture.Tests.Compatibility;

@@ -40,7 +40,7 @@ internal static class CommandReference
 
     public static IEnumerable<string> Of(string name, Command command)
     {
-        yield return $"{(command is RootCommand ? "#" : "##")} {name}";
+        yield return $"{(command.Parents.Any() ? "##" : "#")} {name}";
         var description = command.Description?.ReplaceLineEndings("\n") ?? "";
         yield return description.Contains('\n', StringComparison.Ordinal) ? $"```text\n{description}\n```" : description;
         yield return Markdown.Table(Header, command.Arguments.Select(Row).Concat(command.Options.Where(IsListed).Select(Row)));

@@ -1,5 +1,5 @@
-using ActorDist.Lab;
 using ActorDist.Node;
+using ActorDist.Tools;
 using Xunit;
 
 namespace ActorDist.Architecture.Tests.Reference;
@@ -18,7 +18,7 @@ public sealed class ReferenceSpec
     public void Should_list_the_current_lab_commands()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "On Windows, the help names the PowerShell wrappers instead of the scripts.");
-        AssertCurrent("lab.md", CommandReference.Of("lab", LabCommand.Create()));
+        AssertCurrent("lab.md", CommandReference.Of("lab", AllCommands.Create()));
     }
 
     [Fact]

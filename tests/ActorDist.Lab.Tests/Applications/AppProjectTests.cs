@@ -54,7 +54,7 @@ public sealed class AppProjectTests : IDisposable
         Write("src/ActorDist.Node/Program.cs", at: Noon.AddMinutes(1));
         Assert.Equal(DateTime.MaxValue, OldCode.NodeChangedAt(program, _root));
 
-        Write("artifacts/build-demo.stamp", at: Noon.AddMinutes(2));
+        Write("artifacts/build-Demo.stamp", at: Noon.AddMinutes(2));
         Write("artifacts/bin/actordist.dll", at: Noon.AddMinutes(3));
         Assert.Equal(Noon.AddMinutes(3), OldCode.NodeChangedAt(program, _root));
     }

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using ActorDist.Client;
 using ActorDist.Harness.Clients;
-using ActorDist.Lab.Workloads;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.VersionedRegister;
 using Xunit;

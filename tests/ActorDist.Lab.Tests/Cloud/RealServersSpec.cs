@@ -2,11 +2,12 @@ using System.CommandLine;
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
+using ActorDist.Course.Experiments.Scaling;
 using ActorDist.Harness.Cloud;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud.Servers;
-using ActorDist.Lab.Experiments.Scaling;
 using ActorDist.Testbed.Processes;
+using ActorDist.Tools;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Cloud;
@@ -207,7 +208,7 @@ public sealed class RealServersSpec : IAsyncDisposable
     }
 
     private async Task DownAsync() => Assert.Equal(
-        0, await LabCommand.Create().Parse(["cluster", "down", "--home", _folder.Path]).InvokeAsync(cancellationToken: Cancellation));
+        0, await AllCommands.Create().Parse(["cluster", "down", "--home", _folder.Path]).InvokeAsync(cancellationToken: Cancellation));
 
     private Task<HashSet<int>> ProcessesAsync() => ChildProcesses.OfAsync(Cloud.Identity!.Value.Pid, Cancellation);
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Net;
 using System.Net.Sockets;
-using ActorDist.Bench.Commands;
 using ActorDist.Harness.Cloud;
+using ActorDist.Harness.Commands;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Cloud;

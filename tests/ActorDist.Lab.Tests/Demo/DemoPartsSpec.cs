@@ -1,8 +1,9 @@
 using System.Text.Json;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Requests;
+using ActorDist.Harness.Verdicts;
 using ActorDist.Lab.Demo;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Tools;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Demo;
@@ -79,13 +80,13 @@ public sealed class DemoPartsSpec
     [InlineData("--mutant nobody", "'nobody'")]
     [InlineData("--seed x", "'x'")]
     public void Invalid_options_are_rejected(string options, string error) => Assert.Contains(
-        LabCommand.Create().Parse($"demo {options}").Errors, e => e.Message.Contains(error, StringComparison.Ordinal));
+        AllCommands.Create().Parse($"demo {options}").Errors, e => e.Message.Contains(error, StringComparison.Ordinal));
 
     [Theory]
     [InlineData("")]
     [InlineData("--nodes 3 --requests 20 --kill n1 --seed -4 --keep --json")]
     public void Should_take_the_documented_options(string options) =>
-        Assert.Empty(LabCommand.Create().Parse($"demo {options}").Errors);
+        Assert.Empty(AllCommands.Create().Parse($"demo {options}").Errors);
 
     private static ShardsView View(params (string Node, string[] Shards)[] regions) =>
         new(true, [.. regions.Select(r => new RegionView(r.Node, [.. r.Shards.Select(id => new ShardView(id, 1))]))]);

@@ -1,10 +1,9 @@
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Requests;
 using ActorDist.Lab.Demo;
-using ActorDist.Lab.Workloads.Groups;
 using ActorDist.Verification.Judgements;
 using Xunit;
-using Verdict = ActorDist.Lab.Verdicts.Verdict;
+using Verdict = ActorDist.Harness.Verdicts.Verdict;
 
 namespace ActorDist.Lab.Tests.Demo;
 

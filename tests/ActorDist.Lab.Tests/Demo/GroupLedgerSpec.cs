@@ -1,5 +1,5 @@
 using ActorDist.Harness.Cloud;
-using ActorDist.Lab.Workloads.Groups;
+using ActorDist.Harness.Requests;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Demo;

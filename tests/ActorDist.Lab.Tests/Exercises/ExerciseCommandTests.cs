@@ -1,5 +1,5 @@
 using System.CommandLine;
-using ActorDist.Lab.Maelstrom;
+using ActorDist.Course.Maelstrom;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Exercises;

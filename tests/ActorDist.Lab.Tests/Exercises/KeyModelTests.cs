@@ -1,4 +1,4 @@
-using ActorDist.Lab.Exercises;
+using ActorDist.Course.Exercises;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Exercises;

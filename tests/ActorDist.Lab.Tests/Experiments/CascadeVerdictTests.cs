@@ -1,5 +1,6 @@
-using ActorDist.Lab.Experiments.Overload;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Course.Experiments.Overload;
+using ActorDist.Harness.Runs;
+using ActorDist.Harness.Verdicts;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;
@@ -14,7 +15,7 @@ public sealed class CascadeVerdictTests
         var finding = CascadeVerdict.Of(Protected, Collapsed);
 
         Assert.Equal(Verdict.Held, finding.Verdict);
-        Assert.Equal([1000L, 300, 80, 400, 250, 5], CascadeVerdict.Figures.Select(name => finding.Counts[name]));
+        Assert.Equal([1000L, 300, 80, 400, 250, 5], OverloadCounts.Names.Select(name => finding.Counts[name]));
     }
 
     [Fact]

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Experiments.Consensus;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Course.Experiments.Consensus;
+using ActorDist.Harness.Verdicts;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Experiments.Mailboxes;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Course.Experiments.Mailboxes;
+using ActorDist.Harness.Verdicts;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;

@@ -1,6 +1,6 @@
-using ActorDist.Lab.Experiments;
-using ActorDist.Lab.Reports;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Course.Experiments;
+using ActorDist.Harness.Reports;
+using ActorDist.Harness.Verdicts;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Runs;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Harness.Runs;
+using ActorDist.Harness.Verdicts;
 using Xunit;
 using RunCoverage = ActorDist.Verification.Verdicts.RunCoverage;
 

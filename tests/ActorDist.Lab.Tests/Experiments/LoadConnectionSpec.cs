@@ -1,7 +1,7 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using ActorDist.Lab.Experiments.Overload;
+using ActorDist.Course.Experiments.Overload;
 using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

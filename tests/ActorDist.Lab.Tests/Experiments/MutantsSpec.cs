@@ -1,5 +1,5 @@
-using ActorDist.Lab.Experiments;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Course.Experiments;
+using ActorDist.Harness.Verdicts;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;

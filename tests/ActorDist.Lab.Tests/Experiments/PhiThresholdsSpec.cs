@@ -1,5 +1,5 @@
-using ActorDist.Lab.Experiments.FailureDetection;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Course.Experiments.FailureDetection;
+using ActorDist.Harness.Verdicts;
 using Akka.Remote;
 using Xunit;
 

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Experiments;
-using ActorDist.Lab.Runs;
+using ActorDist.Course.Experiments;
+using ActorDist.Harness.Runs;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;

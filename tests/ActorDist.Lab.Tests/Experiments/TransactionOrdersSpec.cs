@@ -1,5 +1,5 @@
-using ActorDist.Lab.Experiments.Transactions.Orders;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Course.Experiments.Transactions.Orders;
+using ActorDist.Harness.Verdicts;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Experiments;

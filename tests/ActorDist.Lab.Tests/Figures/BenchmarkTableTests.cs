@@ -3,8 +3,8 @@ using ActorDist.Bench.Autoscale.Scaling;
 using ActorDist.Bench.Failover.ClientWait;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Output;
+using ActorDist.Bench.Tables;
 using ActorDist.Corpora;
-using ActorDist.Lab.Benchmarks;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Figures;

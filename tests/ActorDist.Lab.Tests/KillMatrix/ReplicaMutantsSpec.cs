@@ -1,5 +1,5 @@
-using ActorDist.Lab.KillMatrix.Replicas;
-using ActorDist.Lab.Simulation.World;
+using ActorDist.Course.KillMatrix.Replicas;
+using ActorDist.NodeVerification.Simulation.World;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.KillMatrix;

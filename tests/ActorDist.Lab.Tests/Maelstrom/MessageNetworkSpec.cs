@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using ActorDist.Lab.Maelstrom.Network;
-using ActorDist.Lab.Maelstrom.Protocol;
-using ActorDist.Lab.Simulation;
+using ActorDist.Course.Maelstrom.Network;
+using ActorDist.Course.Maelstrom.Protocol;
+using ActorDist.NodeVerification.Simulation;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Maelstrom;

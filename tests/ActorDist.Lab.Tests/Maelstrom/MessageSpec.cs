@@ -1,4 +1,4 @@
-using ActorDist.Lab.Maelstrom.Protocol;
+using ActorDist.Course.Maelstrom.Protocol;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Maelstrom;

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Maelstrom.Nodes;
+using ActorDist.Course.Maelstrom.Nodes;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
-using ActorDist.Lab.Maelstrom;
-using ActorDist.Lab.Maelstrom.Workloads;
-using ActorDist.Lab.Runs;
+using ActorDist.Course.Maelstrom;
+using ActorDist.Course.Maelstrom.Workloads;
+using ActorDist.Harness.Runs;
 using ActorDist.Lab.Tests.Maelstrom.Samples;
 using ActorDist.Verification.Histories;
 using Xunit;

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using ActorDist.Lab.Maelstrom.Services;
-using ActorDist.Lab.Simulation;
+using ActorDist.Course.Maelstrom.Services;
+using ActorDist.NodeVerification.Simulation;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Maelstrom;

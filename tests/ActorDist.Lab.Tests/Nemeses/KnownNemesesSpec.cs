@@ -1,5 +1,5 @@
-using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Runs;
+using ActorDist.Harness.Nemeses;
+using ActorDist.Harness.Runs;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Nemeses;

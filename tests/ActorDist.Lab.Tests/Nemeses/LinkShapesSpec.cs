@@ -1,4 +1,4 @@
-using ActorDist.Lab.Nemeses.Links;
+using ActorDist.Harness.Nemeses.Links;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Nemeses;

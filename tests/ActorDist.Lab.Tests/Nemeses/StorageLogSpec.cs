@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using ActorDist.Lab.Nemeses.Disks;
+using ActorDist.Harness.Nemeses.Disks;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Nemeses;

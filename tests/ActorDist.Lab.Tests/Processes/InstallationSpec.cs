@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorDist.Harness.Processes;
+using ActorDist.Tools;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;
@@ -55,7 +56,7 @@ public sealed class InstallationSpec : IDisposable
     [Fact]
     public void Should_show_examples_without_scripts_in_the_installed_help()
     {
-        var lab = LabCommand.Create();
+        var lab = AllCommands.Create();
         LabCommand.AdaptHints(lab, Installed);
         Assert.All(Below(lab), command => Assert.DoesNotMatch(@"(lab|cluster|demo|bench)\.sh", command.Description ?? ""));
 

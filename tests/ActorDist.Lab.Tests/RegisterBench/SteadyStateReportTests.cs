@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Output;
-using ActorDist.Lab.Benchmarks;
+using ActorDist.Bench.Tables;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.RegisterBench;

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Reports;
+using ActorDist.Harness.Reports;
 using ActorDist.Verification.Judgements;
 using Xunit;
 

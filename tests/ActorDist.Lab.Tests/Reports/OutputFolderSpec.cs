@@ -1,7 +1,7 @@
-using ActorDist.Lab.Maelstrom;
-using ActorDist.Lab.Reports;
-using ActorDist.Lab.Simulation.WholeNode;
-using ActorDist.Lab.Soak;
+using ActorDist.Course.Maelstrom;
+using ActorDist.Harness.Reports;
+using ActorDist.NodeVerification.Simulation.WholeNode;
+using ActorDist.NodeVerification.Soak;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

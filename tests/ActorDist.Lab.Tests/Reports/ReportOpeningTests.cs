@@ -1,7 +1,7 @@
-using ActorDist.Lab.Experiments;
-using ActorDist.Lab.Reports;
-using ActorDist.Lab.Runs;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Course.Experiments;
+using ActorDist.Harness.Reports;
+using ActorDist.Harness.Runs;
+using ActorDist.Harness.Verdicts;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Reports;

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Reports;
-using ActorDist.Lab.Runs;
+using ActorDist.Harness.Reports;
+using ActorDist.Harness.Runs;
 using ActorDist.Verification.Histories.Formats;
 using ActorDist.Verification.Judgements;
 using Xunit;
@@ -56,7 +56,7 @@ public sealed class SpaceTimeDiagramSpec
         var history = new CheckedHistory(
             "registers", Clients: 3, JsonLinesHistory.Read(reader), new Dictionary<string, Judgement>(StringComparer.Ordinal));
         return SpaceTimeDiagram.Draw(history, new RunRecord(
-            "any", "a claim", "processes", 1, "lab.sh run any", DateTimeOffset.UnixEpoch, [], [], ActorDist.Lab.Verdicts.Verdict.Held, null,
+            "any", "a claim", "processes", 1, "lab.sh run any", DateTimeOffset.UnixEpoch, [], [], ActorDist.Harness.Verdicts.Verdict.Held, null,
             new Dictionary<string, long>(StringComparer.Ordinal), [], [], [], []));
     }
 

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
-using ActorDist.Lab.Reports;
-using ActorDist.Lab.Runs;
+using ActorDist.Course.Experiments;
+using ActorDist.Harness.Reports;
+using ActorDist.Harness.Runs;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Histories.Formats;
 using ActorDist.Verification.Judgements;
@@ -161,7 +162,7 @@ public sealed partial class RunFolderSpec : IDisposable
 
     private static RunRecord Run(string claim) => new(
         "cap", claim, "processes", 7, "lab.sh run cap", DateTimeOffset.UnixEpoch, ["n1", "n2"], ["a=b"],
-        ActorDist.Lab.Verdicts.Verdict.Held, Reason: null,
+        ActorDist.Harness.Verdicts.Verdict.Held, Reason: null,
         new Dictionary<string, long>(StringComparer.Ordinal) { ["asked"] = 4 },
         [new RunEvent(0.5, "up", "n1, n2")],
         [new RunPhase("set-up", 0, 1)],

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Runs;
+using ActorDist.Harness.Runs;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.CasRegister;
 using Xunit;

@@ -1,7 +1,7 @@
-using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Simulation.WholeNode;
-using ActorDist.Lab.Verdicts;
-using ActorDist.Lab.Workloads;
+using ActorDist.Harness.Nemeses;
+using ActorDist.Harness.Verdicts;
+using ActorDist.NodeVerification.Simulation.WholeNode;
+using ActorDist.NodeVerification.Workloads;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Simulation;

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Simulation.Failover;
+using ActorDist.NodeVerification.Simulation.Failover;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Simulation;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using ActorDist.Corpora;
-using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.NodeVerification.Simulation.WholeNode;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Simulation;

@@ -1,7 +1,7 @@
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Consensus.Accepting;
-using ActorDist.Lab.Simulation;
-using ActorDist.Lab.Simulation.World;
+using ActorDist.NodeVerification.Simulation;
+using ActorDist.NodeVerification.Simulation.World;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Simulation;

@@ -1,8 +1,8 @@
 using ActorDist.Core.Consensus;
-using ActorDist.Lab.Simulation;
-using ActorDist.Lab.KillMatrix.Replicas;
-using ActorDist.Lab.Simulation.Plans;
-using ActorDist.Lab.Simulation.World;
+using ActorDist.Course.KillMatrix.Replicas;
+using ActorDist.NodeVerification.Simulation;
+using ActorDist.NodeVerification.Simulation.Plans;
+using ActorDist.NodeVerification.Simulation.World;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Simulation;

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Runs;
-using ActorDist.Lab.Workloads;
+using ActorDist.Harness.Runs;
+using ActorDist.NodeVerification.Workloads;
 using ActorDist.Verification.Histories;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Workloads;
+using ActorDist.NodeVerification.Workloads;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Soak;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Harness.Clients;
-using ActorDist.Lab.Workloads;
-using ActorDist.Lab.Workloads.Crdts;
+using ActorDist.NodeVerification.Workloads;
+using ActorDist.NodeVerification.Workloads.Crdts;
 using ActorDist.Verification.Histories;
 using Xunit;
 

@@ -1,6 +1,6 @@
-using ActorDist.Lab.Workloads.Groups;
+using ActorDist.NodeVerification.Workloads.Groups;
 using Xunit;
-using static ActorDist.Lab.Workloads.Groups.GroupOperation;
+using static ActorDist.NodeVerification.Workloads.Groups.GroupOperation;
 
 namespace ActorDist.Lab.Tests.Soak;
 

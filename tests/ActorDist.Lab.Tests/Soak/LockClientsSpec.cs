@@ -1,4 +1,4 @@
-using ActorDist.Lab.Workloads;
+using ActorDist.NodeVerification.Workloads;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Workloads.Locks;

@@ -1,4 +1,4 @@
-using ActorDist.Lab.Workloads;
+using ActorDist.Harness.Clients;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Soak;

@@ -1,6 +1,6 @@
-using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Soak;
-using ActorDist.Lab.Workloads;
+using ActorDist.Harness.Nemeses;
+using ActorDist.NodeVerification.Soak;
+using ActorDist.NodeVerification.Workloads;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Soak;

@@ -1,11 +1,11 @@
-using ActorDist.Lab.Runs;
-using ActorDist.Lab.Soak;
-using ActorDist.Lab.Workloads;
+using ActorDist.Harness.Runs;
+using ActorDist.NodeVerification.Soak;
+using ActorDist.NodeVerification.Workloads;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Verdicts;
 using Xunit;
-using Verdict = ActorDist.Lab.Verdicts.Verdict;
+using Verdict = ActorDist.Harness.Verdicts.Verdict;
 
 namespace ActorDist.Lab.Tests.Soak;
 

@@ -1,7 +1,7 @@
-using ActorDist.Lab.Workloads.Groups;
+using ActorDist.NodeVerification.Workloads.Groups;
 using Xunit;
-using static ActorDist.Lab.Workloads.Groups.GroupOperation;
 using static ActorDist.Lab.Tests.Soak.GroupModelTests;
+using static ActorDist.NodeVerification.Workloads.Groups.GroupOperation;
 
 namespace ActorDist.Lab.Tests.Soak;
 

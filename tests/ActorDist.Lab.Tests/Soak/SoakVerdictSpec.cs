@@ -1,5 +1,5 @@
-using ActorDist.Lab.Soak;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Harness.Verdicts;
+using ActorDist.NodeVerification.Soak;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Soak;

@@ -1,5 +1,5 @@
-using ActorDist.Lab.Runs;
-using ActorDist.Lab.Workloads.Streams;
+using ActorDist.Harness.Runs;
+using ActorDist.NodeVerification.Workloads.Streams;
 using ActorDist.Verification.Workloads.Streams;
 using Xunit;
 

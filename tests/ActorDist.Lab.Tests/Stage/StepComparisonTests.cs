@@ -1,4 +1,4 @@
-using ActorDist.Lab.Stage.Steps;
+using ActorDist.Course.Tour.Steps;
 using Xunit;
 
 namespace ActorDist.Lab.Tests.Stage;

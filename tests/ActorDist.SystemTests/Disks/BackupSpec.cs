@@ -8,7 +8,6 @@ using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
-using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;

@@ -2,7 +2,6 @@ using ActorDist.Harness.Clients;
 using ActorDist.Harness.Cloud;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.Cloud;
-using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Doors;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
+using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
-using ActorDist.Lab.Workloads;
 using ActorDist.SystemTests.Page;
 using ActorDist.Testbed.Processes;
 using Xunit;

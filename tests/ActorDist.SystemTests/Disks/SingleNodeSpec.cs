@@ -1,4 +1,4 @@
-using ActorDist.Lab.Workloads;
+using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 

@@ -1,6 +1,6 @@
-using ActorDist.Lab.Maelstrom;
-using ActorDist.Lab.Reports;
-using ActorDist.Lab.Runs;
+using ActorDist.Course.Maelstrom;
+using ActorDist.Harness.Reports;
+using ActorDist.Harness.Runs;
 using Xunit;
 
 namespace ActorDist.SystemTests.ForeignNodes;

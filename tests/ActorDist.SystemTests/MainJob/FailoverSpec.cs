@@ -1,5 +1,5 @@
 using System.Net;
-using ActorDist.Lab.Workloads;
+using ActorDist.Harness.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

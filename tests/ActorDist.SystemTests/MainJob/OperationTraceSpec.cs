@@ -1,4 +1,4 @@
-using ActorDist.Lab.Runs;
+using ActorDist.Harness.Runs;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using ActorDist.Harness.Links;
-using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Nemeses.Clocks;
-using ActorDist.Lab.Runs;
+using ActorDist.Harness.Nemeses;
+using ActorDist.Harness.Nemeses.Clocks;
+using ActorDist.Harness.Runs;
 using Xunit;
 
 namespace ActorDist.SystemTests.Nemeses;

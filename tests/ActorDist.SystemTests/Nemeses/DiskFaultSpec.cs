@@ -1,8 +1,8 @@
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
-using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Nemeses.Disks;
-using ActorDist.Lab.Runs;
+using ActorDist.Harness.Nemeses;
+using ActorDist.Harness.Nemeses.Disks;
+using ActorDist.Harness.Runs;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.VersionedRegister;
 using Xunit;

@@ -1,8 +1,8 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
-using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Nemeses.Machines;
-using ActorDist.Lab.Runs;
-using ActorDist.Lab.Workloads;
+using ActorDist.Harness.Nemeses;
+using ActorDist.Harness.Nemeses.Machines;
+using ActorDist.Harness.Runs;
 using Xunit;
 
 namespace ActorDist.SystemTests.Nemeses;

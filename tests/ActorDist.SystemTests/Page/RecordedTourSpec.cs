@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ActorDist.Lab.Stage;
+using ActorDist.Course.Tour;
 using Microsoft.Playwright;
 using Xunit;
 

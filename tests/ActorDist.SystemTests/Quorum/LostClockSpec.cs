@@ -1,5 +1,5 @@
+using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
-using ActorDist.Lab.Workloads;
 using Xunit;
 
 namespace ActorDist.SystemTests.Quorum;

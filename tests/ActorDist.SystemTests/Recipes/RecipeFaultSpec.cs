@@ -25,7 +25,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     {
         var name = NewName();
         using var holder = Script.Start(
-            "artifacts/bin/ActorDist.Lab/release/lab", Home.Folder, "hold-lock", "--node", $"{Cluster.Nodes[0].Spec.Http}", "--name", name, "--lease-ms",
+            "artifacts/bin/ActorDist.Tools/release/actordist-tools", Home.Folder, "hold-lock", "--node", $"{Cluster.Nodes[0].Spec.Http}", "--name", name, "--lease-ms",
             Lease.TotalMilliseconds.ToString(CultureInfo.InvariantCulture));
         var client = ClientOf(Cluster.Nodes[1]);
         await Eventually.HoldsAsync(
@@ -52,7 +52,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     {
         var (name, victim) = (NewName(), Cluster.Nodes[^1]);
         using var holder = Script.Start(
-            "artifacts/bin/ActorDist.Lab/release/lab", Home.Folder, "hold-lock", "--node", $"{victim.Spec.Http}", "--name", name, "--lease-ms",
+            "artifacts/bin/ActorDist.Tools/release/actordist-tools", Home.Folder, "hold-lock", "--node", $"{victim.Spec.Http}", "--name", name, "--lease-ms",
             Lease.TotalMilliseconds.ToString(CultureInfo.InvariantCulture));
         var client = ClientOf(Cluster.Nodes[0]);
         await Eventually.HoldsAsync(

@@ -1,5 +1,5 @@
 using ActorDist.Harness.Processes;
-using ActorDist.Lab.Workloads;
+using ActorDist.NodeVerification.Workloads;
 using ActorDist.Verification.Judgements;
 using Xunit;
 

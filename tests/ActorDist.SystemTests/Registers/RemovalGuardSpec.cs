@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
-using ActorDist.Lab.Workloads;
 using Xunit;
 
 namespace ActorDist.SystemTests.Registers;

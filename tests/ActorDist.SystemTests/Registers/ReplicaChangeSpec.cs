@@ -1,6 +1,5 @@
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
-using ActorDist.Lab.Workloads;
 using ActorDist.Verification.Histories;
 using Xunit;
 

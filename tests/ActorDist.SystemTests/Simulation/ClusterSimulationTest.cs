@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.NodeVerification.Simulation.WholeNode;
 using Xunit;
 
 namespace ActorDist.SystemTests.Simulation;

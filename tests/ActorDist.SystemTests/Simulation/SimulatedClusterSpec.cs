@@ -1,4 +1,4 @@
-using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.NodeVerification.Simulation.WholeNode;
 using Xunit;
 
 namespace ActorDist.SystemTests.Simulation;

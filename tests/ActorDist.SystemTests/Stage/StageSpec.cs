@@ -1,5 +1,5 @@
 using System.Net.Http.Json;
-using ActorDist.Lab.Stage;
+using ActorDist.Course.Tour;
 using ActorDist.SystemTests.Page;
 using Microsoft.Playwright;
 using Xunit;

@@ -1,8 +1,8 @@
+using ActorDist.Course.Experiments;
 using ActorDist.Harness.Links;
-using ActorDist.Lab.Experiments;
-using ActorDist.Lab.Nemeses;
-using ActorDist.Lab.Runs;
-using ActorDist.Lab.Verdicts;
+using ActorDist.Harness.Nemeses;
+using ActorDist.Harness.Runs;
+using ActorDist.Harness.Verdicts;
 using Xunit;
 
 namespace ActorDist.SystemTests.Stage;

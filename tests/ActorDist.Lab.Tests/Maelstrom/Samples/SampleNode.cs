@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using ActorDist.Lab.Maelstrom.Nodes;
-using ActorDist.Lab.Maelstrom.Protocol;
+using ActorDist.Course.Maelstrom.Nodes;
+using ActorDist.Course.Maelstrom.Protocol;
 
 namespace ActorDist.Lab.Tests.Maelstrom.Samples;
 

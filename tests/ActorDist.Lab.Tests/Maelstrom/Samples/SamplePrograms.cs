@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using ActorDist.Lab.Maelstrom.Protocol;
-using ActorDist.Lab.Simulation;
+using ActorDist.Course.Maelstrom.Protocol;
+using ActorDist.NodeVerification.Simulation;
 
 namespace ActorDist.Lab.Tests.Maelstrom.Samples;
 

@@ -1,4 +1,0 @@
-namespace ActorDist.Lab.Nemeses;
-
-/// <summary>A node behaved unsafely under a fault, whether or not clients noticed.</summary>
-internal sealed class UnsafeNodeException(string message) : Exception(message);

@@ -1,0 +1,52 @@
+using System.Diagnostics;
+using Akka.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorDist.Agent;
+
+/// <summary>
+/// Adds a last step to an application's <c>AddAkka</c> call. It uses the event through which ASP.NET Core's test host also changes the
+/// services of a program.
+/// </summary>
+internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceProvider> configure)
+    : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
+{
+    public static void Install(Action<AkkaConfigurationBuilder, IServiceProvider> configure) =>
+        DiagnosticListener.AllListeners.Subscribe(new HostInterceptor(configure));
+
+    public void OnNext(DiagnosticListener value)
+    {
+        if (value.Name is "Microsoft.Extensions.Hosting")
+            value.Subscribe(this);
+    }
+
+    public void OnNext(KeyValuePair<string, object?> value)
+    {
+        if (value is { Key: "HostBuilding", Value: IHostBuilder host })
+            host.ConfigureServices((_, services) => Intercept(services));
+    }
+
+    public void OnCompleted()
+    {
+    }
+
+    public void OnError(Exception error)
+    {
+    }
+
+    private void Intercept(IServiceCollection services)
+    {
+        var registered = services.LastOrDefault(service => service.ServiceType == typeof(AkkaConfigurationBuilder));
+        if (registered?.ImplementationFactory is not { } create)
+            return;
+
+        services.Remove(registered);
+        services.AddSingleton(provider =>
+        {
+            var akka = (AkkaConfigurationBuilder)create(provider);
+            configure(akka, provider);
+            return akka;
+        });
+    }
+}

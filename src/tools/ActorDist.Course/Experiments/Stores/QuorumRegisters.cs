@@ -1,0 +1,35 @@
+using System.Globalization;
+using ActorDist.Harness.Nemeses;
+using ActorDist.Testbed.Processes;
+using ActorDist.Verification.Histories;
+using ActorDist.Verification.Models.CasRegister;
+
+namespace ActorDist.Course.Experiments.Stores;
+
+/// <summary>A last-write-wins bucket of the quorum store, the available side of CAP.</summary>
+/// <param name="cluster">The cluster.</param>
+/// <param name="answers">The value of both r and w.</param>
+internal sealed class QuorumRegisters(ExperimentCluster cluster, int answers = 1) : IRegisterStore
+{
+    /// <inheritdoc/>
+    public async Task<(OperationOutcome Outcome, CasRegisterOutput Output)> DoAsync(string node, string key, CasRegisterInput input)
+    {
+        var (door, name) = (cluster.Quorum(node), Object(key));
+        if (input.Function == CasRegisterFunction.Read)
+        {
+            var read = await door.GetAsync(name, $"r={answers}&sloppy=on&timeout=1s", CancellationToken.None);
+            if (!read.IsAnswered)
+                return (OperationOutcome.Failed, default);
+            return read.Values.Count < 2
+                ? (OperationOutcome.Ok, CasRegisterOutput.Found(read.Values.Count == 0 ? null : long.Parse(read.Values[0], CultureInfo.InvariantCulture)))
+                : throw new ClusterException($"{name} has {read.Values.Count} siblings, although its bucket is last-write-wins.");
+        }
+
+        var value = input.Value!.Value.ToString(CultureInfo.InvariantCulture);
+        var write = await door.PutAsync(name, value, $"w={answers}&sloppy=on&timeout=1s", context: null, CancellationToken.None);
+        return (write.Outcome, CasRegisterOutput.Done);
+    }
+
+    /// <summary>Maps a key to its object path.</summary>
+    public static string Object(string key) => $"lww/{key}";
+}

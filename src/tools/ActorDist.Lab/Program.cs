@@ -1,0 +1,3 @@
+using ActorDist.Lab;
+
+return await LabProgram.RunAsync(LabCommand.Create, args);

@@ -1,0 +1,41 @@
+using System.Text.Json;
+
+namespace ActorDist.NodeVerification.Simulation.WholeNode;
+
+/// <summary>
+/// The plans of <c>tests/simulation-plans</c>. They reach states that random faults rarely do, so seeds search near them.
+/// </summary>
+internal static class RegressionPlans
+{
+    private const string Prefix = "plans/";
+
+    public static IReadOnlyList<ClusterPlan> All { get; } =
+    [
+        .. typeof(RegressionPlans).Assembly.GetManifestResourceNames()
+            .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal).Select(Read),
+    ];
+
+    /// <summary>Shifts a plan against the nodes' timers. If it expects no particular outcome, each fault also moves by itself.</summary>
+    public static ClusterPlan Vary(ClusterPlan plan, Random random)
+    {
+        var shift = random.Next(1, 1000) / 1000.0;
+        var jitter = plan.Expect.Count == 0 ? 0.2 : 0;
+        var faults = plan.Faults.Select(fault => fault with
+        {
+            At = Math.Round(fault.At + shift + (jitter * random.NextDouble() * Math.Min(fault.For, 10)), 3),
+            For = Math.Round(fault.For * (1 + (jitter * ((2 * random.NextDouble()) - 1))), 3),
+        });
+        return plan with
+        {
+            Faults = [.. faults.OrderBy(fault => fault.At)],
+            Bursts = [.. plan.Bursts.Select(burst => burst with { At = Math.Round(burst.At + shift, 3) })],
+            Expect = [.. plan.Expect.Select(expectation => expectation with { At = Math.Round(expectation.At + shift, 3) })],
+        };
+    }
+
+    private static ClusterPlan Read(string resource)
+    {
+        using var json = typeof(RegressionPlans).Assembly.GetManifestResourceStream(resource)!;
+        return JsonSerializer.Deserialize<ClusterPlan>(json, ClusterPlan.Json)!;
+    }
+}
