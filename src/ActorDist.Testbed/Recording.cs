@@ -14,9 +14,8 @@ namespace ActorDist.Testbed;
 /// Records the requests and replies of any client: HTTP, Ask, gRPC. An exception makes the outcome unknown unless you say otherwise.
 /// </summary>
 /// <remarks>
-/// Prefer <see cref="TestedCluster.Record"/>, which also requires final reads. A recording from this constructor uses the cluster that the
-/// calling method last started or broke. It requires only that the injected faults took effect and that the cluster answered after healing,
-/// if it was asked.
+/// A recording from this constructor uses the cluster that the calling method last started or broke. <see cref="TestedCluster.Record"/>
+/// names the cluster instead. Either way, a verdict of held requires a read of every key after the last fault.
 /// </remarks>
 /// <param name="certainlyNotDone">Selects the errors that prove an operation had no effect. By default none do.</param>
 /// <typeparam name="TInput">The request.</typeparam>
@@ -150,10 +149,7 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
             coverage = coverage.Fault(fault, tookEffect: why is null, why);
         foreach (var gap in cluster.RandomRuns.Where(Overlaps).Select(run => run.Traffic.Gap).OfType<string>())
             coverage = coverage.Require(met: false, gap);
-        var healed = Cluster is null
-            ? cluster.Faults.Recoveries.Where(time => time < operations[^1].Call).DefaultIfEmpty().Max()
-            : cluster.Faults.LastChange;
-        var late = Array.FindAll(answered, each => each.Call >= healed);
+        var late = Array.FindAll(answered, each => each.Call >= cluster.Faults.LastChange);
         coverage = coverage.AfterHealing(late.Length);
         if (!_nodeOfProcess.IsEmpty)
         {
@@ -162,8 +158,6 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
                 late.Where(Reads.ShowsState).Select(each => _nodeOfProcess.GetValueOrDefault(each.Process)).OfType<string>());
         }
 
-        if (Cluster is null)
-            return coverage;
         const int Listed = 5;
         var read = late.Where(Reads.ShowsState).Select(each => each.Key);
         foreach (var key in operations.Select(each => each.Key).Except(read, StringComparer.Ordinal).Take(Listed))

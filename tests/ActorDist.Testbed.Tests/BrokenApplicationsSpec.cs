@@ -75,6 +75,7 @@ public sealed class BrokenApplicationsSpec
 
         await cluster.StartAsync("n1");
         AssertUnknown(complete, "after");
+        AssertUnknown(plain, "was not read after the last fault");
         await WriteAsync(cluster, complete);
         await WriteAsync(cluster, plain);
         Judge(complete).MustHold();

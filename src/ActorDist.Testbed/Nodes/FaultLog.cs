@@ -3,23 +3,20 @@ using System.Diagnostics;
 
 namespace ActorDist.Testbed.Nodes;
 
-/// <summary>The faults of a tested cluster, their effects, and the times after which clients must get answers again. Thread-safe.</summary>
+/// <summary>The faults of a tested cluster, their effects, and the time after which clients must read again. Thread-safe.</summary>
 internal sealed class FaultLog
 {
     private readonly ConcurrentQueue<Fault> _faults = [];
-    private readonly ConcurrentQueue<long> _recoveries = [];
     private readonly AsyncLocal<string?> _nemesis = new();
     private long _lastChange;
 
     /// <summary>When a fault last began or ended, as a <see cref="Stopwatch"/> timestamp.</summary>
     public long LastChange => Volatile.Read(ref _lastChange);
 
-    /// <summary>When links were healed, or a node started, resumed or shut itself down.</summary>
-    public IEnumerable<long> Recoveries => _recoveries;
-
     public bool HasBrokenLinks => _faults.Any(fault => fault.Observe is not null);
 
-    public void Recovered() => _recoveries.Enqueue(Changed());
+    /// <summary>Notes that links were healed, or that a node started, resumed or shut itself down.</summary>
+    public void Recovered() => Changed();
 
     /// <summary>Records a fault whose effect is known at once.</summary>
     /// <param name="name">The fault.</param>

@@ -22,6 +22,7 @@ public sealed class CheckHistoryCommandSpec
     [InlineData("sequential", "write 3 1 | read 4 null", 0)]
     [InlineData("set-full", "add 3 1 | read 3 [1] | read 4 []", 0)]
     [InlineData("set-full", "add 3 1 | add 4 1 | read 3 [1] | read 4 []", 1)]
+    [InlineData("set-full", "add 3 1 | add 4 1 | read 3 [1]", 3)]
     [InlineData("counter-bounds", "add 3 1 | add 4 1 | read 3 2", 1)]
     [InlineData("list-append", """txn 3 [["append","x",1]] | txn 4 [["append","x",1]] | txn 3 [["r","x",[1]]]""", 0)]
     [InlineData("strict-serializable", """txn 3 [["append","x",1]] | txn 4 [["append","x",2]] | txn 3 [["r","x",[]]]""", 1)]

@@ -36,6 +36,8 @@ public sealed class WorkloadJudgeTests
     [InlineData("a1 r12", false, "unexpected", 0, 0)]
     [InlineData("?1 r r1 r1", true, null, 1, 0)]
     [InlineData("!1 r1", false, "unexpected", 0, 0)]
+    [InlineData("a1 a2 r122", true, "duplicate", 0, 0)]
+    [InlineData("?1 a1 r11 r1", false, "duplicate", 0, 0)]
     public void A_set_loses_nothing(string text, bool isImmediate, string? anomaly, int stable, int stale)
     {
         var history = text.Split(' ').Select((each, index) => Step(each, 2 * index)).ToArray();
@@ -55,6 +57,19 @@ public sealed class WorkloadJudgeTests
                 _ => Unknown<SetInput, ValueSequence>(1, at, SetInput.Add(values[0])),
             };
         }
+    }
+
+    [Fact]
+    public void A_set_is_unknown_if_no_read_follows_its_last_acknowledged_add()
+    {
+        var found = new SetFullJudge(true).Judge(
+        [
+            Ok(0, 1, 2, SetInput.Add(1), ValueSequence.Empty),
+            Ok(0, 3, 4, SetInput.Read(), ValueSequence.Of(1)),
+            Ok(0, 5, 6, SetInput.Add(2), ValueSequence.Empty),
+        ]);
+
+        Assert.Equal((Verdict.Unknown, 1), (found.Judgement.Verdict, found.NeverRead));
     }
 
     [Fact]

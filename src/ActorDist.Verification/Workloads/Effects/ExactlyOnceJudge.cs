@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Workloads.Effects;
 /// <summary>
 /// Checks that each acknowledged request took effect exactly once, each unknown one at most once, and nothing else took effect.
 /// </summary>
-internal sealed class ExactlyOnceJudge
+public sealed class ExactlyOnceJudge
 {
     private const string Property = "exactly-once";
 
@@ -75,10 +75,10 @@ internal sealed class ExactlyOnceJudge
 /// <param name="Process">The client.</param>
 /// <param name="Called">When it was first sent, in nanoseconds.</param>
 /// <param name="Outcome">The final outcome.</param>
-internal sealed record EffectRequest(string Id, int Process, long Called, OperationOutcome Outcome);
+public sealed record EffectRequest(string Id, int Process, long Called, OperationOutcome Outcome);
 
 /// <summary>A side effect, recorded by an independent observer.</summary>
 /// <param name="Id">The identifier of the request that it came from.</param>
 /// <param name="Time">When, in nanoseconds.</param>
 /// <param name="What">What was done.</param>
-internal sealed record Effect(string Id, long Time, string What);
+public sealed record Effect(string Id, long Time, string What);

@@ -10,7 +10,7 @@ namespace ActorDist.Verification.Workloads.Sets;
 /// <summary>
 /// Jepsen's set-full check for a grow-only set. If a read misses an element already known to be present, the element is stale if a later
 /// read has it, and lost otherwise. In an eventually consistent set, it is also lost if any process misses it in its final read, because
-/// each replica must converge.
+/// each replica must converge. A read that contains an element twice is a violation.
 /// </summary>
 /// <param name="mustBeImmediate">Whether a stale element is a violation too, as in a linearizable set, or only a lost one.</param>
 public sealed class SetFullJudge(bool mustBeImmediate)
@@ -21,7 +21,7 @@ public sealed class SetFullJudge(bool mustBeImmediate)
 
     /// <summary>Checks a history of adds and reads.</summary>
     /// <param name="operations">In any order.</param>
-    /// <returns>Unknown if there is a remove, or no read began after an add was acknowledged.</returns>
+    /// <returns>Unknown if there is a remove, or an acknowledged add after which no read began.</returns>
     public SetFullResult Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);
@@ -38,8 +38,8 @@ public sealed class SetFullJudge(bool mustBeImmediate)
             .OrderBy(each => each.Call).ToArray();
         var contents = Array.ConvertAll(reads, read => read.Output.ToHashSet());
         var adds = operations.Where(each => each.Input.Function == SetFunction.Add).ToLookup(each => each.Input.Value);
-        if (FindUnexpected(reads, adds, size) is { } unexpected)
-            return new SetFullResult(unexpected);
+        if ((FindUnexpected(reads, adds, size) ?? FindDuplicate(reads, contents, size)) is { } impossible)
+            return new SetFullResult(impossible);
         var result = new SetFullResult(Judgement.Held(Property, "", size));
         Judgement? worst = null;
         Judgement? diverged = null;
@@ -63,8 +63,15 @@ public sealed class SetFullJudge(bool mustBeImmediate)
             if (misses.Count == 0)
             {
                 if (isTested)
+                {
                     delays.Add(0);
-                result = isTested ? result with { Stable = result.Stable + 1 } : result with { NeverRead = result.NeverRead + 1 };
+                    result = result with { Stable = result.Stable + 1 };
+                }
+                else if (element.Any(add => add.Outcome == OperationOutcome.Ok))
+                {
+                    result = result with { NeverRead = result.NeverRead + 1 };
+                }
+
                 continue;
             }
 
@@ -89,15 +96,45 @@ public sealed class SetFullJudge(bool mustBeImmediate)
                 worst = worst is { Anomaly: "lost" } ? worst : Missing(element, lastMiss, isLost, known.Value, size);
         }
 
-        var tested = result.Stable + result.Lost + result.Stale;
-        var judgement = worst ?? diverged ?? unconfirmed ?? (tested == 0
-            ? Judgement.Undecided(
-                Property, UnknownReason.NothingTested, "Undecided: no read started after an element was known to be in the set.", size)
-            : Judgement.Held(
-                Property,
-                $"All {tested} elements that could be checked are in the final set. Stale reads temporarily missed {result.Stale} of them.",
-                size));
+        var judgement = worst ?? diverged ?? unconfirmed ?? Conclude(result, size);
         return result with { Judgement = judgement, Delays = [.. delays.Order()] };
+    }
+
+    private static Judgement Conclude(SetFullResult result, HistorySize size)
+    {
+        var tested = result.Stable + result.Stale;
+        if (result.NeverRead > 0)
+        {
+            var sentence = $"Undecided: no read started after {result.NeverRead} of the acknowledged adds. End the history with a read.";
+            return Judgement.Undecided(Property, UnknownReason.NothingTested, sentence, size);
+        }
+
+        if (tested == 0)
+        {
+            return Judgement.Undecided(
+                Property, UnknownReason.NothingTested, "Undecided: no read started after an element was known to be in the set.", size);
+        }
+
+        return Judgement.Held(
+            Property,
+            $"All {tested} elements that could be checked are in the final set. Stale reads temporarily missed {result.Stale} of them.",
+            size);
+    }
+
+    private static Judgement? FindDuplicate(Operation[] reads, HashSet<long>[] contents, HistorySize size)
+    {
+        if (Indexes(reads, index => reads[index].Output.Count > contents[index].Count) is not [var first, ..])
+            return null;
+
+        var read = reads[first];
+        var (value, count) = read.Output.CountBy(each => each).First(each => each.Value > 1);
+        return Judgement.Violated(
+            Property,
+            "duplicate",
+            $"Process {read.Process} got an impossible reply: its read (called at {read.Call}, returned at {read.Return}) contains "
+            + $"{value} {count} times.",
+            [WitnessOperation.From(read, Words.DescribeOperation(read))],
+            size);
     }
 
     /// <summary>When an element was first known to be present: the earliest return of its add or of a read that contains it.</summary>

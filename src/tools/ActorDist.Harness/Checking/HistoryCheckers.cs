@@ -77,10 +77,8 @@ internal static class HistoryCheckers
             ["causal-convergence"] = OfRegisters((operations, reading, _) =>
                 new CausalJudge(CausalModel.CausalConvergence, reading.Initial).Judge(operations)),
             ["fresh-reads"] = OfRegisters((operations, reading, _) => new StalenessMeter(reading.Initial).Measure(operations).Judgement),
-            ["set-full"] = KeyByKey((events, _, _) =>
-                new SetFullJudge(mustBeImmediate: true).Judge(EventHistory.ToOperations(events, new SetCodec())).Judgement),
-            ["eventual-set"] = KeyByKey((events, _, _) =>
-                new SetFullJudge(mustBeImmediate: false).Judge(EventHistory.ToOperations(events, new SetCodec())).Judgement with { Property = "eventual-set" }),
+            ["set-full"] = KeyByKey((events, _, _) => GrowingSet(events, mustBeImmediate: true)),
+            ["eventual-set"] = KeyByKey((events, _, _) => GrowingSet(events, mustBeImmediate: false) with { Property = "eventual-set" }),
             ["eventual-counter"] = KeyByKey((events, _, _) => new EventualCounterJudge().Judge(EventHistory.ToOperations(events, new CounterCodec()))),
             ["unique-ids"] = (events, _, _) => new UniqueIdJudge().Judge(EventHistory.ToOperations(events, new ReplyCodec())),
             ["echo"] = (events, _, _) => Echo(events),
@@ -158,6 +156,14 @@ internal static class HistoryCheckers
         var numbered = reading with { Initial = initial is null ? null : values.NumberOf(initial) };
         return values.Decode(judge([.. events.Select(values.Encode)], numbered, cancellation));
     };
+
+    /// <summary>A key on which nothing was tested is left out of the verdict. A key with an unread add must not be.</summary>
+    private static Judgement GrowingSet(IReadOnlyList<HistoryEvent> events, bool mustBeImmediate)
+    {
+        var result = new SetFullJudge(mustBeImmediate).Judge(EventHistory.ToOperations(events, new SetCodec()));
+        var hasUnreadAdd = result is { NeverRead: > 0, Judgement.Verdict: Verdict.Unknown };
+        return hasUnreadAdd ? result.Judgement with { Reason = UnknownReason.NotJudgeable } : result.Judgement;
+    }
 
     /// <summary>Checks an echo history. Every request must get a reply, unless a fault was injected.</summary>
     private static Judgement Echo(IReadOnlyList<HistoryEvent> events)
