@@ -30,7 +30,7 @@ internal static class LabProgram
         CompilerSettings.Export(arguments);
 
         // Ctrl+C: a command ends the processes that it started before it returns.
-        var exitCode = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(90) });
+        var exitCode = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(120) });
         return parsed.Errors.Count > 0 ? CommandAction.BadUsage : exitCode;
     }
 }

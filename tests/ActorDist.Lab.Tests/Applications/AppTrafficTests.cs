@@ -53,7 +53,9 @@ public sealed class AppTrafficTests
         var tally = new AppTally(new AppAnswers(0, 0, 0) { Expect = "v1" });
         bool[] opened = [.. Enumerable.Range(0, 6).Select(_ => tally.TryOpen(limit: 5))];
         tally.Close(new AppAnswer("n1", "GET /a", 200, $"{new string(' ', 500)}v1"), "v1", TimeSpan.FromMilliseconds(5));
-        Assert.Equal("held", tally.Totals.ToAudit().Verdict);
+        Assert.Equal("1 answers contained v1, but 1 requests were skipped. Lower the rate.", tally.Totals.ToAudit().Sentence);
+        Assert.Equal("unknown", tally.Totals.ToAudit().Verdict);
+        Assert.Equal("held", (tally.Totals with { Skipped = 0 }).ToAudit().Verdict);
         tally.Close(new AppAnswer("n2", "GET /a", 200, "v0\u001b[2J"), "v1", TimeSpan.FromMilliseconds(9));
         tally.Close(new AppAnswer("n3", "GET /a", 504, "v1"), "v1", TimeSpan.FromSeconds(10));
         tally.Close(new AppAnswer("n3", "GET /a", Status: null, "No answer"), "v1", TimeSpan.FromSeconds(15));

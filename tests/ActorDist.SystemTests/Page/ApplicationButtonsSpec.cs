@@ -46,8 +46,8 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
 
         app.SetVersion("second");
         await ShowsAsync("#old-code:has-text('Old code runs on n1, n2, n3, n4')");
-        await _page.FillAsync("#app-route", "POST /poison");
-        await _page.FillAsync("#app-expect", "cured");
+        await _page.FillAsync("#app-route", "POST /poison?key=key-in-query");
+        await _page.FillAsync("#app-expect", "expected-cure");
         await _page.ClickAsync("#app-send");
         await ShowsAsync("#problems [data-check=restarts]:has-text('/user/fragile'):has-text('It was poisoned')");
         await ShowsAsync("[data-figure=wrong].violated");
@@ -103,9 +103,17 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
     private async Task ReplayAsync(Browser browser, SampleApplication app)
     {
         var file = Path.Combine(_user.Home.Folder, "run.html");
-        await (await _page.RunAndWaitForDownloadAsync(() => _page.ClickAsync("#save"))).SaveAsAsync(file);
+        await _page.CheckAsync("#save-answers input");
+        var whole = await SaveAsync(file);
+        await _page.UncheckAsync("#save-answers input");
+        var saved = await SaveAsync(file);
         await _page.CloseAsync();
-        var saved = await File.ReadAllTextAsync(file, Cancellation);
+        foreach (var userText in (string[])["key-in-query", "expected-cure", @"{\""servers\"":"])
+        {
+            Assert.Contains(userText, whole, StringComparison.Ordinal);
+            Assert.DoesNotContain(userText, saved, StringComparison.Ordinal);
+        }
+
         Assert.All([_user.Home.Folder, Script.Root, app.Folder], local => Assert.DoesNotContain(local, saved, StringComparison.Ordinal));
 
         _page = await browser.OpenAsync(new Uri(file));
@@ -113,6 +121,12 @@ public sealed class ApplicationButtonsSpec : IAsyncDisposable
         await ShowsAsync(".card[data-node=n2][data-state=dead]");
         await ShowsAsync("#answers [data-watched]:has-text('GET /servers')");
         await Browser.PictureAsync(_page, "app-saved");
+    }
+
+    private async Task<string> SaveAsync(string file)
+    {
+        await (await _page.RunAndWaitForDownloadAsync(() => _page.ClickAsync("#save"))).SaveAsAsync(file);
+        return await File.ReadAllTextAsync(file, Cancellation);
     }
 
     private async Task<bool> WriteAsync(string node)

@@ -6,8 +6,9 @@ import { describeStep, isRepair } from './steps.js';
 
 /** @typedef {{ node: string, route: string, status: number | null, text: string }} Answer */
 /**
- * @typedef {{ succeeded: number, failed: number, wrong: number, routes: string[], expect: string | null, watched: Answer[],
- *   lastSuccess: Answer | null, lastFailure: Answer | null, lastWrong: Answer | null }} Answers
+ * @typedef {{ succeeded: number, failed: number, wrong: number, lost: number, repeated: number, routes: string[],
+ *   expect: string | null, watched: Answer[], lastSuccess: Answer | null, lastFailure: Answer | null,
+ *   lastWrong: Answer | null }} Answers
  */
 /** @typedef {import('./run.js').Run} Run */
 
@@ -40,16 +41,17 @@ export function drawAnswers({ traffic, seconds }, time) {
     return;
   }
 
-  const { succeeded, failed, wrong, expect, watched, lastSuccess, lastFailure, lastWrong } = answers;
+  const { succeeded, failed, wrong, lost, repeated, expect, watched, lastSuccess, lastFailure, lastWrong } = answers;
   /** @type {(name: string, value: number, look?: string | false) => import('./render.js').Child} */
   const figure = (name, value, look) =>
     h('div', {}, h('dt', {}, name), h('dd', { class: look, 'data-figure': name }, value.toLocaleString('en')));
   render(find('#audit'), [
     h('dl', {}, figure('succeeded', succeeded), figure('failed', failed, failed > 0 && 'violated'),
-      expect !== null && figure('wrong', wrong, wrong > 0 && 'violated')),
+      expect !== null && figure('wrong', wrong, wrong > 0 && 'violated'),
+      lost > 0 && figure('lost', lost, 'violated'), repeated > 0 && figure('repeated', repeated, 'violated')),
     h('ul', { id: 'answers' },
       !lastWrong && !lastFailure && lastSuccess && drawAnswer('Last answer', lastSuccess),
-      lastWrong && drawAnswer(`Lacks “${expect}”`, lastWrong, 'violated'),
+      lastWrong && drawAnswer(repeated > 0 && lost + wrong === 0 ? 'Repeated' : `Lacks “${expect}”`, lastWrong, 'violated'),
       lastFailure && drawAnswer('Last failure', lastFailure, 'violated'),
       drawWatched(watched)),
   ]);
@@ -63,7 +65,7 @@ function drawAnswer(title, { node, route, status, text }, look) {
 
 /** One line for each different answer. @param {Answer[]} watched */
 function drawWatched(watched) {
-  const textOf = (/** @type {Answer} */ { status, text }) => (status === 200 ? text : `${status ?? ''} ${text}`);
+  const textOf = (/** @type {Answer} */ { status, text }) => (status === 200 && text !== '' ? text : `${status ?? ''} ${text}`);
   return [...new Set(watched.map(textOf))].map(text => {
     const nodes = watched.filter(answer => textOf(answer) === text).map(({ node }) => node).join(', ');
     return h('li', { title: text, 'data-watched': nodes }, h('b', {}, `${watched[0].route} on ${nodes}: `), text);

@@ -67,6 +67,7 @@ export class ApplicationView {
       id: `app-${name}`, value: form[name], disabled: !isIdle, autocomplete: 'off', spellcheck: 'false', ...attributes,
       oninput: (/** @type {Event} */ event) => { form[name] = /** @type {HTMLInputElement} */ (event.target).value; },
     }));
+    find('#save-answers').hidden = false;
     const isWaiting = this.#isBusy || state === 'ending';
     const hasDefault = defaultRoutes.length > 0;
     render(find('#app-traffic'), [

@@ -97,7 +97,9 @@ export class ClusterView {
   async #save() {
     const { gossip, key } = this.#layers;
     await gossip.refresh(this.#running);
-    await saveRun(this.#source, gossip, key.recorded).catch(error => alert(`The run could not be saved. ${error.message}`));
+    const keepsUserText = /** @type {HTMLInputElement} */ (find('#save-answers input')).checked;
+    await saveRun(this.#source, gossip, key.recorded, keepsUserText)
+      .catch(error => alert(`The run could not be saved. ${error.message}`));
   }
 
   /** @param {string} node */

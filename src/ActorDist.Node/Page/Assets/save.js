@@ -1,3 +1,5 @@
+import { withoutUserText } from './redaction.js';
+
 // Writes the run into the page that SavedRunPage.cs builds. replay.js reads it.
 
 /** @typedef {import('./observations.js').Span<any>[]} Spans */
@@ -28,9 +30,14 @@ async function loadPage() {
   return reply.text();
 }
 
-/** @param {import('./run.js').Run} run @param {import('./gossip.js').GossipRecord} gossip @param {SavedKey[]} keys */
-export async function saveRun(run, gossip, keys) {
-  const { now, seconds, steps, traffic, attempts, groups, shardCount, isLab, replicaSets, writes } = run;
+/**
+ * @param {import('./run.js').Run} run @param {import('./gossip.js').GossipRecord} gossip @param {SavedKey[]} keys
+ * @param {boolean} keepsUserText whether an application's queries and bodies are saved too
+ */
+export async function saveRun(run, gossip, keys, keepsUserText) {
+  const { now, steps, attempts, groups, shardCount, isLab, replicaSets, writes } = run;
+  const seconds = keepsUserText ? run.seconds : run.seconds.map(withoutUserText);
+  const traffic = keepsUserText ? run.traffic : run.traffic && withoutUserText(run.traffic);
   /** @type {SavedRun} */
   const saved = {
     history: { now, frames: run.history.frames, seconds, steps, traffic: traffic && { ...traffic, requests: [] }, attempts, groups },

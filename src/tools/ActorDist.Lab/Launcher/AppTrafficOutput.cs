@@ -36,14 +36,20 @@ internal static class AppTrafficOutput
 
         if (answers.Expect is not null)
             new DemoTimeline(silent: isJson).Verdict(Enum.Parse<Verdict>(audit.Verdict, ignoreCase: true), audit.Sentence);
-        if (answers.Wrong > 0 || answers.Succeeded == 0)
+        if (audit.Verdict is "violated" || answers.Succeeded == 0)
             return CommandAction.Failed;
-        return answers.Failed > 0 ? CommandAction.NotClean : CommandAction.Done;
+
+        var isClean = answers.Expect is null ? answers is { Failed: 0, Skipped: 0 } : audit.Verdict is "held";
+        return isClean ? CommandAction.Done : CommandAction.NotClean;
     }
 
     private static void Print(AppAnswers answers)
     {
-        Console.WriteLine($"{answers.Succeeded} requests succeeded, {answers.Failed} failed and {answers.Wrong} got a wrong answer.");
+        Console.WriteLine(answers.Expect is null
+            ? $"{answers.Succeeded} requests succeeded, {answers.Failed} failed. Without --expect, no answer was checked."
+            : $"{answers.Succeeded} requests succeeded, {answers.Failed} failed and {answers.Wrong} got a wrong answer.");
+        if (answers.Skipped > 0)
+            Console.WriteLine($"{answers.Skipped} requests were skipped, because too many were open.");
         if (answers.LastFailure is { } failure)
             Console.WriteLine($"Last failure: {failure}");
         if (answers.LastWrong is { } wrong)

@@ -29,7 +29,7 @@ internal static class TrafficCommand
             "traffic",
             "Add and remove servers at a steady rate, retry through other nodes, and check that each request takes effect once. "
             + "Exit code 0: held, 1: violated or not started, 3: unknown. With --app, call the application's routes instead. Exit code 1 "
-            + "then means a wrong answer or no success, and 3 that some requests failed. "
+            + "then means a wrong answer, a lost or repeated write, or no success, and 3 that some requests failed or were not checked. "
             + "Example: cluster.sh traffic --rate 20 --seconds 60")
         {
             rate, seconds, stop, json,

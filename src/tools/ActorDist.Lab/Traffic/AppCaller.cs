@@ -40,6 +40,10 @@ internal sealed class AppCaller : IDisposable
         using var request = new HttpRequestMessage(route.Method, $"{node.AppHttp!.GetLeftPart(UriPartial.Authority)}{route.Path}");
         if (route.Body is { } body)
             request.Content = new StringContent(body, Encoding.UTF8, body is ['{' or '[' or '"', ..] ? "application/json" : "text/plain");
+
+        // If a connection closes before any answer, .NET silently repeats a request that has no content.
+        if (!route.IsRead)
+            request.Content ??= new ByteArrayContent([]);
         foreach (var header in _headers)
             SetHeader(request, header[0], Placeholders.Fill(header[1], values));
 

@@ -13,6 +13,8 @@ internal sealed partial record AppRoute(HttpMethod Method, string Path, string? 
 
     private static readonly string[] Methods = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"];
 
+    public bool IsRead => Method == HttpMethod.Get || Method == HttpMethod.Head;
+
     /// <summary>Reads <c>[METHOD] /path [body]</c>.</summary>
     /// <exception cref="ClusterException">The text has another form.</exception>
     public static AppRoute Parse(string text, string? defaultBody = null)

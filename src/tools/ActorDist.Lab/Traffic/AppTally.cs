@@ -29,6 +29,7 @@ internal sealed class AppTally(AppAnswers empty)
             if (_open >= limit)
             {
                 _skipped++;
+                _totals = _totals with { Skipped = _totals.Skipped + 1 };
                 return false;
             }
 
@@ -45,11 +46,13 @@ internal sealed class AppTally(AppAnswers empty)
     }
 
     /// <summary>Ends a request with its last answer. <paramref name="expected"/> is the text that it must contain, if any.</summary>
-    public void Close(AppAnswer answer, string? expected, TimeSpan latency)
+    /// <returns>Whether it succeeded.</returns>
+    public bool Close(AppAnswer answer, string? expected, TimeSpan latency)
     {
         lock (_gate)
         {
             _open--;
+            var before = _totals.Succeeded;
             if (answer.IsSuccess)
                 _latencies.Add(Math.Round(latency.TotalMilliseconds, 1));
 
@@ -59,6 +62,21 @@ internal sealed class AppTally(AppAnswers empty)
                 _totals = _totals with { Wrong = _totals.Wrong + 1, LastWrong = answer.Shortened() };
             else
                 _totals = _totals with { Succeeded = _totals.Succeeded + 1, LastSuccess = answer.Shortened() };
+            return _totals.Succeeded > before;
+        }
+    }
+
+    public void SetFinalReads(FinalReadResult result)
+    {
+        lock (_gate)
+        {
+            _totals = _totals with
+            {
+                Lost = result.Lost,
+                Repeated = result.Repeated,
+                Unverified = result.Unverified,
+                LastWrong = result.Witness?.Shortened() ?? _totals.LastWrong,
+            };
         }
     }
 

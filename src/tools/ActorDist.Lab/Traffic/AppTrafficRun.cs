@@ -1,8 +1,11 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using ActorDist.Harness.Applications;
+using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.Applications;
+using ActorDist.Lab.Timelines;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Traffic;
@@ -22,6 +25,7 @@ internal sealed class AppTrafficRun : IDisposable
     private readonly string _runId = RandomNumberGenerator.GetHexString(6, lowercase: true);
     private readonly DateTimeOffset _startedAt = DateTimeOffset.UtcNow;
     private readonly List<TrafficSample> _samples = [];
+    private readonly ConcurrentQueue<AcknowledgedWrite> _writes = [];
     private readonly ClusterHome _home;
     private readonly TrafficPlan _plan;
     private readonly TrafficOptions _options;
@@ -31,6 +35,7 @@ internal sealed class AppTrafficRun : IDisposable
     private readonly AppTally _tally;
     private volatile NodeSpec[] _nodes = [];
     private volatile bool _isEnding;
+    private volatile bool _isStopped;
 
     /// <summary>Checks the plan. Its gaps are filled from the projects' <c>actordist.json</c>.</summary>
     /// <exception cref="ClusterException">It has no route, or is invalid.</exception>
@@ -45,6 +50,9 @@ internal sealed class AppTrafficRun : IDisposable
                 + $"To make it the default, add it to {AppFile.Name} beside the project.");
         }
 
+        if (_plan.Expect is "")
+            throw new ClusterException("The expected text is empty, so every answer would contain it. Give a text, or leave it out.");
+
         _routes = [.. _plan.Routes.Select(route => AppRoute.Parse(route, _plan.Body))];
         _watch = _plan.Watch is null ? null : AppRoute.Parse(_plan.Watch).Fill(new Dictionary<string, string>(StringComparer.Ordinal));
         if (_watch is not null && _watch.Method != HttpMethod.Get)
@@ -53,14 +61,23 @@ internal sealed class AppTrafficRun : IDisposable
             _ = Placeholders.Fill(text, AppRoute.ValuesOf(_runId, 1));
 
         _caller = new AppCaller(_plan.Headers);
-        _tally = new AppTally(new AppAnswers(0, 0, 0) { Routes = [.. _routes.Select(route => $"{route}")], Expect = _plan.Expect });
+        _tally = new AppTally(new AppAnswers(0, 0, 0)
+        {
+            Routes = [.. _routes.Select(route => $"{route}")],
+            Expect = _plan.Expect,
+            Unverified = HasWrite ? AppFinalReads.ObstacleIn(_routes) ?? "the writes have not been read again yet." : null,
+        });
     }
+
+    private bool HasWrite => Array.Exists(_routes, route => !route.IsRead);
+
+    private bool ReadsAgain => HasWrite && _plan.Expect is not null && AppFinalReads.ObstacleIn(_routes) is null;
 
     /// <summary>The traffic of the project whose file has the most routes.</summary>
     public static TrafficPlan PlanOf(AppSpec app) =>
         app.Builds.Select(build => AppFile.Beside(build.Project).Traffic).MaxBy(plan => plan.Routes.Count)!;
 
-    /// <summary>Runs until the time is over or a stop is requested, then waits for the open requests. Reports every second.</summary>
+    /// <summary>Runs until the time is over or a stop is requested, then ends the open requests and reads the writes again.</summary>
     /// <exception cref="ClusterException">No node runs, or traffic is already running.</exception>
     public async Task<TrafficStatus> RunAsync(Action<TrafficStatus> show, CancellationToken stop)
     {
@@ -78,6 +95,7 @@ internal sealed class AppTrafficRun : IDisposable
                 watching = WatchAsync();
             await seconds.WaitForNextTickAsync(CancellationToken.None);
             FindNodes();
+            _isStopped = IsStopRequested(stop);
             _samples.Add(_tally.Sample(DateTimeOffset.UtcNow));
             _samples.RemoveRange(0, Math.Max(0, _samples.Count - KeptSamples));
             show(Publish(_isEnding ? "ending" : "running"));
@@ -86,12 +104,46 @@ internal sealed class AppTrafficRun : IDisposable
         await sending;
         await watching;
 
+        if (ReadsAgain && !_writes.IsEmpty)
+        {
+            await Console.Error.WriteLineAsync($"Reading the {_writes.Count} acknowledged writes again through every node ...");
+            _tally.SetFinalReads(await ReadAgainAsync());
+        }
+
         // Read once more, so that the watched answers include every request.
         await WatchAsync();
         return Publish("ended");
     }
 
     public void Dispose() => _caller.Dispose();
+
+    private bool IsStopRequested(CancellationToken stop) =>
+        stop.IsCancellationRequested || TrafficFiles.IsStopRequested(_home) || !File.Exists(_home.SpecFile);
+
+    /// <summary>A read proves nothing about a fault that has not ended, or that comes after it.</summary>
+    private async Task<FinalReadResult> ReadAgainAsync()
+    {
+        FindNodes();
+        if (await StableStateAsync() is not { } before)
+            return new FinalReadResult { Unverified = "a pause or a cut link was still in effect at the end. Repair the cluster first." };
+
+        var result = await new AppFinalReads(_caller, _routes[^1], _plan.Expect!).RunAsync(_writes, _nodes);
+        var isUnchanged = string.Equals(before, await StableStateAsync(), StringComparison.Ordinal);
+        return isUnchanged ? result : result with { Unverified = "a node or a link failed during the final reads." };
+    }
+
+    /// <summary>Changes with every fault. Null while a node is paused, silent or cut off.</summary>
+    private async Task<string?> StableStateAsync()
+    {
+        var nodes = _home.Alive;
+        if (nodes.Any(node => node.State == NodeState.Paused))
+            return null;
+
+        var views = await Task.WhenAll(nodes.Select(node => HealthClient.ReadAsync(node.Spec.Http, CancellationToken.None)));
+        if (Array.Exists(views, view => view is null || view.Commands.Count > 0))
+            return null;
+        return $"{string.Join(' ', nodes.Select(node => node.Identity))} {FaultLog.Read(_home).LastOrDefault()?.At:O}";
+    }
 
     private void FindNodes()
     {
@@ -113,7 +165,7 @@ internal sealed class AppTrafficRun : IDisposable
         var total = _options.Duration is { } duration ? (int)Math.Min(duration.TotalSeconds * _options.Rate, int.MaxValue) : int.MaxValue;
         var clock = Stopwatch.StartNew();
         var number = 0;
-        while (number < total && !stop.IsCancellationRequested && !TrafficFiles.IsStopRequested(_home) && File.Exists(_home.SpecFile))
+        while (number < total && !IsStopRequested(stop))
         {
             var due = Math.Min(total, (clock.Elapsed.TotalSeconds * _options.Rate) + 1);
             while (number + 1 <= due)
@@ -137,14 +189,16 @@ internal sealed class AppTrafficRun : IDisposable
         var values = AppRoute.ValuesOf(_runId, number);
         var clock = Stopwatch.StartNew();
         var turn = number;
+        var wasResent = false;
         AppAnswer answer = null!;
         foreach (var route in _routes)
         {
             answer = await CallAsync(route);
-            while (_plan.Retry && answer.IsTransient && clock.Elapsed < RetryTime && !_isEnding)
+            while (_plan.Retry && answer.IsTransient && clock.Elapsed < RetryTime && !_isStopped)
             {
                 await Task.Delay(RetryPause, CancellationToken.None);
                 _tally.CountRetry();
+                wasResent |= !route.IsRead;
                 answer = await CallAsync(route);
             }
 
@@ -152,7 +206,9 @@ internal sealed class AppTrafficRun : IDisposable
                 break;
         }
 
-        _tally.Close(answer, _plan.Expect is null ? null : Placeholders.Fill(_plan.Expect, values), clock.Elapsed);
+        var hasSucceeded = _tally.Close(answer, _plan.Expect is null ? null : Placeholders.Fill(_plan.Expect, values), clock.Elapsed);
+        if (hasSucceeded && ReadsAgain)
+            _writes.Enqueue(new AcknowledgedWrite(_runId, number, wasResent));
 
         // Like a load balancer, this skips nodes that do not listen, such as console workers.
         async Task<AppAnswer> CallAsync(AppRoute route)

@@ -8,7 +8,7 @@ namespace ActorDist.Lab.Traffic;
 internal static class TrafficFiles
 {
     private const string StatusFile = "traffic.json";
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(120);
 
     /// <summary>The current or last run. Null if there was none.</summary>
     public static TrafficStatus? Read(ClusterHome home)

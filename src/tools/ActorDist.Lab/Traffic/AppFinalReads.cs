@@ -1,0 +1,144 @@
+using System.Diagnostics;
+using ActorDist.Harness.Applications;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Traffic;
+
+/// <summary>
+/// Reads every acknowledged write again through every node. The read that follows a write at once cannot show that a later fault lost it.
+/// </summary>
+/// <param name="caller">Sends the reads.</param>
+/// <param name="read">The last route of a request.</param>
+/// <param name="expect">The text that its answer must contain, with placeholders.</param>
+internal sealed class AppFinalReads(AppCaller caller, AppRoute read, string expect)
+{
+    private const int Concurrency = 32;
+
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Covers a failover with Akka's default settings.</summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(60);
+
+    /// <summary>How long a replica may lack a write before it counts as lost.</summary>
+    public TimeSpan StaleTime { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>Why the writes of these routes cannot be read again, or null if they can.</summary>
+    public static string? ObstacleIn(AppRoute[] routes)
+    {
+        if (routes[^1].Method != HttpMethod.Get)
+            return "no write was read again. End the routes with a GET that shows the write.";
+        if (!routes[^1].Path.Contains("{id}", StringComparison.Ordinal) && !routes[^1].Path.Contains("{n}", StringComparison.Ordinal))
+            return "later requests may overwrite a write, so none was read again. Put {id} into the paths.";
+        return null;
+    }
+
+    public async Task<FinalReadResult> RunAsync(IEnumerable<AcknowledgedWrite> writes, IReadOnlyList<NodeSpec> nodes)
+    {
+        var probes = writes.SelectMany(write => nodes.Select(node => new Probe(write, node))).ToList();
+        if (probes.Count == 0)
+            return new FinalReadResult { Unverified = "no write could be read again." };
+
+        var clock = Stopwatch.StartNew();
+        var open = probes;
+        while (open.Count > 0 && clock.Elapsed < Timeout)
+        {
+            await Parallel.ForEachAsync(open, new ParallelOptions { MaxDegreeOfParallelism = Concurrency }, (probe, _) => ReadAsync(probe));
+            open = open.FindAll(probe => !probe.IsSettled);
+            if (open.Count > 0)
+                await Task.Delay(Pause, CancellationToken.None);
+        }
+
+        return Summarize(probes);
+
+        async ValueTask ReadAsync(Probe probe)
+        {
+            if (clock.Elapsed < Timeout)
+                Note(probe, await caller.SendAsync(probe.Node, read, probe.Write.Values, CallTimeout), clock.Elapsed);
+        }
+    }
+
+    private void Note(Probe probe, AppAnswer? answer, TimeSpan now)
+    {
+        // A node without HTTP, such as a worker, has no answer to give. Another node must then show the write.
+        if (answer is null)
+        {
+            probe.IsSettled = true;
+            return;
+        }
+
+        if (!answer.IsSuccess && answer.Status is not (404 or 410))
+        {
+            probe.IsSettled = !answer.IsTransient;
+            probe.IsFailing = true;
+            return;
+        }
+
+        probe.IsFailing = false;
+        probe.Count = answer.IsSuccess ? answer.Text.AsSpan().Count(Placeholders.Fill(expect, probe.Write.Values)) : 0;
+        probe.Answer = probe.Count == 0 || probe.Write.WasResent ? answer.Shortened() : null;
+        probe.FirstAnswered ??= now;
+        probe.IsSettled = probe.Count > 0 || now - probe.FirstAnswered >= StaleTime;
+    }
+
+    private static FinalReadResult Summarize(List<Probe> probes)
+    {
+        var missing = probes.FindAll(probe => probe is { IsSettled: true, IsFailing: false, Count: 0 });
+
+        // An answer may show a value in several fields. The writes that were sent once tell how many are normal.
+        var usual = probes.Where(probe => !probe.Write.WasResent).Max(probe => probe.Count) ?? 0;
+        var doubled = probes.FindAll(probe => probe.Count > Math.Max(usual, 1));
+        var unread = probes.GroupBy(probe => probe.Write).Count(
+            same => same.Any(probe => !probe.IsSettled || probe.IsFailing) || same.All(probe => probe.Count is null));
+        return new FinalReadResult
+        {
+            Lost = missing.DistinctBy(probe => probe.Write).Count(),
+            Repeated = usual == 0 ? 0 : doubled.DistinctBy(probe => probe.Write).Count(),
+            Witness = missing.Concat(usual == 0 ? [] : doubled).FirstOrDefault()?.Answer,
+            Unverified = (unread, doubled.Count) switch
+            {
+                (> 0, _) => $"{unread} writes could not be read again on every node.",
+                (_, > 0) when usual == 0 => "every write was resent, so a repeat cannot be told from a single write.",
+                _ => null,
+            },
+        };
+    }
+
+    /// <summary>What one node has said about one write.</summary>
+    private sealed class Probe(AcknowledgedWrite write, NodeSpec node)
+    {
+        public AcknowledgedWrite Write => write;
+
+        public NodeSpec Node => node;
+
+        /// <summary>How often the last usable answer contained the expected text, or null without such an answer.</summary>
+        public int? Count { get; set; }
+
+        /// <summary>That answer, if it may be needed as evidence.</summary>
+        public AppAnswer? Answer { get; set; }
+
+        public TimeSpan? FirstAnswered { get; set; }
+
+        public bool IsFailing { get; set; }
+
+        public bool IsSettled { get; set; }
+    }
+}
+
+/// <summary>A request that wrote, and then read what it had written.</summary>
+internal sealed record AcknowledgedWrite(string Run, int Number, bool WasResent)
+{
+    public IReadOnlyDictionary<string, string> Values => AppRoute.ValuesOf(Run, Number);
+}
+
+/// <summary>The fields of <see cref="AppAnswers"/> that the final reads decide, and an answer that shows a violation.</summary>
+internal sealed record FinalReadResult
+{
+    public int Lost { get; init; }
+
+    public int Repeated { get; init; }
+
+    public string? Unverified { get; init; }
+
+    public AppAnswer? Witness { get; init; }
+}
