@@ -29,6 +29,8 @@ public sealed class ClusterDashboard : IExtension
 
     private readonly ClusterOverview _overview = new(ImmutableDictionary<string, int>.Empty, TimeProvider.System);
     private readonly AkkaCluster _cluster;
+    private volatile byte[]? _token;
+    private volatile IActorRef? _commands;
     private int _started;
 
     private ClusterDashboard(ActorSystem system) => _cluster = AkkaCluster.Get(system);
@@ -62,16 +64,18 @@ public sealed class ClusterDashboard : IExtension
         if (options.PbmToken?.Trim() is "")
             throw new ConfigurationException("ClusterDashboardOptions.PbmToken is blank. Set a secret, or null to require none.");
         var dashboard = system.WithExtension<ClusterDashboard, Provider>();
+        var launched = LaunchedNode.Current;
+        if (launched is not null)
+            options = options.ForLab(launched.Find(dashboard._cluster.SelfAddress)?.PbmPort, launched.Palettes);
         if (Interlocked.Exchange(ref dashboard._started, 1) == 1)
         {
-            // The lab starts it too, because it cannot know whether the application will.
-            return LaunchedNode.Current is not null
-                ? dashboard
-                : throw new InvalidOperationException("The dashboard was already started. Add it once per actor system.");
-        }
+            if (launched is null)
+                throw new InvalidOperationException("The dashboard was already started. Add it once per actor system.");
 
-        if (LaunchedNode.Current is { } launched)
-            options = options.ForLab(launched.Find(dashboard._cluster.SelfAddress)?.PbmPort, launched.Palettes);
+            // The lab has started it first, because it cannot know whether the application will.
+            dashboard.StartCommands(system, options);
+            return dashboard;
+        }
 
         system.Settings.InjectTopLevelFallback($$"""
             akka.actor.serializers.actordist-overview = "{{typeof(OverviewSerializer).AssemblyQualifiedName}}"
@@ -124,21 +128,32 @@ public sealed class ClusterDashboard : IExtension
 
     private static string NameOf(Member member) => MemberNames.FromAddress(member.Address);
 
-    private void StartPbm(ActorSystem system, ClusterDashboardOptions options)
+    private void StartCommands(ActorSystem system, ClusterDashboardOptions options)
     {
+        _token = options.PbmToken is null ? null : Encoding.UTF8.GetBytes(options.PbmToken);
+        var earlier = _commands;
+
         // The log and system palettes are left out: an application's log and settings may hold secrets.
         var cluster = new ClusterPalette { IsReadOnly = !options.AllowChanges, Diagnose = new ApplicationDoctor(system, NameOf).Diagnose };
-        var host = CommandHosting.Start(
-            system, "actordist-pbm", [new ActorPalette(), cluster, new ShardingPalette(), new PhiPalette(), .. options.Palettes]);
-        var token = options.PbmToken is null ? null : Encoding.UTF8.GetBytes(options.PbmToken);
-        var settings = new ListenerSettings
-        {
-            AcceptsToken = shown => token is null || CryptographicOperations.FixedTimeEquals(token, Encoding.UTF8.GetBytes(shown ?? "")),
-        };
+        _commands = CommandHosting.Start(
+            system,
+            earlier is null ? "actordist-pbm" : $"actordist-pbm-{Guid.NewGuid():N}",
+            [new ActorPalette(), cluster, new ShardingPalette(), new PhiPalette(), .. options.Palettes]);
+        if (earlier is not null)
+            system.Stop(earlier);
+    }
+
+    private bool Accepts(string? shown) =>
+        _token is not { } token || CryptographicOperations.FixedTimeEquals(token, Encoding.UTF8.GetBytes(shown ?? ""));
+
+    private void StartPbm(ActorSystem system, ClusterDashboardOptions options)
+    {
+        StartCommands(system, options);
+        var settings = new ListenerSettings { AcceptsToken = Accepts };
         var identity = new PbmListenerIdentity(NameOf(_cluster.SelfMember), ProductVersion.Current, PbmNodes);
         var listener = LoopbackListener.Bind(options.PbmPort);
         PbmEndPoint = (IPEndPoint)listener.LocalEndPoint!;
-        _ = LoopbackListener.RunAsync(listener, new CommandServer(settings, identity, _ => Task.FromResult(host)), system);
+        _ = LoopbackListener.RunAsync(listener, new CommandServer(settings, identity, _ => Task.FromResult(_commands!)), system);
         system.Log.Info("pbm is listening. Try: pbm {0} cluster show", PbmEndPoint);
     }
 

@@ -8,8 +8,11 @@ internal static class DetachedProcess
 {
     // The shell redirects the streams and execs the program, which keeps the pid. setsid shields it from the terminal's Ctrl+C and hang-up.
     // macOS has no setsid, so the program ignores those signals there.
+    // The input is a pipe that the program itself holds open, so a program that waits for the keyboard keeps waiting.
     private const string Launcher = """
         exec </dev/null >>"$1" 2>&1
+        ACTORDIST_PIPE=$(mktemp -d) && mkfifo "$ACTORDIST_PIPE/input" && exec <>"$ACTORDIST_PIPE/input"
+        rm -rf "$ACTORDIST_PIPE"
         shift
         command -v setsid >/dev/null && exec setsid "$@"
         trap '' HUP INT
@@ -24,13 +27,14 @@ internal static class DetachedProcess
     public static Process Start(
         string executable, IEnumerable<string> arguments, string outputFile, Action<ProcessStartInfo>? prepare = null)
     {
-        string[] words = OperatingSystem.IsWindows()
-            ? [executable, .. arguments]
-            : ["/bin/sh", "-c", Launcher, "sh", outputFile, executable, .. arguments];
-        var start = new ProcessStartInfo(words[0], words[1..]) { UseShellExecute = false };
+        var start = new ProcessStartInfo(executable, arguments) { UseShellExecute = false };
         UseOwnRuntime(start);
         prepare?.Invoke(start);
-        return OperatingSystem.IsWindows() ? LoggedProcess.Start(start, outputFile).Process : Process.Start(start)!;
+        if (OperatingSystem.IsWindows())
+            return LoggedProcess.Start(start, outputFile).Process;
+
+        ShellCommand.Wrap(start, "/bin/sh", "-c", Launcher, "sh", outputFile);
+        return Process.Start(start)!;
     }
 
     /// <summary>A .NET executable searches only the default locations for the runtime, so this points it to the one in use.</summary>

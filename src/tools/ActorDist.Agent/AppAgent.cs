@@ -100,7 +100,8 @@ internal sealed class AppAgent
         if (_view is not null)
             return;
 
-        ClusterDashboard.Start(system, new ClusterDashboardOptions());
+        if (ClusterDashboard.Find(system) is null)
+            ClusterDashboard.Start(system, new ClusterDashboardOptions());
         _shutdown.Watch(system, hasHost: _host is not null);
         system.ActorOf(MemberEventRecorder.Props(Events), "actordist-events");
         _view = new AgentView(system, Identity.Faults);

@@ -14,36 +14,6 @@ public sealed class AppProjectTests : IDisposable
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
-    [Theory]
-    [InlineData("app/Actors/Cart.cs", true)]
-    [InlineData("app/appsettings.json", true)]
-    [InlineData("messages/Order.cs", true)]
-    [InlineData("linked/Clock.cs", true)]
-    [InlineData("globbed/deep/Quorum.cs", true)]
-    [InlineData("Directory.Build.props", true)]
-    [InlineData("linked/Other.cs", false)]
-    [InlineData("app/obj/Generated.cs", false)]
-    [InlineData("app/.actordist/cluster.json", false)]
-    [InlineData("app/packages.lock.json", false)]
-    [InlineData("app/README.md", false)]
-    public void Only_a_file_that_the_build_reads_makes_the_code_old(string file, bool isSource)
-    {
-        Write("messages/Messages.csproj", """<Project><ItemGroup><ProjectReference Include="../app/App.csproj" /></ItemGroup></Project>""");
-        var project = Write("app/App.csproj", """
-            <Project><ItemGroup>
-              <ProjectReference Include="..\messages\Messages.csproj" />
-              <Compile Include="../linked/Clock.cs;../globbed/**/*.cs;$(Elsewhere)/Unknown.cs" />
-            </ItemGroup></Project>
-            """);
-        var without = SourceFiles.FingerprintOf(project);
-        Write(file);
-        var added = SourceFiles.FingerprintOf(project);
-        Write(file, at: Noon.AddSeconds(1));
-
-        string[] fingerprints = [without, added, SourceFiles.FingerprintOf(project)];
-        Assert.Equal(isSource ? 3 : 1, fingerprints.Distinct(StringComparer.Ordinal).Count());
-    }
-
     [Fact]
     public void An_edit_of_the_node_is_old_code_until_it_is_built_and_started()
     {
@@ -57,6 +27,13 @@ public sealed class AppProjectTests : IDisposable
         Write("artifacts/build-Demo.stamp", at: Noon.AddMinutes(2));
         Write("artifacts/bin/actordist.dll", at: Noon.AddMinutes(3));
         Assert.Equal(Noon.AddMinutes(3), OldCode.NodeChangedAt(program, _root));
+
+        Write("hocon/actordist.conf", at: Noon.AddMinutes(4));
+        Assert.Equal(DateTime.MaxValue, OldCode.NodeChangedAt(program, _root));
+
+        Write("artifacts/build-Cluster.stamp", at: Noon.AddMinutes(5));
+        Write("artifacts/bin/hocon/actordist.conf", at: Noon.AddMinutes(4));
+        Assert.Equal(Noon.AddMinutes(4), OldCode.NodeChangedAt(program, _root));
     }
 
     [Fact]
@@ -72,14 +49,15 @@ public sealed class AppProjectTests : IDisposable
     public void The_nodes_take_turns_to_run_the_projects_with_their_own_ports_and_roles()
     {
         AppBuild[] builds =
-            [new("Web.csproj", "Web.dll", "", ["{number}", "{http}", "{seeds}"], []), new("Job.csproj", "Job.dll", "", [], [])];
+            [new("Web.csproj", "Web.dll", ["{number}", "{http}", "{seeds}"], []), new("Job.csproj", "Job.dll", [], [])];
         var app = new AppSpec(builds, ["{ports}"], ["PORT={port}"], ["n2=job, slow"]);
         NodeSpec[] nodes = [.. Enumerable.Range(1, 3).Select(number => NodeSpec.WithDefaultPorts(number).ForApplication())];
-        var launches = Array.ConvertAll(nodes, node => new AppLaunch(_root, app, nodes, ["a=${b}-{name}"], node, nodes[..2]));
+        var cluster = new ClusterSpec("demo", 3, FreePorts: false, ["a=${b}-{name}"], nodes) { App = app };
+        var launches = Array.ConvertAll(nodes, node => new AppLaunch(_root, cluster, node, app.BuildOf(node.Number), nodes[..2]));
 
-        Assert.Equal(["Web.dll", "1", "8081", "127.0.0.1:4053", "4053,4054,4055"], launches[0].Arguments);
-        Assert.Equal(["Job.dll", "4053,4054,4055"], launches[1].Arguments);
-        Assert.Equal(["Web.dll", "3", "8083", "127.0.0.1:4053,127.0.0.1:4054", "4053,4054,4055"], launches[2].Arguments);
+        Assert.Equal(["1", "8081", "127.0.0.1:4053", "4053,4054,4055"], launches[0].Arguments);
+        Assert.Equal([Path.Combine(_root, "n2", "program", "Job.dll"), "4053,4054,4055"], launches[1].Command.TakeLast(2));
+        Assert.Equal(["3", "8083", "127.0.0.1:4053,127.0.0.1:4054", "4053,4054,4055"], launches[2].Arguments);
         Assert.Equal(["PORT=4054"], launches[1].Variables);
         Assert.Equal("a=${b}-n1", launches[0].Hocon);
         Assert.Equal("akka.cluster.roles = [\"job\", \"slow\"]\na=${b}-n2", launches[1].Hocon);

@@ -31,7 +31,7 @@ public sealed class HomeContentsTests : IDisposable
 
         HomeContents.Delete(_home);
 
-        Assert.Equivalent(users.Select(file => Path.GetFullPath(_folder[file])), Files(), strict: true);
+        Assert.Equivalent(users.Append(".gitignore").Select(file => Path.GetFullPath(_folder[file])), Files(), strict: true);
     }
 
     [Fact]
@@ -41,7 +41,8 @@ public sealed class HomeContentsTests : IDisposable
 
         HomeContents.Delete(_home);
 
-        Assert.Equal([Path.GetFullPath(_folder["n1/data/backups/monday.backup"])], Files());
+        string[] kept = [".gitignore", "n1/data/backups/monday.backup"];
+        Assert.Equivalent(kept.Select(file => Path.GetFullPath(_folder[file])), Files(), strict: true);
         HomeContents.RequireNoForeignData(_home, ClusterSpec.Of(1, "lab", freePorts: false, []));
     }
 

@@ -56,12 +56,14 @@ public sealed class ApplicationSpec : IAsyncDisposable
         await FailsAsync($"cluster.sh up 2 --free-ports --app {app.Folder} --env IGNORES_LAB=1", "add before ActorSystem.Create");
 
         var options = "--arg {name}:{port} --env COLOUR=red{number} --set worker.greeting=hello-{name} --role n2=crawler,indexer";
+        options += " --env PBM_SECRET=own-token";
         var started = await _user.TypeAsync($"cluster.sh up 2 --free-ports {options} --app", app.Folder);
         Assert.Contains("no HTTP on port", started, StringComparison.Ordinal);
         var second = _user.Home.Node("n2");
         var seen = await File.ReadAllTextAsync(Path.Combine(second.DataFolder, "seen.txt"), Cancellation);
-        Assert.Equal($"n2:{second.Spec.Port} red2 hello-n2 True", seen);
-        var members = await _user.TypeAsync("pbm cluster show");
+        Assert.Equal($"n2:{second.Spec.Port} red2 hello-n2 True, borrowed nothing", seen);
+        Assert.Equal(3, (await _user.TryAsync("pbm --token wrong cluster show")).ExitCode);
+        var members = await _user.TypeAsync("pbm --token own-token cluster show");
         Assert.Matches(@$"{_user.Home.Node("n1").Spec.Port} \| \[own\] \| up", members);
         Assert.Matches(@$"{second.Spec.Port} \| \[crawler, ?indexer\] \| up", members);
 

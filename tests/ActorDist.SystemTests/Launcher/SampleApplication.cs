@@ -67,8 +67,19 @@ internal sealed class SampleApplication : IDisposable
             var system = ActorSystem.Create("worker", config);
             var greeting = system.Settings.Config.GetString("worker.greeting", "none");
             var colour = Environment.GetEnvironmentVariable("COLOUR");
-            File.WriteAllText("seen.txt", $"{string.Join(' ', args)} {colour} {greeting} {Own.IsLoaded}");
-            await Task.Delay(Timeout.Infinite);
+
+            // The lab has loaded this assembly, so the program needs no package to start the dashboard with its own token.
+            if (Environment.GetEnvironmentVariable("PBM_SECRET") is { } secret)
+            {
+                var options = Activator.CreateInstance(Type.GetType("ActorDist.Dashboard.ClusterDashboardOptions, ActorDist.Management")!)!;
+                options.GetType().GetProperty("PbmToken")!.SetValue(options, secret);
+                var dashboard = Type.GetType("ActorDist.Dashboard.ClusterDashboard, ActorDist.Management")!;
+                await (Task)dashboard.GetMethod("StartAsync")!.Invoke(null, [system, options])!;
+            }
+
+            var borrowed = Type.GetType("CliWrap.Cli, CliWrap")?.Name ?? "nothing";
+            File.WriteAllText("seen.txt", $"{string.Join(' ', args)} {colour} {greeting} {Own.IsLoaded}, borrowed {borrowed}");
+            Console.ReadLine();
 
             public sealed class Own : ExtensionIdProvider<Own>, IExtension
             {

@@ -2,18 +2,30 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Harness.Applications;
 
-/// <summary>One build of a project. Nodes run a copy of its output, so the next build does not change files that are in use.</summary>
+/// <summary>One build of a project. The cluster's folder keeps a snapshot of it, from which each node gets its own files.</summary>
 /// <param name="Project">The full path of the project file.</param>
-/// <param name="Assembly">The program in the copy.</param>
-/// <param name="Fingerprint">Identifies the source files as they were when the build began.</param>
+/// <param name="Assembly">The program in the snapshot.</param>
 /// <param name="Arguments">From <c>actordist.json</c>.</param>
 /// <param name="Variables">From <c>actordist.json</c>, each <c>NAME=VALUE</c>.</param>
-internal sealed record AppBuild(
-    string Project, string Assembly, string Fingerprint, IReadOnlyList<string> Arguments, IReadOnlyList<string> Variables)
+internal sealed record AppBuild(string Project, string Assembly, IReadOnlyList<string> Arguments, IReadOnlyList<string> Variables)
 {
+    /// <summary>The snapshot of the folder in which <c>dotnet run</c> would run it. Null in a build of 0.1.1930.</summary>
+    public string? Content { get; init; }
+
+    public LaunchProfile? Profile { get; init; }
+
+    /// <summary>The project's <c>StartArguments</c>.</summary>
+    public IReadOnlyList<string> RunArguments { get; init; } = [];
+
+    /// <summary>Only a build that has no snapshot yet has this. A snapshot keeps it in a file.</summary>
+    [JsonIgnore]
+    public BuildInputs? Inputs { get; init; }
+
     [JsonIgnore]
     public string Name => Path.GetFileNameWithoutExtension(Project);
 
     [JsonIgnore]
     public string Folder => Path.GetDirectoryName(Assembly)!;
+
+    public bool IsSameAs(AppBuild? other) => string.Equals(Assembly, other?.Assembly, StringComparison.Ordinal);
 }

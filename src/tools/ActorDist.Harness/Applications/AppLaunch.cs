@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using ActorDist.Testbed;
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Harness.Applications;
@@ -10,17 +10,20 @@ internal sealed class AppLaunch
 {
     private readonly string _home;
     private readonly AppSpec _app;
+    private readonly AppBuild _build;
+    private readonly AppFolders _folders;
     private readonly NodeSpec _node;
     private readonly NodeSpec[] _seeds;
     private readonly Dictionary<string, string> _values;
 
     /// <summary>Prepares a start. It changes nothing.</summary>
     /// <exception cref="ClusterException">An argument, variable or setting has an unknown placeholder.</exception>
-    public AppLaunch(
-        string home, AppSpec app, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<string> settings, NodeSpec node, IEnumerable<NodeSpec> seeds)
+    public AppLaunch(string home, ClusterSpec cluster, NodeSpec node, AppBuild build, IEnumerable<NodeSpec> seeds)
     {
         _home = home;
-        _app = app;
+        _app = cluster.App!;
+        _build = build;
+        _folders = new AppFolders(Path.Combine(home, node.Name));
         _node = node;
         _seeds = [.. seeds];
 
@@ -34,22 +37,27 @@ internal sealed class AppLaunch
             ["number"] = $"{node.Number}",
             ["port"] = $"{node.Port}",
             ["http"] = $"{node.AppPort}",
-            ["ports"] = string.Join(',', nodes.Select(each => each.Port)),
+            ["ports"] = string.Join(',', cluster.Nodes.Select(each => each.Port)),
             ["seeds"] = string.Join(',', _seeds.Select(seed => seed.Address)),
-            ["data"] = DataFolder.Replace('\\', '/'),
+            ["data"] = _folders.Data.Replace('\\', '/'),
             ["shared"] = Path.Combine(home, AppSpec.SharedFolder).Replace('\\', '/'),
         };
-        Arguments = [Build.Assembly, .. Build.Arguments.Concat(app.Arguments).Select(Fill)];
-        Variables = [.. Build.Variables.Concat(app.Variables).Select(Fill)];
-        Hocon = string.Join('\n', RoleSettings().Concat(settings.Select(Fill)));
+
+        // As with dotnet run, the profile's arguments apply only if there are no others.
+        string[] own = [.. build.RunArguments, .. build.Arguments.Concat(_app.Arguments).Select(Fill)];
+        Arguments = own.Length > 0 ? own : build.Profile?.Arguments ?? [];
+        Variables = [.. build.Variables.Concat(_app.Variables).Select(Fill)];
+        Hocon = string.Join('\n', RoleSettings().Concat(cluster.Settings.Select(Fill)));
     }
 
     /// <summary>The <c>dotnet</c> command of the runtime in use.</summary>
     public static string Dotnet => Path.Combine(DetachedProcess.RuntimeRoot, OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet");
 
-    public AppBuild Build => _app.BuildOf(_node.Number);
-
     /// <summary>The arguments of <see cref="Dotnet"/>.</summary>
+    public IReadOnlyList<string> Command =>
+        ["exec", "--runtimeconfig", _folders.RuntimeConfig, Path.Combine(_folders.Program, Path.GetFileName(_build.Assembly)), .. Arguments];
+
+    /// <summary>The application's arguments.</summary>
     public IReadOnlyList<string> Arguments { get; }
 
     /// <summary>The user's environment variables, each <c>NAME=VALUE</c>.</summary>
@@ -58,25 +66,35 @@ internal sealed class AppLaunch
     /// <summary>The user's roles and settings.</summary>
     public string Hocon { get; }
 
-    private string DataFolder => Path.Combine(_home, _node.Name, "data");
-
-    /// <summary>Creates the working directory, with the settings files that the application may read from there.</summary>
+    /// <summary>Gives the node its files, and sets its working directory and environment.</summary>
     public void Prepare(ProcessStartInfo start)
     {
         Directory.CreateDirectory(Path.Combine(_home, AppSpec.SharedFolder));
-        start.WorkingDirectory = Directory.CreateDirectory(DataFolder).FullName;
-        foreach (var file in ProcessOptions.SettingsFiles.SelectMany(pattern => Directory.EnumerateFiles(Build.Folder, pattern)))
-            File.Copy(file, Path.Combine(DataFolder, Path.GetFileName(file)), overwrite: true);
+        foreach (var file in _folders.Install(_build))
+            Console.Error.WriteLine($"note: {file} stays as {_node.Name} left it, although the project's copy has changed.");
+        start.WorkingDirectory = _folders.Data;
+        SetVariables(start.Environment);
+    }
 
-        start.Environment["DOTNET_CONTENTROOT"] = Build.Folder;
-        start.Environment["ASPNETCORE_URLS"] = $"{_node.AppHttp}";
+    /// <summary>Later wins: the caller's variables, the launch profile, the lab's addresses, and the user's own.</summary>
+    public AppEnvironment SetVariables(IDictionary<string, string?> environment)
+    {
+        if (_build.Profile is { } profile)
+        {
+            environment["DOTNET_LAUNCH_PROFILE"] = profile.Name;
+            foreach (var (name, value) in profile.Variables)
+                environment[name] = value;
+        }
+
+        environment["ASPNETCORE_URLS"] = $"{_node.AppHttp}";
 
         // Unlike the prefixed variable, this one also overrides "Urls" in appsettings.json.
-        start.Environment["URLS"] = $"{_node.AppHttp}";
+        environment["URLS"] = $"{_node.AppHttp}";
         foreach (var parts in Variables.Select(variable => variable.Split('=', 2)))
-            start.Environment[parts[0]] = parts[1];
+            environment[parts[0]] = parts[1];
         var settings = new AgentSettings(_home, _node.Name, [.. _seeds.Select(seed => seed.Address)], Hocon);
-        start.Environment[AgentSettings.Variable] = JsonSerializer.Serialize(settings);
+        environment[AgentSettings.Variable] = JsonSerializer.Serialize(settings);
+        return AppEnvironment.Complete(environment);
     }
 
     private IEnumerable<string> RoleSettings()

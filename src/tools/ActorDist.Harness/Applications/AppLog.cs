@@ -23,6 +23,8 @@ internal static partial class AppLog
             && !lines.Exists(line => line.StartsWith(AgentSettings.FoundLine, StringComparison.Ordinal));
         if (start >= 0 && hasOwnSettings)
             shown.Add(AgentSettings.SetupAdvice);
+        if (lines.Exists(line => line.Contains("Cannot read keys", StringComparison.Ordinal)))
+            shown.Add("A node has no keyboard. Wait with Console.ReadLine() or ActorSystem.WhenTerminated instead of Console.ReadKey().");
         return shown;
     }
 

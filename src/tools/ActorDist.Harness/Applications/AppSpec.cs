@@ -13,6 +13,12 @@ internal sealed record AppSpec(
     /// <summary>The folder in the cluster's home that all nodes may use, such as for a SQLite journal.</summary>
     public const string SharedFolder = "app-shared";
 
+    /// <summary>The launch profile that the user chose, or null for each project's first.</summary>
+    public string? LaunchProfile { get; init; }
+
+    /// <summary>The last builds that all nodes ran before <see cref="Builds"/>, or null.</summary>
+    public IReadOnlyList<AppBuild>? Previous { get; init; }
+
     [JsonIgnore]
     public string Name => string.Join(", ", Builds.Select(build => build.Name).Distinct(StringComparer.Ordinal));
 

@@ -29,6 +29,7 @@ internal sealed class ClusterControl(ClusterHome home)
         {
             foreach (var node in home.Nodes)
             {
+                node.ForgetBuild();
                 node.Start(spec, spec.Seeds());
             }
 

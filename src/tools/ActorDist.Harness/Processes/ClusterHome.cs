@@ -21,6 +21,13 @@ internal sealed class ClusterHome
     private static readonly TimeSpan LockTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan LockInterval = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>The patterns for a folder that may also hold the user's files.</summary>
+    private static readonly string[] OwnFiles =
+    [
+        "/cluster.json", "/lock", "/faults.json", "/shutdown.json", "/traffic.json", "/traffic.lock", "/traffic.stop",
+        "/n[1-9]/", "/n[12][0-9]/", "/cloud/", "/dashboard/", "/app-builds/", "/app-shared/",
+    ];
+
     private ClusterSpec? _spec;
 
     /// <summary>Opens a cluster folder, which need not exist yet.</summary>
@@ -129,7 +136,8 @@ internal sealed class ClusterHome
 
     private void CreateFolder()
     {
-        Directory.CreateDirectory(Folder);
+        GitIgnore.CreateFolder(Folder);
+        GitIgnore.Add(Folder, OwnFiles);
         PrivatePath.RestrictChosenFolder(Folder, name => File.Exists(Path.Combine(Folder, name, "console.log")));
     }
 

@@ -38,7 +38,7 @@ internal sealed class NodeProcess : OwnedProcess
     /// <summary>Its HTTP routes.</summary>
     public NodeClient Client { get; }
 
-    /// <summary>The application's build that it was started with last. Null for an ActorDist node, or before the first start.</summary>
+    /// <summary>The application's build, which it keeps across starts. Null for an ActorDist node, or before the first start.</summary>
     public AppBuild? Build =>
         new FileInfo(Path.Combine(Folder, BuildFile)) is { Exists: true, Length: > 0 } file
             ? JsonSerializer.Deserialize<AppBuild>(File.ReadAllText(file.FullName), JsonSerializerOptions.Web)
@@ -70,9 +70,11 @@ internal sealed class NodeProcess : OwnedProcess
     {
         if (cluster.App is { } app)
         {
-            var launch = new AppLaunch(Path.GetDirectoryName(Folder)!, app, cluster.Nodes, cluster.Settings, Spec, seeds);
-            Launch(AppLaunch.Dotnet, launch.Arguments, Spec.Ports, through, launch.Prepare);
-            AtomicFile.WriteAllText(Path.Combine(Folder, BuildFile), JsonSerializer.Serialize(launch.Build, JsonSerializerOptions.Web));
+            // A node that a smaller cluster left out may have lost its build.
+            var build = Build is { } own && File.Exists(own.Assembly) ? own : app.BuildOf(Spec.Number);
+            var launch = new AppLaunch(Path.GetDirectoryName(Folder)!, cluster, Spec, build, seeds);
+            Launch(AppLaunch.Dotnet, launch.Command, Spec.Ports, through, launch.Prepare);
+            AtomicFile.WriteAllText(Path.Combine(Folder, BuildFile), JsonSerializer.Serialize(build, JsonSerializerOptions.Web));
             return;
         }
 
@@ -81,6 +83,13 @@ internal sealed class NodeProcess : OwnedProcess
             [.. cluster.Mutant is { } mutant ? (string[])[mutant] : [], .. Arguments(cluster, seeds)],
             Spec.Ports,
             [.. Spec.Namespace is { } name ? (string[])["ip", "netns", "exec", name] : [], .. through ?? []]);
+    }
+
+    /// <summary>Makes its next start take the cluster's latest build of the application.</summary>
+    public void ForgetBuild()
+    {
+        if (Build is not null)
+            File.Delete(Path.Combine(Folder, BuildFile));
     }
 
     /// <summary>Runs <c>actordist check</c>, and returns why the node would reject its settings, or null.</summary>

@@ -1,3 +1,4 @@
+using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Harness.Reports;
@@ -14,7 +15,7 @@ internal static class OutputFolder
     public static void Claim(string path)
     {
         RequireOwn(path);
-        Directory.CreateDirectory(path);
+        GitIgnore.CreateFolder(path);
         File.WriteAllText(Path.Combine(path, Marker), "The lab replaces this folder. Keep your own files elsewhere.\n");
     }
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorDist.Harness.Processes;
 using ActorDist.Harness.Runs;
 using ActorDist.Management.Files;
 using ActorDist.Verification.Histories;
@@ -30,7 +31,7 @@ internal sealed class RunFolder(string folder)
     /// <summary>Writes a run and its report.</summary>
     public void Write(RunRecord run, IReadOnlyList<CheckedHistory> histories)
     {
-        Directory.CreateDirectory(folder);
+        GitIgnore.CreateFolder(folder);
         foreach (var history in histories)
         {
             using var stream = File.Create(HistoryFile(history.Store));

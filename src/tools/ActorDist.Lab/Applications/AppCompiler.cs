@@ -1,3 +1,4 @@
+using System.CommandLine.Parsing;
 using System.Diagnostics;
 using System.Reflection;
 using System.Text.Json.Nodes;
@@ -34,42 +35,51 @@ internal static class AppCompiler
         };
     }
 
-    /// <summary>Returns a build whose assembly is still in the project's own output folder.</summary>
+    /// <summary>Returns a build whose files are still in the project's own folders.</summary>
     /// <exception cref="ClusterException">The build failed, or the project is not an Akka.Cluster application.</exception>
-    public static async Task<AppBuild> BuildAsync(string project, CancellationToken cancellation)
+    public static async Task<AppBuild> BuildAsync(string project, string? launchProfile, CancellationToken cancellation)
     {
         if (!File.Exists(project))
             throw new ClusterException($"{project} no longer exists. To run another, use: cluster.sh up --fresh --app PROJECT");
 
-        var fingerprint = SourceFiles.FingerprintOf(project);
         var file = AppFile.Beside(project);
+        var profile = LaunchProfile.Of(project, launchProfile);
         var clock = Stopwatch.StartNew();
         await Console.Error.WriteLineAsync($"building {Path.GetFileName(project)} ...");
         var result = await RunAsync(project, [], cancellation);
 
         // A project for several frameworks has an output only for a chosen one.
-        var frameworks = $"{result["TargetFrameworks"]}".Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        if ($"{result["TargetPath"]}".Length == 0 && frameworks.Length > 0)
+        var frameworks = result["TargetFrameworks"].Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        if (result["TargetPath"].Length == 0 && frameworks.Length > 0)
             result = await RunAsync(project, ["--framework", frameworks[^1]], cancellation);
 
-        var assembly = Path.GetFullPath($"{result["TargetPath"]}", Path.GetDirectoryName(project)!);
+        var folder = Path.GetDirectoryName(project)!;
+        var assembly = Path.GetFullPath(result["TargetPath"], folder);
         RequireClusterProgram(project, assembly);
         await Console.Error.WriteLineAsync($"built {Path.GetFileName(project)} in {clock.Elapsed.TotalSeconds:0.0} s");
-        return new AppBuild(project, assembly, fingerprint, file.Args, [.. file.Env.Select(each => $"{each.Key}={each.Value}")]);
+        return new AppBuild(project, assembly, file.Args, file.Variables)
+        {
+            Content = Path.GetFullPath(Path.Combine(folder, result["RunWorkingDirectory"].Replace('\\', '/'))),
+            Profile = profile,
+            RunArguments = [.. CommandLineParser.SplitCommandLine(result["StartArguments"])],
+            Inputs = result.Inputs,
+        };
     }
 
     private static bool IsProject(string file) => Path.GetExtension(file) is ".csproj" or ".fsproj" or ".vbproj";
 
-    private static async Task<JsonNode> RunAsync(string project, string[] options, CancellationToken cancellation)
+    private static async Task<BuildResult> RunAsync(string project, string[] options, CancellationToken cancellation)
     {
         var scratch = Directory.CreateTempSubdirectory("actordist-build-");
         try
         {
             var resultFile = Path.Combine(scratch.FullName, "result.json");
+            var survey = new InputSurvey(scratch.FullName);
             string[] arguments =
             [
                 "build", project, "-t:Build", "-v:quiet", "-nologo", "-tl:off", "-nodeReuse:false", "-p:SelfContained=false", .. options,
-                "-getProperty:TargetPath,TargetFrameworks", $"-getResultOutputFile:{resultFile}",
+                "-getProperty:TargetPath,TargetFrameworks,RunWorkingDirectory,StartArguments", $"-getResultOutputFile:{resultFile}",
+                .. survey.Options,
             ];
 
             // The launcher's JIT settings suit nodes. They would slow the compiler server down.
@@ -78,7 +88,8 @@ internal static class AppCompiler
             var build = await Tool.ResultOfAsync(command, cancellation);
             if (!build.IsSuccess)
                 throw new ClusterException(DescribeFailure(project, build.StandardOutput + build.StandardError));
-            return JsonNode.Parse(await File.ReadAllTextAsync(resultFile, cancellation))!["Properties"]!;
+            var properties = JsonNode.Parse(await File.ReadAllTextAsync(resultFile, cancellation))!["Properties"]!;
+            return new BuildResult(properties, survey.Read(project));
         }
         finally
         {
@@ -109,5 +120,10 @@ internal static class AppCompiler
             throw new ClusterException($"{name} does not use Akka.Cluster. Add the package Akka.Cluster.Hosting, and call WithClustering.");
         if (AssemblyName.GetAssemblyName(akka).Version is { } version && version < OldestAkka)
             throw new ClusterException($"{name} uses Akka.NET {version.ToString(3)}. The lab requires {OldestAkka} or later.");
+    }
+
+    private sealed record BuildResult(JsonNode Properties, BuildInputs Inputs)
+    {
+        public string this[string property] => $"{Properties[property]}";
     }
 }

@@ -21,6 +21,9 @@ internal sealed record AppFile
 
     public IReadOnlyDictionary<string, string> Env { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
+    /// <summary>Each <c>NAME=VALUE</c>.</summary>
+    internal IReadOnlyList<string> Variables => [.. Env.Select(each => $"{each.Key}={each.Value}")];
+
     public TrafficPlan Traffic { get; init; } = new();
 
     /// <exception cref="ClusterException">The file is invalid.</exception>

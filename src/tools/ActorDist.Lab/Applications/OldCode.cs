@@ -1,4 +1,6 @@
+using ActorDist.Harness.Applications;
 using ActorDist.Harness.Processes;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Applications;
 
@@ -7,6 +9,12 @@ internal static class OldCode
 {
     /// <summary>The builds of <c>build-lab.sh</c> that include the node.</summary>
     private static readonly string[] NodeBuilds = ["Benchmarks", "Cluster", "Demo", "Experiments", "Programs", "Solution"];
+
+    private static readonly string[] NodeSources =
+    [
+        "hocon", "src/ActorDist.Autoscale", "src/ActorDist.Cluster", "src/ActorDist.Core", "src/ActorDist.Dashboard",
+        "src/ActorDist.Faults", "src/ActorDist.Management", "src/ActorDist.Node",
+    ];
 
     /// <summary>The names of those that run or are paused.</summary>
     public static IReadOnlyList<string> NodesOf(ClusterHome home)
@@ -20,9 +28,28 @@ internal static class OldCode
             return [.. alive.Where(node => node.LaunchedAtUtc < changedAt).Select(node => node.Name)];
         }
 
-        var current = app.Builds.Select(build => build.Project).Distinct(StringComparer.Ordinal).Select(SourceFiles.FingerprintOf).ToList();
-        var old = alive.Where(node => node.Build is { } build && !current.Contains(build.Fingerprint, StringComparer.Ordinal));
-        return [.. old.Select(node => node.Name)];
+        var edited = app.Builds.DistinctBy(build => build.Project, StringComparer.Ordinal).Where(HasEdits).ToList();
+        return [.. alive.Where(IsOld).Select(node => node.Name)];
+
+        bool IsOld(NodeProcess node) =>
+            node.Build is { } build && (!build.IsSameAs(app.BuildOf(node.Spec.Number)) || edited.Exists(build.IsSameAs));
+    }
+
+    /// <summary>Whether the project has changed since this build.</summary>
+    public static bool HasEdits(AppBuild build)
+    {
+        try
+        {
+            var file = AppFile.Beside(build.Project);
+            return !file.Args.SequenceEqual(build.Arguments, StringComparer.Ordinal)
+                || !file.Variables.SequenceEqual(build.Variables, StringComparer.Ordinal)
+                || BuildSnapshots.InputsOf(build)?.HaveChanged() is not false;
+        }
+        catch (Exception e) when (e is ClusterException or IOException)
+        {
+            // A file is being edited. A build reports the mistake.
+            return true;
+        }
     }
 
     /// <summary>The notice for <c>status</c> and <c>up</c>, or null if there are no such nodes.</summary>
@@ -37,13 +64,16 @@ internal static class OldCode
         if (!program.Exists)
             return DateTime.MinValue;
 
-        var builtAt = program.Directory!.EnumerateFiles("*.dll").Append(program).Max(file => file.LastWriteTimeUtc);
+        var settings = program.Directory!.EnumerateFiles("*.conf", SearchOption.AllDirectories);
+        var builtAt = program.Directory.EnumerateFiles("*.dll").Concat(settings).Append(program).Max(file => file.LastWriteTimeUtc);
         if (checkout is null)
             return builtAt;
 
         // A stamp has the start of one of the scripts' builds. That build may have found nothing to do for a file that was saved.
         var checkedAt = NodeBuilds.Max(name => File.GetLastWriteTimeUtc(Path.Combine(checkout, "artifacts", $"build-{name}.stamp")));
-        var sources = SourceFiles.Of(Path.Combine(checkout, "src", "ActorDist.Node", "ActorDist.Node.csproj"));
+        var sources = NodeSources.Select(folder => new DirectoryInfo(Path.Combine(checkout, folder))).Where(folder => folder.Exists)
+            .SelectMany(folder => folder.EnumerateFiles("*", SearchOption.AllDirectories))
+            .Where(file => file.Extension is not ".md" && !BuildInputs.IsIgnored(file.Name));
         var isUnbuilt = sources.Any(file => file.LastWriteTimeUtc > builtAt && file.LastWriteTimeUtc > checkedAt);
         return isUnbuilt ? DateTime.MaxValue : builtAt;
     }

@@ -27,7 +27,14 @@ internal sealed class AppOptions
     private readonly Option<string[]> _roles = Repeatable(
         "--role", "Replace the Akka roles of one node of the application, as in n3=worker,web. May be repeated.", "NODE=ROLES");
 
-    public IReadOnlyList<Option> All => [_projects, _arguments, _variables, _roles];
+    private readonly Option<string?> _launchProfile = new("--launch-profile")
+    {
+        Description = "A profile in the application's launchSettings.json. Default: its first, as with dotnet run. If nothing names an "
+            + "environment, the application runs as Development.",
+        HelpName = "NAME",
+    };
+
+    public IReadOnlyList<Option> All => [_projects, _launchProfile, _arguments, _variables, _roles];
 
     public bool IsTyped(ParseResult parsed) => parsed.GetRequiredValue(_projects).Length > 0;
 
@@ -56,13 +63,14 @@ internal sealed class AppOptions
             _ = NodeSpec.NumberOf(node);
         }
 
-        var builds = Array.ConvertAll(projects, project => new AppBuild(project, Assembly: "", Fingerprint: "", [], []));
-        return new AppSpec(builds, parsed.GetRequiredValue(_arguments), variables, roles);
+        var builds = Array.ConvertAll(projects, project => new AppBuild(project, Assembly: "", [], []));
+        return new AppSpec(builds, parsed.GetRequiredValue(_arguments), variables, roles) { LaunchProfile = parsed.GetValue(_launchProfile) };
     }
 
     /// <summary>For each option that describes the processes, whether an existing cluster already has its value.</summary>
     public (Option Option, bool IsInEffect)[] Compare(ParseResult parsed, AppSpec? kept) =>
     [
+        (_launchProfile, string.Equals(parsed.GetValue(_launchProfile), kept?.LaunchProfile, StringComparison.Ordinal)),
         (_arguments, parsed.GetRequiredValue(_arguments).SequenceEqual(kept?.Arguments ?? [], StringComparer.Ordinal)),
         (_variables, !parsed.GetRequiredValue(_variables).Except(kept?.Variables ?? [], StringComparer.Ordinal).Any()),
         (_roles, !parsed.GetRequiredValue(_roles).Except(kept?.Roles ?? [], StringComparer.Ordinal).Any()),

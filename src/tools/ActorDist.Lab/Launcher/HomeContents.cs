@@ -112,6 +112,7 @@ internal static class HomeContents
         var data = new DirectoryInfo(Path.Combine(folder, "data"));
         if (data.Exists && KeepsData(folder))
             DeleteData(data);
+        new AppFolders(folder).DeleteProgram();
         DeleteFiles(folder, ProcessFiles);
         if (!Directory.EnumerateFileSystemEntries(folder).Any())
             Directory.Delete(folder);

@@ -51,18 +51,22 @@ internal sealed class RollingRestart
     }
 
     /// <summary>Returns when the new processes are ready.</summary>
-    /// <exception cref="ClusterException">A node may not stop, or did not come back.</exception>
-    public async Task ReplaceAsync(string[] step, IProgress<string> progress, CancellationToken cancellation)
+    /// <exception cref="ClusterException">A node may not stop or did not come back, or the guard found a new problem.</exception>
+    public async Task ReplaceAsync(string[] step, NewProblemGuard? guard, IProgress<string> progress, CancellationToken cancellation)
     {
         try
         {
             foreach (var name in step)
                 await StopAsync(name, progress, cancellation);
             await StartAsync(step, progress, cancellation);
+            if (guard is not null)
+                await guard.RequireNoneAsync(progress, cancellation);
         }
         catch (ClusterException e)
         {
             var advice = $"The restart stopped at {Names.Of(step)}. Fix the cause, and repeat it.";
+            if (_home.Spec.App?.Previous is not null)
+                advice += " To return to the previous build, run: cluster.sh restart --previous";
             throw new ClusterException($"{e.Message}{Environment.NewLine}{advice}", e);
         }
     }
@@ -97,6 +101,8 @@ internal sealed class RollingRestart
         {
             RequireNoShutdown();
             starter.Prepare();
+            foreach (var name in step)
+                _home.Node(name).ForgetBuild();
             FaultLog.Append(_home, "start", step);
             await starter.LaunchAsync(cancellation);
         }

@@ -2,7 +2,6 @@ using System.CommandLine;
 using ActorDist.Harness.Commands;
 using ActorDist.Harness.Processes;
 using ActorDist.Harness.Runs;
-using ActorDist.Lab.Applications;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Launcher;
@@ -25,7 +24,7 @@ internal static class StartCommand
         };
         return new Command(
             "start",
-            "Restart nodes with their old ports and data, or add new nodes, and show the shards that move to them. "
+            "Restart nodes with their old ports, data and application build, or add new nodes, and show the shards that move to them. "
             + "Without a majority, a node keeps waiting for its peers. Example: cluster.sh start n2 n6")
         {
             names, clockSkew, noWait,
@@ -45,7 +44,6 @@ internal static class StartCommand
         if (clockSkew is not null && home.Spec.App is not null)
             throw new ClusterException("--clock-skew applies only to ActorDist nodes, not to an application.");
 
-        await AppBuilds.RefreshAsync(home, isForced: false, cancellation);
         using var change = await home.LockAsync(cancellation);
         foreach (var process in home.Processes.IntersectBy(names, process => process.Name, StringComparer.Ordinal))
             RequireEnded(process);

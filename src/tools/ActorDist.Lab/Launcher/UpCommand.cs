@@ -87,14 +87,13 @@ internal sealed class UpCommand
         return await CompleteAsync(home, count, _options.Differences(parsed, home.Spec), cancellation);
     }
 
-    /// <summary>One program must not get the data of another kind, and a running cluster cannot change its program.</summary>
+    /// <summary>One program must not get the data of another.</summary>
     private static void RequireSameProgram(ClusterHome home, AppSpec? kept, AppSpec? wanted)
     {
         var isRunning = home.Alive.Count > 0;
         var isSame = ProjectsOf(kept).SequenceEqual(ProjectsOf(wanted), StringComparer.Ordinal);
         var addsNodes = isRunning && wanted is null;
-        var changesApp = !isRunning && kept is not null && wanted is not null;
-        if (isSame || addsNodes || changesApp)
+        if (isSame || addsNodes)
             return;
 
         throw new ClusterException(
@@ -110,9 +109,9 @@ internal sealed class UpCommand
         if (spec.App is not { } app)
             return spec;
 
-        var built = app with { Builds = await AppBuilds.CompileAsync([.. app.Builds.Select(build => build.Project)], cancellation) };
-        AppBuilds.RequireValidLaunch(home, spec, built);
-        return spec with { App = built };
+        var built = spec with { App = app with { Builds = await AppBuilds.CompileAsync(app, cancellation), Previous = null } };
+        AppBuilds.RequireValidLaunch(home, built);
+        return built;
     }
 
     private ClusterSpec FreshSpec(ParseResult parsed, ClusterSpec? saved, AppSpec? app)
@@ -166,6 +165,7 @@ internal sealed class UpCommand
         await control.KillAllAsync();
 
         spec = AppBuilds.Install(home, SideProcesses.WithFreeBalancerPort(spec));
+        PrintNotice(home, spec);
         var clock = Stopwatch.StartNew();
         try
         {
@@ -231,8 +231,8 @@ internal sealed class UpCommand
         if (extra.Count > 0)
             Warn($"up {count} does not stop {Names.Of(extra)}. Use: cluster.sh stop {extra[0]}");
 
-        if (home.Alive.Count < Math.Max(count ?? 0, home.Nodes.Count))
-            await AppBuilds.RefreshAsync(home, isForced: false, cancellation);
+        if (home.Alive.Count == 0)
+            await TakeCurrentCodeAsync(home, cancellation);
 
         var repair = new ClusterRepair(home, count);
         foreach (var name in await repair.ResumeAsync(cancellation))
@@ -251,6 +251,29 @@ internal sealed class UpCommand
         if (OldCode.Describe(OldCode.NodesOf(home)) is { } notice)
             Console.WriteLine(notice);
         return isReady ? CommandAction.Done : CommandAction.Failed;
+    }
+
+    /// <summary>A cluster that is down starts with the current code, as <c>dotnet run</c> does.</summary>
+    private static async Task TakeCurrentCodeAsync(ClusterHome home, CancellationToken cancellation)
+    {
+        if (home.Spec.App is not { } app)
+            return;
+
+        if (app.Builds.Any(OldCode.HasEdits))
+            await AppBuilds.RebuildAsync(home, cancellation);
+        using (await home.LockAsync(cancellation))
+        {
+            foreach (var node in home.Nodes.Except(home.Alive))
+                node.ForgetBuild();
+        }
+
+        PrintNotice(home, home.Spec);
+    }
+
+    private static void PrintNotice(ClusterHome home, ClusterSpec spec)
+    {
+        foreach (var line in LaunchNotice.Of(home, spec))
+            Console.WriteLine(line);
     }
 
     private static void Warn(string text) => Console.Error.WriteLine(Installation.Current.Hint($"Warning: {text}"));

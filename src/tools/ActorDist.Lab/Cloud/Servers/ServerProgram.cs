@@ -54,9 +54,7 @@ internal sealed class ServerProgram(string executable, string[] arguments, strin
     public Process Start(string id, int port)
     {
         var number = port.ToString(CultureInfo.InvariantCulture);
-        string[] wrapper = OperatingSystem.IsWindows() ? [] : ["/bin/sh", "-c", NewGroup, "sh", "/bin/sh", "-c", Watchdog, "sh"];
-        string[] words = [.. wrapper, executable, .. arguments.Select(word => word.Replace(Port, number, StringComparison.Ordinal))];
-        var start = new ProcessStartInfo(words[0], words[1..])
+        var start = new ProcessStartInfo(executable, arguments.Select(word => word.Replace(Port, number, StringComparison.Ordinal)))
         {
             UseShellExecute = false,
             RedirectStandardInput = true,
@@ -67,6 +65,8 @@ internal sealed class ServerProgram(string executable, string[] arguments, strin
         // "dotnet run" overwrites ASPNETCORE_URLS from launchSettings.json. WebApplication prefers this variable.
         start.Environment["DOTNET_URLS"] = start.Environment["ASPNETCORE_URLS"];
         DetachedProcess.UseOwnRuntime(start);
+        if (!OperatingSystem.IsWindows())
+            ShellCommand.Wrap(start, "/bin/sh", "-c", NewGroup, "sh", "/bin/sh", "-c", Watchdog, "sh");
         return Tool.Start(start);
     }
 

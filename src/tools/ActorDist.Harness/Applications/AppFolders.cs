@@ -1,0 +1,58 @@
+using System.Text.Json.Nodes;
+
+namespace ActorDist.Harness.Applications;
+
+/// <summary>The files of one node of an application. They outlast its builds, so the node keeps what it wrote.</summary>
+/// <param name="node">The node's folder.</param>
+internal sealed class AppFolders(string node)
+{
+    /// <summary>Its working directory and content root.</summary>
+    public string Data { get; } = Path.Combine(node, "data");
+
+    /// <summary>Its copy of the build's output.</summary>
+    public string Program { get; } = Path.Combine(node, "program");
+
+    /// <summary>The build's runtime settings, with the agent added.</summary>
+    public string RuntimeConfig { get; } = Path.Combine(node, "runtimeconfig.json");
+
+    /// <summary>Gives the node a build. It must not be running.</summary>
+    /// <returns>The files that the build has changed, but that stay as the application wrote them.</returns>
+    public IReadOnlyList<string> Install(AppBuild build)
+    {
+        Directory.CreateDirectory(Data);
+        var program = new CopiedFolder(Program).UpdateFrom(build.Folder).Select(name => Path.Combine(Program, name));
+        var content = build.Content is null ? [] : new CopiedFolder(Data).UpdateFrom(build.Content);
+        File.WriteAllText(RuntimeConfig, WithAgent(Path.ChangeExtension(build.Assembly, "runtimeconfig.json")));
+        return [.. program, .. content.Select(name => Path.Combine(Data, name))];
+    }
+
+    /// <summary>Deletes all but <see cref="Data"/>, if this is an application's node.</summary>
+    public void DeleteProgram()
+    {
+        var record = new CopiedFolder(Program).RecordFile;
+        if (!File.Exists(record))
+            return;
+
+        if (Directory.Exists(Program))
+            Directory.Delete(Program, recursive: true);
+        File.Delete(RuntimeConfig);
+        File.Delete(new CopiedFolder(Data).RecordFile);
+        File.Delete(record);
+    }
+
+    /// <summary>Makes the program load the agent, and run on the frameworks that the agent requires.</summary>
+    private static string WithAgent(string runtimeConfig)
+    {
+        var config = JsonNode.Parse(File.ReadAllText(runtimeConfig))!;
+        var options = config["runtimeOptions"]!.AsObject();
+        options.Remove("framework");
+        options["frameworks"] = new JsonArray(Framework("Microsoft.NETCore.App"), Framework("Microsoft.AspNetCore.App"));
+        var properties = options["configProperties"] ??= new JsonObject();
+        properties["STARTUP_HOOKS"] = Path.Combine(AppContext.BaseDirectory, "ActorDist.Agent.dll");
+        properties["System.StartupHookProvider.IsSupported"] = true;
+        properties["System.Text.Json.JsonSerializer.IsReflectionEnabledByDefault"] = true;
+        return config.ToJsonString();
+
+        static JsonObject Framework(string name) => new() { ["name"] = name, ["version"] = $"{Environment.Version.Major}.0.0" };
+    }
+}

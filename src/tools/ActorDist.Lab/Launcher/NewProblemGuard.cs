@@ -1,0 +1,72 @@
+using ActorDist.Harness.Clients;
+using ActorDist.Harness.Processes;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Launcher;
+
+/// <summary>Stops the restart of an application if the doctor finds a kind of problem that the cluster did not have before.</summary>
+internal sealed class NewProblemGuard
+{
+    /// <summary>Three of the doctor's checks. A fault between the two builds usually shows as soon as they meet.</summary>
+    private static readonly TimeSpan FirstWatch = TimeSpan.FromSeconds(6);
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly ClusterHome _home;
+    private readonly HashSet<string> _known;
+    private TimeSpan _watch = FirstWatch;
+
+    private NewProblemGuard(ClusterHome home, IEnumerable<Problem> known)
+    {
+        _home = home;
+        _known = known.Select(problem => problem.Check).ToHashSet(StringComparer.Ordinal);
+    }
+
+    /// <summary>Null unless a node of an application is about to get another build.</summary>
+    public static async Task<NewProblemGuard?> StartAsync(ClusterHome home, CancellationToken cancellation)
+    {
+        if (home.Spec.App is not { } app || home.Nodes.All(node => app.BuildOf(node.Spec.Number).IsSameAs(node.Build)))
+            return null;
+        return new NewProblemGuard(home, await ReadAsync(home, cancellation));
+    }
+
+    /// <exception cref="ClusterException">A node reports a new kind of problem.</exception>
+    public async Task RequireNoneAsync(IProgress<string> progress, CancellationToken cancellation)
+    {
+        progress.Report("watching for problems");
+        List<Problem> found = [];
+        await Polling.UntilAsync(FindAsync, _watch, Interval, cancellation);
+        _watch = TimeSpan.Zero;
+        if (found.Count == 0)
+            return;
+
+        var lines = found.Select(problem => $"{problem.Node}: {problem.Message} {problem.Remedy}");
+        throw new ClusterException(string.Join($"{Environment.NewLine}  ", lines.Prepend("The new build raised problems:")));
+
+        async Task<bool> FindAsync(CancellationToken token)
+        {
+            found = [.. (await ReadAsync(_home, token)).Where(problem => !_known.Contains(problem.Check))];
+            return found.Count > 0;
+        }
+    }
+
+    private static async Task<IEnumerable<Problem>> ReadAsync(ClusterHome home, CancellationToken cancellation)
+    {
+        var reports = await Task.WhenAll(home.Running.Select(ReadOneAsync));
+        return reports.SelectMany(problems => problems);
+
+        async Task<IReadOnlyList<Problem>> ReadOneAsync(NodeProcess node)
+        {
+            var at = new Uri(node.Spec.Http, "v1/doctor");
+            var reply = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
+            return reply.IsDone
+                ? reply.Read<Diagnosis>(at).Checks
+                : [new Problem(node.Name, "no-answer", $"The doctor got no report: {reply.Error}", "See the node's log.")];
+        }
+    }
+
+    private sealed record Diagnosis(IReadOnlyList<Problem> Checks);
+
+    private sealed record Problem(string Node, string Check, string Message, string Remedy);
+}
