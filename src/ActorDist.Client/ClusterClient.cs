@@ -22,7 +22,7 @@ public sealed class ClusterClient : IDisposable
     {
         _nodes = new NodeRequests(options);
         Registers = new Registers(_nodes);
-        Quorum = new QuorumStore(_nodes);
+        Quorum = new QuorumStore(_nodes, new QuorumSettings());
         Locks = new Locks(_nodes);
         Groups = new ScalingGroups(_nodes);
         Transactions = new Transactions(_nodes);

@@ -11,8 +11,20 @@ public sealed class QuorumStore
     private const string ContextHeader = "Quorum-Context";
 
     private readonly NodeRequests _nodes;
+    private readonly QuorumSettings _settings;
 
-    internal QuorumStore(NodeRequests nodes) => _nodes = nodes;
+    internal QuorumStore(NodeRequests nodes, QuorumSettings settings)
+    {
+        _nodes = nodes;
+        _settings = settings;
+    }
+
+    /// <summary>The same store with other settings, which replace those of an earlier call. It shares the client's connections.</summary>
+    public QuorumStore With(QuorumSettings settings)
+    {
+        ArgumentNullException.ThrowIfNull(settings);
+        return new QuorumStore(_nodes, settings);
+    }
 
     /// <summary>Reads all siblings of a key, and the context needed to replace them.</summary>
     /// <exception cref="NotDoneException">Too few replicas answer.</exception>
@@ -21,7 +33,7 @@ public sealed class QuorumStore
         if (bucket is "" || key is "")
             return new QuorumObject([], Context: null);
 
-        var call = Call.Get(Route(bucket, key)).WithHeader("Accept", "application/json");
+        var call = Call.Get(Route(bucket, key) + _settings.ReadQuery).WithHeader("Accept", "application/json");
         var reply = await _nodes.SendAsync(call, cancellation);
         reply.Expect(300, 404);
         var siblings = reply.Json["siblings"] as JsonArray ?? [];
@@ -38,12 +50,12 @@ public sealed class QuorumStore
     /// <exception cref="NotDoneException">Too few replicas acknowledged the write, or the object is at a size limit.</exception>
     public async Task PutAsync(
         string bucket, string key, ReadOnlyMemory<byte> value, QuorumObject? seen = null, CancellationToken cancellation = default) =>
-        await WriteAsync(Call.Put(Route(bucket, key), value), seen?.Context, cancellation);
+        await WriteAsync(Call.Put(Route(bucket, key) + _settings.WriteQuery, value), seen?.Context, cancellation);
 
     /// <summary>Deletes the values that were read. Later writes are kept.</summary>
     /// <inheritdoc cref="PutAsync"/>
     public async Task DeleteAsync(string bucket, string key, QuorumObject seen, CancellationToken cancellation = default) =>
-        await WriteAsync(Call.Delete(Route(bucket, key)), seen.Context, cancellation);
+        await WriteAsync(Call.Delete(Route(bucket, key) + _settings.WriteQuery), seen.Context, cancellation);
 
     private static string Route(string bucket, string key) => $"v1/quorum/{Routes.Segment("bucket", bucket)}/{Routes.Segment("key", key)}";
 

@@ -52,6 +52,29 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
+    public async Task Quorum_settings_decide_which_requests_succeed_while_a_replica_is_dead()
+    {
+        var dead = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
+        using var client = new ClusterClient(new ClientOptions(Cluster.Others(dead)[0].Spec.Http) { Patience = TimeSpan.Zero });
+        var name = $"settings-{Guid.NewGuid():N}";
+        var everywhere = new QuorumSettings
+        {
+            N = Cluster.Nodes.Count, R = ReplicaCount.Majority, W = ReplicaCount.Majority, PR = 1, PW = 1, Sloppy = false,
+            NotFoundOk = true, BasicQuorum = false, BlockingRepair = false, Timeout = TimeSpan.FromSeconds(8),
+        };
+        var majority = client.Quorum.With(everywhere);
+        var all = client.Quorum.With(everywhere with { R = ReplicaCount.All, W = ReplicaCount.All, Timeout = TimeSpan.FromSeconds(0.5) });
+        await dead.KillAsync(Cancellation);
+
+        await majority.PutAsync("client", name, "one"u8.ToArray(), cancellation: Cancellation);
+        var seen = await majority.GetAsync("client", name, Cancellation);
+        Assert.Equal("one"u8.ToArray(), Assert.Single(seen.Values).ToArray());
+        await Assert.ThrowsAsync<NotDoneException>(() => all.GetAsync("client", name, Cancellation));
+        await Assert.ThrowsAsync<NotDoneException>(() => all.PutAsync("client", name, "two"u8.ToArray(), seen, Cancellation));
+        await Assert.ThrowsAsync<NotDoneException>(() => all.DeleteAsync("client", name, seen, Cancellation));
+    }
+
+    [Fact]
     public async Task A_lock_is_exclusive_and_passes_to_the_waiter_with_a_higher_token()
     {
         using var one = Connect(Cluster.Nodes);
