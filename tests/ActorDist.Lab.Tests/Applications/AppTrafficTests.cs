@@ -51,7 +51,11 @@ public sealed class AppTrafficTests
     public void Each_request_counts_once_and_only_a_successful_answer_can_be_wrong()
     {
         var tally = new AppTally(new AppAnswers(0, 0, 0) { Expect = "v1" });
-        bool[] opened = [.. Enumerable.Range(0, 6).Select(_ => tally.TryOpen(limit: 5))];
+        var schedule = new TrafficSchedule(new TrafficOptions(Rate: 6, TimeSpan.FromSeconds(1)));
+        schedule.StartDue(TimeSpan.FromSeconds(1), TryStart, tally.Seconds);
+        Assert.False(schedule.IsOver);
+        schedule.StartDue(TimeSpan.FromSeconds(7), TryStart, tally.Seconds);
+        Assert.True(schedule.IsOver);
         tally.Close(new AppAnswer("n1", "GET /a", 200, $"{new string(' ', 500)}v1"), "v1", TimeSpan.FromMilliseconds(5));
         Assert.Equal("1 answers contained v1, but 1 requests were skipped. Lower the rate.", tally.Totals.ToAudit().Sentence);
         Assert.Equal("unknown", tally.Totals.ToAudit().Verdict);
@@ -61,11 +65,20 @@ public sealed class AppTrafficTests
         tally.Close(new AppAnswer("n3", "GET /a", Status: null, "No answer"), "v1", TimeSpan.FromSeconds(15));
 
         var at = DateTimeOffset.UnixEpoch;
-        Assert.Equal([true, true, true, true, true, false], opened);
-        Assert.Equal(new TrafficSample(at, 5, 1, 1, 0, 9, 9, Skipped: 1) { Failed = 2, Wrong = 1 }, tally.Sample(at));
-        Assert.Equal(new TrafficSample(at, 0, 0, 1, 0, null, null) { Failed = 0, Wrong = 0 }, tally.Sample(at));
+        tally.Seconds.End(at);
+        tally.Seconds.End(at);
+        Assert.Equal(new TrafficSample(at, 5, 1, 1, 0, 5, 5, Skipped: 1) { Failed = 2, Wrong = 1 }, tally.Seconds.Samples[0]);
+        Assert.Equal(new TrafficSample(at, 0, 0, 1, 0, null, null) { Failed = 0, Wrong = 0 }, tally.Seconds.Samples[1]);
         Assert.Equal("violated", tally.Totals.ToAudit().Verdict);
         Assert.Equal("GET /a on n2: 200 v0 [2J", $"{tally.Totals.LastWrong}");
+
+        bool TryStart()
+        {
+            if (tally.Seconds.Open == 5)
+                return false;
+            tally.Seconds.Sent();
+            return true;
+        }
     }
 
     [Fact]

@@ -64,7 +64,7 @@ public sealed class TrafficSpec
         if (isRetried)
             meter.Attempted("r1", "n1", new SubmitReply(SubmitOutcome.Unknown, null, "timeout"), Start, Start);
         meter.Attempted("r1", "n2", new SubmitReply(SubmitOutcome.Executed, request, null), Start, Start);
-        meter.EndSecond(Start);
+        meter.Seconds.End(Start);
 
         var audit = meter.Status("ended", Start, rate: 1, ("held", "All is well.")).Audit;
 
@@ -109,10 +109,10 @@ public sealed class TrafficSpec
         var (meter, request) = (new TrafficMeter(), new ScalingRequest("id", "acme/web", -2));
         meter.Sent(request, Start);
         meter.Attempted("id", "n1", new SubmitReply(SubmitOutcome.Unknown), Start, Start.AddSeconds(0.5));
-        meter.EndSecond(Start);
+        meter.Seconds.End(Start);
         meter.Attempted("id", "n2", new SubmitReply(SubmitOutcome.Executed, request, "n3"), Start.AddSeconds(1), Start.AddSeconds(1.5));
         meter.Checked(request, surplus);
-        meter.EndSecond(Start);
+        meter.Seconds.End(Start);
 
         var status = meter.Status("running", Start, 1, judged: null);
         Assert.Equal([new TrafficSample(Start, 1, 0, 1, 1, null, null), new TrafficSample(Start, 0, 1, 0, 0, 1500, 1500)], status.Samples);

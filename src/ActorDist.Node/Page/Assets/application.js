@@ -68,7 +68,7 @@ export class ApplicationView {
       oninput: (/** @type {Event} */ event) => { form[name] = /** @type {HTMLInputElement} */ (event.target).value; },
     }));
     find('#save-answers').hidden = false;
-    const isWaiting = this.#isBusy || state === 'ending';
+    const isWaiting = this.#isBusy || state === 'ending' || state === 'auditing';
     const hasDefault = defaultRoutes.length > 0;
     render(find('#app-traffic'), [
       h('button', { id: 'app-send', type: 'submit', class: next === 'Start traffic' && 'next', disabled: isWaiting },

@@ -4,7 +4,6 @@ using ActorDist.Harness.Commands;
 using ActorDist.Harness.Processes;
 using ActorDist.Harness.Runs;
 using ActorDist.Harness.Verdicts;
-using ActorDist.Lab.Applications;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
 using ActorDist.Management.Timelines;
@@ -54,20 +53,9 @@ internal static class TrafficCommand
             var options = new TrafficOptions(parsed.GetValue(rate), parsed.GetValue(seconds) * TimeSpan.FromSeconds(1));
             var ended = parsed.GetValue(stop)
                 ? await StopAsync(home, cancellation)
-                : await RunAsync(home, options, app.Read(parsed), Printer(home, isJson), cancellation);
+                : await new TrafficRun(home, options, app.Read(parsed)).RunAsync(Printer(home, isJson), cancellation);
             return ended.Answers is { } answers ? AppTrafficOutput.Finish(answers, isJson) : Finish(ended.Audit, isJson);
         });
-    }
-
-    /// <summary>Sends the traffic that suits the cluster. The plan applies only to an application.</summary>
-    public static async Task<TrafficStatus> RunAsync(
-        ClusterHome home, TrafficOptions options, TrafficPlan plan, Action<TrafficStatus> show, CancellationToken cancellation)
-    {
-        if (home.Spec.App is null)
-            return await new TrafficRun(home, options).RunAsync(show, cancellation);
-
-        using var run = new AppTrafficRun(home, plan, options);
-        return await run.RunAsync(show, cancellation);
     }
 
     private static Action<TrafficStatus> Printer(ClusterHome home, bool isJson)
@@ -77,7 +65,7 @@ internal static class TrafficCommand
         return status =>
         {
             if (status.State is "auditing")
-                Console.Error.WriteLine("Comparing every group with every node and the cloud ...");
+                Console.Error.WriteLine(AuditNotice(status));
             else if (isJson)
                 Console.WriteLine(JsonSerializer.Serialize(status.Samples[^1], JsonSerializerOptions.Web));
             else
@@ -91,6 +79,10 @@ internal static class TrafficCommand
             return faults;
         }
     }
+
+    private static string AuditNotice(TrafficStatus status) => status.Answers is { } answers
+        ? $"Reading the {answers.Succeeded} acknowledged writes again through every node ..."
+        : "Comparing every group with every node and the cloud ...";
 
     private static async Task<TrafficStatus> StopAsync(ClusterHome home, CancellationToken cancellation) =>
         !await TrafficFiles.StopAsync(home, cancellation) ? throw new ClusterException("Traffic did not stop. Is its process suspended?")

@@ -98,7 +98,7 @@ internal sealed class ClusterButtons(string folder, CancellationToken shutdown)
         {
             try
             {
-                await TrafficCommand.RunAsync(home, new TrafficOptions(rate), plan, _ => started.TrySetResult(), shutdown);
+                await new TrafficRun(home, new TrafficOptions(rate), plan).RunAsync(_ => started.TrySetResult(), shutdown);
             }
             catch (Exception e) when (started.Task.IsCompleted)
             {

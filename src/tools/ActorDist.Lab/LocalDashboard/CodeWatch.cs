@@ -47,7 +47,7 @@ internal sealed class CodeWatch
     {
         try
         {
-            return AppTrafficRun.PlanOf(app).Routes;
+            return AppLoad.PlanOf(app).Routes;
         }
         catch (Exception e) when (e is ClusterException or IOException)
         {

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace ActorDist.Lab.Traffic;
 
 /// <summary>A traffic run, as the terminal and the dashboard show it.</summary>
-/// <param name="State">running, then auditing (ending for an application), then ended.</param>
+/// <param name="State">running, ending while the last requests are open, auditing, and ended.</param>
 /// <param name="StartedAt">When it began.</param>
 /// <param name="Rate">The chosen number of requests per second.</param>
 /// <param name="Audit">The audit so far. It is final once the run has ended.</param>

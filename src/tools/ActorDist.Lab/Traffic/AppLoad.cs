@@ -10,39 +10,34 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Traffic;
 
-/// <summary>Sends requests to an application at a steady rate, through its running nodes in turn, and counts the answers.</summary>
-internal sealed class AppTrafficRun : IDisposable
+/// <summary>Sends requests to an application through its running nodes in turn, and counts the answers.</summary>
+internal sealed class AppLoad : ITrafficLoad
 {
     private const int MaxOpen = 2000;
-    private const int KeptSamples = 120;
 
-    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan WatchTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(60);
 
     private readonly string _runId = RandomNumberGenerator.GetHexString(6, lowercase: true);
-    private readonly DateTimeOffset _startedAt = DateTimeOffset.UtcNow;
-    private readonly List<TrafficSample> _samples = [];
+    private readonly List<Task> _open = [];
     private readonly ConcurrentQueue<AcknowledgedWrite> _writes = [];
     private readonly ClusterHome _home;
     private readonly TrafficPlan _plan;
-    private readonly TrafficOptions _options;
     private readonly AppRoute[] _routes;
     private readonly AppRoute? _watch;
     private readonly AppCaller _caller;
     private readonly AppTally _tally;
     private volatile NodeSpec[] _nodes = [];
-    private volatile bool _isEnding;
-    private volatile bool _isStopped;
+    private Task _watching = Task.CompletedTask;
+    private int _number;
 
     /// <summary>Checks the plan. Its gaps are filled from the projects' <c>actordist.json</c>.</summary>
     /// <exception cref="ClusterException">It has no route, or is invalid.</exception>
-    public AppTrafficRun(ClusterHome home, TrafficPlan typed, TrafficOptions options)
+    public AppLoad(ClusterHome home, TrafficPlan typed)
     {
         _home = home;
-        _options = options;
         _plan = typed.Over(PlanOf(home.Spec.App!));
         if (_plan.Routes.Count == 0)
         {
@@ -69,6 +64,11 @@ internal sealed class AppTrafficRun : IDisposable
         });
     }
 
+    public TrafficSeconds Seconds => _tally.Seconds;
+
+    /// <summary>Wrong answers are counted, so that the user can watch them end.</summary>
+    public bool MustStop => false;
+
     private bool HasWrite => Array.Exists(_routes, route => !route.IsRead);
 
     private bool ReadsAgain => HasWrite && _plan.Expect is not null && AppFinalReads.ObstacleIn(_routes) is null;
@@ -77,53 +77,61 @@ internal sealed class AppTrafficRun : IDisposable
     public static TrafficPlan PlanOf(AppSpec app) =>
         app.Builds.Select(build => AppFile.Beside(build.Project).Traffic).MaxBy(plan => plan.Routes.Count)!;
 
-    /// <summary>Runs until the time is over or a stop is requested, then ends the open requests and reads the writes again.</summary>
-    /// <exception cref="ClusterException">No node runs, or traffic is already running.</exception>
-    public async Task<TrafficStatus> RunAsync(Action<TrafficStatus> show, CancellationToken stop)
+    public async Task PrepareAsync(CancellationToken stop)
     {
-        using var claim = TrafficFiles.Claim(_home);
-        FindNodes();
+        await FindNodesAsync();
         if (_nodes.Length == 0)
             throw new ClusterException("No node is running. Start them with: cluster.sh up");
+    }
 
-        var sending = SendAllAsync(stop);
-        var watching = Task.CompletedTask;
-        using var seconds = new PeriodicTimer(TimeSpan.FromSeconds(1));
-        while (!sending.IsCompleted)
-        {
-            if (watching.IsCompleted)
-                watching = WatchAsync();
-            await seconds.WaitForNextTickAsync(CancellationToken.None);
-            FindNodes();
-            _isStopped = IsStopRequested(stop);
-            _samples.Add(_tally.Sample(DateTimeOffset.UtcNow));
-            _samples.RemoveRange(0, Math.Max(0, _samples.Count - KeptSamples));
-            show(Publish(_isEnding ? "ending" : "running"));
-        }
+    public bool TryStart(TimeSpan now, CancellationToken stop)
+    {
+        if (Seconds.Open >= MaxOpen)
+            return false;
 
-        await sending;
-        await watching;
+        Seconds.Sent();
+        _open.RemoveAll(request => request.IsCompletedSuccessfully);
+        _open.Add(SendAsync(++_number, stop));
+        return true;
+    }
 
+    /// <summary>It does not wait for the watched path, which a paused node would delay.</summary>
+    public Task FindNodesAsync()
+    {
+        _home.Reload();
+        _nodes = [.. _home.Running.Select(node => node.Spec)];
+        if (_watching.IsCompletedSuccessfully)
+            _watching = WatchAsync();
+        return Task.CompletedTask;
+    }
+
+    public Task DrainAsync() => Task.WhenAll(_open);
+
+    public async Task AuditAsync(Action announce, string? shortfall)
+    {
         if (ReadsAgain && !_writes.IsEmpty)
         {
-            await Console.Error.WriteLineAsync($"Reading the {_writes.Count} acknowledged writes again through every node ...");
+            announce();
             _tally.SetFinalReads(await ReadAgainAsync());
         }
 
         // Read once more, so that the watched answers include every request.
+        await _watching;
         await WatchAsync();
-        return Publish("ended");
+    }
+
+    public TrafficStatus Status(string state, DateTimeOffset startedAt, int rate)
+    {
+        var totals = _tally.Totals;
+        return new TrafficStatus(state, startedAt, rate, totals.ToAudit(), Seconds.Samples, []) { Answers = totals };
     }
 
     public void Dispose() => _caller.Dispose();
 
-    private bool IsStopRequested(CancellationToken stop) =>
-        stop.IsCancellationRequested || TrafficFiles.IsStopRequested(_home) || !File.Exists(_home.SpecFile);
-
     /// <summary>A read proves nothing about a fault that has not ended, or that comes after it.</summary>
     private async Task<FinalReadResult> ReadAgainAsync()
     {
-        FindNodes();
+        await FindNodesAsync();
         if (await StableStateAsync() is not { } before)
             return new FinalReadResult { Unverified = "a pause or a cut link was still in effect at the end. Repair the cluster first." };
 
@@ -145,46 +153,8 @@ internal sealed class AppTrafficRun : IDisposable
         return $"{string.Join(' ', nodes.Select(node => node.Identity))} {FaultLog.Read(_home).LastOrDefault()?.At:O}";
     }
 
-    private void FindNodes()
-    {
-        _home.Reload();
-        _nodes = [.. _home.Running.Select(node => node.Spec)];
-    }
-
-    private TrafficStatus Publish(string state)
-    {
-        var totals = _tally.Totals;
-        var status = new TrafficStatus(state, _startedAt, _options.Rate, totals.ToAudit(), [.. _samples], []) { Answers = totals };
-        TrafficFiles.Write(_home, status);
-        return status;
-    }
-
-    private async Task SendAllAsync(CancellationToken stop)
-    {
-        var requests = new List<Task>();
-        var total = _options.Duration is { } duration ? (int)Math.Min(duration.TotalSeconds * _options.Rate, int.MaxValue) : int.MaxValue;
-        var clock = Stopwatch.StartNew();
-        var number = 0;
-        while (number < total && !IsStopRequested(stop))
-        {
-            var due = Math.Min(total, (clock.Elapsed.TotalSeconds * _options.Rate) + 1);
-            while (number + 1 <= due)
-            {
-                number++;
-                if (_tally.TryOpen(MaxOpen))
-                    requests.Add(SendAsync(number));
-            }
-
-            requests.RemoveAll(request => request.IsCompletedSuccessfully);
-            await Task.Delay(Tick, CancellationToken.None);
-        }
-
-        _isEnding = true;
-        await Task.WhenAll(requests);
-    }
-
     /// <summary>Each step and each retry goes to the next node.</summary>
-    private async Task SendAsync(int number)
+    private async Task SendAsync(int number, CancellationToken stop)
     {
         var values = AppRoute.ValuesOf(_runId, number);
         var clock = Stopwatch.StartNew();
@@ -194,10 +164,10 @@ internal sealed class AppTrafficRun : IDisposable
         foreach (var route in _routes)
         {
             answer = await CallAsync(route);
-            while (_plan.Retry && answer.IsTransient && clock.Elapsed < RetryTime && !_isStopped)
+            while (_plan.Retry && answer.IsTransient && clock.Elapsed < RetryTime && !stop.IsCancellationRequested)
             {
                 await Task.Delay(RetryPause, CancellationToken.None);
-                _tally.CountRetry();
+                Seconds.Retried();
                 wasResent |= !route.IsRead;
                 answer = await CallAsync(route);
             }
