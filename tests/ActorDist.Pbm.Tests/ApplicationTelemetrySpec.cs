@@ -35,7 +35,7 @@ public sealed class ApplicationTelemetrySpec : ILoggerProvider, ILogger
     {
         await using var app = await StartAsync();
         var system = app.Services.GetRequiredService<ActorSystem>();
-        Assert.Equal("Degraded", await GetAsync("health"));
+        Assert.Equal("Unhealthy", await GetAsync("health", HttpStatusCode.ServiceUnavailable));
         await AkkaCluster.Get(system).JoinAsync(AkkaCluster.Get(system).SelfAddress, Cancel);
         var carts = app.Services.GetRequiredService<ActorRegistry>().Get<Cart>();
         await Task.WhenAll(Enumerable.Range(0, 6).Select(id => carts.Ask<int>(id, Eventually.Patience, Cancel)));
@@ -76,6 +76,29 @@ public sealed class ApplicationTelemetrySpec : ILoggerProvider, ILogger
             line => Assert.StartsWith("Information Problem ended (restarts): /user/ledger: ", line, StringComparison.Ordinal));
 
         string[] Logged() => [.. _lines.Where(line => line.Contains("(restarts)", StringComparison.Ordinal))];
+    }
+
+    [Fact]
+    public async Task A_downed_member_is_unhealthy_while_it_shuts_down()
+    {
+        await using var app = await StartAsync();
+        var system = app.Services.GetRequiredService<ActorSystem>();
+        var cluster = AkkaCluster.Get(system);
+        await cluster.JoinAsync(cluster.SelfAddress, Cancel);
+        var draining = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var drained = new TaskCompletionSource<Akka.Done>(TaskCreationOptions.RunContinuationsAsynchronously);
+        CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseServiceRequestsDone, "drain", () =>
+        {
+            draining.SetResult();
+            return drained.Task;
+        });
+        var checks = app.Services.GetRequiredService<HealthCheckService>();
+
+        cluster.Down(cluster.SelfAddress);
+        await draining.Task.WaitAsync(Eventually.Patience, Cancel);
+
+        Assert.Equal(HealthStatus.Unhealthy, (await checks.CheckHealthAsync(Cancel)).Status);
+        drained.SetResult(Akka.Done.Instance);
     }
 
     [Fact]
@@ -145,10 +168,10 @@ public sealed class ApplicationTelemetrySpec : ILoggerProvider, ILogger
         return app;
     }
 
-    private async Task<string> GetAsync(string path)
+    private async Task<string> GetAsync(string path, HttpStatusCode expected = HttpStatusCode.OK)
     {
         using var response = await _http.GetAsync(path, Cancel);
-        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        Assert.Equal(expected, response.StatusCode);
         return await response.Content.ReadAsStringAsync(Cancel);
     }
 

@@ -18,7 +18,7 @@ internal static class OverviewRegistration
         .WithActors((system, _, services) =>
         {
             var (events, replicas) = (services.GetService<NodeEventLog>()!, services.GetService<IReplicas>()!);
-            ProblemWatch.Of(system).StopSearchForSecondCluster();
+            ProblemWatch.Of(system).LeaveToNodeDoctor();
             services.GetService<ClusterOverview>()!.Start(
                 system, member => MemberNames.FromRole(member) ?? MemberNames.FromAddress(member.Address), Extend);
 

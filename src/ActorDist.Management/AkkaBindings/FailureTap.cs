@@ -28,8 +28,7 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
 
     public void Subscribe()
     {
-        system.EventStream.Subscribe(this, typeof(Error));
-        system.EventStream.Subscribe(this, typeof(Warning));
+        system.EventStream.Subscribe(this, typeof(LogEvent));
         system.EventStream.Subscribe(this, typeof(DeadLetter));
         system.EventStream.Subscribe(this, typeof(UnhandledMessage));
         system.EventStream.Subscribe(this, typeof(AssociationErrorEvent));
@@ -43,8 +42,8 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
             Read(unhandled);
         else if (message is LogEvent { Cause: not null } logged)
             Read(logged);
-        else if (message is Warning { Message: LogMessage text } warning)
-            ReadIgnored(text, warning.LogSource);
+        else if (message is LogEvent other and (Warning or Error))
+            ReadWithoutCause(other);
         else if (message is AssociationErrorEvent error && IsQuarantine(error.Cause))
             sink.Refused(error.RemoteAddress);
     }
@@ -65,12 +64,29 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
 
     private void Read(DeadLetter letter)
     {
-        // A remote recipient's own node reports it. A reply to a message that had no sender is addressed to /deadLetters.
+        // A remote recipient's own node reports it.
         if (letter is not { Recipient: IActorRefScope { IsLocal: true }, Message: not (null or ISystemMessage) })
             return;
         var recipient = letter.Recipient.Path.ToStringWithoutAddress();
-        if (StartsWithAny(recipient, Guardians) && !StartsWithAny(recipient, RemotingPaths))
+        if (recipient is "/deadLetters")
+            ReadDiscarded(letter.Message);
+        else if (StartsWithAny(recipient, Guardians) && !StartsWithAny(recipient, RemotingPaths))
             sink.Undelivered(recipient, letter.Message.GetType());
+    }
+
+    /// <summary>
+    /// Akka's regions, shards and backoff supervisors drop a message by sending it to /deadLetters, and this runs on their thread. If the
+    /// application's own code sends there, it replies to a message that had no sender, which is harmless.
+    /// </summary>
+    private void ReadDiscarded(object message)
+    {
+        if (ActorCell.GetCurrentSelfOrNoSender() is not ActorRefWithCell { Underlying: { } cell } dropper)
+            return;
+
+        var path = dropper.Path.ToStringWithoutAddress();
+        var type = WrappedMessage.Unwrap(message).GetType();
+        if (LoggedFailure.IsAkkas(cell.Props.Type) && !LoggedFailure.IsAkkas(type) && !StartsWithAny(path, RemotingPaths))
+            sink.Dropped(path, type);
     }
 
     /// <summary>Akka's own actors leave late messages unhandled on purpose, so only the application's actors and entities count.</summary>
@@ -82,13 +98,26 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
             sink.Unhandled(path!.ToStringWithoutAddress(), unhandled.Message.GetType());
     }
 
-    /// <summary>A shard region drops a message for which its extractor has no entity ID, and only logs that.</summary>
-    private void ReadIgnored(LogMessage text, string source)
+    private void ReadWithoutCause(LogEvent logged)
     {
-        if (!text.Format.StartsWith(NoExtractorTemplate, StringComparison.Ordinal))
-            return;
-        if (ActorOf(source) is { } region && text.Parameters().LastOrDefault() is { } message)
-            sink.Unhandled(region, message.GetType());
+        var actor = ActorOf(logged.LogSource);
+
+        // A shard region drops a message for which its extractor has no entity ID, and only logs that.
+        if (logged.Message is LogMessage text && text.Format.StartsWith(NoExtractorTemplate, StringComparison.Ordinal))
+        {
+            if (actor is not null && text.Parameters().LastOrDefault() is { } message)
+                sink.Unhandled(actor, message.GetType());
+        }
+        else if (actor is null || !StartsWithAny(actor, RemotingPaths))
+        {
+            ReadOther(logged, actor);
+        }
+    }
+
+    private void ReadOther(LogEvent logged, string? actor)
+    {
+        if (LoggedFailure.Of(logged) is { } failure)
+            sink.Failed(actor ?? "", failure);
     }
 
     private void Read(LogEvent logged)
@@ -96,17 +125,33 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
         var actor = ActorOf(logged.LogSource);
         if (LostMessage.Of(logged, actor) is { } lost)
             sink.Lost(lost);
-        if (actor is null || StartsWithAny(actor, RemotingPaths))
-            return;
+        if (actor is null)
+            ReadOther(logged, actor);
+        else if (!StartsWithAny(actor, RemotingPaths))
+            ReadFailureOf(actor, logged);
+    }
+
+    private void ReadFailureOf(string actor, LogEvent logged)
+    {
         var template = (logged.Message as LogMessage)?.Format ?? "";
         if (StartsWithAny(template, RecoveryTemplates))
+        {
             sink.FailedToRecover(actor, logged.Cause);
+        }
         else if (StartsWithAny(template, PersistTemplates))
+        {
             sink.FailedToPersist(actor, logged.Cause);
-        else if (logged is Error && typeof(SupervisorStrategy).IsAssignableFrom(logged.LogClass))
+        }
+        else if (typeof(SupervisorStrategy).IsAssignableFrom(logged.LogClass))
+        {
+            // Akka logs a restart or a stop as an error, and a resumption as a warning. The message is lost in each case.
             sink.Crashed(actor, logged.Cause);
+        }
         else
+        {
             sink.Logged(actor, logged.Cause);
+            ReadOther(logged, actor);
+        }
     }
 }
 
@@ -120,6 +165,12 @@ internal interface IFailureSink
     void Crashed(string actor, Exception cause);
 
     void Logged(string actor, Exception cause);
+
+    /// <summary>A failure of no more specific kind. The actor is empty if something else logged it.</summary>
+    void Failed(string actor, LoggedFailure failure);
+
+    /// <summary>One of Akka's own actors has discarded a message of the application.</summary>
+    void Dropped(string actor, Type messageType);
 
     void Undelivered(string recipient, Type messageType);
 

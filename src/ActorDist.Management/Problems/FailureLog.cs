@@ -116,7 +116,7 @@ internal sealed class FailureLog
         family.Count >= MinCrashesInFamily && family.Last - family.First >= MinFamilyCrashSpan;
 
     /// <summary>A hand-off drops a mailbox at once, so a moderate number of dead letters counts only if they keep coming.</summary>
-    private static bool IsSurge(Streak streak) =>
+    public static bool IsSurge(Streak streak) =>
         streak.Count >= MinBurstOfDeadLetters || (streak.Count >= MinLastingDeadLetters && streak.Last - streak.First >= MinDeadLetterSpan);
 
     /// <summary>Each family's streaks, the longest first.</summary>
@@ -196,7 +196,7 @@ internal enum FailureKind
     /// <summary>An actor logged an exception. That alone is no problem, but it may explain one.</summary>
     Logged,
 
-    /// <summary>A supervisor restarted or stopped the actor.</summary>
+    /// <summary>A supervisor restarted, resumed or stopped the actor.</summary>
     Crash,
 
     /// <summary>A crash in the actor's constructor or PreStart. By default, the supervisor then stops it.</summary>

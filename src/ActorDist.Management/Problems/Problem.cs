@@ -46,6 +46,7 @@ internal static class ProblemChecks
     public const string Stuck = "stuck";
     public const string Mailbox = "mailbox";
     public const string DeadLetters = "dead-letters";
+    public const string Failures = "failures";
 
     /// <summary>The search for problems has itself failed.</summary>
     public const string Monitoring = "monitoring";
@@ -54,7 +55,7 @@ internal static class ProblemChecks
     public static string[] All { get; } =
     [
         Monitoring, Split, Membership, LostMessages, Recovery, Persist, Region, Shard, Singleton, Router, Restarts, Stuck, Buffering,
-        Mailbox, DeadLetters,
+        Mailbox, DeadLetters, Failures,
     ];
 
     public static IEnumerable<Problem> Sorted(IEnumerable<Problem> problems) => problems

@@ -25,6 +25,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
     private readonly StoppedActors _stopped;
     private readonly ClusterWatch _cluster;
     private readonly long _startTimestamp = Stopwatch.GetTimestamp();
+    private volatile RecurrenceLog? _recurrences = new();
     private volatile IReadOnlyList<Problem> _problems = [];
     private volatile IReadOnlyList<Problem> _allProblems = [];
     private DateTimeOffset? _stoppingSince;
@@ -78,8 +79,15 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
         }
     }
 
-    /// <summary>For an ActorDist node, whose disk decides which cluster it belongs to. Its doctor reports a missing replica.</summary>
-    public void StopSearchForSecondCluster() => _cluster.Split = null;
+    /// <summary>
+    /// For an ActorDist node. Its disk decides which cluster it belongs to, so there is no search for a second one. Its protocols resend
+    /// by design, and its doctor has a check for each store and for the cloud, so recurring warnings and drops are not listed again.
+    /// </summary>
+    public void LeaveToNodeDoctor()
+    {
+        _cluster.Split = null;
+        _recurrences = null;
+    }
 
     void IFailureSink.FailedToRecover(string actor, Exception cause) => Add(FailureKind.Recovery, actor, cause);
 
@@ -93,8 +101,19 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
 
     void IFailureSink.Logged(string actor, Exception cause) => Add(FailureKind.Logged, actor, cause);
 
+    void IFailureSink.Failed(string actor, LoggedFailure failure) => _recurrences?.AddFailure(actor, failure, Now);
+
+    void IFailureSink.Dropped(string actor, Type messageType)
+    {
+        Statistics.DeadLetters.Increment(messageType.Name);
+        _recurrences?.AddDropped(actor, messageType.Name, Now);
+    }
+
     void IFailureSink.Undelivered(string recipient, Type messageType)
     {
+        // Akka's own messages, such as Terminated and PoisonPill, routinely reach an actor that has just stopped.
+        if (!LoggedFailure.IsAkkas(messageType))
+            _recurrences?.AddUndelivered(recipient, messageType.Name, Now);
         Statistics.DeadLetters.Increment(messageType.Name);
         _failures.AddDeadLetter(recipient, messageType.Name, Now);
     }
@@ -178,7 +197,7 @@ internal sealed class ProblemWatch : IExtension, IFailureSink
         var failures = _failures.Problems(now, _stopped.StaysStopped);
         var lost = _lost.Problems(now, _cluster.UpSince);
         Problem[] problems = [.. failures, .. lost, .. stuck, .. _mailboxes.Check(now), .. await _cluster.CheckAsync(now)];
-        return [.. problems.Select(problem => WithException(problem, now))];
+        return [.. problems.Select(problem => WithException(problem, now)), .. _recurrences?.Problems(now, failures) ?? []];
     }
 
     private Problem WithException(Problem problem, DateTimeOffset now)

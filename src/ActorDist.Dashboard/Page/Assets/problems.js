@@ -23,6 +23,7 @@ const titles = {
   buffering: 'Region is buffering',
   mailbox: 'Growing mailbox',
   'dead-letters': 'Dead letters',
+  failures: 'Recurring failure',
   monitoring: 'Monitoring fails',
 };
 

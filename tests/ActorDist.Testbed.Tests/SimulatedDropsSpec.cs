@@ -1,0 +1,194 @@
+using System.Text.RegularExpressions;
+using Akka.Actor;
+using Akka.Cluster.Hosting;
+using Akka.Cluster.Sharding;
+using Akka.Event;
+using Akka.Hosting;
+using Akka.Pattern;
+using Akka.Persistence;
+using Akka.Persistence.Snapshot;
+using Akka.Remote.Hosting;
+using Akka.Routing;
+using Akka.Streams;
+using Akka.Streams.Dsl;
+using Xunit;
+
+namespace ActorDist.Testbed.Tests;
+
+/// <summary>One mistake for each place in which Akka drops a message or only logs a failure, and the harmless cases beside them.</summary>
+[FullTier]
+public sealed class SimulatedDropsSpec
+{
+    private const string Secret = "card-4111";
+
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    [SimulatedFact]
+    public async Task Every_lasting_loss_or_failure_is_listed_and_clears_with_its_cause()
+    {
+        await using var cluster = await StartAsync();
+        var system = ((HostedNode)cluster.First).System;
+        var sharding = ClusterSharding.Get(system);
+        var settings = ClusterShardingSettings.Create(system);
+        var stopsAtOnce = Backoff.OnStop(Props.Create<Quitter>(), "child", TimeSpan.FromHours(1), TimeSpan.FromHours(1), 0, -1);
+        (IActorRef Target, string Expected)[] mistakes =
+        [
+            (system.ActorOf(Props.Create<Worker>().WithRouter(new ConsistentHashingPool(2)), "hashing"), "must be handled by hashMapping"),
+            (await sharding.StartAsync("no-shard", Props.Create<Worker>(), settings, new Extractor("1", "")), "no-shard: Akka dropped"),
+            (await sharding.StartAsync("no-entity", Props.Create<Worker>(), settings, new Extractor("", "1")), "no-entity[/1]*: "),
+            (system.ActorOf(BackoffSupervisor.Props(stopsAtOnce), "backoff"), "/user/backoff: Akka dropped .* of the type Order"),
+            (system.ActorOf(Props.Create<Resumer>(), "resumer"), "/user/resumer/child: The actor keeps failing.*IOException: offline"),
+            (system.ActorOf(Props.Create<Snapshotter>(), "snapshots"), "/user/snapshots: .*Failed to SaveSnapshot.*IOException: full"),
+            (system.ActorOf(Props.Create<Machine>(), "machine"), "/user/machine: .*unhandled event"),
+            (system.ActorOf(Props.Create<Swallower>(), "swallower"), "/user/swallower: .*TimeoutException: slow"),
+            (system.ActorOf(Props.Create<Scatterer>(), "scatterer"), "/user/cart-.*of the type Receipt were not delivered, to this and"),
+        ];
+        var restarts = RestartSource.OnFailuresWithBackoff(
+            () => Source.Failed<int>(new FormatException("bad row")), RestartSettings.Create(Second, Second, randomFactor: 0));
+        var stream = restarts.ViaMaterialized(KillSwitches.Single<int>(), Keep.Right).To(Sink.Ignore<int>()).Run(system);
+
+        using (Send(mistakes.Select(mistake => mistake.Target)))
+        {
+            await Task.Delay(30 * Second);
+            var list = string.Join('\n', await cluster.ProblemsAsync());
+            foreach (var expected in mistakes.Select(mistake => mistake.Expected).Append("FormatException: bad row"))
+                Assert.True(Regex.IsMatch(list, expected, RegexOptions.None, Timeout.InfiniteTimeSpan), $"{expected} is not in:\n{list}");
+            Assert.DoesNotContain(Secret, list, StringComparison.Ordinal);
+        }
+
+        stream.Shutdown();
+        await cluster.MustHaveNoProblemsAsync();
+    }
+
+    [SimulatedFact]
+    public async Task Replies_without_a_recipient_late_replies_and_routine_warnings_raise_nothing()
+    {
+        await using var cluster = await StartAsync();
+        var system = ((HostedNode)cluster.First).System;
+
+        using var traffic = Send([system.ActorOf(Props.Create<Worker>(), "worker"), system.ActorOf(Props.Create<Chatty>(), "chatty")]);
+        for (var second = 0; second < 40; second++)
+        {
+            await Task.Delay(Second);
+            Assert.Empty(await cluster.ProblemsAsync());
+        }
+    }
+
+    private static Timer Send(IEnumerable<IActorRef> targets) => new(
+        _ => targets.ToList().ForEach(target => target.Tell(new Order(Secret))), state: null, TimeSpan.Zero, Second / 10);
+
+    private static async Task<TestedCluster> StartAsync()
+    {
+        var hocon = $$"""
+            akka.scheduler.tick-duration = 50ms
+            akka.persistence.snapshot-store.plugin = full-store
+            full-store {
+              class = "{{typeof(FullStore).AssemblyQualifiedName}}"
+              circuit-breaker { max-failures = 1000000, call-timeout = 10s, reset-timeout = 10s }
+            }
+            """;
+        var cluster = await TestedCluster.StartAsync(1, (services, node) => services.AddAkka("shop", akka => akka
+            .AddHocon(hocon, HoconAddMode.Prepend)
+            .AddHocon(ClusterSharding.DefaultConfig(), HoconAddMode.Append)
+            .WithRemoting("127.0.0.1", node.Port)
+            .WithClustering(new ClusterOptions { SeedNodes = [TestedNode.AddressOf("shop", node.Cluster.First)] })));
+        await cluster.WaitUntilUpAsync();
+        return cluster;
+    }
+
+    public sealed record Order(string Card);
+
+    public sealed record Receipt;
+
+    public sealed class FullStore : SnapshotStore
+    {
+        protected override Task<SelectedSnapshot> LoadAsync(
+            string persistenceId, SnapshotSelectionCriteria criteria, CancellationToken cancellationToken) =>
+            Task.FromResult<SelectedSnapshot>(null!);
+
+        protected override Task SaveAsync(SnapshotMetadata metadata, object snapshot, CancellationToken cancellationToken) =>
+            Task.FromException(new IOException("full"));
+
+        protected override Task DeleteAsync(SnapshotMetadata metadata, CancellationToken cancellationToken) => Task.CompletedTask;
+
+        protected override Task DeleteAsync(
+            string persistenceId, SnapshotSelectionCriteria criteria, CancellationToken cancellationToken) => Task.CompletedTask;
+    }
+
+    private sealed class Extractor(string entity, string shard) : IMessageExtractor
+    {
+        public string EntityId(object message) => entity;
+
+        public object EntityMessage(object message) => message;
+
+        public string ShardId(object message) => shard;
+
+        public string ShardId(string entityId, object? messageHint = null) => shard;
+    }
+
+    private sealed class Worker : UntypedActor
+    {
+        protected override void OnReceive(object message) => Sender.Tell(new Receipt());
+    }
+
+    private sealed class Quitter : ReceiveActor
+    {
+        protected override void PreStart() => Context.Stop(Self);
+    }
+
+    private sealed class Failing : UntypedActor
+    {
+        protected override void OnReceive(object message) => throw new IOException("offline");
+    }
+
+    private sealed class Resumer : UntypedActor
+    {
+        private readonly IActorRef _child = Context.ActorOf(Props.Create<Failing>(), "child");
+
+        protected override void OnReceive(object message) => _child.Forward(message);
+
+        protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(_ => Directive.Resume);
+    }
+
+    private sealed class Snapshotter : ReceivePersistentActor
+    {
+        public Snapshotter() => Command<Order>(SaveSnapshot);
+
+        public override string PersistenceId => "snapshots";
+    }
+
+    private sealed class Machine : FSM<int, int>
+    {
+        public Machine()
+        {
+            StartWith(0, 0);
+            When(0, _ => null);
+            Initialize();
+        }
+    }
+
+    private sealed class Swallower : UntypedActor
+    {
+        protected override void OnReceive(object message) => Context.GetLogger().Info(new TimeoutException("slow"), "Skipped {0}", message);
+    }
+
+    private sealed class Scatterer : UntypedActor
+    {
+        private int _sent;
+
+        protected override void OnReceive(object message) => Context.ActorSelection($"/user/cart-{_sent++}").Tell(new Receipt());
+    }
+
+    private sealed class Chatty : UntypedActor
+    {
+        private IActorRef? _finished;
+
+        protected override void OnReceive(object message)
+        {
+            Context.GetLogger().Warning("A client sent an invalid {0}", message);
+            Task.FromResult(new Receipt()).PipeTo(Sender);
+            _finished?.Tell(new Receipt());
+            _finished = Context.ActorOf(Props.Create<Quitter>());
+        }
+    }
+}
