@@ -7,7 +7,7 @@
 # Exit code 0: passed. 1: failed. 2: bad options, or the clone lacks the release. 3: a verdict is unknown.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-release=7260e2fc
+release=62a6f627
 
 # Works in a clone, so that the examples of this checkout stay as they are.
 run_old_examples() {

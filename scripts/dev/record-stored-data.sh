@@ -49,9 +49,7 @@ record_settings() {
 }
 
 record_cluster() {
-  # As in a node.conf from the init of 7260e2fc. Later releases ignore it.
-  local settings=(--set actordist.requests.single-record=on)
-  start_nodes 3 "${settings[@]}" --set actordist.registers.collect-after=12s
+  start_nodes 3 --set actordist.registers.collect-after=12s
   write_values
   hold_locks
   use_acknowledged_keys
@@ -63,7 +61,7 @@ record_cluster() {
   home=$work/copy
   cp -R "$recording" "$home"
   list_claims
-  start_nodes 3 "${settings[@]}"
+  start_nodes 3
   find_interrupted_requests
   end_nodes KILL
   jq --null-input '$ARGS.named' "${facts[@]}" >"$recording/facts.json"

@@ -31,6 +31,13 @@ ask() {
 # send METHOD PATH [BODY [IDEMPOTENCY_KEY]]
 send() { ask "$1" "$2" "${3:-}" -H "Idempotency-Key:${4:+ $4}" >/dev/null; }
 
+# expect_rejection STATUS METHOD PATH BODY [IDEMPOTENCY_KEY]
+expect_rejection() {
+  local status
+  status=$(ask "$2" "$3" "$4" -H "Idempotency-Key:${5:+ $5}" --no-fail --output /dev/null --write-out '%{http_code}')
+  [[ $status == "$1" ]] || fail "$2 $3 got status $status instead of $1."
+}
+
 is_ready() { http=$(endpoint "$1" http) && send GET ready; }
 
 # start_nodes COUNT [OPTION...]

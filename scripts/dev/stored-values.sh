@@ -51,9 +51,17 @@ write_values() {
   pbm autoscale create -t acme -n mail --min 1 --max 50
   send POST v1.0/acme/groups/mail/scale '{"change":4}' scaled
   send POST v1.0/acme/groups/mail/policies \
-    '[{"name":"later","type":"schedule","change":1,"cooldown":0,"args":{"at":"2099-01-01T00:00:00Z"}}]'
+    '[{"name":"later","type":"schedule","change":1,"cooldown":0,"args":{"at":"2099-01-01T00:00:00Z"}}]' later
   pbm autoscale create -t other -n web --max 5
   send PUT v1.0/other/groups/web/config '{"metadata":{},"name":"www","cooldown":0,"minEntities":0,"maxEntities":5}'
+
+  # Rejections whose cause is then removed.
+  expect_rejection 404 DELETE 'v1.0/late/groups/kept?force=true' '' too-early
+  pbm autoscale create -t late -n kept --max 5
+  send PUT v1/registers/blocker here
+  expect_rejection 412 POST v1/transactions \
+    '{"name":"blocked","read":[{"key":"blocker","version":0}],"success":[{"put":"blocker","value":"late"}]}'
+  send DELETE v1/registers/blocker
 } >/dev/null
 
 # The lease is the longest possible. It runs on the nodes' monotonic clocks, so it does not expire in a recording.
@@ -130,11 +138,9 @@ interrupt_requests() {
 
 # Lists the claims on each stopped node's disk.
 list_claims() {
-  local node partial=()
-  # Earlier releases lack the flag.
-  [[ $("$program" backup --help) != *--allow-partial* ]] || partial=(--allow-partial)
+  local node
   for node in n1 n2 n3; do
-    "$program" backup --data "$home/$node" --file "$home/$node.backup" "${partial[@]}" >/dev/null 2>&1
+    "$program" backup --data "$home/$node" --file "$home/$node.backup" --allow-partial >/dev/null 2>&1
     gzip -dc "$home/$node.backup" | grep -aoE 'request-target/cut-[0-9]+' | sort -u
   done >"$home/claims"
 }

@@ -11,6 +11,7 @@ public sealed class EmbeddedStoredDataSpec
 {
     [Theory]
     [InlineData("7260e2fc")]
+    [InlineData("62a6f627")]
     public async Task An_embedded_node_keeps_its_values_keys_locks_and_lease(string release)
     {
         using var home = new TemporaryDirectory();

@@ -15,26 +15,26 @@ public sealed class UpgradeScriptSpec : IDisposable
     [Fact]
     public async Task A_finalized_cluster_loses_nothing_in_an_upgrade_and_its_rollback()
     {
-        // As in a node.conf from the release's init. The other test leaves the release's default, which is off.
-        var report = await UpgradeAsync("--set=actordist.requests.single-record=on");
+        var report = await UpgradeAsync();
 
         Assert.True((bool)report["startedFinalized"]!);
     }
 
     [Fact]
-    public async Task An_unfinalized_cluster_loses_nothing_in_an_upgrade_and_its_rollback()
+    public async Task A_cluster_that_was_never_finalized_loses_nothing_in_an_upgrade_and_its_rollback()
     {
-        // Later releases finalize a new cluster, so it must come from this one.
+        // Later releases finalize a new cluster, so the disks must come from this one.
         await Recordings.UnpackAsync("empty-by-fd468a0a.tgz", _home["disks"]);
 
         var report = await UpgradeAsync($"--data={_home["disks"]}");
 
-        Assert.False((bool)report["startedFinalized"]!);
+        // The last release added no cluster version, so it has finalized the disks by opening them.
+        Assert.True((bool)report["startedFinalized"]!);
     }
 
-    private async Task<JsonNode> UpgradeAsync(string option)
+    private async Task<JsonNode> UpgradeAsync(params string[] options)
     {
-        using var script = Script.Start("scripts/upgrade.sh", _home.Path, LastRelease.ToUpgradeFrom(), "--json", option);
+        using var script = Script.Start("scripts/upgrade.sh", _home.Path, [LastRelease.ToUpgradeFrom(), "--json", .. options]);
         var result = await script.EndAsync(TimeSpan.FromMinutes(15));
         Assert.True(result.ExitCode == 0, result.ToString());
 

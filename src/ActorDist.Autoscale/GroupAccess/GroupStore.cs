@@ -1,7 +1,7 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.GroupAccess.Naming;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 
 namespace ActorDist.Autoscale.GroupAccess;
 

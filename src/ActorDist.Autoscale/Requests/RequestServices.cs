@@ -6,7 +6,7 @@ using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Membership.Acceleration;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using Akka.Actor;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;

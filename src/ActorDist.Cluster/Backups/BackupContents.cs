@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Backups.Parts;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 using ActorDist.Core.StateMachines;

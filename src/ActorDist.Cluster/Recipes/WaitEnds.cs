@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 

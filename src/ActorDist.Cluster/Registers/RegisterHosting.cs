@@ -11,7 +11,6 @@ using ActorDist.Cluster.Registers.Fairness;
 using ActorDist.Cluster.Registers.HandingOver;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.OldCopies;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Reports;

@@ -3,7 +3,6 @@ using System.Text.Json;
 using ActorDist.Cluster.Backups.Snapshots;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Node.Http.Bodies;
 using Microsoft.Extensions.Primitives;

@@ -1,6 +1,6 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.GroupAccess;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Tests.Registers;
 using Akka.Actor;
 using Xunit;

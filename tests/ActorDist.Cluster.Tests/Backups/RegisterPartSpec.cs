@@ -1,6 +1,5 @@
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;

@@ -1,5 +1,4 @@
 using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Cluster.Transactions.Refs;

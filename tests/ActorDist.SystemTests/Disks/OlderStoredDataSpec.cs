@@ -15,6 +15,7 @@ public sealed class OlderStoredDataSpec : StoredDataTest
     [InlineData("fd468a0a")]
     [InlineData("346c75ae")]
     [InlineData("86934b94")]
+    [InlineData("7260e2fc")]
     public async Task The_data_of_an_older_release_opens_completely(string release)
     {
         await StartAsync(release);

@@ -14,6 +14,7 @@ public sealed class StoredBackupSpec : StoredDataTest
     [InlineData("346c75ae")]
     [InlineData("86934b94")]
     [InlineData("7260e2fc")]
+    [InlineData("62a6f627")]
     public async Task A_backup_restores_every_value(string release)
     {
         await RestoreAsync($"stored-by-{release}.backup");

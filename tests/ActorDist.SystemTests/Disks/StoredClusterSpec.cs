@@ -21,6 +21,7 @@ public sealed class StoredClusterSpec() : StoredDataTest(nodes: 3)
 
     [Theory]
     [InlineData("7260e2fc")]
+    [InlineData("62a6f627")]
     public async Task A_killed_cluster_keeps_its_values_locks_keys_and_interrupted_requests(string release)
     {
         var recording = await UnpackAsync(release);
@@ -40,6 +41,7 @@ public sealed class StoredClusterSpec() : StoredDataTest(nodes: 3)
 
     [Theory]
     [InlineData("7260e2fc")]
+    [InlineData("62a6f627")]
     public async Task Its_backup_restores_its_values_locks_and_keys(string release)
     {
         await UnpackAsync(release);

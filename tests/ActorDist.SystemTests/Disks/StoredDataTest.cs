@@ -54,6 +54,10 @@ public abstract class StoredDataTest(int nodes = 1) : ClusterTest(RealCluster.Of
             return;
 
         await AssertFormerNamesAndFrozenTextAsync();
+        if (release is "346c75ae" or "86934b94" or "7260e2fc")
+            return;
+
+        await AssertRejectionsAsync();
     }
 
     private async Task AssertStoresAsync()
@@ -127,6 +131,19 @@ public abstract class StoredDataTest(int nodes = 1) : ClusterTest(RealCluster.Of
 
         Assert.Equal(409, byFormerName.Status);
         Assert.Contains("\"after x\"", text.Body, StringComparison.Ordinal);
+    }
+
+    /// <summary>Both requests would succeed now, if their rejections were lost.</summary>
+    private async Task AssertRejectionsAsync()
+    {
+        const string transaction =
+            """{"name":"blocked","read":[{"key":"blocker","version":0}],"success":[{"put":"blocker","value":"late"}]}""";
+        using var http = new KeyedDoor(Home.Nodes);
+
+        Assert.Equal(404, (await http.SendAsync("DELETE", "v1.0/late/groups/kept?force=true", body: null, "too-early")).Status);
+        Assert.Equal(200, (await http.SendAsync("GET", "v1.0/late/groups/kept/state")).Status);
+        Assert.Equal(422, (await http.SendAsync("POST", "v1/transactions", transaction)).Status);
+        Assert.Equal(404, (await http.SendAsync("GET", "v1/registers/blocker")).Status);
     }
 
     private async Task AssertScaleKeysAndSchedulesAsync()

@@ -26,6 +26,7 @@ public sealed class StoredSettingsSpec : IDisposable
     [InlineData("346c75ae")]
     [InlineData("86934b94")]
     [InlineData("7260e2fc")]
+    [InlineData("62a6f627")]
     public async Task A_generated_settings_file_starts_a_node_with_its_certificate_and_token(string release)
     {
         // Today's init supplies the certificates and the token, which a recording would have to publish and which would expire.

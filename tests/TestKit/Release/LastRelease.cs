@@ -5,7 +5,7 @@ namespace ActorDist.Testing.Release;
 /// <summary>The only release that today's nodes must work beside.</summary>
 internal static class LastRelease
 {
-    public const string Commit = "7260e2fc";
+    public const string Commit = "62a6f627";
 
     private static readonly string Root = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../.."));
 

@@ -1,7 +1,7 @@
 using System.Text;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 
 namespace ActorDist.Autoscale.GroupAccess.Naming;
 

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Registers.Idempotency;
-using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Crdts.Palettes;

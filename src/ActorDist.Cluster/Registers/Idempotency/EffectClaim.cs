@@ -2,11 +2,11 @@ using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Idempotency;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>The result of claiming an idempotency key.</summary>
 /// <param name="Standing">Tells the caller how to proceed.</param>
-public sealed record EffectClaim(ClaimStanding Standing)
+internal sealed record EffectClaim(ClaimStanding Standing)
 {
     /// <summary>The stored reply of the original request.</summary>
     public ReadOnlyMemory<byte> Answer { get; init; }
@@ -24,7 +24,7 @@ public sealed record EffectClaim(ClaimStanding Standing)
 }
 
 /// <summary>The status of a claimed idempotency key.</summary>
-public enum ClaimStanding
+internal enum ClaimStanding
 {
     /// <summary>The caller owns the key. It must perform the operation and then record the result.</summary>
     Mine,

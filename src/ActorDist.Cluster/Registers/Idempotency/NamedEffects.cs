@@ -1,17 +1,16 @@
 using System.Text;
-using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Idempotency;
 
-namespace ActorDist.Cluster.Registers.Receipts;
+namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>
 /// Provides idempotency keys (<see cref="IdempotentOperations"/>) for operations outside the registers. The key is claimed by consensus
 /// before the operation starts, and the reply is stored afterwards. After a crash in between, the outcome stays unknown and the operation is not
 /// repeated, so it runs at most once.
 /// </summary>
-public sealed class NamedEffects
+internal sealed class NamedEffects
 {
     /// <summary>The maximum size of a stored reply, in bytes.</summary>
     public const int MaxAnswer = RegisterState.MaxReplyBytes - 1;

@@ -3,7 +3,7 @@ using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Crdts.Palettes;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using Akka.Configuration;
 using Akka.Hosting;
 

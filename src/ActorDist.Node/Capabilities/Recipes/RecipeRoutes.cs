@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Gathering;

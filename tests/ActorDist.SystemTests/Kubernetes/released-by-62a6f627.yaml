@@ -52,7 +52,10 @@ spec:
   replicas: 3
   # A pod is ready only together with a majority, so pods cannot start one after another.
   podManagementPolicy: Parallel
-  updateStrategy: {type: RollingUpdate}
+  # Without the partition, Kubernetes recreates a broken pod from the old template until the roll reaches it, which it never does.
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate: {partition: 0}
   selector:
     matchLabels: {app: actordist}
   template:
@@ -89,7 +92,7 @@ spec:
             - {name: ACTORDIST_CONFIG, value: /etc/actordist/node.conf}
             - {name: ACTORDIST__ACTORDIST__NODE__NAME, value: $(POD_NAME)}
             - {name: ACTORDIST__AKKA__REMOTE__DOT_NETTY__TCP__PUBLIC_HOSTNAME, value: $(POD_NAME).actordist.$(POD_NAMESPACE).svc}
-            # For `kubectl exec POD -- pbm`. Do not set ACTORDIST_TOKEN: the node would accept that token until it restarts.
+            # For `kubectl exec POD -- pbm`.
             - {name: ACTORDIST_TOKEN_FILE, value: /etc/actordist/tokens}
             - {name: ACTORDIST_AUTHORITY, value: /etc/actordist/authority.pem}
           ports:
