@@ -40,8 +40,8 @@ internal sealed class GeneratedKeys
     public static string Next(int? epoch) => string.Create(CultureInfo.InvariantCulture, $"actordist-auto.{epoch}.{Guid.NewGuid():N}");
 
     /// <summary>
-    /// A request that changes nothing, and whose reply has the epoch and the clock. Its status is 405. It is not a GET, because
-    /// nodes of 0.1.1652 send these headers only in reply to a write with a generated key.
+    /// A request that changes nothing, and whose reply has the epoch and the clock. Its status is 405. Users set up their proxies
+    /// to forward this method and path.
     /// </summary>
     public static Call QuestionBefore(Call write)
     {

@@ -35,13 +35,8 @@ public sealed class ReplicatedObjects
 
     /// <summary>Removes an element. A concurrent add wins.</summary>
     /// <inheritdoc cref="AddAsync"/>
-    public async Task RemoveAsync(string set, string element, Reach reach = Reach.Majority, CancellationToken cancellation = default)
-    {
-        // A node removes only the adds that it has seen. One of 0.1.1652 does not read by itself, and it may serve during an upgrade.
-        if (reach != Reach.Local)
-            await GetAsync(Set, set, reach, cancellation);
-        await ChangeAsync(Set, set, new JsonObject { ["act"] = "remove", ["element"] = element }, Repetition.Harmless, reach, cancellation);
-    }
+    public Task RemoveAsync(string set, string element, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
+        ChangeAsync(Set, set, new JsonObject { ["act"] = "remove", ["element"] = element }, Repetition.Harmless, reach, cancellation);
 
     /// <summary>Reads the sorted elements of a set. An absent set is empty.</summary>
     public async Task<IReadOnlyList<string>> ElementsAsync(

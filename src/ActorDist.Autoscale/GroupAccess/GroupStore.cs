@@ -15,7 +15,7 @@ internal sealed class GroupStore
     {
         (_time, _effects, Convergence) = (time, effects, convergence);
         Reads = new GroupReads(consensus);
-        var fixedNames = new FixedNames(consensus, Reads, time);
+        var fixedNames = new FixedNames(consensus, Reads);
         Writes = new GroupWrites(consensus, convergence, Reads, fixedNames, time);
         Creator = new GroupCreator(consensus, Reads, Writes, time);
         Webhooks = new GroupWebhooks(consensus, Reads, Writes);

@@ -61,7 +61,7 @@ internal sealed class GroupWrites(IConsensus consensus, IConvergence convergence
         if (command is GroupCommand.Configure { Configuration.Name: var name } && await names.PrepareAsync(group, name) is { } error)
             return new GroupAnswer(group, OutcomeKind.Failed, null, error);
 
-        // A node of 0.1.1652 may send the command without this field, and every node must then give the same result.
+        // A proposer stores the former name only if the command has this field.
         if (command is GroupCommand.Configure configure)
             command = configure with { Added = configure.Added.With(AddedField.KeepsFormerName) };
         var outcome = (await consensus.ExecuteAsync(

@@ -3,9 +3,8 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// Stores <see cref="GroupState.Totals"/> in <see cref="AddedField.RequestTotals"/>, together with the group's dirty version. A node of
-/// 0.1.1652 keeps the field as it is, but raises the dirty version with each request. That reveals outdated totals, so the field needs no
-/// cluster version.
+/// Stores <see cref="GroupState.Totals"/> in <see cref="AddedField.RequestTotals"/>, together with the group's dirty version. Nodes of
+/// 0.1.1652 kept the field as it was, but raised the dirty version with each request. That reveals the outdated totals in their data.
 /// </summary>
 internal static class RequestTotalsEncoding
 {

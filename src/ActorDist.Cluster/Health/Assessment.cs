@@ -144,10 +144,9 @@ internal sealed record Assessment(
 
     /// <summary>
     /// Findings that the replica count does not show. Repair and stream warnings are omitted, because every restart causes them briefly.
-    /// Only nodes of 0.1.1652 and earlier report "access".
     /// </summary>
     private IEnumerable<HealthFinding> OtherProblems() => Probe is null ? [] : Findings.Where(finding => finding.Status != HealthStatus.Ok
-        && (finding.Check is NodeChecks.Disk or "certificates" or "budgets" or "restore" or "access" or NodeChecks.ReplicaChange
+        && (finding.Check is NodeChecks.Disk or "certificates" or "budgets" or "restore" or NodeChecks.ReplicaChange
                 or PartitionHealth.Name or "cloud-calls"
             || (ProblemHealth.IsCheck(finding.Check) && IsWhole)
             || (finding.Check is "clocks" && Nodes.Any(node => node.Report is not null))));

@@ -92,8 +92,7 @@ internal sealed class QuorumSerializer : ProtobufSerializer
 
     private static Schema.ListObjects Encode(ListObjects list)
     {
-        // 0.1.1652 reads AcceptsLarge.
-        var schema = new Schema.ListObjects { After = list.After, AcceptsLarge = true, Only = list.Only };
+        var schema = new Schema.ListObjects { After = list.After, Only = list.Only };
         if (list.HintFor is { } target)
             (schema.High, schema.Low) = (target.High, target.Low);
         return schema;

@@ -17,7 +17,7 @@ internal sealed class SyncedSequenceFile : IDisposable
     /// <summary>The newest cluster version whose data this release reads.</summary>
     public const int NewestClusterVersion = 11;
 
-    /// <summary>The cluster version that every opened directory has at least. It is that of 0.1.1652.</summary>
+    /// <summary>The cluster version that every opened directory has at least. It is that of 0.1.1930.</summary>
     public const int OldestClusterVersion = 11;
 
     private const uint Magic = 0x4B4D5341;

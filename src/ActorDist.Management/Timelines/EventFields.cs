@@ -1,8 +1,7 @@
 namespace ActorDist.Management.Timelines;
 
 /// <summary>
-/// The facts of an event that programs read, so that its detail can be reworded. Each kind sets only its own. An event from a node of an
-/// earlier release has none.
+/// The facts of an event that programs read, so that its detail can be reworded. Each kind sets only its own.
 /// </summary>
 internal sealed record EventFields
 {

@@ -97,7 +97,7 @@ public sealed class GroupCapacitiesTests
     }
 
     [Fact]
-    public void The_records_are_summed_once_after_an_upgrade_and_once_more_after_a_rollback()
+    public void The_records_are_summed_once_if_old_data_has_no_totals_or_outdated_ones()
     {
         var released = new ModelNode(_cluster) { RecordsApart = true };
         for (var round = 1; round <= 2; round++)
@@ -160,19 +160,19 @@ public sealed class GroupCapacitiesTests
     }
 
     [Fact]
-    public void The_totals_are_exact_with_old_nodes_crashes_late_messages_and_restores()
+    public void The_totals_are_exact_with_old_data_crashes_late_messages_and_restores()
     {
         for (var seed = 0; seed < 60; seed++)
             RunSeed(seed);
     }
 
-    /// <summary>Old nodes propose during the first part of the run. Listings, which fill the gaps, race with the requests.</summary>
+    /// <summary>The first part of the run writes old data. Listings, which fill the gaps, race with the requests.</summary>
     private static void RunSeed(int seed)
     {
         var cluster = new ModelCluster(seed) { UncountedRate = seed % 2 == 0 ? 1 : 0.3 };
         var random = cluster.Random;
         var web = RequestModelTests.Create(cluster, "acme", "web");
-        ModelNode[] nodes = [.. Enumerable.Range(0, 4).Select(_ => Start())];
+        ModelNode[] nodes = [.. Enumerable.Range(0, 4).Select(_ => Start(recordsApart: random.Next(2) == 0))];
         HashSet<string> acknowledged = [];
         List<(int Least, long Listed, int Most)> listings = [];
         cluster.FaultRate = 0.03 * random.NextDouble();
@@ -200,7 +200,8 @@ public sealed class GroupCapacitiesTests
         restore!();
         AssertExact();
 
-        ModelNode Start() => new(cluster) { RecordsApart = random.Next(2) == 0, SkewMs = seed % 3 * random.Next(-1000, 1000) };
+        ModelNode Start(bool recordsApart = false) =>
+            new(cluster) { RecordsApart = recordsApart, SkewMs = seed % 3 * random.Next(-1000, 1000) };
 
         void Crash(int index)
         {

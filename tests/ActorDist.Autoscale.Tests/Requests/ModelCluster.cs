@@ -39,7 +39,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
     public long VersionFloor { get; set; }
 
-    /// <summary>The share of a group's writes that a node of 7260e2fc proposes. It keeps the stored totals without updating them.</summary>
+    /// <summary>The share of a group's writes that leave its stored totals outdated, as in the data of 7260e2fc.</summary>
     public double UncountedRate { get; set; }
 
     public int Operations { get; private set; }
@@ -182,9 +182,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
         public GroupCapacities Capacities => new(_groups.Reads, new TotalsBackfill(this, Store, _groups.Writes));
 
-        /// <summary>
-        /// Acts as 7260e2fc does by default: it records an applied request in <c>request/ID</c>, and leaves the claim as it is.
-        /// </summary>
+        /// <summary>Writes the data of 7260e2fc: an applied request is in <c>request/ID</c>, and its claim stays as it is.</summary>
         public bool RecordsApart { get; init; }
 
         /// <summary>Selects the commands that find no quorum.</summary>

@@ -14,7 +14,7 @@ public sealed class RequestModelTests
     private const int Duration = 3000;
 
     [Fact]
-    public void Should_execute_once_with_old_nodes_crashes_late_messages_and_restores() => Sweep(first: 0, count: 6);
+    public void Should_execute_once_with_old_data_crashes_late_messages_and_restores() => Sweep(first: 0, count: 6);
 
     [Fact]
     [FullTier]
@@ -88,13 +88,12 @@ public sealed class RequestModelTests
     }
 
     [Theory]
-    [InlineData(false, false)]
-    [InlineData(true, false)]
-    [InlineData(false, true)]
-    public void Should_finish_the_requests_of_crashed_owners_once(bool ownersRecordApart, bool survivorRecordsApart)
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Should_finish_the_requests_of_crashed_owners_once(bool ownersRecordApart)
     {
         var cluster = new ModelCluster(1);
-        var survivor = new ModelNode(cluster) { RecordsApart = survivorRecordsApart };
+        var survivor = new ModelNode(cluster);
         var effects = CrashOwnersAtEveryStep(cluster, ownersRecordApart);
         Assert.InRange(cluster.Applied.Count, List(cluster).Count + 1, effects.Count - 1);
         var recordedApart = cluster.Run(() => new RegisterEffectStore(survivor).ListAsync("", 100)).Effects;
@@ -171,7 +170,9 @@ public sealed class RequestModelTests
         var cluster = new ModelCluster(seed);
         var (random, admin) = (cluster.Random, new ModelNode(cluster));
         var (web, doomed) = (Create(cluster, "acme", "web"), Create(cluster, "acme", "doomed"));
-        ModelNode[] nodes = [.. Enumerable.Range(0, 7).Select(_ => Start())];
+
+        // By seed, none, some or all of the first nodes write old data.
+        ModelNode[] nodes = [.. Enumerable.Range(0, 7).Select(_ => Start(recordsApart: random.Next(2) < seed / 2 % 3))];
         List<(ScalingEffect Effect, Task<EffectWrite?> Write)> attempts = [];
         cluster.FaultRate = 0.01 + (0.08 * random.NextDouble());
         for (var i = 0; i < 150; i++)
@@ -202,10 +203,9 @@ public sealed class RequestModelTests
         ResendAll();
         return cluster.Statuses;
 
-        // By seed: no node, some nodes or all nodes record apart.
-        ModelNode Start() => new(cluster)
+        ModelNode Start(bool recordsApart = false) => new(cluster)
         {
-            RecordsApart = random.Next(2) < seed / 2 % 3,
+            RecordsApart = recordsApart,
             SkewMs = seed % 3 * random.Next(-1000, 1000),
         };
 

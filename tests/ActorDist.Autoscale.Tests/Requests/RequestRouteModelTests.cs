@@ -29,7 +29,7 @@ public sealed class RequestRouteModelTests
         var cluster = new ModelCluster(seed);
         var (random, admin) = (cluster.Random, new ModelNode(cluster));
         string[] groups = [.. Enumerable.Range(0, Groups).Select(i => RequestModelTests.Create(cluster, "acme", i == 0 ? "web" : $"spare-{i}"))];
-        ModelNode[] nodes = [.. Enumerable.Range(0, 5).Select(_ => Start())];
+        ModelNode[] nodes = [.. Enumerable.Range(0, 5).Select(_ => new ModelNode(cluster) { RecordsApart = random.Next(2) < seed % 3 })];
         Traffic[] ids = [.. Enumerable.Range(0, 100).Select(i => new Traffic($"r{i}", [], []))];
         cluster.FaultRate = 0.03 * random.NextDouble();
         foreach (var id in ids)
@@ -58,12 +58,10 @@ public sealed class RequestRouteModelTests
 
         return ids.Count(id => Check($"seed {seed}: {id.Id}", id, cluster));
 
-        ModelNode Start() => new(cluster) { RecordsApart = random.Next(2) < seed % 3 };
-
         void Crash(int index)
         {
             nodes[index].IsCrashed = true;
-            nodes[index] = Start();
+            nodes[index] = new ModelNode(cluster);
         }
 
         void Send(Traffic id, string? group)

@@ -51,8 +51,8 @@ public sealed class RequestScriptTests
     [InlineData(false)]
     public void An_id_applies_once_per_group_whichever_route_is_first(bool recordsApart)
     {
-        var (api, node) = (Create("api"), new ModelNode(_cluster) { RecordsApart = recordsApart });
-        Submit("request-first", node);
+        var api = Create("api");
+        Submit("request-first", new ModelNode(_cluster) { RecordsApart = recordsApart });
         InterruptAfterDecision("interrupted");
         ScaleByKey(_web, "key-first");
         ScaleByKey(api, "other-group-first");
@@ -61,7 +61,7 @@ public sealed class RequestScriptTests
             Assert.Equal(GroupOutcome.Done, ScaleByKey(_web, id));
         foreach (var id in (string[])["interrupted", "request-first", "key-first", "other-group-first"])
         {
-            Assert.Equal(EffectWriteStatus.Written, Submit(id, node));
+            Assert.Equal(EffectWriteStatus.Written, Submit(id));
             Assert.Equal(GroupOutcome.Done, ScaleByKey(api, id));
             Assert.Equal(GroupOutcome.KeyReused, ScaleByKey(_web, id, change: 2));
         }
@@ -83,6 +83,7 @@ public sealed class RequestScriptTests
         for (var i = 0; i < 30; i++)
             Submit($"r{i}", node);
 
+        node = new ModelNode(_cluster);
         Assert.Equal((GroupOutcome.NoChange, 0, true), Answer("down", -1));
         Assert.Equal((GroupOutcome.Done, 2, true), Answer("up", 2));
 
@@ -215,9 +216,9 @@ public sealed class RequestScriptTests
     {
         if (isKeyed)
             MarkAsKeys("up", "down", "limited");
-        Assert.Equal("0 -> 6 False", Report("up", 6, NewOwner()));
-        Assert.Equal("6 -> 4 False", Report("down", -2, NewOwner()));
-        Assert.Equal("4 -> 0 False", Report("limited", -9, NewOwner()));
+        Assert.Equal("0 -> 6 False", Report("up", 6, FirstOwner()));
+        Assert.Equal("6 -> 4 False", Report("down", -2, FirstOwner()));
+        Assert.Equal("4 -> 0 False", Report("limited", -9, FirstOwner()));
         Assert.Equal("6 -> 4 True", Report("down", -2, NewOwner()));
         Assert.Equal("4 -> 0 True", Report("limited", -9, NewOwner()));
         for (var i = 0; i < GroupLimits.MaxActivities; i++)
@@ -225,7 +226,9 @@ public sealed class RequestScriptTests
 
         Assert.Equal(" -> 0 True", Report("limited", -9, NewOwner()));
 
-        ModelNode NewOwner() => new(_cluster) { RecordsApart = recordsApart };
+        ModelNode FirstOwner() => new(_cluster) { RecordsApart = recordsApart };
+
+        ModelNode NewOwner() => new(_cluster);
     }
 
     [Fact]

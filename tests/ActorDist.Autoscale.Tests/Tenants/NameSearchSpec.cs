@@ -44,7 +44,7 @@ public sealed class NameSearchSpec
     {
         var time = TimeProvider.System;
         var reads = new GroupReads(consensus);
-        var fixedNames = new FixedNames(consensus, reads, time);
+        var fixedNames = new FixedNames(consensus, reads);
         var convergence = new ConvergenceClient(ActorRefs.Nobody, new(), time);
         var writes = new GroupWrites(consensus, convergence, reads, fixedNames, time);
         return (new GroupNames(new GroupFinder(reads, fixedNames, time), new GroupCreator(consensus, reads, writes, time), time), writes);

@@ -60,9 +60,9 @@ class Node {
 
   edit(edit) {
     const [author, first] = edit.id?.split(':') ?? [];
-    // Every third incarnation acts as an unfinalized 0.1.1652. A node asks its peers before it refuses an earlier incarnation's ID.
+    // A node asks its peers before it refuses an earlier incarnation's ID.
     const isForeign = edit.insert && !author.startsWith(`${this.#epoch}.`);
-    const refusal = isForeign && this.#epoch % 3 === 0 ? 409 : edit.insert && this.#fullAt === this.#revision && 413;
+    const refusal = edit.insert && this.#fullAt === this.#revision && 413;
     if (refusal && isForeign && this.#all.some(each => each.inserted === 'peer')) this.gossip();
     if (edit.delete || edit.insert && +first + edit.insert.length > this.#nextId(author)) {
       if (edit.revision !== this.#revision) return reply(409, { outcome: 'stale' });

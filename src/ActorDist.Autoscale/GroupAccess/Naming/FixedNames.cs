@@ -9,20 +9,14 @@ namespace ActorDist.Autoscale.GroupAccess.Naming;
 /// Remembers the names of groups that were never renamed, so that a search need not read those groups again. A rename first marks its
 /// group for good. A name without a mark is therefore current, even if the renaming node crashes or its command arrives late.
 /// </summary>
-internal sealed class FixedNames(IConsensus consensus, GroupReads reads, TimeProvider time)
+internal sealed class FixedNames(IConsensus consensus, GroupReads reads)
 {
     private const int MaxNames = 200_000;
 
     /// <summary>Up to this many groups are read in one round trip, so listing the marks first would save nothing.</summary>
     private const int FewGroups = 32;
 
-    /// <summary>A node of 0.1.1652 marks renames only once gossip has finalized it. Names from this period are read once more.</summary>
-    private static readonly TimeSpan AdoptionTime = TimeSpan.FromMinutes(5);
-
-    private readonly ConcurrentDictionary<string, (string Name, bool IsProvisional)> _names = new(StringComparer.Ordinal);
-    private readonly Lazy<long> _firstUse = new(time.GetTimestamp);
-
-    private bool IsAdopting => time.GetElapsedTime(_firstUse.Value) < AdoptionTime;
+    private readonly ConcurrentDictionary<string, string> _names = new(StringComparer.Ordinal);
 
     /// <summary>Reads a group from a quorum, and remembers its name.</summary>
     public async Task<GroupState?> ReadAsync(string group)
@@ -36,7 +30,7 @@ internal sealed class FixedNames(IConsensus consensus, GroupReads reads, TimePro
 
         if (!_names.ContainsKey(group) && _names.Count >= MaxNames)
             _names.Clear();
-        _names[group] = (state.Configuration.Name, IsAdopting);
+        _names[group] = state.Configuration.Name;
         return state;
     }
 
@@ -49,12 +43,11 @@ internal sealed class FixedNames(IConsensus consensus, GroupReads reads, TimePro
             return known;
 
         var marked = await reads.ListAllAsync(RenameMarkStateMachine.KindName);
-        var acceptsProvisional = IsAdopting;
         known.EnsureCapacity(groups.Count);
         foreach (var group in groups)
         {
-            if (_names.TryGetValue(group, out var entry) && (acceptsProvisional || !entry.IsProvisional))
-                known[group] = entry.Name;
+            if (_names.TryGetValue(group, out var name))
+                known[group] = name;
         }
 
         foreach (var group in marked)

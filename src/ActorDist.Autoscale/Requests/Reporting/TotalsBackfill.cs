@@ -82,11 +82,7 @@ internal sealed class TotalsBackfill(IConsensus consensus, IEffectStore requests
     private Task<ConsensusAnswer> StoreAsync(string group, TotalsGap gap, GapSum sum)
     {
         var fill = new GroupCommand.FillTotals(writes.Stamp(key: null, []), gap, sum);
-
-        // During an upgrade, the preferred proposer may not know this command.
-        return consensus.ExecuteAsync(
-            new RegisterKey(ScalingGroupStateMachine.KindName, group),
-            GroupCommandEncoding.Encode(fill),
-            new OperationOptions(ProposeHere: true));
+        var key = new RegisterKey(ScalingGroupStateMachine.KindName, group);
+        return consensus.ExecuteAsync(key, GroupCommandEncoding.Encode(fill), default);
     }
 }

@@ -6,8 +6,7 @@ using Akka.Cluster;
 namespace ActorDist.Cluster.Crdts.Watching;
 
 /// <summary>
-/// The ID of a watch's message: a hash of the value, then a hash of the node that showed it. The whole has 16 hexadecimal digits, because
-/// 0.1.1652 accepts nothing else.
+/// The ID of a watch's message: a hash of the value, then a hash of the node that showed it. The whole has 16 hexadecimal digits.
 /// </summary>
 /// <param name="Value">Lets a resumed watch skip the value that the client already has.</param>
 /// <param name="Node">Lets a resumed watch fetch the updates that only this node incarnation has.</param>

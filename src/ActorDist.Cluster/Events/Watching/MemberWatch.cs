@@ -78,7 +78,7 @@ internal sealed class MemberWatch : ReceiveActor
         }
         catch (AskTimeoutException)
         {
-            // The peer is silent, or runs a release that does not answer this question.
+            // The peer is silent.
             return 0;
         }
     }

@@ -18,7 +18,7 @@ internal sealed class NamedEffects
     private const byte Begun = 0;
     private const byte Ended = 1;
 
-    /// <summary>Followed by the reason. 0.1.1652 takes it for <see cref="Begun"/>, so it does not run the request either.</summary>
+    /// <summary>Followed by the reason.</summary>
     private const byte Rejected = 2;
 
     /// <summary>A character takes up to three bytes.</summary>

@@ -10,7 +10,7 @@ internal sealed record GossipReport(
     string Node, long Now, IReadOnlyList<GossipView> Views, double PhiThreshold, IReadOnlyList<HeartbeatReading> Heartbeats)
     : OverviewProtocol.IOverviewMessage
 {
-    /// <summary>The recent times at which it missed a member's heartbeats, oldest first. Nodes of 0.1.1652 report none.</summary>
+    /// <summary>The recent times at which it missed a member's heartbeats, oldest first.</summary>
     public IReadOnlyList<Silence> Silences { get; init; } = [];
 }
 

@@ -50,7 +50,7 @@ internal static class ServerRoutes
         }
         catch (OtterRefusalException e) when (e.Type is "GroupNotEmptyError")
         {
-            // Both rejections share one outcome, because 0.1.1652 cannot read a stored reply with a new one.
+            // Both rejections share one outcome, because 0.1.1930 cannot read a stored reply with a new one.
             throw new OtterRefusalException(
                 StatusCodes.Status403Forbidden,
                 "ServerProtectedError",

@@ -6,7 +6,7 @@ namespace ActorDist.Node.Http.Bodies;
 /// <summary>The JSON responses that the dashboard draws.</summary>
 internal static class WatchJson
 {
-    /// <summary>The report is null if the node is silent, is not a member, or runs a release without this report.</summary>
+    /// <summary>The report is null if the node is silent or is not a member.</summary>
     public sealed record GossipBody(GossipReport? Report);
 
     /// <summary>One node's own copy of a key.</summary>

@@ -7,7 +7,7 @@ const storageKey = 'actordist.token';
 const checkTimeout = 10_000;
 const wrongToken = 'The node rejected this token. Check it and try again.';
 
-/** Reads carry the token only after a node has demanded it, because 0.1.1652 rejects the header on cross-origin reads. */
+/** Reads carry the token only after a node has demanded it. That tells the page whether its streams need the token too. */
 export let readsNeedToken = false;
 
 /** True while the page unloads after a sign-out. Nothing may be stored any more. */
