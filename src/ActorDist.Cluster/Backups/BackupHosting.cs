@@ -46,14 +46,10 @@ internal static class BackupHosting
     public static AkkaConfigurationBuilder AddBackups(this AkkaConfigurationBuilder builder) => builder
         .WithCustomSerializer(
             "snapshots", [typeof(SnapshotRequest), typeof(KeyedWriteRequest), typeof(SnapshotReply)], system => new SnapshotSerializer(system))
-        .WithActors((system, registry, services) =>
+        .WithActors((system, _, services) =>
         {
-            // Start the actors only once. An application may call this method in addition to AddActorDist.
-            if (registry.TryGet<SnapshotActor>(out _))
-                return;
             var (engine, clients) = (services.GetService<ReplicaEngine>()!, services.GetService<ConsensusClient>()!);
-            registry.Register<SnapshotActor>(
-                system.ActorOf(SnapshotActor.Props(engine, services.GetService<NodeDisk>()!.Storage), SnapshotActor.Name));
+            system.ActorOf(SnapshotActor.Props(engine, services.GetService<NodeDisk>()!.Storage), SnapshotActor.Name);
             var writes = services.GetService<KeyedWrites>() ?? new KeyedWrites();
             system.ActorOf(KeyedWriteActor.Props(writes, services.GetService<NodeDirectory>()!), KeyedWriteActor.Name);
             var memory = services.GetService<RestoreMemory>() ?? new RestoreMemory();

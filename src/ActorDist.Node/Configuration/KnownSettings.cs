@@ -22,8 +22,8 @@ internal sealed class KnownSettings
         "akka.cluster.role", "actordist.quorum.buckets", "akka.remote.adapters", "akka.coordinated-shutdown.phases", "akka.cluster.distributed-data.durable",
     ];
 
-    /// <summary>Settings that a node's file may still have. They have no effect.</summary>
-    private static readonly string[] Retired = ["actordist.requests.single-record", "actordist.storage.journal"];
+    /// <summary>The init of 0.1.1652 and earlier wrote this setting into node.conf, and those files must open. It has no effect.</summary>
+    private const string Retired = "actordist.requests.single-record";
 
     private readonly Config _known;
 
@@ -47,7 +47,7 @@ internal sealed class KnownSettings
     /// <exception cref="SettingException">A setting is invalid.</exception>
     public void Check(Config layer, string source)
     {
-        foreach (var (path, value) in Leaves(layer).Where(leaf => !Retired.Contains(leaf.Path, StringComparer.Ordinal)))
+        foreach (var (path, value) in Leaves(layer).Where(leaf => leaf.Path is not Retired))
         {
             if (_known.HasPath(path))
             {

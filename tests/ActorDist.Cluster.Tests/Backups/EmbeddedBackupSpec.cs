@@ -20,9 +20,8 @@ public sealed class EmbeddedBackupSpec
         await using var lostApplications = new Applications();
         await using var newApplications = new Applications();
 
-        // Applications written for earlier versions call AddBackups themselves.
         var hosts = await Task.WhenAll(
-            lostApplications.StartAsync(0, replicas: 2, more: akka => akka.AddBackups()),
+            lostApplications.StartAsync(0, replicas: 2),
             lostApplications.StartAsync(1, replicas: 2),
             newApplications.StartAsync(0, replicas: 1, "actordist.registers.await-restore = on"));
         await Task.WhenAll(hosts.Select(host => host.WaitForActorDistAsync(Cancellation))).WaitAsync(Eventually.Patience, Cancellation);

@@ -34,7 +34,7 @@ internal sealed class Applications : IAsyncDisposable
     public string FolderOf(int number) => _data[$"n{number}"];
 
     /// <summary>Starts an application, with ActorDist unless <paramref name="replicas"/> is 0. The HOCON is added last.</summary>
-    public async Task<IHost> StartAsync(int number, int replicas, string hocon = "", Action<AkkaConfigurationBuilder>? more = null)
+    public async Task<IHost> StartAsync(int number, int replicas, string hocon = "")
     {
         var builder = Host.CreateEmptyApplicationBuilder(settings: null);
         builder.Services.AddSingleton(new ConcurrentQueue<string>());
@@ -46,7 +46,6 @@ internal sealed class Applications : IAsyncDisposable
                 .WithClustering(new ClusterOptions { SeedNodes = [$"akka.tcp://shop@127.0.0.1:{_ports[0]}"], Roles = ["web"] });
             if (replicas > 0)
                 akka.AddActorDist(services);
-            more?.Invoke(akka);
             akka.AddHocon($"{Fast}\n{TestProfile.NoResolver}\n{hocon}", HoconAddMode.Prepend);
         });
         var host = builder.Build();

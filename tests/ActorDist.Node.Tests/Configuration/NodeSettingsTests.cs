@@ -178,10 +178,9 @@ public sealed class NodeSettingsTests
     private static string Refusal(NodeOptions options) => Assert.Throws<SettingException>(() => Read(options)).Message;
 
     [Theory]
-    [InlineData("actordist.storage.journal=off")]
     [InlineData("actordist.requests.single-record=off")]
     [InlineData("actordist.requests.single-record=on")]
-    public void A_node_still_accepts_a_retired_setting(string setting) =>
+    public void A_node_accepts_the_setting_that_an_earlier_init_wrote(string setting) =>
         Assert.Equal(Valid.Name, Read(Valid with { Overrides = [setting] }).Name);
 
     private static NodeSettings Read(NodeOptions options) => NodeSettings.From(

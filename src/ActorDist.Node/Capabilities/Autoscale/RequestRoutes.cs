@@ -19,8 +19,6 @@ internal static class RequestRoutes
 
     private const int MaxBodySize = 4096;
     private const string Prefix = "/v1/requests/";
-
-    /// <summary>Not in the OpenAPI document, because a new parameter would shift the arguments of a generated client.</summary>
     private const string HedgeHeader = "Hedged-Attempt";
 
     /// <summary>Maps /v1/requests and /v1/groups.</summary>
@@ -28,7 +26,8 @@ internal static class RequestRoutes
     {
         routes.MapPut(Prefix + "{requestId}", RefusedRequestException.Answered<IScalingRequests>(routes.ServiceProvider, SubmitAsync))
             .WithMetadata(RepeatRule.Harmless, new RouteDescription(
-                "requests", "Executes a scaling request once. Repeating the ID returns the same result.")
+                "requests", "Executes a scaling request once. Repeating the ID returns the same result.",
+                RouteInput.Header(HedgeHeader, "true if another node has left this request unanswered. This node then runs it itself."))
             {
                 Body = typeof(NodeJson.SubmitBody),
                 Answer = typeof(NodeJson.RequestBody),

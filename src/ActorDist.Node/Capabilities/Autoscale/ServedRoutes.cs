@@ -15,9 +15,6 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
     /// <summary>The <c>HttpContext.Items</c> key for the group name that the path had before it was resolved to an ID.</summary>
     public const string GroupName = "groupName";
 
-    /// <summary>The category that log filters select.</summary>
-    private const string LogCategory = "ActorDist.Node.Http.Autoscale.ServedRoutes";
-
     public IEndpointConventionBuilder Map(string method, string path, Func<HttpContext, ScalingGroups, Task> serve) => routes.MapMethods(
         path,
         [method],
@@ -58,7 +55,7 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
         }
         catch (Exception e) when (!http.RequestAborted.IsCancellationRequested && !http.Response.HasStarted)
         {
-            var log = http.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategory);
+            var log = http.RequestServices.GetRequiredService<ILogger<ServedRoutes>>();
             log.LogError(e, "{Method} {Path} failed", http.Request.Method, http.Request.Path);
             await OtterError.WriteAsync(
                 http, StatusCodes.Status500InternalServerError, "InternalError", "Internal error. See the node's log for the cause.");
