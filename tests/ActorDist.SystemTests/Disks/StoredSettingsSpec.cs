@@ -36,9 +36,13 @@ public sealed class StoredSettingsSpec : IDisposable
         File.Delete(FileOf("bootstrap-permit"));
         await Recordings.UnpackAsync($"settings-by-{release}.tgz", FileOf(""));
 
-        // The first releases wrote no permit, so a new cluster from their files takes the default one.
-        if (!File.Exists(FileOf("bootstrap-permit")))
+        if (File.Exists(FileOf("bootstrap-permit")))
         {
+            await PostponeExpiryAsync(FileOf("bootstrap-permit"));
+        }
+        else
+        {
+            // The first releases wrote no permit, so a new cluster from their files takes the default one.
             Directory.CreateDirectory(FileOf("data"));
             await File.WriteAllTextAsync(FileOf("data/bootstrap-permit"), "", Cancellation);
         }
@@ -59,6 +63,17 @@ public sealed class StoredSettingsSpec : IDisposable
 
         node.Identity.Send(Signal.Kill);
         await node.EndAsync();
+    }
+
+    /// <summary>A permit expires a week after its recording. Changing only the year keeps the release's format.</summary>
+    private static async Task PostponeExpiryAsync(string permit)
+    {
+        const string prefix = "expires=";
+        var lines = await File.ReadAllLinesAsync(permit, Cancellation);
+        var postponed = lines.Select(line => line.StartsWith(prefix, StringComparison.Ordinal)
+            ? $"{prefix}2400{line[line.IndexOf('-', StringComparison.Ordinal)..]}"
+            : line);
+        await File.WriteAllLinesAsync(permit, postponed, Cancellation);
     }
 
     private static async Task<bool> IsReadyAsync(HttpClient http)
