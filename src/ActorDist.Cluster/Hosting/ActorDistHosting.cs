@@ -12,6 +12,7 @@ using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Lifecycle;
 using ActorDist.Core.Recipes;
+using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Management.Membership;
 using Akka.Actor;
@@ -138,11 +139,8 @@ public static class ActorDistHosting
     }
 
     private static NodeDescription Describe(ActorSystem system, NodeIdentity self) => new(
-        self.Name,
-        Akka.Cluster.Cluster.Get(system).SelfAddress.ToString(),
-        Http: "",
-        Http2: "",
-        Pbm: "",
-        self.DiskId.ToString(),
-        (ulong)self.Incarnation);
+        self.Name, Akka.Cluster.Cluster.Get(system).SelfAddress.ToString(), Http: "", Http2: "", Pbm: "", self.DiskId.ToString(), (ulong)self.Incarnation)
+    {
+        RegisterFormat = RegisterState.NewestFormat,
+    };
 }

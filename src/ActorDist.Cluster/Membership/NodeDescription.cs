@@ -20,6 +20,9 @@ internal sealed record NodeDescription(string Name, string Address, string Http,
     /// <summary>The Akka UID of this incarnation.</summary>
     public long Uid { get; init; }
 
+    /// <summary>The newest register format that the node reads. 0.1.1652 takes 0 for a confirmation of its own disk.</summary>
+    public int RegisterFormat { get; init; }
+
     /// <summary>The newest cluster version that the node supports.</summary>
     public int NewestWire { get; init; } = ClusterVersion.Newest;
 

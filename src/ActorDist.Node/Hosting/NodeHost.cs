@@ -6,6 +6,7 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tls;
+using ActorDist.Core.StateMachines;
 using ActorDist.Management;
 using ActorDist.Management.Commands;
 using ActorDist.Management.Membership;
@@ -121,6 +122,7 @@ internal static class NodeHost
             new NodeDescription(
                 settings.Name, address, Reachable(http), Reachable(http2), Reachable(pbm), identity.DiskId.ToString(), (ulong)identity.Incarnation)
             {
+                RegisterFormat = RegisterState.NewestFormat,
                 Stream = app.Services.ReplicaStreamEndPoint()?.ToString() ?? "",
                 TlsStreamPort = app.Services.ReplicaTlsStreamPort(),
                 Uid = evidence.Uid,

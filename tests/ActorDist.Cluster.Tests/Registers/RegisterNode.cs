@@ -129,6 +129,7 @@ internal sealed class RegisterNode : IAsyncDisposable
         NodeDirectory.Announce(node.System, new NodeDescription(
             name, node.Address.ToString(), "", "", "", directory.Identity.DiskId.ToString(), (ulong)directory.Identity.Incarnation)
         {
+            RegisterFormat = RegisterState.NewestFormat,
             Stream = node._host.Services.ReplicaStreamEndPoint()?.ToString() ?? "",
         });
         await Eventually.HoldsAsync(() => node.Knows(name), $"{name} is in its own directory");

@@ -21,6 +21,9 @@ internal static class ReturnWire
     {
         Disk = ReplicaWire.Encode(compare.From.Id),
         Name = compare.From.Name,
+        Incarnation = compare.Report.Mark.Incarnation,
+        Start = compare.Report.Mark.Start,
+        Synced = compare.Report.Mark.Synced,
         Report = EncodeReport(compare.Report),
         Others = { compare.Marks.Select(EncodeMark) },
     };
