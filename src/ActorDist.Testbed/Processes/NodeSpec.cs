@@ -45,6 +45,10 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? AppPort { get; init; }
 
+    /// <summary>The application's further ports by name, or null for an ActorDist node.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, int>? NamedPorts { get; init; }
+
     /// <summary>The base of the application's own routes, or null for an ActorDist node.</summary>
     [JsonIgnore]
     public Uri? AppHttp => AppPort is { } port ? new Uri($"http://{Host}:{port}/") : null;
@@ -67,7 +71,7 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
 
     /// <summary>All its listening ports.</summary>
     [JsonIgnore]
-    public IReadOnlyList<int> Ports => [Port, HttpPort, AppPort ?? Http2Port, PbmPort];
+    public IReadOnlyList<int> Ports => [Port, HttpPort, AppPort ?? Http2Port, PbmPort, .. NamedPorts?.Values ?? []];
 
     private string Scheme => Tls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
 
@@ -86,6 +90,15 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     public static NodeSpec WithFreePorts(int number) =>
         new($"n{number}", FreePorts.Next(), FreePorts.Next(), FreePorts.Next(), FreePorts.Next());
 
-    /// <summary>The same ports for an application. It gets the HTTP port that users know, and the agent gets the other one.</summary>
-    public NodeSpec ForApplication() => this with { AppPort = HttpPort, HttpPort = Http2Port, Http2Port = 0 };
+    /// <summary>
+    /// The same ports for an application. It gets the HTTP port that users know, and the agent gets the other one. pbm moves away from
+    /// 9110, which is also the default of Petabridge.Cmd.
+    /// </summary>
+    public NodeSpec ForApplication() => this with
+    {
+        AppPort = HttpPort,
+        HttpPort = Http2Port,
+        Http2Port = 0,
+        PbmPort = PbmPort == WithDefaultPorts(Number).PbmPort ? 9119 + Number : PbmPort,
+    };
 }

@@ -90,7 +90,7 @@ internal sealed class AppAgent
         TestedIdentity.Starting[agent.Peers.Self.Port] = agent.Identity;
         var extension = $"akka.extensions = [\"{typeof(AgentExtension).FullName}, {typeof(AgentExtension).Assembly.GetName().Name}\"]";
         Environment.SetEnvironmentVariable(AgentSettings.HoconVariable, $"{agent.HoconWith([])}\n{extension}");
-        HostInterceptor.Install(agent.Configure);
+        HostInterceptor.Install(agent.Configure, new KestrelEndpoints(agent.Peers.Self, settings.ChosenUrls));
         new AgentServer(new AgentRoutes(agent).ServeAsync).StartAsync(agent.Peers.Self.HttpPort).GetAwaiter().GetResult();
     }
 

@@ -6,14 +6,14 @@ using Microsoft.Extensions.Hosting;
 namespace ActorDist.Agent;
 
 /// <summary>
-/// Adds a last step to an application's <c>AddAkka</c> call. It uses the event through which ASP.NET Core's test host also changes the
-/// services of a program.
+/// Adds a last step to an application's settings and to its <c>AddAkka</c> call. It uses the event through which ASP.NET Core's test host
+/// also changes the services of a program.
 /// </summary>
-internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceProvider> configure)
+internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
 {
-    public static void Install(Action<AkkaConfigurationBuilder, IServiceProvider> configure) =>
-        DiagnosticListener.AllListeners.Subscribe(new HostInterceptor(configure));
+    public static void Install(Action<AkkaConfigurationBuilder, IServiceProvider> configure, KestrelEndpoints endpoints) =>
+        DiagnosticListener.AllListeners.Subscribe(new HostInterceptor(configure, endpoints));
 
     public void OnNext(DiagnosticListener value)
     {
@@ -24,7 +24,10 @@ internal sealed class HostInterceptor(Action<AkkaConfigurationBuilder, IServiceP
     public void OnNext(KeyValuePair<string, object?> value)
     {
         if (value is { Key: "HostBuilding", Value: IHostBuilder host })
+        {
+            host.ConfigureAppConfiguration((_, settings) => endpoints.Move(settings));
             host.ConfigureServices((_, services) => Intercept(services));
+        }
     }
 
     public void OnCompleted()

@@ -36,13 +36,50 @@ public sealed class AppProjectTests : IDisposable
         Assert.Equal(Noon.AddMinutes(4), OldCode.NodeChangedAt(program, _root));
     }
 
-    [Fact]
-    public void A_misspelled_field_of_the_projects_file_is_named()
+    [Theory]
+    [InlineData("""{ "traffic": { "route": "/orders" } }""", "at $.traffic.route. Give traffic once, as an object with the fields routes")]
+    [InlineData("""{ "traffic": { "routes": "/orders" } }""", "at $.traffic.routes. Give it once, as a list")]
+    [InlineData("""{ "env": { "A": "1" }, "env": { "B": "2" } }""", "at $.env. Give env once")]
+    [InlineData("""{ "env": { "A": "1", "A": "2" } }""", "each name appears once")]
+    [InlineData("""{ "env": { "Logging": { "Level": "Debug" } } }""", "at $.env.Logging. Give env once")]
+    [InlineData("{\n  \"arguments\": [] }", "in line 2, at $.arguments. It must be one JSON object with the fields args")]
+    public void A_mistake_in_the_projects_file_is_named(string text, string cause)
     {
-        Write("app/actordist.json", """{ "traffic": { "route": "/orders" } }""");
+        Write("app/actordist.json", text);
 
         var error = Assert.Throws<ClusterException>(() => AppFile.Beside(Path.Combine(_root, "app/App.csproj")));
-        Assert.Contains("$.traffic.route", error.Message, StringComparison.Ordinal);
+        Assert.Contains(cause, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_projects_file_may_have_a_schema_numbers_booleans_and_an_object_as_the_body()
+    {
+        Write("app/actordist.json", """
+            { "$schema": "x", "args": [1.50, true], "env": { "Port": 80 }, "traffic": { "body": { "id": "{id}", /* one */ "n": 1, } } }
+            """);
+
+        var file = AppFile.Beside(Path.Combine(_root, "app/App.csproj"));
+        Assert.Equal(["1.50", "true"], file.Args);
+        Assert.Equal(["Port=80"], file.Variables);
+        Assert.Equal("""{"id":"{id}","n":1}""", file.Traffic.Body);
+    }
+
+    [Fact]
+    public void Each_node_keeps_its_own_named_ports_and_an_added_node_gets_new_ones()
+    {
+        var app = new AppSpec([new AppBuild("Web.csproj", "Web.dll", ["{port:grpc}", "{{port:other}}"], [])], [], [], []);
+        NodeSpec[] nodes = [NodeSpec.WithDefaultPorts(1).ForApplication()];
+        var first = AppPorts.Assign(new ClusterSpec("demo", 1, FreePorts: false, [], nodes) { App = app });
+        var grown = first.With("n2");
+
+        Assert.Equal(first.Nodes[0].Ports, grown.Nodes[0].Ports);
+        Assert.Equal(14, grown.Nodes.SelectMany(node => node.Ports).Distinct().Count());
+        Assert.DoesNotContain(9110, grown.Nodes[0].Ports);
+        var launch = new AppLaunch(_root, grown, grown.Nodes[1], app.Builds[0], nodes);
+        var ports = grown.Nodes[1].NamedPorts!;
+        Assert.Equal([$"{ports["grpc"]}", "{port:other}"], launch.Arguments);
+        Assert.Contains($"akka.management.http.port = {ports["management"]}\n", launch.Hocon, StringComparison.Ordinal);
+        Assert.EndsWith($"petabridge.cmd.port = {ports["petabridge"]}", launch.Hocon, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -18,6 +18,7 @@ public sealed class AppTrafficTests
     [InlineData("/orders/{key}", "GET /orders/3", null)]
     [InlineData("put /orders/{id}?size={n}", "PUT /orders/run-23?size=23", "default 23")]
     [InlineData("""POST /orders {"id": "{id}", "lines": {"a": 1}}""", "POST /orders", """{"id": "run-23", "lines": {"a": 1}}""")]
+    [InlineData("""POST /query {"query":"{{carts}}"}""", "POST /query", """{"query":"{carts}"}""")]
     public void A_route_has_a_method_a_path_and_a_body_with_placeholders(string text, string call, string? body)
     {
         var route = AppRoute.Parse(text, "default {n}").Fill(AppRoute.ValuesOf("run", 23));

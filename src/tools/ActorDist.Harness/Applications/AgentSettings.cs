@@ -7,6 +7,9 @@ namespace ActorDist.Harness.Applications;
 /// <param name="Hocon">The user's roles and settings.</param>
 internal sealed record AgentSettings(string Home, string Node, IReadOnlyList<string> Seeds, string Hocon)
 {
+    /// <summary>The URLs among the user's arguments and variables. The agent leaves a Kestrel endpoint with one of these alone.</summary>
+    public IReadOnlyList<string> ChosenUrls { get; init; } = [];
+
     /// <summary>The environment variable that holds these settings as JSON.</summary>
     public const string Variable = "ACTORDIST_AGENT";
 

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Diagnostics;
 using System.Text.Json;
 using ActorDist.Harness.Processes;
@@ -42,12 +43,14 @@ internal sealed class AppLaunch
             ["data"] = _folders.Data.Replace('\\', '/'),
             ["shared"] = Path.Combine(home, AppSpec.SharedFolder).Replace('\\', '/'),
         };
+        foreach (var (name, port) in node.NamedPorts ?? FrozenDictionary<string, int>.Empty)
+            _values[Placeholders.PortPrefix + name] = $"{port}";
 
         // As with dotnet run, the profile's arguments apply only if there are no others.
         string[] own = [.. build.RunArguments, .. build.Arguments.Concat(_app.Arguments).Select(Fill)];
         Arguments = own.Length > 0 ? own : build.Profile?.Arguments ?? [];
         Variables = [.. build.Variables.Concat(_app.Variables).Select(Fill)];
-        Hocon = string.Join('\n', RoleSettings().Concat(cluster.Settings.Select(Fill)));
+        Hocon = string.Join('\n', AppPorts.SettingsOf(node).Concat(RoleSettings()).Concat(cluster.Settings.Select(Fill)));
     }
 
     /// <summary>The <c>dotnet</c> command of the runtime in use.</summary>
@@ -92,7 +95,10 @@ internal sealed class AppLaunch
         environment["URLS"] = $"{_node.AppHttp}";
         foreach (var parts in Variables.Select(variable => variable.Split('=', 2)))
             environment[parts[0]] = parts[1];
-        var settings = new AgentSettings(_home, _node.Name, [.. _seeds.Select(seed => seed.Address)], Hocon);
+        var settings = new AgentSettings(_home, _node.Name, [.. _seeds.Select(seed => seed.Address)], Hocon)
+        {
+            ChosenUrls = [.. Variables.Concat(Arguments).Select(text => text.Split('=', 2)[^1]).Where(IsHttpUrl)],
+        };
         environment[AgentSettings.Variable] = JsonSerializer.Serialize(settings);
         return AppEnvironment.Complete(environment);
     }
@@ -105,6 +111,8 @@ internal sealed class AppLaunch
         var roles = own.SelectMany(parts => parts[1].Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
         return own.Count == 0 ? [] : [$"akka.cluster.roles = [{string.Join(", ", roles.Select(role => $"\"{role}\""))}]"];
     }
+
+    private static bool IsHttpUrl(string text) => text.StartsWith("http", StringComparison.OrdinalIgnoreCase);
 
     private string Fill(string text) => Placeholders.Fill(text, _values);
 }

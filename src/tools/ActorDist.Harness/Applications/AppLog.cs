@@ -25,6 +25,8 @@ internal static partial class AppLog
             shown.Add(AgentSettings.SetupAdvice);
         if (lines.Exists(line => line.Contains("Cannot read keys", StringComparison.Ordinal)))
             shown.Add("A node has no keyboard. Wait with Console.ReadLine() or ActorSystem.WhenTerminated instead of Console.ReadKey().");
+        if (lines.Exists(line => line.Contains("address already in use", StringComparison.OrdinalIgnoreCase)))
+            shown.Add("The nodes share this machine. To give each its own port, pass for example: --env Metrics__Port={port:metrics}");
         return shown;
     }
 

@@ -3,19 +3,36 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Harness.Applications;
 
-/// <summary>Replaces words in braces, such as <c>{port}</c>. JSON and HOCON's <c>${name}</c> are left alone.</summary>
+/// <summary>
+/// Replaces words in braces, such as <c>{port}</c>. Doubled braces give the word in single ones. JSON and HOCON's <c>${name}</c> are left
+/// alone.
+/// </summary>
 internal static partial class Placeholders
 {
+    /// <summary>Begins a placeholder for a port that the user has named.</summary>
+    public const string PortPrefix = "port:";
+
     /// <exception cref="ClusterException">The text has a placeholder without a value.</exception>
     public static string Fill(string text, IReadOnlyDictionary<string, string> values) => Placeholder().Replace(text, match =>
     {
+        if (match.Groups["escape"].Success)
+            return match.Value[1..^1];
         if (values.TryGetValue(match.Groups["name"].Value, out var value))
             return value;
 
         var known = string.Join(", ", values.Keys.Select(name => $"{{{name}}}"));
-        throw new ClusterException($"'{text}' has the unknown placeholder {match.Value}. Use one of: {known}.");
+        throw new ClusterException(
+            $"'{text}' has the unknown placeholder {match.Value}. Use one of: {known}. For the text itself, write {{{match.Value}}}.");
     });
 
-    [GeneratedRegex(@"(?<!\$)\{(?<name>[A-Za-z]+)\}", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    /// <summary>The names in a text's <c>{port:NAME}</c> placeholders.</summary>
+    public static IEnumerable<string> PortsIn(string text) => Placeholder().Matches(text)
+        .Where(match => match.Groups["port"].Success && !match.Groups["escape"].Success)
+        .Select(match => match.Groups["port"].Value);
+
+    [GeneratedRegex(
+        @"(?<!\$)\{(?<escape>\{)?(?<name>port:(?<port>[A-Za-z][\w-]*)|[A-Za-z]+)\}(?(escape)\})",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Placeholder();
 }

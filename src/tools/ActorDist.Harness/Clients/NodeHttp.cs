@@ -14,7 +14,7 @@ internal static class NodeHttp
 {
     public const string KeyHeader = "Idempotency-Key";
 
-    /// <summary>The key that declines the protection from a resend. Nodes of 0.1.1652 take it for a real key.</summary>
+    /// <summary>The key that declines the protection from a resend.</summary>
     public const string NoKey = "none";
 
     /// <summary>The shared connection pool.</summary>

@@ -14,9 +14,6 @@ internal sealed class RecipeHttpClient(Uri node, TimeSpan? patience = null, Sing
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(100);
 
-    /// <summary>False for a node that may run 0.1.1652. See <see cref="NodeHttp.NoKey"/>.</summary>
-    public bool DeclinesKeys { get; init; } = true;
-
     /// <summary>Opens a session.</summary>
     /// <exception cref="HttpRequestException">It was not opened.</exception>
     public async Task<string> OpenAsync(TimeSpan lease, CancellationToken cancellation) =>
@@ -74,8 +71,7 @@ internal sealed class RecipeHttpClient(Uri node, TimeSpan? patience = null, Sing
     private async Task<Reply> SendAsync(HttpMethod method, string route, HttpContent? body, CancellationToken cancellation)
     {
         using var request = new HttpRequestMessage(method, new Uri(node, $"v1/recipes/{route}")) { Content = body };
-        if (DeclinesKeys)
-            NodeHttp.DeclineKey(request);
+        NodeHttp.DeclineKey(request);
         return await (http ?? NodeHttp.Shared).SendAsync(LabCredentials.Authorize(RequestTrail.Note(request)), patience ?? Longest, cancellation);
     }
 }

@@ -52,7 +52,7 @@ internal sealed record ClusterSpec(
         var added = Place(NodeSpec.NumberOf(name), FreePorts) with { Tls = Nodes.Any(node => node.Tls) };
         if (App is not null)
             added = added.ForApplication();
-        return this with { Nodes = [.. Nodes.Append(added).OrderBy(node => node.Number)] };
+        return AppPorts.Assign(this with { Nodes = [.. Nodes.Append(added).OrderBy(node => node.Number)] });
     }
 
     /// <summary>The same cluster secured as in production: mutual TLS between nodes, and HTTPS with a token for clients.</summary>

@@ -63,6 +63,7 @@ internal static class AppBuilds
         var snapshots = new BuildSnapshots(home);
         if (spec.App is { } app)
         {
+            spec = AppPorts.Assign(spec);
             RequireValidLaunch(home, spec);
             var taken = app.Builds.DistinctBy(build => build.Project, StringComparer.Ordinal)
                 .ToDictionary(build => build.Project, snapshots.Take, StringComparer.Ordinal);

@@ -13,9 +13,15 @@ internal sealed record AppFile
     {
         ReadCommentHandling = JsonCommentHandling.Skip,
         AllowTrailingCommas = true,
+        AllowDuplicateProperties = false,
+        Converters = { new JsonAsText(allowsStructures: false) },
         RespectNullableAnnotations = true,
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     };
+
+    /// <summary>Editors read it.</summary>
+    [JsonPropertyName("$schema")]
+    public string? Schema { get; init; }
 
     public IReadOnlyList<string> Args { get; init; } = [];
 
@@ -43,7 +49,18 @@ internal sealed record AppFile
         }
         catch (JsonException e)
         {
-            throw new ClusterException($"{path} is invalid at {e.Path}: {e.Message} Its fields are args, env and traffic.", e);
+            throw new ClusterException($"{path} is invalid in line {e.LineNumber + 1}, at {e.Path}. {Expectation(e.Path ?? "")}", e);
         }
     }
+
+    private static string Expectation(string path) => path.ToLowerInvariant().Split('.', '[') switch
+    {
+        [_, "args", ..] => "Give args once, as a list of strings or numbers.",
+        [_, "env", ..] => "Give env once, as an object in which each name appears once, with a string, number or boolean.",
+        [_, "traffic", "routes" or "headers", ..] => "Give it once, as a list of strings.",
+        [_, "traffic", "retry"] => "Give it once, as true or false.",
+        [_, "traffic", "expect" or "watch"] => "Give it once, as a string.",
+        [_, "traffic", ..] => "Give traffic once, as an object with the fields routes, body, headers, retry, expect and watch.",
+        _ => "It must be one JSON object with the fields args, env and traffic.",
+    };
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorDist.Lab.Applications;
 
 /// <summary>The requests to send to an application, from <c>actordist.json</c> or the options of <c>cluster traffic</c>.</summary>
@@ -7,6 +9,7 @@ internal sealed record TrafficPlan
     public IReadOnlyList<string> Routes { get; init; } = [];
 
     /// <summary>The body of the routes that have none, except GET and HEAD.</summary>
+    [JsonConverter(typeof(JsonAsText.WithStructures))]
     public string? Body { get; init; }
 
     /// <summary>Each <c>Name: value</c>.</summary>

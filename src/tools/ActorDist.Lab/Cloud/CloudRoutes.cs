@@ -210,7 +210,7 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, Fault
             return;
         }
 
-        // Nodes of 0.1.1652 name no cluster, and share a cluster with newer ones during an upgrade.
+        // A caller that names no cluster, such as a person with curl, is not checked.
         var cluster = Cluster(context);
         var reply = await writer.ExecuteAsync(ledger => operation is "list" || cluster.Length == 0
             ? work(ledger, trouble)

@@ -18,7 +18,8 @@ internal sealed class AppOptions
         "--arg",
         "An argument of the application. May be repeated. Here, in --env and in --set, each node gets its own {name} (n2), "
             + "{number} (2), {port} (Akka), {http}, {seeds} (host:port,...) and {data} (its working directory). "
-            + "{ports} lists all Akka ports, and {shared} is a folder for all nodes.",
+            + "{port:NAME} is a further free port, {ports} lists all Akka ports, and {shared} is a folder for all nodes. "
+            + "{{word}} gives the text {word}.",
         "WORD");
 
     private readonly Option<string[]> _variables = Repeatable(

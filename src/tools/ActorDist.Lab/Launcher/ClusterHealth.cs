@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
+using ActorDist.Management.Commands;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Launcher;
@@ -91,7 +92,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
 
     private IEnumerable<string> Lines()
     {
-        foreach (var side in Views.GroupBy(view => string.Join($"{Environment.NewLine}  ", [view.Message, .. view.Causes, .. view.Notes]), StringComparer.Ordinal))
+        foreach (var side in Views.GroupBy(view => string.Join($"{Environment.NewLine}  ", [view.Message, .. view.Causes.Select(TerminalText.Escape), .. view.Notes]), StringComparer.Ordinal))
             yield return $"Seen from {Names.Of(side.Select(view => view.Node))}: {side.Key}";
         foreach (var line in Processes)
             yield return line;
@@ -131,7 +132,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         var lastLines = process.LogTail(200).Where(line => !line.StartsWith(' ') && !line.StartsWith("---", StringComparison.Ordinal));
         var parts = lastLines.TakeLast(3).Select(line => line.Split(prefixes, 2, StringSplitOptions.None));
         if (parts.LastOrDefault(each => each.Length == 2) is [_, var reason])
-            return $"ended: {reason.TrimEnd('.')}.";
+            return $"ended: {TerminalText.Escape(reason).TrimEnd('.')}.";
         return "ended without logging a shutdown, as after a kill or a crash.";
     }
 }

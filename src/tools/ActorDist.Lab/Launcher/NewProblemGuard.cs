@@ -1,5 +1,6 @@
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
+using ActorDist.Management.Commands;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Launcher;
@@ -41,7 +42,7 @@ internal sealed class NewProblemGuard
         if (found.Count == 0)
             return;
 
-        var lines = found.Select(problem => $"{problem.Node}: {problem.Message} {problem.Remedy}");
+        var lines = found.Select(problem => TerminalText.Escape($"{problem.Node}: {problem.Message} {problem.Remedy}"));
         throw new ClusterException(string.Join($"{Environment.NewLine}  ", lines.Prepend("The new build raised problems:")));
 
         async Task<bool> FindAsync(CancellationToken token)

@@ -110,7 +110,7 @@ internal sealed class UpCommand
             return spec;
 
         var built = spec with { App = app with { Builds = await AppBuilds.CompileAsync(app, cancellation), Previous = null } };
-        AppBuilds.RequireValidLaunch(home, built);
+        AppBuilds.RequireValidLaunch(home, AppPorts.Assign(built));
         return built;
     }
 
@@ -189,7 +189,7 @@ internal sealed class UpCommand
     private static async Task IntroduceAsync(ClusterHome home, CancellationToken cancellation)
     {
         foreach (var node in home.Nodes)
-            Console.WriteLine($"  {node.Name}  {HttpOf(node.Spec)}  pbm {node.Spec.Host}:{node.Spec.PbmPort}");
+            Console.WriteLine($"  {node.Name}  {HttpOf(node.Spec)}  pbm {node.Spec.Host}:{node.Spec.PbmPort}{NamedPortsOf(node.Spec)}");
         if (home.Spec.App is null)
             Console.WriteLine($"  cloud  {CloudChoice.Describe(home.Spec)}");
         if (home.Cloud?.Spec.Servers is { } real)
@@ -214,6 +214,10 @@ internal sealed class UpCommand
         if (home.Spec.App is not null)
             Console.WriteLine(Installation.Current.Hint("Send requests: cluster.sh traffic   After an edit: cluster.sh restart"));
     }
+
+    /// <summary>Only those on which the application listens.</summary>
+    private static string NamedPortsOf(NodeSpec node) =>
+        string.Concat(node.NamedPorts?.Where(port => !FreePorts.IsFree(port.Value)).Select(port => $"  {port.Key} {port.Value}") ?? []);
 
     private static string HttpOf(NodeSpec node) =>
         node.AppPort is { } port && FreePorts.IsFree(port) ? $"no HTTP on port {port}" : $"{node.AppHttp ?? node.Http}";

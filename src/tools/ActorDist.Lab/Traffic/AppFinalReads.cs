@@ -28,7 +28,10 @@ internal sealed class AppFinalReads(AppCaller caller, AppRoute read, string expe
     {
         if (routes[^1].Method != HttpMethod.Get)
             return "no write was read again. End the routes with a GET that shows the write.";
-        if (!routes[^1].Path.Contains("{id}", StringComparison.Ordinal) && !routes[^1].Path.Contains("{n}", StringComparison.Ordinal))
+
+        // These two requests have the same {key}.
+        var first = routes[^1].Fill(AppRoute.ValuesOf("run", 1));
+        if (first == routes[^1].Fill(AppRoute.ValuesOf("run", 1 + AppRoute.Keys)))
             return "later requests may overwrite a write, so none was read again. Put {id} into the paths.";
         return null;
     }

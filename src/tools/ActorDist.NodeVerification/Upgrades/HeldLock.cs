@@ -15,7 +15,7 @@ internal sealed class HeldLock(string session, long token)
     /// <exception cref="ClusterException">The lock was not granted.</exception>
     public static async Task<HeldLock> AcquireAsync(NodeProcess node, CancellationToken cancellation)
     {
-        var recipes = new RecipeHttpClient(node.Spec.Http) { DeclinesKeys = false };
+        var recipes = new RecipeHttpClient(node.Spec.Http);
         var session = await recipes.OpenAsync(Lease, cancellation);
         var grant = await recipes.DoAsync(Key, "acquire", new { Session = session, WaitMs }, cancellation);
         return grant.IsOk ? new HeldLock(session, grant.Token) : throw new ClusterException($"Acquiring {Key} failed: {grant}");
@@ -24,7 +24,7 @@ internal sealed class HeldLock(string session, long token)
     /// <summary>Passes the lock to another session. Returns the broken rule, or null.</summary>
     public async Task<string?> HandOverAsync(NodeProcess node, CancellationToken cancellation)
     {
-        var recipes = new RecipeHttpClient(node.Spec.Http) { DeclinesKeys = false };
+        var recipes = new RecipeHttpClient(node.Spec.Http);
         var rival = await recipes.OpenAsync(Lease, cancellation);
         var early = await recipes.DoAsync(Key, "acquire", new { Session = rival, WaitMs = ShortWaitMs }, cancellation);
         if (early.IsOk)

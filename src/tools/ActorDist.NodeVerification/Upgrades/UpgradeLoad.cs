@@ -180,7 +180,7 @@ internal sealed class UpgradeLoad(Stopwatch clock, ClusterClient client)
     private static async Task<string?> TryAsync(NodeProcess node, string store, int number)
     {
         var (method, route, body) = Stores[store](number);
-        // Only the increments need an idempotency key. The others must not decline one, which 0.1.1652 would take for a key.
+        // Only the increments need an idempotency key.
         using var request = new HttpRequestMessage(method, new Uri(node.Spec.Http, route)) { Content = body };
         if (store is "register" or "transaction")
             request.Headers.Add(NodeHttp.KeyHeader, $"{number}");
