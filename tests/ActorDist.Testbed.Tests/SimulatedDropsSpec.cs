@@ -186,7 +186,7 @@ public sealed class SimulatedDropsSpec
         protected override void OnReceive(object message)
         {
             Context.GetLogger().Warning("A client sent an invalid {0}", message);
-            Task.FromResult(new Receipt()).PipeTo(Sender);
+            _ = Task.FromResult(new Receipt()).PipeTo(Sender);
             _finished?.Tell(new Receipt());
             _finished = Context.ActorOf(Props.Create<Quitter>());
         }

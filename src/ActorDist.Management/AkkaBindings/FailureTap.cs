@@ -83,6 +83,10 @@ internal sealed class FailureTap(ExtendedActorSystem system, IFailureSink sink) 
         if (ActorCell.GetCurrentSelfOrNoSender() is not ActorRefWithCell { Underlying: { } cell } dropper)
             return;
 
+        // The application's own code runs in a stream's actor, and may reply to a message that had no sender.
+        if (cell.Props.Type.Namespace?.StartsWith("Akka.Streams", StringComparison.Ordinal) is true)
+            return;
+
         var path = dropper.Path.ToStringWithoutAddress();
         var type = WrappedMessage.Unwrap(message).GetType();
         if (LoggedFailure.IsAkkas(cell.Props.Type) && !LoggedFailure.IsAkkas(type) && !StartsWithAny(path, RemotingPaths))

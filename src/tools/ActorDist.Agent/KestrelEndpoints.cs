@@ -7,7 +7,7 @@ namespace ActorDist.Agent;
 /// <param name="chosenUrls">The URLs that the user has set for this node.</param>
 internal sealed class KestrelEndpoints(ClusterFile.Node node, IReadOnlyList<string> chosenUrls)
 {
-    /// <summary>The first plain HTTP endpoint gets the node's HTTP port, and the system chooses the ports of the others.</summary>
+    /// <summary>The first plain HTTP endpoint, or else a new one, gets the node's HTTP port. The system chooses the others.</summary>
     public void Move(IConfigurationBuilder settings)
     {
         var endpoints = settings.Build().GetSection("Kestrel:Endpoints").GetChildren()
@@ -19,6 +19,8 @@ internal sealed class KestrelEndpoints(ClusterFile.Node node, IReadOnlyList<stri
             endpoint => $"{endpoint.Path}:Url",
             string? (endpoint) => $"{endpoint["Url"]!.Split(':')[0]}://{node.Host}:{(endpoint == main ? node.AppPort : 0)}",
             StringComparer.Ordinal);
+        if (endpoints.Count > 0 && !isPortTaken && main is null)
+            urls["Kestrel:Endpoints:ActorDist:Url"] = $"http://{node.Host}:{node.AppPort}";
         if (urls.Count > 0)
             settings.AddInMemoryCollection(urls);
     }

@@ -1,5 +1,4 @@
 using ActorDist.ExerciseHost;
-using ActorDist.Simulation;
 using ActorDist.Simulation.Runtime;
 using ActorDist.SimulationHost;
 

@@ -36,6 +36,8 @@ public sealed class AppEnvironmentTests : IDisposable
     [InlineData(true, null, null, "Local", "Local")]
     [InlineData(true, null, "ASPNETCORE_ENVIRONMENT=Test", "Test", "Test")]
     [InlineData(true, "staging", null, "Staging", "Staging")]
+    [InlineData(true, null, "DOTNET_ENVIRONMENT=Test", "Test", "Test")]
+    [InlineData(true, "staging", "ASPNETCORE_ENVIRONMENT=Test", "Test", "Test")]
     public void No_host_runs_as_Production_unless_that_is_named(
         bool hasProfiles, string? profile, string? variable, string generic, string web)
     {
@@ -45,6 +47,16 @@ public sealed class AppEnvironmentTests : IDisposable
         Launch(profile, [], variable is null ? [] : [variable]).SetVariables(variables);
 
         Assert.Equal((generic, web), (variables["DOTNET_ENVIRONMENT"], variables["ASPNETCORE_ENVIRONMENT"]));
+    }
+
+    [Theory]
+    [InlineData("--environment Production")]
+    [InlineData("1 --Environment=Production")]
+    public void An_environment_in_the_arguments_is_the_one_reported(string arguments)
+    {
+        var variables = new Dictionary<string, string?>(StringComparer.Ordinal);
+
+        Assert.Equal(new AppEnvironment("Production", IsNamed: true), Launch(profile: null, arguments.Split(' '), []).SetVariables(variables));
     }
 
     [Fact]

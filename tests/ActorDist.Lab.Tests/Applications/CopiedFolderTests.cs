@@ -48,6 +48,22 @@ public sealed class CopiedFolderTests : IDisposable
         Assert.Equal(["orders.db=node"], Contents("node"));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_database_whose_commits_are_only_in_its_log_stays(bool isDeleted)
+    {
+        Write("build/orders.db", "seed");
+        Update();
+        Write("node/orders.db-wal", "commits");
+        Write("build/orders.db", "migrated");
+        if (isDeleted)
+            File.Delete(_root["build/orders.db"]);
+
+        Update();
+        Assert.Equal(["orders.db-wal=commits", "orders.db=seed"], Contents("node"));
+    }
+
     [Fact]
     public void A_settings_file_that_an_earlier_release_copied_follows_later_builds()
     {

@@ -59,8 +59,16 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
         var name = $"settings-{Guid.NewGuid():N}";
         var everywhere = new QuorumSettings
         {
-            N = Cluster.Nodes.Count, R = ReplicaCount.Majority, W = ReplicaCount.Majority, PR = 1, PW = 1, Sloppy = false,
-            NotFoundOk = true, BasicQuorum = false, BlockingRepair = false, Timeout = TimeSpan.FromSeconds(8),
+            N = Cluster.Nodes.Count,
+            R = ReplicaCount.Majority,
+            W = ReplicaCount.Majority,
+            PR = 1,
+            PW = 1,
+            Sloppy = false,
+            NotFoundOk = true,
+            BasicQuorum = false,
+            BlockingRepair = false,
+            Timeout = TimeSpan.FromSeconds(8),
         };
         var majority = client.Quorum.With(everywhere);
         var all = client.Quorum.With(everywhere with { R = ReplicaCount.All, W = ReplicaCount.All, Timeout = TimeSpan.FromSeconds(0.5) });

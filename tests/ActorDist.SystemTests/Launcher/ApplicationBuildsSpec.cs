@@ -79,6 +79,8 @@ public sealed class ApplicationBuildsSpec : IAsyncDisposable
         Assert.Contains("DivideByZeroException", stopped.Error, StringComparison.Ordinal);
         Assert.Contains("restart --previous", stopped.Error, StringComparison.Ordinal);
         Assert.Equal(["2", "0"], await PricesAsync());
+        Assert.Equal(1, (await _user.TryAsync("cluster.sh restart")).ExitCode);
+        Assert.Equal(["2", "0"], await PricesAsync());
 
         await _user.TypeAsync("cluster.sh restart --previous");
         Assert.Equal(["1", "1"], await PricesAsync());

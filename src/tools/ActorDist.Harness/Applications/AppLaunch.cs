@@ -100,7 +100,7 @@ internal sealed class AppLaunch
             ChosenUrls = [.. Variables.Concat(Arguments).Select(text => text.Split('=', 2)[^1]).Where(IsHttpUrl)],
         };
         environment[AgentSettings.Variable] = JsonSerializer.Serialize(settings);
-        return AppEnvironment.Complete(environment);
+        return AppEnvironment.Complete(environment, Variables, Arguments);
     }
 
     private IEnumerable<string> RoleSettings()

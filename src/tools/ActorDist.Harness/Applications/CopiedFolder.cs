@@ -9,6 +9,9 @@ namespace ActorDist.Harness.Applications;
 /// </summary>
 internal sealed class CopiedFolder(string folder)
 {
+    /// <summary>SQLite keeps commits, or the means to undo half of one, in these files beside a database.</summary>
+    private static readonly string[] LogSuffixes = ["-wal", "-journal"];
+
     public string RecordFile => $"{folder}-copies.json";
 
     /// <summary>Brings the folder up to date. The application must not be running.</summary>
@@ -20,7 +23,7 @@ internal sealed class CopiedFolder(string folder)
         Directory.CreateDirectory(folder);
         foreach (var (name, copy) in earlier)
         {
-            if (entries.GetValueOrDefault(name) is not FileInfo && IsUntouched(name, copy))
+            if (entries.GetValueOrDefault(name) is not FileInfo && IsUntouched(name, copy) && !HasOwnLog(name, earlier))
                 File.Delete(PathOf(name));
         }
 
@@ -38,7 +41,7 @@ internal sealed class CopiedFolder(string folder)
             var copy = earlier.GetValueOrDefault(name);
             if (copy is null || !string.Equals(copy.Source, stamp, StringComparison.Ordinal))
             {
-                var mayReplace = MayReplace(name, copy, entry.FullName, record);
+                var mayReplace = !HasOwnLog(name, earlier) && MayReplace(name, copy, entry.FullName, record);
                 if (!mayReplace)
                     kept.Add(name);
                 copy = new Copy(stamp, mayReplace ? Replace(name, entry.FullName) : null);
@@ -59,6 +62,9 @@ internal sealed class CopiedFolder(string folder)
 
     private bool IsUntouched(string name, Copy? copy) =>
         string.Equals(copy?.Placed, FileTree.StampOf(PathOf(name)), StringComparison.Ordinal);
+
+    private bool HasOwnLog(string name, Dictionary<string, Copy> record) => LogSuffixes.Select(suffix => name + suffix)
+        .Any(log => File.Exists(PathOf(log)) && !IsUntouched(log, record.GetValueOrDefault(log)));
 
     private bool MayReplace(string name, Copy? copy, string source, Dictionary<string, Copy> record)
     {

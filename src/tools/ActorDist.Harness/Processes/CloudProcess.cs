@@ -8,7 +8,7 @@ namespace ActorDist.Harness.Processes;
 /// <param name="spec">Where it listens.</param>
 internal sealed class CloudProcess(string folder, CloudSpec spec) : OwnedProcess(folder, CloudSpec.Name)
 {
-    private static readonly string Executable = FindExecutable("ActorDist.Lab", "lab");
+    private static readonly string Executable = Installation.Current.Lab;
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Where it listens.</summary>

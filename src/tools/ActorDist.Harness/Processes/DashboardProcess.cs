@@ -16,7 +16,7 @@ internal sealed class DashboardProcess(string home, int port) : OwnedProcess(Pat
     /// <exception cref="ClusterException">It is already running, it ended, or it did not answer in time.</exception>
     public async Task StartAsync(CancellationToken cancellation)
     {
-        Launch(FindExecutable("ActorDist.Lab", "lab"), ["cluster", "serve", "--home", home], [Http.Port]);
+        Launch(Installation.Current.Lab, ["cluster", "serve", "--home", home], [Http.Port]);
         var answers = await Polling.UntilAsync(
             async token => State == NodeState.Ended
                 || (await NodeHttp.SendAsync(HttpMethod.Get, new Uri(Http, "lab/history"), body: null, StartTimeout, token)).IsDone,

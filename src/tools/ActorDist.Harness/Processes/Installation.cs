@@ -87,6 +87,11 @@ internal sealed partial class Installation(string folder)
         return folders.OfType<string>().Select(each => Path.Combine(each, file)).FirstOrDefault(File.Exists) ?? Path.Combine(built, file);
     }
 
+    /// <summary>A program that has the cluster's commands. A package for one platform has only the program with all commands.</summary>
+    public string Lab => !_hasScripts && Find("ActorDist.Tools", "actordist-tools") is var tools && File.Exists(tools)
+        ? tools
+        : Find("ActorDist.Lab", "lab");
+
     /// <summary>How to get the node's executable.</summary>
     public string NodeAdvice => _hasScripts
         ? "Build it with: dotnet build -c Release"

@@ -1,8 +1,8 @@
-import { Player } from '../../ActorDist.Node/Page/Assets/player.js';
-import { Recording } from '../../ActorDist.Node/Page/Assets/recording.js';
-import { find, h, render } from '../../ActorDist.Dashboard/Page/Assets/render.js';
-import { drawSequence } from '../../ActorDist.Node/Page/Assets/sequence.js';
-import { Slides } from '../../ActorDist.Node/Page/Assets/slides.js';
+import { Player } from '../../../ActorDist.Node/Page/Assets/player.js';
+import { Recording } from '../../../ActorDist.Node/Page/Assets/recording.js';
+import { find, h, render } from '../../../ActorDist.Dashboard/Page/Assets/render.js';
+import { drawSequence } from '../../../ActorDist.Node/Page/Assets/sequence.js';
+import { Slides } from '../../../ActorDist.Node/Page/Assets/slides.js';
 
 // Starts an exported tour or a report from the data in its own file.
 
@@ -19,7 +19,7 @@ const runItYourself = {
 const embedded = JSON.parse(find('#data').textContent);
 if (embedded.steps) {
   // The talk ends with the story that everything leads to. A visitor should see it first.
-  /** @type {import('../../ActorDist.Node/Page/Assets/slides.js').Step[]} */
+  /** @type {import('../../../ActorDist.Node/Page/Assets/slides.js').Step[]} */
   const talk = embedded.steps;
   const steps = [...talk.filter(({ name }) => name === 'remove-two'), ...talk.filter(({ name }) => name !== 'remove-two'), runItYourself];
   const slides = new Slides(find('#tour'), steps, embedded.takes);

@@ -30,7 +30,7 @@ internal sealed class AppTrafficOptions
     private readonly Option<string?> _expect = new("--expect")
     {
         Description = "Text that the answer to the last call must contain. Any other answer counts as wrong. "
-            + "If that call is a GET with {id} or {n} in its path, it is repeated at the end, to find lost writes.",
+            + "If that call is a GET with {id} in its path, it is repeated at the end, to find lost writes.",
     };
 
     private readonly Option<string?> _watch = new("--watch") { Description = "A path to read from every node each second." };

@@ -1,3 +1,4 @@
+using ActorDist.Harness.Applications;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Management.Commands;
@@ -29,7 +30,10 @@ internal sealed class NewProblemGuard
     {
         if (home.Spec.App is not { } app || home.Nodes.All(node => app.BuildOf(node.Spec.Number).IsSameAs(node.Build)))
             return null;
-        return new NewProblemGuard(home, await ReadAsync(home, cancellation));
+
+        // The problems of a build that an earlier restart stopped at must not become normal.
+        var untouched = home.Running.Where(node => Runs(node, app.Previous)).ToList();
+        return new NewProblemGuard(home, await ReadAsync(untouched.Count > 0 ? untouched : home.Running, cancellation));
     }
 
     /// <exception cref="ClusterException">A node reports a new kind of problem.</exception>
@@ -47,14 +51,19 @@ internal sealed class NewProblemGuard
 
         async Task<bool> FindAsync(CancellationToken token)
         {
-            found = [.. (await ReadAsync(_home, token)).Where(problem => !_known.Contains(problem.Check))];
+            // A node with a build in between is about to be replaced.
+            var app = _home.Spec.App!;
+            var nodes = _home.Running.Where(node => Runs(node, app.Builds) || Runs(node, app.Previous));
+            found = [.. (await ReadAsync(nodes, token)).Where(problem => !_known.Contains(problem.Check))];
             return found.Count > 0;
         }
     }
 
-    private static async Task<IEnumerable<Problem>> ReadAsync(ClusterHome home, CancellationToken cancellation)
+    private static bool Runs(NodeProcess node, IReadOnlyList<AppBuild>? builds) => builds?.Any(build => build.IsSameAs(node.Build)) is true;
+
+    private static async Task<IEnumerable<Problem>> ReadAsync(IEnumerable<NodeProcess> nodes, CancellationToken cancellation)
     {
-        var reports = await Task.WhenAll(home.Running.Select(ReadOneAsync));
+        var reports = await Task.WhenAll(nodes.Select(ReadOneAsync));
         return reports.SelectMany(problems => problems);
 
         async Task<IReadOnlyList<Problem>> ReadOneAsync(NodeProcess node)

@@ -47,9 +47,9 @@ internal sealed record AppAnswers(int Succeeded, int Failed, int Wrong)
     private string? Violation(int answers)
     {
         if (Lost > 0)
-            return $"{Lost} of {Succeeded} acknowledged writes are lost: a final read did not contain {Expect}.";
+            return $"{Lost} acknowledged writes are lost: a final read did not contain {Expect}.";
         if (Repeated > 0)
-            return $"{Repeated} of {Succeeded} acknowledged writes were resent and are stored more than once.";
+            return $"{Repeated} acknowledged writes are stored more than once.";
         return Wrong > 0 ? $"{Wrong} of {answers} answers did not contain {Expect}." : null;
     }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using ActorDist.Harness.Applications;
 using ActorDist.Testbed.Processes;
 
@@ -14,6 +15,9 @@ internal sealed class AppFinalReads(AppCaller caller, AppRoute read, string expe
 {
     private const int Concurrency = 32;
 
+    /// <summary>No run gets this far, and no answer contains these digits by chance.</summary>
+    private const int UnwrittenNumber = 1_987_654_321;
+
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
@@ -24,19 +28,21 @@ internal sealed class AppFinalReads(AppCaller caller, AppRoute read, string expe
     public TimeSpan StaleTime { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Why the writes of these routes cannot be read again, or null if they can.</summary>
-    public static string? ObstacleIn(AppRoute[] routes)
+    public static string? ObstacleIn(AppRoute[] routes, string expect)
     {
-        if (routes[^1].Method != HttpMethod.Get)
+        var last = routes[^1];
+        if (last.Method != HttpMethod.Get)
             return "no write was read again. End the routes with a GET that shows the write.";
 
         // These two requests have the same {key}.
-        var first = routes[^1].Fill(AppRoute.ValuesOf("run", 1));
-        if (first == routes[^1].Fill(AppRoute.ValuesOf("run", 1 + AppRoute.Keys)))
+        if (last.Fill(AppRoute.ValuesOf("run", 1)) == last.Fill(AppRoute.ValuesOf("run", 1 + AppRoute.Keys)))
             return "later requests may overwrite a write, so none was read again. Put {id} into the paths.";
+        if (!NamesTheRun(last.Path) && !NamesTheRun(expect))
+            return "an earlier run may have written the same values, so none was read again. Put {id} into the paths.";
         return null;
     }
 
-    public async Task<FinalReadResult> RunAsync(IEnumerable<AcknowledgedWrite> writes, IReadOnlyList<NodeSpec> nodes)
+    public async Task<FinalReadResult> RunAsync(IReadOnlyCollection<AcknowledgedWrite> writes, IReadOnlyList<NodeSpec> nodes)
     {
         var probes = writes.SelectMany(write => nodes.Select(node => new Probe(write, node))).ToList();
         if (probes.Count == 0)
@@ -52,13 +58,35 @@ internal sealed class AppFinalReads(AppCaller caller, AppRoute read, string expe
                 await Task.Delay(Pause, CancellationToken.None);
         }
 
-        return Summarize(probes);
+        var result = Summarize(probes);
+        if (await ShowsAsync(writes.First() with { Number = UnwrittenNumber }, nodes))
+            return result with { Unverified = "so does the answer for an ID that was never written. Expect the stored value instead." };
+        return result;
 
         async ValueTask ReadAsync(Probe probe)
         {
             if (clock.Elapsed < Timeout)
                 Note(probe, await caller.SendAsync(probe.Node, read, probe.Write.Values, CallTimeout), clock.Elapsed);
         }
+    }
+
+    private static bool NamesTheRun(string text) => !string.Equals(
+        Placeholders.Fill(text, AppRoute.ValuesOf("one", 1)),
+        Placeholders.Fill(text, AppRoute.ValuesOf("other", 1)),
+        StringComparison.Ordinal);
+
+    private async Task<bool> ShowsAsync(AcknowledgedWrite write, IReadOnlyList<NodeSpec> nodes)
+    {
+        var answers = await Task.WhenAll(nodes.Select(node => caller.SendAsync(node, read, write.Values, CallTimeout)));
+        return answers.OfType<AppAnswer>().Any(answer => CountIn(answer, write) > 0);
+    }
+
+    /// <summary>A further digit makes it the text of another request: v1 is not in v10.</summary>
+    private int CountIn(AppAnswer answer, AcknowledgedWrite write)
+    {
+        var text = Placeholders.Fill(expect, write.Values);
+        var pattern = Regex.Escape(text) + (expect.EndsWith('}') && char.IsAsciiDigit(text[^1]) ? "(?![0-9])" : "");
+        return answer.IsSuccess ? Regex.Count(answer.Text, pattern, RegexOptions.None, CallTimeout) : 0;
     }
 
     private void Note(Probe probe, AppAnswer? answer, TimeSpan now)
@@ -78,33 +106,44 @@ internal sealed class AppFinalReads(AppCaller caller, AppRoute read, string expe
         }
 
         probe.IsFailing = false;
-        probe.Count = answer.IsSuccess ? answer.Text.AsSpan().Count(Placeholders.Fill(expect, probe.Write.Values)) : 0;
-        probe.Answer = probe.Count == 0 || probe.Write.WasResent ? answer.Shortened() : null;
+        probe.Count = CountIn(answer, probe.Write);
+        probe.Answer = probe.Count == 1 ? null : answer.Shortened();
         probe.FirstAnswered ??= now;
         probe.IsSettled = probe.Count > 0 || now - probe.FirstAnswered >= StaleTime;
     }
 
-    private static FinalReadResult Summarize(List<Probe> probes)
+    private FinalReadResult Summarize(List<Probe> probes)
     {
         var missing = probes.FindAll(probe => probe is { IsSettled: true, IsFailing: false, Count: 0 });
 
         // An answer may show a value in several fields. The writes that were sent once tell how many are normal.
-        var usual = probes.Where(probe => !probe.Write.WasResent).Max(probe => probe.Count) ?? 0;
-        var doubled = probes.FindAll(probe => probe.Count > Math.Max(usual, 1));
+        var normal = probes.Where(probe => !probe.Write.WasResent && probe.Count > 0).Select(probe => probe.Count).Distinct().ToList();
+        var usual = normal.Min() ?? 1;
+        var doubled = probes.FindAll(probe => probe.Count > usual);
+
+        // A number may also appear by chance, such as in a timestamp. An ID cannot.
+        var areRepeats = normal.Count == 1 || (normal.Count > 1 && NamesTheRun(expect));
+        var repeated = areRepeats ? doubled : [];
         var unread = probes.GroupBy(probe => probe.Write).Count(
             same => same.Any(probe => !probe.IsSettled || probe.IsFailing) || same.All(probe => probe.Count is null));
         return new FinalReadResult
         {
             Lost = missing.DistinctBy(probe => probe.Write).Count(),
-            Repeated = usual == 0 ? 0 : doubled.DistinctBy(probe => probe.Write).Count(),
-            Witness = missing.Concat(usual == 0 ? [] : doubled).FirstOrDefault()?.Answer,
-            Unverified = (unread, doubled.Count) switch
-            {
-                (> 0, _) => $"{unread} writes could not be read again on every node.",
-                (_, > 0) when usual == 0 => "every write was resent, so a repeat cannot be told from a single write.",
-                _ => null,
-            },
+            Repeated = repeated.DistinctBy(probe => probe.Write).Count(),
+            Witness = missing.Concat(repeated).FirstOrDefault()?.Answer,
+            Unverified = Doubt(),
         };
+
+        string? Doubt()
+        {
+            if (unread > 0)
+                return $"{unread} writes could not be read again on every node.";
+            if (areRepeats || doubled.Count == 0)
+                return null;
+            return normal.Count == 0
+                ? "every write was resent, so a repeat cannot be told from a single write."
+                : "some contained it more often than others, which may be a repeat. To be sure, write {id} and expect it.";
+        }
     }
 
     /// <summary>What one node has said about one write.</summary>
@@ -128,7 +167,7 @@ internal sealed class AppFinalReads(AppCaller caller, AppRoute read, string expe
     }
 }
 
-/// <summary>A request that wrote, and then read what it had written.</summary>
+/// <summary>A request whose writes have all succeeded.</summary>
 internal sealed record AcknowledgedWrite(string Run, int Number, bool WasResent)
 {
     public IReadOnlyDictionary<string, string> Values => AppRoute.ValuesOf(Run, Number);

@@ -60,7 +60,7 @@ internal sealed class AppLoad : ITrafficLoad
         {
             Routes = [.. _routes.Select(route => $"{route}")],
             Expect = _plan.Expect,
-            Unverified = HasWrite ? AppFinalReads.ObstacleIn(_routes) ?? "the writes have not been read again yet." : null,
+            Unverified = HasWrite ? Obstacle ?? "the writes have not been read again yet." : null,
         });
     }
 
@@ -71,7 +71,9 @@ internal sealed class AppLoad : ITrafficLoad
 
     private bool HasWrite => Array.Exists(_routes, route => !route.IsRead);
 
-    private bool ReadsAgain => HasWrite && _plan.Expect is not null && AppFinalReads.ObstacleIn(_routes) is null;
+    private bool ReadsAgain => HasWrite && _plan.Expect is not null && Obstacle is null;
+
+    private string? Obstacle => AppFinalReads.ObstacleIn(_routes, _plan.Expect ?? "");
 
     /// <summary>The traffic of the project whose file has the most routes.</summary>
     public static TrafficPlan PlanOf(AppSpec app) =>
@@ -131,13 +133,23 @@ internal sealed class AppLoad : ITrafficLoad
     /// <summary>A read proves nothing about a fault that has not ended, or that comes after it.</summary>
     private async Task<FinalReadResult> ReadAgainAsync()
     {
-        await FindNodesAsync();
+        // A node that is starting refuses connections, like a worker without HTTP, and is the most likely to have lost something.
+        var areReady = await Polling.UntilAsync(AreReadyAsync, RetryTime, RetryPause, CancellationToken.None);
         if (await StableStateAsync() is not { } before)
             return new FinalReadResult { Unverified = "a pause or a cut link was still in effect at the end. Repair the cluster first." };
+        if (!areReady)
+            return new FinalReadResult { Unverified = "a running node was not ready at the end, so it could not be read." };
 
         var result = await new AppFinalReads(_caller, _routes[^1], _plan.Expect!).RunAsync(_writes, _nodes);
         var isUnchanged = string.Equals(before, await StableStateAsync(), StringComparison.Ordinal);
         return isUnchanged ? result : result with { Unverified = "a node or a link failed during the final reads." };
+    }
+
+    private async Task<bool> AreReadyAsync(CancellationToken cancellation)
+    {
+        await FindNodesAsync();
+        var ready = await Task.WhenAll(_home.Running.Select(node => node.Client.IsReadyAsync(cancellation)));
+        return !ready.Contains(false);
     }
 
     /// <summary>Changes with every fault. Null while a node is paused, silent or cut off.</summary>
@@ -161,8 +173,12 @@ internal sealed class AppLoad : ITrafficLoad
         var turn = number;
         var wasResent = false;
         AppAnswer answer = null!;
-        foreach (var route in _routes)
+        foreach (var (index, route) in _routes.Index())
         {
+            // The writes are acknowledged, whatever becomes of the read.
+            if (index == _routes.Length - 1 && ReadsAgain)
+                _writes.Enqueue(new AcknowledgedWrite(_runId, number, wasResent));
+
             answer = await CallAsync(route);
             while (_plan.Retry && answer.IsTransient && clock.Elapsed < RetryTime && !stop.IsCancellationRequested)
             {
@@ -176,9 +192,7 @@ internal sealed class AppLoad : ITrafficLoad
                 break;
         }
 
-        var hasSucceeded = _tally.Close(answer, _plan.Expect is null ? null : Placeholders.Fill(_plan.Expect, values), clock.Elapsed);
-        if (hasSucceeded && ReadsAgain)
-            _writes.Enqueue(new AcknowledgedWrite(_runId, number, wasResent));
+        _tally.Close(answer, _plan.Expect is null ? null : Placeholders.Fill(_plan.Expect, values), clock.Elapsed);
 
         // Like a load balancer, this skips nodes that do not listen, such as console workers.
         async Task<AppAnswer> CallAsync(AppRoute route)

@@ -11,26 +11,24 @@ internal sealed class AppTally(AppAnswers empty)
     public AppAnswers Totals => _totals with { Skipped = Seconds.AllSkipped };
 
     /// <summary>Ends a request with its last answer. <paramref name="expected"/> is the text that it must contain, if any.</summary>
-    /// <returns>Whether it succeeded.</returns>
-    public bool Close(AppAnswer answer, string? expected, TimeSpan latency)
+    public void Close(AppAnswer answer, string? expected, TimeSpan latency)
     {
         if (!answer.IsSuccess)
         {
             Change(totals => totals with { Failed = totals.Failed + 1, LastFailure = answer.Shortened() });
             Seconds.Failed();
-            return false;
+            return;
         }
 
         if (expected is not null && !answer.Text.Contains(expected, StringComparison.Ordinal))
         {
             Change(totals => totals with { Wrong = totals.Wrong + 1, LastWrong = answer.Shortened() });
             Seconds.Wrong();
-            return false;
+            return;
         }
 
         Change(totals => totals with { Succeeded = totals.Succeeded + 1, LastSuccess = answer.Shortened() });
         Seconds.Acknowledged(latency);
-        return true;
     }
 
     public void SetFinalReads(FinalReadResult result) => Change(totals => totals with

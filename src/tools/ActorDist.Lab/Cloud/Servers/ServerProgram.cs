@@ -32,7 +32,7 @@ internal sealed class ServerProgram(string executable, string[] arguments, strin
     {
         if (spec.Program is null)
         {
-            var lab = Installation.Current.Find("ActorDist.Lab", "lab");
+            var lab = Installation.Current.Lab;
             return new ServerProgram(lab, [WebServerCommand.Name, "--port", Port], AppContext.BaseDirectory);
         }
 
