@@ -10,7 +10,7 @@ public sealed partial class AkkaBindingsSpec
 
     [GeneratedRegex(
         @"UnsafeAccessor|BindingFlags\.NonPublic|AkkaInternals\.\w+<|Akka\.Actor\.Internal|/system/|/singleton/coordinator"
-        + @"|GetRuntime(?:Field|Method|Propert)|\.Declared(?:Fields|Methods|Properties|Members)"
+        + @"|GetRuntime(?:Field|Method|Propert)|\.Declared(?:Fields|Methods|Properties|Members)|DummyClassForStringSources"
         + @"|GetType\(\)\.(?:Full)?Name(?: is| switch| [=!]=|, ""|\.Equals|\.Contains|\.\w+sWith)",
         RegexOptions.None,
         10_000)]
