@@ -90,6 +90,9 @@ internal sealed record Reply
     /// <summary>Whether the response names a proxy that it has passed. Nodes send neither header.</summary>
     public bool IsRelayed => Headers.ContainsKey("Server") || Headers.ContainsKey("Via");
 
+    /// <summary>Whether the response repeats the result of an earlier request with the same key or ID.</summary>
+    public bool IsReplay => Headers.GetValueOrDefault("Idempotent-Replayed") is "true";
+
     public bool IsDone => Status is >= 200 and < 300;
 
     /// <summary>The body as a JSON object, or an empty object if it is not one.</summary>

@@ -16,10 +16,10 @@ public sealed class ScalingGroups
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="RefusedException">The ID was used for a different request, or the group cannot scale now.</exception>
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
-    public async Task SubmitAsync(string request, string group, int change, CancellationToken cancellation = default)
+    public async Task<SubmitAnswer> SubmitAsync(string request, string group, int change, CancellationToken cancellation = default)
     {
         var reply = await _nodes.SendAsync(Submission(request, group, change), cancellation);
-        reply.Expect();
+        return new SubmitAnswer(reply.Expect().IsReplay);
     }
 
     /// <summary>Changes the desired capacity. Servers are created or deleted afterwards.</summary>

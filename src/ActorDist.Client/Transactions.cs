@@ -33,7 +33,7 @@ public sealed class Transactions
         var succeeded = (bool)reply.Json["succeeded"]!;
         var steps = succeeded ? transaction.Then : transaction.Else;
         var responses = reply.Json["responses"]!.AsArray().Cast<JsonObject>();
-        return new TransactionAnswer(succeeded, [.. responses.Zip(steps, Answer)]);
+        return new TransactionAnswer(succeeded, [.. responses.Zip(steps, Answer)]) { IsReplay = reply.IsReplay };
     }
 
     private static JsonNode Of(Condition condition)

@@ -5,6 +5,7 @@ using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Autoscale.Requests;
 
@@ -24,8 +25,9 @@ internal sealed class RequestIdGuard(GroupStore groups, IConsensus consensus, Ti
     /// idempotency key.
     /// </summary>
     /// <returns>Null if the caller may send its command to the group.</returns>
-    public async Task<GroupAnswer?> CheckAsync(string group, string key, GroupCommand.Scale command)
+    public async Task<GroupAnswer?> CheckAsync(string group, string sentKey, GroupCommand.Scale command)
     {
+        var key = SentKey.Unquoted(sentKey);
         var change = command.Change;
         var name = command.ExpectedName;
 

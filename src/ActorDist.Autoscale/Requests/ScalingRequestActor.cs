@@ -101,6 +101,9 @@ internal sealed class ScalingRequestActor : UntypedActor
     private void Do(IReadOnlyList<ScalingRequestMachine<IActorRef>.Output> outputs, bool wrote = false)
     {
         EventStamp cause = default;
+
+        // The first answer after a write goes to the submission that caused it.
+        var isReplay = !wrote;
         foreach (var output in outputs)
         {
             switch (output)
@@ -109,7 +112,10 @@ internal sealed class ScalingRequestActor : UntypedActor
                     var reply = _telemetry.Answering(answer.Waiter, answer.Reply, wrote, ref cause);
                     if (!reply.IsFinal && Entities is { IsDiskFull: true })
                         reply = reply with { OwnerDiskIsFull = true };
+                    if (isReplay && reply.Outcome == Outcome.Executed)
+                        reply = reply with { IsReplay = true };
                     answer.Waiter.Tell(reply);
+                    isReplay = true;
                     break;
                 case ScalingRequestMachine<IActorRef>.Output.Read:
                     _ = _store.ReadAsync(_requestId).PipeTo(Self, failure: e => new EffectRead(null, e.Message));

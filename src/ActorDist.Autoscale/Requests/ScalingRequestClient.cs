@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorDist.Autoscale.Requests.Bypass;
 using ActorDist.Autoscale.Requests.Reporting;
 using ActorDist.Cluster.Membership.Acceleration;
+using ActorDist.Management.Commands;
 using Akka.Actor;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
@@ -32,7 +33,7 @@ internal sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetti
     /// <summary>A hedge has already waited for a silent node, which may be its owner. So this node runs it at once.</summary>
     internal async Task<Reply> SubmitAsync(ScalingRequest request, bool isHedge, CancellationToken cancellation)
     {
-        if (request.Validate() is { } error)
+        if ((request.Validate() ?? SentKey.PlaceholderError("requestId", request.RequestId)) is { } error)
             return new Reply(request.RequestId ?? "", Outcome.Failed, Cause: FailureCause.Invalid, Error: error);
 
         using var submission = telemetry.Begin(request);
@@ -83,7 +84,11 @@ internal sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetti
             }
 
             telemetry.Traces?.Received(reply.Owner, RequestTrace.Describe(reply));
-            return call.Copies > 1 && reply.Cause == FailureCause.Unavailable ? InDoubt(reply) : reply;
+            if (call.Copies == 1)
+                return reply;
+
+            // Another copy of this very call may have executed the request.
+            return reply.Cause == FailureCause.Unavailable ? InDoubt(reply) : reply with { IsReplay = false };
         }
         catch (AskTimeoutException)
         {

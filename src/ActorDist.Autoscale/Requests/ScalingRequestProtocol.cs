@@ -85,6 +85,9 @@ internal static class ScalingRequestProtocol
         /// <summary>Whether the receiving node ran the request itself, because the owner was silent, missing or out of space.</summary>
         public bool BypassedOwner { get; init; }
 
+        /// <summary>Whether an earlier submission had executed the request.</summary>
+        public bool IsReplay { get; init; }
+
         /// <summary>Set on a reply that is not final, if the owner cannot write but another node may.</summary>
         internal bool OwnerDiskIsFull { get; init; }
 

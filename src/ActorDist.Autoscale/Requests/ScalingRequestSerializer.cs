@@ -48,6 +48,7 @@ internal sealed class ScalingRequestSerializer : ProtobufSerializer
         Cause = (int)reply.Cause,
         Error = reply.Error,
         CausedBy = reply.CausedBy.ToString(),
+        IsReplay = reply.IsReplay,
         OwnerDiskIsFull = reply.OwnerDiskIsFull,
     };
 
@@ -60,6 +61,7 @@ internal sealed class ScalingRequestSerializer : ProtobufSerializer
         reply.Error)
     {
         CausedBy = EventStamp.Parse(reply.CausedBy),
+        IsReplay = reply.IsReplay,
         OwnerDiskIsFull = reply.OwnerDiskIsFull,
     };
 }

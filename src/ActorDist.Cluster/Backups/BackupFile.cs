@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Replicas;
+using ActorDist.Management.Commands;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups;
@@ -71,7 +72,8 @@ internal static class BackupFile
         {
             using var unpacked = new GZipStream(File.OpenRead(path), CompressionMode.Decompress);
             var size = 0L;
-            return string.Equals(Next(unpacked, isFirst: true, ref size).Header?.IdempotencyKey, key, StringComparison.Ordinal);
+            var stored = Next(unpacked, isFirst: true, ref size).Header?.IdempotencyKey;
+            return stored is not null && string.Equals(SentKey.Unquoted(stored), SentKey.Unquoted(key), StringComparison.Ordinal);
         }
         catch (Exception e) when (e is BackupException or IOException or UnauthorizedAccessException)
         {

@@ -1,3 +1,4 @@
+using ActorDist.Management.Commands;
 using Microsoft.Extensions.Logging;
 
 namespace ActorDist.Cluster.Backups;
@@ -19,6 +20,7 @@ internal sealed class BackupJobs(IBackups backups, BackupFolder folder, ILogger<
     /// <exception cref="BackupException">The name is invalid or taken, or another backup is running.</exception>
     public BackupJob Start(string name, string? key = null, bool allowsPartial = false)
     {
+        key = key is null ? null : SentKey.Unquoted(key);
         var path = folder.PathOf(name);
         lock (_gate)
         {

@@ -8,6 +8,9 @@ namespace ActorDist.Cluster.Crdts;
 /// <param name="Error">The reason, unless the update is done.</param>
 public sealed record CrdtOutcome(OutcomeKind Kind, string? Error)
 {
+    /// <summary>Whether this is the stored result of an earlier request with the same idempotency key.</summary>
+    public bool IsReplay { get; init; }
+
     /// <summary>A successful outcome.</summary>
     public static CrdtOutcome Done { get; } = new(OutcomeKind.Done, Error: null);
 }

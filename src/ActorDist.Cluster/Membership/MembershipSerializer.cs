@@ -64,6 +64,7 @@ internal sealed class MembershipSerializer : ProtobufSerializer
         OldestWire = node.OldestWire,
         Scheme = node.Scheme,
         SharedSettings = node.SharedSettings,
+        UnquotesKeys = node.UnquotesKeys,
         ClusterId = node.ClusterId,
     };
 
@@ -78,6 +79,7 @@ internal sealed class MembershipSerializer : ProtobufSerializer
             OldestWire = node.OldestWire,
             Scheme = node.Scheme.Length > 0 ? node.Scheme : "http",
             SharedSettings = node.SharedSettings,
+            UnquotesKeys = node.UnquotesKeys,
             ClusterId = node.ClusterId,
         };
 

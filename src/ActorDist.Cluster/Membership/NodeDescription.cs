@@ -38,6 +38,9 @@ internal sealed record NodeDescription(string Name, string Address, string Http,
     /// <summary>The cluster that the node's disk belongs to. Empty for a new disk.</summary>
     internal string ClusterId { get; init; } = "";
 
+    /// <summary>Whether the node finds an idempotency key that was sent in quotes under its text without them.</summary>
+    internal bool UnquotesKeys { get; init; } = true;
+
     /// <summary>Returns the reason that two nodes are incompatible, or null if they are compatible.</summary>
     public string? Refusal(NodeDescription other)
     {

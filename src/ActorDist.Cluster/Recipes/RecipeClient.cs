@@ -211,9 +211,9 @@ internal sealed class RecipeClient(
     /// </summary>
     private async Task<RecipeResult> WithOriginalStepKeysAsync(RegisterKey queue, RecipeCommand take, string key, RecipeResult first)
     {
-        var oldPrefix = IdempotentOperations.PlainStepKeyPrefix(key);
-        if (string.Equals(first.StepKeyPrefix, oldPrefix, StringComparison.Ordinal))
+        if (IdempotentOperations.IsPlain(first.StepKeyPrefix))
             return first;
+        var oldPrefix = IdempotentOperations.PlainStepKeyPrefix(key);
         var replay = await SendOnceAsync(queue, take.Encode(), new OperationOptions(IdempotencyKey: key) { Request = RequestOf(take) });
         return replay.IsKeyReused ? first : NotSent(replay, key) with { StepKeyPrefix = oldPrefix };
     }
@@ -289,7 +289,7 @@ internal sealed class RecipeClient(
             result = await send();
         return result is { Outcome: OutcomeKind.Failed, IsKeyReused: false }
             ? result with { Outcome = OutcomeKind.Unknown }
-            : result with { HasCopyInDoubt = true };
+            : result with { HasCopyInDoubt = true, IsReplay = false };
     }
 
     /// <summary>After a lost reply, "already held" can mean this call's grant or another call's. The result keeps its reply.</summary>
@@ -355,6 +355,7 @@ internal sealed class RecipeClient(
             ? new RecipeResult(OutcomeKind.Done, RecipeReply.Decode(outcome.Reply), outcome.Version ?? 0)
             {
                 StepKeyPrefix = answer.StepKeyPrefix,
+                IsReplay = outcome.IsReplay,
             }
             : new RecipeResult(outcome.Kind, default, outcome.Version ?? 0, outcome.Reason) { IsKeyReused = outcome.Name == NameVerdict.Reused };
     }

@@ -13,6 +13,9 @@ public sealed record RecipeResult(OutcomeKind Outcome, RecipeReply Reply, long V
     /// <summary>Whether its idempotency key was used for another request; nothing was done.</summary>
     public bool IsKeyReused { get; init; }
 
+    /// <summary>Whether this is the stored result of an earlier request with the same idempotency key.</summary>
+    public bool IsReplay { get; init; }
+
     /// <inheritdoc cref="Registers.ConsensusAnswer.StepKeyPrefix"/>
     internal string? StepKeyPrefix { get; init; }
 

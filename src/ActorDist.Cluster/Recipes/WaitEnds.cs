@@ -43,5 +43,8 @@ internal sealed class WaitEnds(NamedEffects effects)
     private static RecipeResult? ResultOf(EffectClaim choice) =>
         choice is { Answer: { IsEmpty: false } stands }
             ? new RecipeResult(OutcomeKind.Done, RecipeReply.Decode(stands[sizeof(long)..]), BinaryPrimitives.ReadInt64LittleEndian(stands.Span))
+            {
+                IsReplay = choice.IsReplay,
+            }
             : null;
 }

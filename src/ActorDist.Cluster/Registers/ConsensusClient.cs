@@ -3,6 +3,7 @@ using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Reports;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Idempotency;
 using Akka.Actor;
 
@@ -54,6 +55,16 @@ internal sealed class ConsensusClient(
         var group = Present(commands, ReadMode.Linearizable);
         var answers = await group.Task;
         return [.. group.Operations.Zip(answers, static (operation, answer) => new KnownAnswer(answer.Outcome, operation.KnownBefore))];
+    }
+
+    /// <summary>Reads the whole state of a register of any kind from a majority. Returns null if that fails.</summary>
+    public async Task<RegisterState?> InspectAsync(RegisterKey key)
+    {
+        var request = new StateRequest(key, restored: null, isOfThisCluster: true, settings.OperationTimeout);
+        if (!engine.Run(request, maySync: false))
+            return null;
+        var outcome = await request.Task;
+        return outcome.Kind == OutcomeKind.Done ? outcome.State : null;
     }
 
     /// <summary>Returns the locally known states of several registers, or null if the node is stopping.</summary>

@@ -57,6 +57,7 @@ internal sealed class RegisterClient(IConsensus consensus) : IRegisters
         var reply = RegisterReply.Decode(outcome.Reply);
         return new RegisterResult(OutcomeKind.Done, reply.Status, outcome.Version, reply.Value, reply.Number, Error: null)
         {
+            IsReplay = outcome.IsReplay,
             Age = answer.Age,
             LastQuorumContact = answer.LastQuorumContact,
         };

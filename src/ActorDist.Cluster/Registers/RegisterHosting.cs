@@ -95,6 +95,11 @@ internal static class RegisterHosting
         services.AddSingleton<IReplicas>(provider => provider.GetRequiredService<ReplicaAdministration>());
         services.AddSingleton<ConsensusClient>();
         services.AddSingleton<AcknowledgedKeys>();
+        services.AddSingleton(provider =>
+        {
+            var directory = provider.GetRequiredService<NodeDirectory>();
+            return new KeySpellings(() => directory.Nodes.Any(node => !node.UnquotesKeys));
+        });
         services.AddSingleton<IdempotencyStore>();
         services.AddSingleton<IdempotentOperations>();
         services.AddSingleton<IConsensus>(provider => provider.GetRequiredService<IdempotentOperations>());

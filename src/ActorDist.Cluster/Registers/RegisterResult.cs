@@ -25,6 +25,9 @@ public sealed record RegisterResult(
     /// <summary>Whether its idempotency key was used for another request; nothing was done.</summary>
     public bool IsKeyReused { get; init; }
 
+    /// <summary>Whether this is the stored result of an earlier request with the same idempotency key.</summary>
+    public bool IsReplay { get; init; }
+
     /// <summary>Whether it was applied, or a read found a value.</summary>
     public bool IsOk => Outcome == OutcomeKind.Done && Status == RegisterStatus.Ok;
 }

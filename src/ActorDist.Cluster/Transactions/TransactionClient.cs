@@ -46,6 +46,13 @@ internal sealed class TransactionClient(
         if (request is { Isolation: Isolation.None, Name: null } && request.Reads.Any(read => read.IsHeld))
             request = request with { Isolation = Isolation.ReadCommitted };
 
+        if (request.Name is { } sent)
+        {
+            if (await SpellingAsync(sent) is not { } spelling)
+                return NotLookedUp;
+            request = request with { Name = spelling };
+        }
+
         var keys = TransactionKeys.Of(request);
         if (RejectLargeValue(request) is { } rejection)
             return rejection;
@@ -71,7 +78,10 @@ internal sealed class TransactionClient(
         if (AcknowledgedKey.Parse(name) is not null)
             throw new FormatException($"'{name}' is an acknowledged key. To learn its result, send the transaction again");
 
-        var key = TransactionResultStateMachine.KeyOf(name);
+        if (await SpellingAsync(name) is not { } spelling)
+            return NotLookedUp;
+
+        var key = TransactionResultStateMachine.KeyOf(spelling);
         using var contender = new Contender(priority, [key], settings.OperationTimeout);
         var (states, _, error) = await reads.ReadAsync([key], contender);
         if (states is null)
@@ -87,6 +97,10 @@ internal sealed class TransactionClient(
     /// <inheritdoc/>
     public Task ChangedAsync(IReadOnlyCollection<TransactionRead> known, CancellationToken cancellation) =>
         watch.ChangedAsync(known, cancellation);
+
+    private static TransactionAnswer NotLookedUp => Unknown with { Error = IdempotencyStore.NotLookedUp(IdempotencyStore.NoMajority) };
+
+    private ValueTask<string?> SpellingAsync(string name) => idempotency.SpellingOfRegisterAsync(TransactionResultStateMachine.KeyOf, name);
 
     private async Task<TransactionAnswer> PutAcknowledgedAsync(TransactionRequest request, TransactionKeys keys)
     {

@@ -44,6 +44,9 @@ public readonly record struct Outcome(OutcomeKind Kind, long? Version, ReadOnlyM
     /// <summary>Whether it failed because the request is malformed or over a limit, so that no attempt can have succeeded.</summary>
     public bool IsInvalid { get; init; }
 
+    /// <summary>Whether this is the stored result of an earlier request with the same idempotency key.</summary>
+    public bool IsReplay { get; init; }
+
     /// <summary>The outcome for an idempotency key that belongs to a different request.</summary>
     public static Outcome NameReused { get; } =
         Failed("the idempotency key names another request; nothing was done") with { Name = NameVerdict.Reused };

@@ -30,18 +30,21 @@ public sealed class CommandArguments(Command command)
         return command.Arguments.Any(a => definition.Switch.Contains(a.Switch, StringComparer.Ordinal));
     }
 
-    /// <summary>Whether this value of an idempotency key means that the caller wants none.</summary>
-    internal static bool DeclinesKey(string key) => string.Equals(key, "none", StringComparison.OrdinalIgnoreCase);
-
     /// <summary>Returns the user's idempotency key, or else the one that the client generated, or null.</summary>
     /// <param name="name">The key's argument. The command need not define it.</param>
     /// <param name="needsKey">False if these arguments make a repeat harmless, so that a generated key would only cost time.</param>
+    /// <exception cref="CommandRefusedException">The key is a placeholder.</exception>
     internal string? IdempotencyKey(string name, bool needsKey = true)
     {
         if (!Takes(name))
             return null;
         if (ArgumentValue(name) is { } given)
-            return DeclinesKey(given) ? null : given;
+        {
+            // Each command has its own error for an empty key.
+            if (given.Length > 0 && SentKey.PlaceholderError($"'{name}'", given) is { } error)
+                throw new CommandRefusedException(error);
+            return SentKey.Declines(given) ? null : given;
+        }
 
         return needsKey && command.Definition.ArgumentsByName[name].IsGeneratedKey ? command.OfferedKey : null;
     }

@@ -4,6 +4,7 @@ using ActorDist.Cluster.Backups.Snapshots;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
+using ActorDist.Management.Commands;
 using ActorDist.Node.Http.Bodies;
 using Microsoft.Extensions.Primitives;
 
@@ -34,7 +35,7 @@ internal static class IdempotentRequests
         {
             if (TokenGuard.IsRead(http.Request.Method) || !http.Request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key))
                 return next(http);
-            if (acknowledged.Value.Receive(key.ToString(), http.Request.Headers["Idempotency-Progress"]) is { } error)
+            if (acknowledged.Value.Receive(SentKey.Unquoted(key.ToString()), http.Request.Headers["Idempotency-Progress"]) is { } error)
                 return NodeJson.WriteErrorAsync(http, StatusCodes.Status400BadRequest, error);
             return IsBelow(http.Request.Path) ? ServeChangeAsync(http, next) : next(http);
         });
@@ -64,7 +65,7 @@ internal static class IdempotentRequests
     /// <summary>A client that generated its key has seen every attempt, and combines their outcomes itself.</summary>
     public static bool MayBeRetry(HttpRequest request) =>
         request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key)
-        && !GeneratedKey.Is(key.ToString())
+        && !GeneratedKey.Is(SentKey.Unquoted(key.ToString()))
         && !RequiredKeys.IsDeclined(request);
 
     private static async Task ServeOnceAsync(HttpContext http, RequestDelegate next, NamedEffects effects, string key, RouteEndpoint endpoint)
@@ -206,6 +207,7 @@ internal static class IdempotentRequests
     {
         var kept = JsonSerializer.Deserialize(answer.Span, NodeJsonContext.Default.KeptAnswer)!;
         response.StatusCode = kept.Status;
+        RegisterHeaders.MarkReplay(response, isReplay: true);
         foreach (var (name, value) in kept.Headers)
             response.Headers[name] = new StringValues(value);
         await WriteAsync(response, kept.Body);

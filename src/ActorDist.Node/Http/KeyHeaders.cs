@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Cluster.Registers.Idempotency;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Node.Http;
 
@@ -22,7 +23,8 @@ internal static class KeyHeaders
             http.Response.OnStarting(() => AddAsync(http.Response.Headers, keys));
 
             // A node that has just started has not read the epoch yet.
-            if (keys.Epoch is null && GeneratedKey.LacksEpoch(http.Request.Headers[RegisterHeaders.IdempotencyKeyName].ToString()))
+            var key = http.Request.Headers[RegisterHeaders.IdempotencyKeyName];
+            if (keys.Epoch is null && GeneratedKey.LacksEpoch(SentKey.Unquoted(key.ToString())))
             {
                 Task read = keys.ShortLivedKeys.PeriodAsync();
                 await read.WaitAsync(EpochTimeout, http.RequestAborted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

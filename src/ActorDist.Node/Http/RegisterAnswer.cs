@@ -40,6 +40,7 @@ internal static class RegisterAnswer
     /// <summary>Responds to a write with 204, or with its error.</summary>
     public static Task WriteDoneAsync(HttpContext http, string name, RegisterResult result)
     {
+        RegisterHeaders.MarkReplay(http.Response, result.IsReplay);
         if (!result.IsOk)
             return WriteProblemAsync(http, name, result);
         SetTag(http.Response, result.Version);
@@ -50,6 +51,7 @@ internal static class RegisterAnswer
     /// <summary>Responds to a write with 200 and a JSON result, or with its error.</summary>
     public static Task WriteAsync<T>(HttpContext http, string name, RegisterResult result, Func<RegisterResult, T> body)
     {
+        RegisterHeaders.MarkReplay(http.Response, result.IsReplay);
         if (!result.IsOk)
             return WriteProblemAsync(http, name, result);
         SetTag(http.Response, result.Version);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
+using ActorDist.Management.Commands;
 using Microsoft.Extensions.Primitives;
 
 namespace ActorDist.Node.Http;
@@ -57,14 +58,36 @@ internal static class RegisterHeaders
         }
     }
 
-    /// <summary>Returns the Idempotency-Key header, or null.</summary>
-    /// <exception cref="RefusedRequestException">The header is empty, too long or repeated.</exception>
-    public static string? IdempotencyKey(HttpRequest request) =>
-        !request.Headers.TryGetValue(IdempotencyKeyName, out var values) ? null
-        : values is not [{ } sent] ? throw RefusedRequestException.BadRequest($"{IdempotencyKeyName} was sent {values.Count} times; send one.")
-        : AsText(sent) is var key && key.Length is >= 1 and <= MaxIdempotencyKey ? key
-        : throw RefusedRequestException.BadRequest(
-            $"{IdempotencyKeyName} must have 1 to {MaxIdempotencyKey} characters; it has {key.Length}.");
+    /// <summary>Returns the Idempotency-Key header, or null. It keeps its quotes, because a record may be stored with them.</summary>
+    /// <exception cref="RefusedRequestException">The header is empty, too long, repeated or a placeholder.</exception>
+    public static string? IdempotencyKey(HttpRequest request)
+    {
+        if (!request.Headers.TryGetValue(IdempotencyKeyName, out var values))
+            return null;
+        if (values is not [{ } sent])
+            throw RefusedRequestException.BadRequest($"{IdempotencyKeyName} was sent {values.Count} times; send one.");
+
+        var key = AsText(sent);
+        var unquoted = SentKey.Unquoted(key);
+        if (unquoted.Length is < 1 or > MaxIdempotencyKey)
+        {
+            throw RefusedRequestException.BadRequest(
+                $"{IdempotencyKeyName} must have 1 to {MaxIdempotencyKey} characters; it has {unquoted.Length}.");
+        }
+
+        if (SentKey.PlaceholderError(IdempotencyKeyName, key) is { } error)
+            throw RefusedRequestException.BadRequest(error);
+
+        // No record has a key above the limit.
+        return key.Length > MaxIdempotencyKey ? unquoted : key;
+    }
+
+    /// <summary>Marks the response if it repeats the result of an earlier request with the same key or ID.</summary>
+    public static void MarkReplay(HttpResponse response, bool isReplay)
+    {
+        if (isReplay)
+            response.Headers["Idempotent-Replayed"] = "true";
+    }
 
     /// <summary>
     /// Selects a header's encoding, or null for UTF-8. Idempotency keys are read as raw bytes, because curl sends UTF-8 while Python and

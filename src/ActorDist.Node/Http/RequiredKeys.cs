@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
-using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Idempotency;
+using ActorDist.Management.Commands;
 
 namespace ActorDist.Node.Http;
 
@@ -40,7 +40,7 @@ internal static class RequiredKeys
     });
 
     public static bool IsDeclined(HttpRequest request) =>
-        request.Headers[RegisterHeaders.IdempotencyKeyName] is [{ } key] && CommandArguments.DeclinesKey(key);
+        request.Headers[RegisterHeaders.IdempotencyKeyName] is [{ } key] && SentKey.Declines(key);
 
     /// <summary>Whether the request has no key, and a repeat could apply it again.</summary>
     public static bool IsUnprotected(HttpContext http) => http.Items.ContainsKey(UnprotectedItem);

@@ -71,6 +71,91 @@ public sealed partial class RequiredKeySpec(RunningNode node) : IDisposable
 
     [Theory]
     [MemberData(nameof(RelativeWrites))]
+    public async Task A_key_in_quotes_is_the_same_key_and_only_its_replays_are_marked(string name)
+    {
+        var write = await PrepareAsync(name);
+
+        // A trace takes only generated keys from the header, and shows a replay in its body.
+        var isTrace = name is "trace";
+        var prefix = isTrace ? "actordist-auto.." : "";
+        string[] keys = [$"\"{prefix}a$\"", $"{prefix}a$", $"\"{prefix}a$\"", $"{prefix}b$", $"\"{prefix}b$\""];
+        List<bool> marks = [];
+        foreach (var key in keys)
+            marks.Add(await IsReplayAsync(HttpMethod.Post, write.Route, write.Body, Named(key)));
+
+        Assert.Equal(2, await TimesAsync(write));
+        Assert.Equal([false, !isTrace, !isTrace, false, !isTrace], marks);
+    }
+
+    [Fact]
+    public async Task A_repeated_request_id_is_marked_on_both_routes()
+    {
+        const string Request = """{"groupId":"$/web","change":1}""";
+        var scale = await PrepareAsync("scale");
+
+        Assert.False(await IsReplayAsync(HttpMethod.Put, "v1/requests/a$", Request));
+        Assert.True(await IsReplayAsync(HttpMethod.Put, "v1/requests/a$", Request));
+        Assert.True(await IsReplayAsync(HttpMethod.Post, scale.Route, scale.Body, Named("\"a$\"")));
+        Assert.False(await IsReplayAsync(HttpMethod.Post, scale.Route, scale.Body, Named("\"b$\"")));
+        Assert.True(await IsReplayAsync(HttpMethod.Put, "v1/requests/b$", Request));
+        Assert.Equal(2, await TimesAsync(scale));
+    }
+
+    [Fact]
+    public async Task A_repeated_opening_of_a_session_is_marked()
+    {
+        Assert.False(await IsReplayAsync(HttpMethod.Post, "v1/recipes/sessions", "{}", _name));
+        Assert.True(await IsReplayAsync(HttpMethod.Post, "v1/recipes/sessions", "{}", $"\"{_name}\""));
+    }
+
+    [Theory]
+    [MemberData(nameof(RelativeWrites))]
+    public async Task A_placeholder_is_rejected_as_a_key(string name)
+    {
+        var write = await PrepareAsync(name);
+
+        foreach (var key in (string[])["undefined", "null", "None", "\"null\"", "\"\"", $"{Guid.Empty}", $"{Guid.Empty:N}"])
+            Assert.Equal((key, 400), (key, (await PostAsync(write.Route, write.Body, key)).Status));
+        Assert.Equal(0, await TimesAsync(write));
+    }
+
+    [Fact]
+    public async Task A_placeholder_is_rejected_as_a_request_id_a_transaction_name_and_a_key_of_pbm()
+    {
+        using var body = new StringContent(Named("""{"groupId":"$","change":1}"""));
+        using var request = await _http.PutAsync("v1/requests/undefined", body, Cancel);
+        var transaction = await PostAsync("v1/transactions", """{"name":"null","success":[{"increment":"$"}]}""");
+        var command = await node.PbmAsync(Named("register incr -k $ --id undefined"));
+
+        Assert.Equal((400, 400), ((int)request.StatusCode, transaction.Status));
+        Assert.Contains("unset variable", $"{command}", StringComparison.Ordinal);
+        Assert.Equal(0, await TimesAsync(Relative["increment"]));
+    }
+
+    [Fact]
+    public async Task None_in_quotes_declines_the_key()
+    {
+        var write = Relative["increment"];
+        await DoneAsync(write.Route, write.Body, "\"none\"");
+        await DoneAsync(write.Route, write.Body, "\"none\"");
+        Assert.Equal(2, await TimesAsync(write));
+    }
+
+    [Theory]
+    [InlineData("register incr -k $")]
+    [InlineData("crdt inc -k $ -t pncounter")]
+    [InlineData("recipe counter add -k $ -d 1")]
+    public async Task Pbm_shows_a_replay(string line)
+    {
+        var first = await node.PbmAsync(Named($"{line} --id $"));
+        var retry = await node.PbmAsync(Named($"{line} --id $"));
+
+        Assert.DoesNotContain("\"isRepeat\":true", $"{first}", StringComparison.Ordinal);
+        Assert.Contains("\"isRepeat\":true", $"{retry}", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [MemberData(nameof(RelativeWrites))]
     public async Task A_write_that_declines_the_key_applies_each_time(string name)
     {
         var write = await PrepareAsync(name);
@@ -219,6 +304,16 @@ public sealed partial class RequiredKeySpec(RunningNode node) : IDisposable
         var (status, answer) = await PostAsync(route, body, key);
         Assert.True(status < 300, $"{route}: {status} {answer}");
         return answer;
+    }
+
+    private async Task<bool> IsReplayAsync(HttpMethod method, string route, string body, string? key = null)
+    {
+        using var request = new HttpRequestMessage(method, Named(route)) { Content = new StringContent(Named(body)) };
+        if (key is not null)
+            request.Headers.Add("Idempotency-Key", key);
+        using var reply = await _http.SendAsync(request, Cancel);
+        Assert.True(reply.IsSuccessStatusCode, $"{key}: {await reply.Content.ReadAsStringAsync(Cancel)}");
+        return reply.Headers.TryGetValues("Idempotent-Replayed", out var values) && values.Single() is "true";
     }
 
     private async Task<(int Status, string Body)> PostAsync(string route, string body, string? key = null)

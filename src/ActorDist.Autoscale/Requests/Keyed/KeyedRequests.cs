@@ -81,9 +81,11 @@ internal sealed class KeyedRequests(GroupStore groups, IConsensus consensus, Reg
 
     private async Task<EffectWrite> RecordAsync(RequestTarget target, GroupReply reply)
     {
-        if (reply.Outcome is GroupOutcome.Done or GroupOutcome.NoChange)
-            return await RecordEffectAsync(target.Effect);
-        return EffectWrite.RejectedBy(target.Group, reply.Outcome);
+        if (reply.Outcome is not (GroupOutcome.Done or GroupOutcome.NoChange))
+            return EffectWrite.RejectedBy(target.Group, reply.Outcome);
+
+        var write = await RecordEffectAsync(target.Effect);
+        return reply.IsReplay ? write with { Standing = write.Standing ?? target.Effect } : write;
     }
 
     private Task<GroupReply?> FindReplyAsync(RequestTarget target) =>

@@ -102,7 +102,7 @@ internal sealed class CrdtCommands : CommandHandlerActor
     {
         var outcome = await change(name, level);
         return outcome.Kind == OutcomeKind.Done
-            ? CrdtRows.Shown(await ValueAfterUpdateAsync(name, level, mayBeReplay: GivenKey(arguments) is not null), done)
+            ? CrdtRows.Shown(await ValueAfterUpdateAsync(name, level, mayBeReplay: GivenKey(arguments) is not null), done, outcome.IsReplay)
             : CrdtRows.NotDone(name.Name, name.Type.Name, outcome);
     }
 

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Management.Commands;
 
 namespace ActorDist.Cluster.Crdts.Palettes;
@@ -27,11 +28,12 @@ internal static class CrdtRows
         .OnTerminal(() => TextTable.Of(names, ["KEY", "TYPE"], name => [name.Name, name.Type.Name]));
 
     /// <summary>Formats a CRDT's value, with the name of the completed operation if there was one.</summary>
-    public static CommandResponse Shown(CrdtView view, string? done) => new CommandResponse(
+    public static CommandResponse Shown(CrdtView view, string? done, bool isRepeat = false) => new CommandResponse(
         RowText.Of($"{view.Name.Name} | {view.Name.Type.Name}{(done is null ? "" : $" | {done}")} | {Text(view.Value)}"),
-        data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value })
+        data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value, IsRepeat = RepeatText.Flag(isRepeat) })
         .OnTerminal(() => TextTable.OfOne(
-            ["KEY", "TYPE", "OPERATION", "VALUE"], [view.Name.Name, view.Name.Type.Name, done, Text(view.Value)]));
+            ["KEY", "TYPE", "OPERATION", "VALUE"],
+            [view.Name.Name, view.Name.Type.Name, isRepeat ? RepeatText.Cell : done, Text(view.Value)]));
 
     public static CommandResponse Deleted(CrdtName name) => new CommandResponse(
         RowText.Of($"{name.Name} | {name.Type.Name} | deleted for good"),

@@ -69,7 +69,7 @@ internal sealed class KeyedCrdtChanges(ICrdts crdts, NamedEffects effects, Func<
         if ((string?)answer[Reason] is { } reason)
             throw new CrdtRefusedException(Enum.Parse<CrdtRefusal>(reason), (string)answer[Error]!);
 
-        return CrdtOutcome.Done;
+        return CrdtOutcome.Done with { IsReplay = true };
     }
 
     private async Task<CrdtOutcome> ApplyAsync(CrdtName name, CrdtChange change, CrdtLevel level, EffectClaim claim)

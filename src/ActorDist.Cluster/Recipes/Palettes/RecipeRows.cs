@@ -14,6 +14,8 @@ internal static class RecipeRows
     public static CommandResponse Result(string kind, string name, RecipeOperation operation, RecipeResult result, string? session)
     {
         var data = RecipeAnswer.Of(kind, name, operation, result, session);
+        if (result.IsReplay)
+            data["isRepeat"] = true;
         if (result.Outcome != OutcomeKind.Done)
             return new ErroredCommandResponse(RowText.Of($"{name} | {result.Outcome.ToString().ToLowerInvariant()} | {result.Error}"), data: data) { Fault = CommandFaults.Of(result.Outcome) };
         if (operation == RecipeOperation.Get && !result.Is(RecipeStatus.Waiting))

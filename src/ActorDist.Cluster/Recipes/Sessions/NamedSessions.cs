@@ -27,6 +27,7 @@ internal static class NamedSessions
             (var opened, result) = await recipes.OpenAsync(lease, owner);
             return Encoding.UTF8.GetBytes($"{opened}");
         });
+        result = result with { IsReplay = choice.IsReplay };
         return choice.Standing switch
         {
             ClaimStanding.Answered => (choice.Answer.IsEmpty ? null : SessionId.Parse(Encoding.UTF8.GetString(choice.Answer.Span)), result),

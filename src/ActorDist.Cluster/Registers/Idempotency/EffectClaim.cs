@@ -11,6 +11,9 @@ internal sealed record EffectClaim(ClaimStanding Standing)
     /// <summary>The stored reply of the original request.</summary>
     public ReadOnlyMemory<byte> Answer { get; init; }
 
+    /// <summary>Whether this is the stored result of an earlier request with the same idempotency key.</summary>
+    public bool IsReplay { get; init; }
+
     /// <summary>The reason that the claim was refused.</summary>
     public string Reason { get; init; } = "";
 

@@ -6,8 +6,12 @@ using ActorDist.Core.StateMachines.Idempotency;
 namespace ActorDist.Cluster.Registers.Idempotency;
 
 /// <summary>Reads and writes idempotency records, and decides for every kind of keyed request whether a new key is admitted.</summary>
-internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettings settings, AcknowledgedKeys acknowledged)
+internal sealed class IdempotencyStore(
+    ConsensusClient registers, RegisterSettings settings, AcknowledgedKeys acknowledged, KeySpellings spellings)
 {
+    /// <summary>The reason that a lookup of a key's spelling failed.</summary>
+    public const string NoMajority = "no majority of the replicas answered";
+
     public AcknowledgedKeys Acknowledged => acknowledged;
 
     /// <summary>Tracks the age and count of user-supplied keys.</summary>
@@ -36,7 +40,7 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
         if (KeyedRequest.EpochOf(request) is not { } epoch)
             return null;
         var now = await ShortLivedKeys.PeriodAsync();
-        return now < 0 ? NotLookedUp("no majority of the replicas answered")
+        return now < 0 ? NotLookedUp(NoMajority)
             : now < epoch + GeneratedKey.Epochs && epoch <= now + 1 ? null
             : $"the short-lived idempotency key of epoch {epoch} is not valid in epoch {now}; this attempt did nothing";
     }
@@ -52,6 +56,33 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
         return (outcome.Kind != OutcomeKind.Done || outcome.Reply.IsEmpty ? null : KeyRecord.Decode(outcome.Reply), outcome);
     }
 
+    /// <summary>The stored spelling of a key whose record is always a receipt, or null if it cannot be looked up.</summary>
+    public ValueTask<string?> SpellingOfReceiptAsync(string scope, string key) =>
+        spellings.ResolveAsync(key, spelling => HasReceiptAsync(IdempotentOperations.Identity(scope, spelling)));
+
+    /// <summary>The stored spelling of a register command's key, or null if it cannot be looked up.</summary>
+    public ValueTask<string?> SpellingInAsync(RegisterKey register, string key) => spellings.ResolveAsync(key, async spelling =>
+    {
+        // A record leaves its register only after its receipt is written, so the register is read first.
+        var id = IdempotentOperations.Identity(register.Text, spelling);
+        if (await registers.InspectAsync(register) is not { } state)
+            return null;
+        if (Array.Exists(state.Operations.ToArray(), record => record.Id == id))
+            return true;
+        return await HasReceiptAsync(id);
+    });
+
+    /// <summary>The stored spelling of a key that names its own register, or null if it cannot be looked up.</summary>
+    public ValueTask<string?> SpellingOfRegisterAsync(Func<string, RegisterKey> registerOf, string key) =>
+        spellings.ResolveAsync(key, async spelling =>
+        {
+            if (await registers.InspectAsync(registerOf(spelling)) is not { } state)
+                return null;
+
+            // A transaction that is committed but not yet applied has only its lock there.
+            return state.Exists || state.Locks is { IsLocked: true };
+        });
+
     /// <summary>Reads all that a register needs to know about a key whose record it may have lost.</summary>
     /// <returns>The receipt, or else an error, or else the attempt of an acknowledged key with the collected horizon.</returns>
     public async Task<(KeyRecord? KeyRecord, string? Error, CallAttempt? Attempt)> LookUpAsync(OpId operation, CallAttempt? attempt)
@@ -62,7 +93,7 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
         if (outcome.Kind != OutcomeKind.Done)
             return (null, NotLookedUp(outcome.Reason), null);
         if (attempt is not null && withHorizon is null)
-            return (receipt, NotLookedUp("no majority of the replicas answered"), null);
+            return (receipt, NotLookedUp(NoMajority), null);
         return (receipt, null, withHorizon);
     }
 
@@ -95,4 +126,10 @@ internal sealed class IdempotencyStore(ConsensusClient registers, RegisterSettin
 
     /// <summary>Removes a receipt or a stored transaction result, using the given command.</summary>
     public Task RemoveAsync(RegisterKey receipt, byte[] remove) => registers.ExecuteAsync(receipt, remove, new OperationOptions(ProposeHere: true));
+
+    private async Task<bool?> HasReceiptAsync(OpId operation)
+    {
+        var (receipt, outcome) = await FindAsync(operation);
+        return outcome.Kind == OutcomeKind.Done ? receipt is not null : null;
+    }
 }

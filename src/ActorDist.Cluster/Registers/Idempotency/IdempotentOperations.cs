@@ -27,10 +27,12 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
     private const int LongestPause = 100;
 
     /// <inheritdoc/>
-    public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) =>
-        options.IdempotencyKey is not { } name || options.Read is not null ? registers.ExecuteAsync(key, body, options)
-        : options.HasSteps ? ExecuteFirstStepAsync(key, body, options, name)
-        : ExecuteAsync(key, body, options, name);
+    public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
+    {
+        if (options.IdempotencyKey is not { } name || options.Read is not null)
+            return registers.ExecuteAsync(key, body, options);
+        return ExecuteKeyedAsync(key, body, options, name);
+    }
 
     /// <inheritdoc/>
     public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => registers.ListAsync(kind, after, limit);
@@ -38,7 +40,10 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
     /// <inheritdoc/>
     public async Task<byte[]?> FindReplyAsync(RegisterKey key, ReadOnlyMemory<byte> read, string idempotencyKey, ReadOnlyMemory<byte> request)
     {
-        var (id, fingerprint) = (Identity(key.Text, idempotencyKey), GeneratedKey.Fingerprint(idempotencyKey, request.Span));
+        var name = await keyStore.SpellingInAsync(key, idempotencyKey)
+            ?? throw new QuorumUnavailableException($"{key}: {IdempotencyStore.NoMajority}");
+        var id = Identity(key.Text, name);
+        var fingerprint = GeneratedKey.Fingerprint(name, request.Span);
 
         // A record leaves its register only after its receipt is written, so the register is read first.
         var current = (await registers.ExecuteAsync(key, read, new OperationOptions(ReadMode.Linearizable, ProposeHere: true))).Outcome;
@@ -60,6 +65,22 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
 
     /// <summary>The prefix of plain step keys, which generated keys and old records have.</summary>
     internal static string PlainStepKeyPrefix(string name) => $"{name}#";
+
+    /// <summary>Whether <see cref="PlainStepKeyPrefix"/> made this prefix.</summary>
+    internal static bool IsPlain(string? stepKeyPrefix) => stepKeyPrefix is [.., '#'];
+
+    private async Task<ConsensusAnswer> ExecuteKeyedAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string sent)
+    {
+        if (await keyStore.SpellingInAsync(key, sent) is not { } name)
+        {
+            var unknown = new Outcome(OutcomeKind.Unknown, null, default, IdempotencyStore.NotLookedUp(IdempotencyStore.NoMajority));
+            return new ConsensusAnswer(unknown, Age: null, LastQuorumContact: null);
+        }
+
+        if (options.HasSteps)
+            return await ExecuteFirstStepAsync(key, body, options, name);
+        return await ExecuteAsync(key, body, options, name);
+    }
 
     /// <summary>
     /// Runs the first step of a keyed request, and finds out which form of step keys the request uses. A generated key K has the step
@@ -97,7 +118,7 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
                 case NameVerdict.LookAgain:
                     var lookup = await keyStore.LookUpAsync(named.Id, attempt);
                     if (lookup.KeyRecord is { } found)
-                        return Answered(found, named);
+                        return Answered(found, named, isInDoubt);
                     if (lookup.Error is { } error)
                         return GiveUp(OutcomeKind.Unknown, error);
                     if (await keyStore.ExpiredAsync(named.Request) is { } expired)
@@ -115,7 +136,8 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
                 case NameVerdict.None when answer.Outcome is { Kind: OutcomeKind.Failed, IsInvalid: false }:
                     return End(GeneratedKey.OutcomeWithoutLookup(name), IdempotencyStore.NotLookedUp(answer.Outcome.Reason));
                 default:
-                    return answer;
+                    // The register may have recognized a copy that this very call forwarded.
+                    return isInDoubt ? answer with { Outcome = answer.Outcome with { IsReplay = false } } : answer;
             }
 
             if (Stopwatch.GetElapsedTime(began) >= settings.OperationTimeout)
@@ -132,9 +154,9 @@ internal sealed class IdempotentOperations(ConsensusClient registers, Idempotenc
         }
     }
 
-    private static ConsensusAnswer Answered(in KeyRecord receipt, in IdempotentOperation named) => new(
+    private static ConsensusAnswer Answered(in KeyRecord receipt, in IdempotentOperation named, bool hasCopyInDoubt) => new(
         KeyedRequest.IsSame(receipt.Request, named.Request)
-            ? new Outcome(OutcomeKind.Done, receipt.Version, receipt.Reply, Reason: null)
+            ? new Outcome(OutcomeKind.Done, receipt.Version, receipt.Reply, Reason: null) { IsReplay = !hasCopyInDoubt }
             : Outcome.NameReused,
         Age: null,
         LastQuorumContact: null);

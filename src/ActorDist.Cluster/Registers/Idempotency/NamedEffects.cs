@@ -38,7 +38,7 @@ internal sealed class NamedEffects
     /// <param name="request">The request, which a retry must match.</param>
     /// <exception cref="FormatException">The key is empty or too long.</exception>
     public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request) =>
-        BeginAsync(new Attempt(scope, name, request.Span));
+        WithAttemptAsync(scope, name, request, BeginAsync);
 
     /// <summary>Claims an idempotency key for a request that has several equivalent encodings.</summary>
     /// <param name="scope">The key's namespace, such as the object being changed.</param>
@@ -46,8 +46,11 @@ internal sealed class NamedEffects
     /// <param name="request">The request as sent. Old records match only this.</param>
     /// <param name="canonical">The request in canonical form.</param>
     /// <exception cref="FormatException">The key is empty or too long.</exception>
-    public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request, ReadOnlyMemory<byte> canonical) =>
-        BeginAsync(new Attempt(scope, name, request.Span) { Canonical = (long)(KeyedRequest.Of(canonical.Span) >> 1) });
+    public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request, ReadOnlyMemory<byte> canonical)
+    {
+        var hash = (long)(KeyedRequest.Of(canonical.Span) >> 1);
+        return WithAttemptAsync(scope, name, request, attempt => BeginAsync(attempt with { Canonical = hash }));
+    }
 
     /// <summary>
     /// Stores one value per idempotency key. The first one wins, and every caller gets it as <see cref="EffectClaim.Answer"/>.
@@ -59,16 +62,8 @@ internal sealed class NamedEffects
     /// each run it.</param>
     /// <returns>A claim with the status Answered, Reused or Refused.</returns>
     /// <exception cref="FormatException">The key is empty or too long.</exception>
-    public async Task<EffectClaim> ChooseAsync(string scope, string name, ReadOnlyMemory<byte> request, Func<Task<byte[]>> choose)
-    {
-        var attempt = new Attempt(scope, name, request.Span);
-        if (await FindAsync(attempt) is { } known)
-            return known;
-        // Look again after an empty choice. A concurrent attempt may have caused it, for example by deleting the target.
-        return await choose() is { Length: > 0 } choice
-            ? await WriteAsync(attempt, [Ended, .. choice])
-            : await RecallAsync(scope, name, request);
-    }
+    public Task<EffectClaim> ChooseAsync(string scope, string name, ReadOnlyMemory<byte> request, Func<Task<byte[]>> choose) =>
+        WithAttemptAsync(scope, name, request, attempt => FindOrChooseAsync(attempt, choose));
 
     /// <summary>Stores the reply of a completed operation.</summary>
     /// <returns>Whether the write was confirmed. If it was lost, retries get the status Begun.</returns>
@@ -93,12 +88,13 @@ internal sealed class NamedEffects
     internal Task<EffectClaim> RejectAsync(string scope, string name, string reason)
     {
         var kept = reason.Length > MaxReasonLength ? reason[..MaxReasonLength] : reason;
-        return WriteAsync(new Attempt(scope, name, request: default), [Rejected, .. Encoding.UTF8.GetBytes(kept)]);
+        byte[] reply = [Rejected, .. Encoding.UTF8.GetBytes(kept)];
+        return WithAttemptAsync(scope, name, request: default, attempt => WriteAsync(attempt, reply));
     }
 
     /// <summary>Reads the value that <see cref="ChooseAsync"/> stored. The answer is empty if there is none.</summary>
-    internal async Task<EffectClaim> RecallAsync(string scope, string name, ReadOnlyMemory<byte> request = default) =>
-        await FindAsync(new Attempt(scope, name, request.Span)) ?? new EffectClaim(ClaimStanding.Answered);
+    internal Task<EffectClaim> RecallAsync(string scope, string name, ReadOnlyMemory<byte> request = default) =>
+        WithAttemptAsync(scope, name, request, RecallAsync);
 
     /// <summary>True for every record of a completed quorum store or CRDT request, whose answers are kept as JSON.</summary>
     internal static bool HasJsonAnswer(in KeyRecord receipt) => receipt.Reply.Span is [Ended, (byte)'{', ..];
@@ -116,11 +112,29 @@ internal sealed class NamedEffects
         var content = standing.Reply[1..];
         return standing.Reply.Span[0] switch
         {
-            Ended => new EffectClaim(ClaimStanding.Answered) { Answer = content },
-            Rejected => new EffectClaim(ClaimStanding.Answered) { Rejection = Encoding.UTF8.GetString(content.Span) },
+            Ended => new EffectClaim(ClaimStanding.Answered) { Answer = content, IsReplay = true },
+            Rejected => new EffectClaim(ClaimStanding.Answered) { Rejection = Encoding.UTF8.GetString(content.Span), IsReplay = true },
             _ => new EffectClaim(ClaimStanding.Begun),
         };
     }
+
+    private async Task<EffectClaim> WithAttemptAsync(
+        string scope, string name, ReadOnlyMemory<byte> request, Func<Attempt, Task<EffectClaim>> run)
+    {
+        if (await _keyStore.SpellingOfReceiptAsync(scope, name) is not { } spelling)
+            return NotLookedUp(new Attempt(scope, name, request.Span), IdempotencyStore.NoMajority);
+        return await run(new Attempt(scope, spelling, request.Span));
+    }
+
+    private async Task<EffectClaim> FindOrChooseAsync(Attempt attempt, Func<Task<byte[]>> choose)
+    {
+        if (await FindAsync(attempt) is { } known)
+            return known;
+        // Look again after an empty choice. A concurrent attempt may have caused it, for example by deleting the target.
+        return await choose() is { Length: > 0 } choice ? await WriteAsync(attempt, [Ended, .. choice]) : await RecallAsync(attempt);
+    }
+
+    private async Task<EffectClaim> RecallAsync(Attempt attempt) => await FindAsync(attempt) ?? new EffectClaim(ClaimStanding.Answered);
 
     /// <summary>Looks up a key. Returns null if it is new and may be admitted.</summary>
     private async Task<EffectClaim?> FindAsync(Attempt attempt) => await _keyStore.FindAsync(attempt.Id) switch
@@ -139,7 +153,7 @@ internal sealed class NamedEffects
             return known;
         var period = await _keyStore.PeriodAsync();
         if (period < 0)
-            return NotLookedUp(attempt, "no majority of the replicas answered");
+            return NotLookedUp(attempt, IdempotencyStore.NoMajority);
         var claim = new KeyRecord(attempt.Request, attempt.Canonical, reply, period);
         var outcome = await ExecuteAsync(attempt.Id, KeyRecordStateMachine.Claim(claim));
 
@@ -151,7 +165,7 @@ internal sealed class NamedEffects
             return Of(standing, attempt);
         _keyStore.Count(attempt.Request);
         if (reply[0] != Begun)
-            return Of(standing, attempt);
+            return Of(standing, attempt) with { IsReplay = false };
         var expired = await _keyStore.ExpiredAsync(attempt.Request);
         return (expired is null ? new EffectClaim(ClaimStanding.Mine) : Refused(expired)) with { Claimed = (attempt.Id, claim) };
     }
@@ -159,13 +173,15 @@ internal sealed class NamedEffects
     private async Task<Outcome> ExecuteAsync(OpId id, byte[] command) => (await _registers.ExecuteAsync(
         KeyRecordStateMachine.KeyOf(id), command, new OperationOptions(ProposeHere: true))).Outcome;
 
-    private sealed class Attempt(string scope, string name, ReadOnlySpan<byte> request)
+    private sealed record Attempt(OpId Id, ulong Request, OutcomeKind OutcomeWithoutLookup)
     {
-        public OpId Id { get; } = IdempotentOperations.Identity(scope, name);
-
-        public ulong Request { get; } = GeneratedKey.Fingerprint(name, request);
-
-        public OutcomeKind OutcomeWithoutLookup { get; } = GeneratedKey.OutcomeWithoutLookup(name);
+        public Attempt(string scope, string name, ReadOnlySpan<byte> request)
+            : this(
+                IdempotentOperations.Identity(scope, name),
+                GeneratedKey.Fingerprint(name, request),
+                GeneratedKey.OutcomeWithoutLookup(name))
+        {
+        }
 
         /// <summary>Hash of the canonical form, or 0. A claim stores it as <see cref="KeyRecord.Version"/>.</summary>
         public long Canonical { get; init; }

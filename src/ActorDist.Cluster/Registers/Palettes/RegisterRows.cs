@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Management.Commands;
@@ -31,13 +32,14 @@ internal static class RegisterRows
             AgeMs = result.Age?.TotalMilliseconds,
             QuorumContactMs = result.LastQuorumContact?.TotalMilliseconds,
             result.Error,
+            IsRepeat = RepeatText.Flag(result.IsReplay),
         };
         var ages = string.Concat(
             result.Age is { } age ? $" | {Milliseconds(age)} old" : "",
             result.LastQuorumContact is { } contact ? $" | quorum {Milliseconds(contact)} ago" : "");
         return result.IsOk
             ? new CommandResponse($"{name} | version {result.Version}{ages} | {said?.Invoke(result) ?? ValueText.Of(result.Value.Span)}", data: data)
-                .OnTerminal(() => Table(name, result, said))
+                .OnTerminal(() => Table(name, result, result.IsReplay ? replay => $"{said!(replay)} ({RepeatText.Cell})" : said))
             : new ErroredCommandResponse($"{name} | {outcome}{ages}{Reason(result)}", data: data)
             {
                 Fault = result is { Outcome: OutcomeKind.Done, Status: RegisterStatus.NotFound } ? CommandFault.Absent : CommandFaults.Of(result.Outcome),

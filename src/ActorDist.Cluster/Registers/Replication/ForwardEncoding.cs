@@ -62,6 +62,7 @@ internal static class ForwardEncoding
             Reason = outcome.Reason ?? "",
             Name = (int)outcome.Name,
             Releases = outcome.Releases,
+            IsReplay = outcome.IsReplay,
             KeyClock = keyClock,
         };
         if (outcome.Version is { } version)
@@ -79,6 +80,7 @@ internal static class ForwardEncoding
         {
             Name = (NameVerdict)reply.Name,
             Releases = reply.Releases,
+            IsReplay = reply.IsReplay,
             RetryFrom = reply.HasRetryFrom ? reply.RetryFrom : null,
         };
     }

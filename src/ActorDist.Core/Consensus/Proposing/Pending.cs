@@ -12,6 +12,9 @@ internal sealed class Pending(RegisterRequest request, bool isRead)
     /// <summary>Whether an accept containing the request was sent. If so, it may take effect even if no reply arrives.</summary>
     public bool AcceptSent { get; set; }
 
+    /// <summary>Whether this copy has run in a proposed state. If a later round finds its record, that is no replay.</summary>
+    public bool HasRun { get; set; }
+
     public long? Since { get; set; } = request.Command?.Since;
 
     public long? MinVersion { get; set; } = request.Command?.MinVersion;

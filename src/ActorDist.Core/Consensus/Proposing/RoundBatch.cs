@@ -103,6 +103,7 @@ internal sealed class RoundBatch(ReplicaOptions options)
                 continue;
 
             item.AcceptSent = true;
+            item.HasRun |= item.Result.Kind is Evaluation.Applied or Evaluation.Unchanged;
 
             // Keep the lowest base version of all attempts, because an earlier one may have built on a higher version that was never
             // chosen.
@@ -203,7 +204,11 @@ internal sealed class RoundBatch(ReplicaOptions options)
                 Reply = item.Result.Reply,
                 State = state,
             },
-            _ => new Outcome(OutcomeKind.Done, item.Result.Version, item.Result.Reply, Reason: null) { State = state },
+            _ => new Outcome(OutcomeKind.Done, item.Result.Version, item.Result.Reply, Reason: null)
+            {
+                State = state,
+                IsReplay = item is { Result.Kind: Evaluation.Duplicate, HasRun: false, Request.Command.IsKeyed: true },
+            },
         };
     }
 }

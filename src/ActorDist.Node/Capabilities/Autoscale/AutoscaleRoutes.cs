@@ -118,6 +118,7 @@ internal static class AutoscaleRoutes
         }
 
         http.Response.Headers["X-Response-Id"] = $"{reply.RequestId}";
+        RegisterHeaders.MarkReplay(http.Response, reply.IsReplay);
         if (answer.RetryAfter is { } left)
             http.Response.Headers.RetryAfter = $"{Math.Ceiling(left.TotalSeconds):0}";
         return reply.Outcome == GroupOutcome.Done ? reply : throw OtterRefusalException.Of(reply.Outcome);

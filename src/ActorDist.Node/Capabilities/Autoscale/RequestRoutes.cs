@@ -78,6 +78,7 @@ internal static class RequestRoutes
         var namesOwner = reply.Owner.Length > 0 && !reply.BypassedOwner;
         if (namesOwner && ShardCount(http) is var shards and > 0 && http.RequestServices.GetService<NodeEventLog>() is { } log)
             http.Response.Headers["Shard-Hint"] = $"{shards} {Uri.EscapeDataString(reply.Owner)} {Uri.EscapeDataString(log.Node)}";
+        RegisterHeaders.MarkReplay(http.Response, reply.IsReplay);
         await WriteAsync(http, reply);
     }
 

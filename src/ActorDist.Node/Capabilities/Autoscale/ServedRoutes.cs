@@ -4,6 +4,7 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests.Records;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
+using ActorDist.Management.Commands;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Bodies;
 
@@ -78,7 +79,7 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
         {
             // A request with this ID may have been executed before its group gave up the name.
             var requests = new RequestRegisters(request.HttpContext.RequestServices.GetRequiredService<IConsensus>());
-            if (await requests.FindGroupAsync(key, tenant, group!) is { } bound)
+            if (await requests.FindGroupAsync(SentKey.Unquoted(key), tenant, group!) is { } bound)
                 meant = new Addressee(GroupOutcome.Done, bound);
         }
 

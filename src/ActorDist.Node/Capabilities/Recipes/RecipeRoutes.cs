@@ -106,6 +106,7 @@ internal static class RecipeRoutes
         var (session, result) = RegisterHeaders.IdempotencyKey(http.Request) is { } key
             ? await recipes.OpenOnceAsync(lease, body?.Owner ?? "", key, http.RequestServices.GetRequiredService<NamedEffects>())
             : await recipes.OpenAsync(lease, body?.Owner ?? "");
+        RegisterHeaders.MarkReplay(http.Response, result.IsReplay);
         if (session is { } id)
             await NodeJson.WriteAsync(http, StatusCodes.Status201Created, new RecipeJson.SessionBody($"{id}", (long)lease.TotalMilliseconds));
         else
@@ -169,6 +170,7 @@ internal static class RecipeRoutes
             var result = body.KeepPlace ? await recipes.QueueAsync(kind, name, command, id, wait, http.RequestAborted)
                 : wait == TimeSpan.Zero ? await recipes.ExecuteAsync(kind, name, command, id)
                 : await recipes.ExecuteAsync(kind, name, command, id, wait, http.RequestAborted);
+            RegisterHeaders.MarkReplay(http.Response, result.IsReplay);
             await AnswerAsync(http, kind, name, operation, result, body.Session);
         }
         catch (OperationCanceledException) when (http.RequestAborted.IsCancellationRequested)

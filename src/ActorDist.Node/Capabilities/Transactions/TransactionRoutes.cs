@@ -4,6 +4,7 @@ using ActorDist.Cluster.Registers.Idempotency;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
+using ActorDist.Management.Commands;
 using ActorDist.Node.Capabilities.Registers;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Bodies;
@@ -42,8 +43,12 @@ internal static class TransactionRoutes
             });
     }
 
-    private static async Task ExecuteAsync(HttpContext http, ITransactions transactions) =>
-        await WriteAsync(http, await transactions.ExecuteAsync(await ReadAsync(http.Request)));
+    private static async Task ExecuteAsync(HttpContext http, ITransactions transactions)
+    {
+        var answer = await transactions.ExecuteAsync(await ReadAsync(http.Request));
+        RegisterHeaders.MarkReplay(http.Response, answer.IsRepeated);
+        await WriteAsync(http, answer);
+    }
 
     private static async ValueTask<bool> NeedsKeyAsync(HttpRequest request) =>
         await RequiredKeys.PeekAsync(request, MaxBody, ReadAsync) is { Name: null, NeedsKey: true };
@@ -54,6 +59,8 @@ internal static class TransactionRoutes
             ?? throw RefusedRequestException.BadRequest($"The body is empty. Send JSON like {Example}.");
         if (body.Name is not null && AcknowledgedKey.IsMarked(body.Name))
             throw RefusedRequestException.BadRequest($"'{body.Name}' is an acknowledged key. Send it as Idempotency-Key, not as name.");
+        if (body.Name is { Length: > 0 } && SentKey.PlaceholderError("name", body.Name) is { } error)
+            throw RefusedRequestException.BadRequest(error);
         var name = body.Name ?? RegisterHeaders.IdempotencyKey(request);
         return new TransactionRequest(
             [.. (body.Compare ?? []).Select((condition, i) => Condition(condition, $"compare[{i}]"))],
