@@ -27,6 +27,7 @@ internal static class ConvergenceRegistration
         services.AddSingleton(settings);
         services.AddSingleton<CloudTraffic>();
         services.AddSingleton<CloudCalls>();
+        services.AddSingleton(provider => new UnmarkedGroups(settings.HealInterval, provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton(cloud);
         services.AddSingleton<CloudConsole>();
         services.AddSingleton<ScalingGroups>();
@@ -76,7 +77,10 @@ internal static class ConvergenceRegistration
             .WithActors((system, registry, services) =>
             {
                 var time = services.GetService<TimeProvider>()!;
-                var monitored = new MonitoredCloud(services.GetService<ICloud>()!, services.GetService<CloudCalls>() ?? new(time));
+                var monitored = new MonitoredCloud(
+                    services.GetService<ICloud>()!,
+                    services.GetService<CloudCalls>() ?? new(time),
+                    services.GetService<UnmarkedGroups>() ?? new(settings.HealInterval, time));
                 var parts = new ConvergenceParts(services.GetService<IGroupRecords>()!, monitored, settings, time)
                 {
                     FollowUps = services.GetService<FollowUps>() ?? new FollowUps(),

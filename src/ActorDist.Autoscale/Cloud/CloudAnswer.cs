@@ -48,6 +48,9 @@ public sealed record CloudListing(IReadOnlyList<CloudServer> Servers, string? Er
     /// <summary>Whether the servers are this cluster's, but <see cref="ICloud.MarkAsync"/> has yet to record that in the cloud.</summary>
     internal bool NeedsMarks { get; init; }
 
+    /// <summary>Whether the group has servers, and the cloud names no owner for any of them.</summary>
+    internal bool IsUnmarked { get; init; }
+
     /// <summary>The retry delay that the cloud requested, if any.</summary>
     public TimeSpan? RetryAfter { get; init; }
 }

@@ -21,7 +21,20 @@ internal static class CloudErrors
         _ => e.Message,
     };
 
-    /// <summary>A failure to connect means that the request was never sent. After any other error, the outcome is unknown.</summary>
+    /// <summary>
+    /// Gives a write a body, if only an empty one. .NET silently resends a request without a body if its connection closes, and a refused
+    /// resend would look as if nothing had been sent.
+    /// </summary>
+    public static void PreventResend(HttpRequestMessage request)
+    {
+        if (request.Method != HttpMethod.Get)
+            request.Content ??= new ByteArrayContent([]);
+    }
+
+    /// <summary>
+    /// After <see cref="PreventResend"/>, a failure to connect means that the request was never sent. After any other error, the outcome
+    /// is unknown.
+    /// </summary>
     public static CloudAnswer Answer(Exception e) => new(
         e is HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError, InnerException: SocketException }
             ? CloudOutcome.Busy

@@ -241,7 +241,9 @@ internal sealed class HttpCloud : ICloud, IDisposable
     {
         if (owner is null || ClusterId() is not { } cluster || string.Equals(owner, cluster, StringComparison.Ordinal))
             return listing;
-        return owner.Length == 0 ? listing with { NeedsMarks = true } : listing with { OtherOwner = owner };
+        if (owner.Length > 0)
+            return listing with { OtherOwner = owner };
+        return listing with { NeedsMarks = true, IsUnmarked = listing.Servers.Count > 0 };
     }
 
     private async Task<CloudListing> FindOneAsync(string group, string id, CancellationToken cancellation)
@@ -281,6 +283,7 @@ internal sealed class HttpCloud : ICloud, IDisposable
             using var message = request();
             if (ClusterId() is { } cluster)
                 message.Headers.Add(ClusterHeader, cluster);
+            CloudErrors.PreventResend(message);
             using var reply = await _http.SendAsync(message, bound.Token);
             if (reply.IsSuccessStatusCode)
             {

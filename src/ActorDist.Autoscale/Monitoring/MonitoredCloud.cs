@@ -3,20 +3,29 @@ using ActorDist.Autoscale.Cloud;
 namespace ActorDist.Autoscale.Monitoring;
 
 /// <summary>Records the outcome of every call to any driver.</summary>
-internal sealed class MonitoredCloud(ICloud cloud, CloudCalls calls) : ICloud
+internal sealed class MonitoredCloud(ICloud cloud, CloudCalls calls, UnmarkedGroups unmarked) : ICloud
 {
     public Task<CloudAnswer> FenceAsync(string group, long epoch, CancellationToken cancellation) =>
         RecordAsync("fence", cloud.FenceAsync(group, epoch, cancellation));
 
-    public Task<CloudListing> ListAsync(string group, CancellationToken cancellation) =>
-        RecordAsync("list", cloud.ListAsync(group, cancellation));
+    public async Task<CloudListing> ListAsync(string group, CancellationToken cancellation)
+    {
+        var listing = await RecordAsync("list", cloud.ListAsync(group, cancellation)).ConfigureAwait(false);
+        unmarked.Record(group, listing);
+        return listing;
+    }
 
     public Task<CloudListing> FindAsync(string group, IReadOnlyList<string> servers, CancellationToken cancellation) =>
         RecordAsync("find", cloud.FindAsync(group, servers, cancellation));
 
     /// <summary>Not recorded, because a locked server that cannot be marked does not keep its group from scaling.</summary>
-    Task<CloudAnswer> ICloud.MarkAsync(string group, long epoch, CancellationToken cancellation) =>
-        cloud.MarkAsync(group, epoch, cancellation);
+    async Task<CloudAnswer> ICloud.MarkAsync(string group, long epoch, CancellationToken cancellation)
+    {
+        var answer = await cloud.MarkAsync(group, epoch, cancellation).ConfigureAwait(false);
+        if (answer.Outcome is CloudOutcome.Done)
+            unmarked.Forget(group);
+        return answer;
+    }
 
     public Task<CloudAnswer> CreateAsync(string group, long epoch, ServerOrder order, CancellationToken cancellation) =>
         RecordAsync("create", cloud.CreateAsync(group, epoch, order, cancellation));

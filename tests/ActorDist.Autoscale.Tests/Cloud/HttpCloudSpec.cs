@@ -57,6 +57,32 @@ public sealed class HttpCloudSpec
         await answering;
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_write_is_unknown_if_the_cloud_stops_after_reading_it(bool deletes)
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        using var cloud = new TcpListener(IPAddress.Loopback, 0);
+        cloud.Start();
+        using var client = new HttpCloud(
+            new CloudSettings(new Uri($"http://{cloud.LocalEndpoint}/"), Eventually.Patience, MaxConnections: 1), new CloudTraffic());
+
+        var call = deletes ? client.DeleteAsync("demo/web", 1, "s1", cancellation) : client.DisownAsync("demo/web", 1, "s1", cancellation);
+        using (var connection = await cloud.AcceptTcpClientAsync(cancellation))
+        {
+            using var request = new StreamReader(connection.GetStream());
+            while (!string.IsNullOrEmpty(await request.ReadLineAsync(cancellation)))
+            {
+                // Skip the request headers.
+            }
+
+            cloud.Stop();
+        }
+
+        Assert.Equal(CloudOutcome.Unknown, (await call).Outcome);
+    }
+
     private static async Task AnswerAsync(TcpListener cloud, string date, string body = """{"servers":[]}""", int status = 200)
     {
         using var connection = await cloud.AcceptTcpClientAsync(TestContext.Current.CancellationToken);

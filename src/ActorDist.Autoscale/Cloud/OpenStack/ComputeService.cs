@@ -62,6 +62,7 @@ internal sealed class ComputeService : IDisposable
             message.Headers.Add("X-Auth-Token", access.Token);
             message.Headers.Add("OpenStack-API-Version", $"compute {microversion}");
             message.Headers.Add("Accept", "application/json");
+            CloudErrors.PreventResend(message);
             _traffic.Count();
             var reply = await _http.SendAsync(message, cancellation);
             if (reply.StatusCode != HttpStatusCode.Unauthorized || refused is not null)

@@ -14,11 +14,15 @@ internal sealed class GroupOwnership
             ?? new OwnerMark(cluster, cluster);
         OtherOwner = newest.IsOf(cluster) ? null : newest.Cluster;
         Mark = OtherOwner is null ? newest : new OwnerMark(cluster, newest.First, newest.Takeovers + 1);
+        IsUnmarked = existing.Count > 0 && existing.TrueForAll(server => server.Owner is null);
         Markable = existing.FindAll(server => server.Owner != Mark && AcceptsMetadata(server.Status));
     }
 
     /// <summary>The other cluster that owns the group, or null.</summary>
     public string? OtherOwner { get; }
+
+    /// <summary>Whether the group has servers, and none has a mark. Every cluster then takes it for its own.</summary>
+    public bool IsUnmarked { get; }
 
     /// <summary>The mark that makes the group this cluster's, or keeps it so.</summary>
     public OwnerMark Mark { get; }

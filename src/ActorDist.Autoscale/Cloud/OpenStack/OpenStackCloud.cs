@@ -67,7 +67,7 @@ internal sealed class OpenStackCloud : ICloud, IDisposable
         if (ownership.OtherOwner is { } other)
             return listing with { OtherOwner = other };
         _marks[group] = ownership.Mark;
-        return listing with { NeedsMarks = ownership.Markable.Count > 0 };
+        return listing with { NeedsMarks = ownership.Markable.Count > 0, IsUnmarked = ownership.IsUnmarked };
     }
 
     /// <inheritdoc/>
@@ -168,7 +168,8 @@ internal sealed class OpenStackCloud : ICloud, IDisposable
         if (ownership.OtherOwner is not null && !takesOver)
             return CloudAnswer.Done;
 
-        var isOwned = ownership.OtherOwner is null;
+        // Without a mark, nothing would stop the former cluster.
+        var isOwned = ownership is { OtherOwner: null, IsUnmarked: false };
         CloudAnswer? failure = null;
         foreach (var server in ownership.Markable)
         {

@@ -9,7 +9,8 @@ using Akka.Actor;
 namespace ActorDist.Node.Capabilities.Autoscale;
 
 /// <summary>Reports the autoscaler to the doctor and the metrics. Every node reports its cloud calls, and the leader the groups.</summary>
-internal sealed class AutoscaleHealth(IServiceProvider services, CloudSettings cloud, CloudCalls calls, TimeProvider time) : IDisposable
+internal sealed class AutoscaleHealth(
+    IServiceProvider services, CloudSettings cloud, CloudCalls calls, UnmarkedGroups unmarked, TimeProvider time) : IDisposable
 {
     /// <summary>The doctor waits 5 s for all checks of a node.</summary>
     private static readonly TimeSpan CountTimeout = TimeSpan.FromSeconds(2);
@@ -38,8 +39,11 @@ internal sealed class AutoscaleHealth(IServiceProvider services, CloudSettings c
     }
 
     /// <summary>A node that is not ready skips the groups, because listing them requires a quorum.</summary>
-    public async Task<IReadOnlyList<HealthFinding>> FindingsAsync(bool isReady) =>
-        isReady && IsLeader ? [await GroupsAsync(), .. calls.Findings()] : calls.Findings();
+    public async Task<IReadOnlyList<HealthFinding>> FindingsAsync(bool isReady)
+    {
+        IReadOnlyList<HealthFinding> own = [.. calls.Findings(), .. unmarked.Findings()];
+        return isReady && IsLeader ? [await GroupsAsync(), .. own] : own;
+    }
 
     public void Dispose() => _meter.Dispose();
 

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Cloud;
+using ActorDist.Autoscale.Monitoring;
 using ActorDist.Autoscale.Tests.Convergence;
 using Xunit;
 
@@ -60,6 +61,56 @@ public sealed partial class OpenStackCloudSpec
         Assert.Equal(CloudAnswer.Done, await ((ICloud)copy).TakeOverAsync(Group, epoch: 1, Cancel));
         await copy.CreateAsync(Group, epoch: 1, new ServerOrder("9-1-0", "web-9-1-0", 1, Launch), Cancel);
         Assert.Equal("new old 1, new old 1", Marks());
+    }
+
+    [Theory]
+    [InlineData("ACTIVE", true)]
+    [InlineData("SHELVED", false)]
+    public async Task A_takeover_of_unmarked_servers_fails_until_one_is_marked(string status, bool isLocked)
+    {
+        var server = _openStack.Add("web", Of(Group, "1-1-0"));
+        server["status"] = status;
+        if (isLocked)
+            server["locked"] = true;
+        using var old = Client(Login, "old");
+        using var copy = Client(Login, "new");
+
+        Assert.Equal(CloudOutcome.Busy, (await ((ICloud)copy).TakeOverAsync(Group, epoch: 1, Cancel)).Outcome);
+
+        server["status"] = "ACTIVE";
+        server.Remove("locked");
+        Assert.Equal(CloudAnswer.Done, await ((ICloud)copy).TakeOverAsync(Group, epoch: 1, Cancel));
+        Assert.Equal("new", (await old.ListAsync(Group, Cancel)).OtherOwner);
+    }
+
+    [Fact]
+    public async Task A_group_without_servers_needs_no_mark_for_its_takeover()
+    {
+        using var copy = Client(Login, "new");
+        Assert.Equal(CloudAnswer.Done, await ((ICloud)copy).TakeOverAsync(Group, epoch: 1, Cancel));
+    }
+
+    [Fact]
+    public async Task The_doctor_lists_a_group_until_a_server_is_marked_or_its_listing_is_old()
+    {
+        var server = _openStack.Add("web", Of(Group, "1-1-0"));
+        server["locked"] = true;
+        using var nova = Client(Login, "old");
+        var unmarked = new UnmarkedGroups(TimeSpan.FromSeconds(30), _time);
+        ICloud cloud = new MonitoredCloud(nova, new CloudCalls(_time), unmarked);
+
+        await cloud.ListAsync(Group, Cancel);
+        await cloud.MarkAsync(Group, epoch: 1, Cancel);
+        Assert.Contains(Group, Assert.Single(unmarked.Findings()).Message, StringComparison.Ordinal);
+
+        _time.Advance(TimeSpan.FromMinutes(11));
+        Assert.Empty(unmarked.Findings());
+
+        await cloud.ListAsync(Group, Cancel);
+        Assert.Single(unmarked.Findings());
+        server.Remove("locked");
+        await cloud.MarkAsync(Group, epoch: 1, Cancel);
+        Assert.Empty(unmarked.Findings());
     }
 
     [Fact]
