@@ -29,6 +29,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} keeps restarting"
           description: Read the last lines of its log before each start.
+      - alert: ActorDistNodeReturns
+        expr: increase(actordist_node_returns_total{job="actordist"}[30m]) >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps losing its membership"
+          description: Its process stays up, and its log gives the cause of each return. Check its network links and its disk.
       - alert: ActorDistMemberUnreachable
         expr: max(actordist_cluster_unreachable{job="actordist"}) > 0
         for: 2m

@@ -5,6 +5,8 @@ using ActorDist.Node.Configuration;
 using ActorDist.Node.Hosting;
 using ActorDist.Node.Tests.Commands;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Xunit;
 
 namespace ActorDist.Node.Tests;
@@ -32,6 +34,22 @@ public sealed class RunningNode : IAsyncLifetime
 
     internal string? ConfigFile { get; init; }
 
+    internal string Name { get; init; } = "n1";
+
+    internal int Port { get; init; } = TestPorts.Next();
+
+    /// <summary>With 0, each return gets a new port.</summary>
+    internal int HttpPort { get; init; }
+
+    /// <summary>The ports of all nodes, if the cluster has more than this one. The first bootstraps it.</summary>
+    internal IReadOnlyList<int> ClusterPorts { get; init; } = [];
+
+    /// <summary>Runs each time that the node has checked its ports, and is about to start an actor system.</summary>
+    internal Action? BeforeStart { get => _recorder.BeforeStart; set => _recorder.BeforeStart = value; }
+
+    /// <summary>Whether the latest host has started.</summary>
+    internal bool HasStarted => _recorder.Lifetime.ApplicationStarted.IsCancellationRequested;
+
     internal int PbmPort { get; private set; }
 
     internal string LogFolder => _folder["log"];
@@ -42,13 +60,14 @@ public sealed class RunningNode : IAsyncLifetime
     {
         var options = new NodeOptions
         {
-            Name = "n1",
+            Name = Name,
             Data = _folder.Path,
-            Port = TestPorts.Next(),
-            Http = 0,
+            Port = Port,
+            Seeds = [.. ClusterPorts.Select(port => $"127.0.0.1:{port}")],
+            Http = HttpPort,
             Http2 = 0,
             Pbm = 0,
-            Replicas = 1,
+            Replicas = Math.Max(1, ClusterPorts.Count),
             Profile = "lab",
             Overrides = Overrides,
             Config = ConfigFile,
@@ -91,7 +110,17 @@ public sealed class RunningNode : IAsyncLifetime
     {
         public IEndpointRouteBuilder Routes { get; private set; } = null!;
 
-        public override void MapRoutes(IEndpointRouteBuilder routes) => Routes = routes;
+        public IHostApplicationLifetime Lifetime { get; private set; } = null!;
+
+        public Action? BeforeStart { get; set; }
+
+        public override void AddServices(IServiceCollection services, NodeFoundation node) => BeforeStart?.Invoke();
+
+        public override void MapRoutes(IEndpointRouteBuilder routes)
+        {
+            Lifetime = routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>();
+            Routes = routes;
+        }
     }
 }
 

@@ -21,11 +21,7 @@ internal sealed class NodeLifecycle
     private readonly ClusterSearch _search;
     private AkkaStatus _own = AkkaStatus.Removed;
     private long? _checkAt;
-    private string? _stopReason;
-    private bool _isDowned;
-    private bool _isShuttingDown;
-    private bool _isLeaving;
-    private bool _hasEnded;
+    private Departure _departure;
 
     public NodeLifecycle(LifecycleOptions options, long now)
     {
@@ -38,14 +34,14 @@ internal sealed class NodeLifecycle
     public LifecycleStatus Status => Describe() with { Seeds = _seeds.Seeds, Conflict = _search.Conflict, Existing = _search.Existing };
 
     /// <summary>When the next <see cref="Tick"/> is due, or null if none is.</summary>
-    public long? WakeAt => _stopReason is null ? ((long?[])[_search.DueAt, _seeds.DueAt, _checkAt]).Min() : null;
+    public long? WakeAt => _departure.IsDecided ? null : ((long?[])[_search.DueAt, _seeds.DueAt, _checkAt]).Min();
 
     public IReadOnlyList<LifecycleOutput> Handle(LifecycleInput input, NodeView view)
     {
         _outputs.Clear();
         switch (input)
         {
-            case Tick when _stopReason is null:
+            case Tick when !_departure.IsDecided:
                 OnTick(view);
                 break;
             case Reported reported:
@@ -70,7 +66,7 @@ internal sealed class NodeLifecycle
                 _outputs.Add(new SavePeers(view.Announced, Keep: null));
                 OnMemberChanged(change.Member);
                 break;
-            case LinkBroken when _isShuttingDown && view.Status is AkkaStatus.Up:
+            case LinkBroken when _departure.Has(DepartureSteps.ShuttingDown) && view.Status is AkkaStatus.Up:
                 // Akka announces a shutdown only after the shard hand-off, which a broken link stalls. The other end must know in time.
                 _outputs.Add(new Leave());
                 break;
@@ -89,7 +85,7 @@ internal sealed class NodeLifecycle
                 break;
             case Dismissed:
                 // The sender may crash before it has gossiped the downing.
-                _isLeaving = true;
+                _departure = _departure.After(DepartureSteps.Leaving);
                 Down("The node was downed by a command.", atOnce: false);
                 break;
             case ShutdownBegan shutdown:
@@ -98,7 +94,7 @@ internal sealed class NodeLifecycle
         }
 
         // An actor system that is ending still answers its peers, but must not start a join.
-        if (_stopReason is not null)
+        if (_departure.IsDecided)
             _outputs.RemoveAll(output => output is Join or RepeatJoin);
         return [.. _outputs];
     }
@@ -180,8 +176,10 @@ internal sealed class NodeLifecycle
         if (member.Key == _options.Self)
         {
             _own = member.Status;
-            _isDowned |= member.Status is AkkaStatus.Down;
-            _isLeaving |= member.Status is AkkaStatus.Leaving && !_hasEnded;
+            if (member.Status is AkkaStatus.Down)
+                _departure = _departure.After(DepartureSteps.Downed);
+            else if (member.Status is AkkaStatus.Leaving)
+                _departure = _departure.AfterLeaving();
         }
         else if (member.Address == _options.Address && member.IsStaying)
         {
@@ -193,19 +191,19 @@ internal sealed class NodeLifecycle
     /// <summary>A daemon that stopped without a downing has crashed. The host reports that, and the node exits.</summary>
     private void OnShutdown(bool isDowning)
     {
-        _isShuttingDown = true;
-        _isLeaving |= !isDowning && !_hasEnded;
-        if (isDowning && _isDowned)
-            RestartFor(_stopReason ?? "The other members have removed this node, because they could not reach it.");
+        _departure = _departure.After(DepartureSteps.ShuttingDown);
+        if (!isDowning)
+            _departure = _departure.AfterLeaving();
+        else if (_departure.Has(DepartureSteps.Downed))
+            RestartFor(_departure.Reason ?? "The other members have removed this node, because they could not reach it.");
     }
 
     private void Down(string reason, bool atOnce)
     {
-        if (_isDowned)
+        if (_departure.Has(DepartureSteps.Downed))
             return;
 
-        _isDowned = true;
-        _stopReason ??= reason;
+        _departure = _departure.AfterDowningSelf(reason);
         _outputs.Add(new DownSelf(atOnce));
     }
 
@@ -218,27 +216,23 @@ internal sealed class NodeLifecycle
 
     private void RestartFor(string reason)
     {
-        // A node that has downed itself restarts once its shutdown has begun. Earlier, its host would start a graceful leave.
-        if (!_isLeaving && (!_isDowned || _isShuttingDown))
+        if (_departure.MayRestart)
             End(new Restart(reason), reason);
     }
 
     private void End(LifecycleOutput end, string reason)
     {
-        if (_hasEnded)
+        if (_departure.Has(DepartureSteps.Ended))
             return;
 
-        _hasEnded = true;
-        _stopReason = reason;
+        _departure = _departure.AfterEnding(reason);
         _outputs.Add(end);
     }
 
     private LifecycleStatus Describe()
     {
-        if (_isLeaving)
-            return LifecycleStatus.Leaving;
-        if (_stopReason is not null || _isDowned)
-            return new(LifecycleState.Stopping, _stopReason ?? "The node was downed.");
+        if (_departure.Status is { } departing)
+            return departing;
         if (_own is AkkaStatus.Up)
             return new(LifecycleState.Member, "The node is a member.");
         if (_own is not AkkaStatus.Removed)

@@ -11,6 +11,11 @@ internal sealed class ProcessMemory
     private readonly AdmissionMemory _admission = new();
     private readonly RestoreMemory _restore = new();
 
+    /// <summary>How often the node has ended its actor system to start another. Failed attempts to start it are not counted.</summary>
+    public long Returns { get; private set; }
+
+    public void CountReturn() => Returns++;
+
     public IServiceCollection AddTo(IServiceCollection services) =>
-        services.AddSingleton(_faults).AddSingleton(_admission).AddSingleton(_restore);
+        services.AddSingleton(this).AddSingleton(_faults).AddSingleton(_admission).AddSingleton(_restore);
 }

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
@@ -82,27 +83,17 @@ internal static class NodeHost
 
         replace(builder.Services);
         var app = builder.Build();
-        app.UseUncachedAnswers();
-        app.UseAbortWithActorSystem();
-        app.UseMemberOrigins();
-        app.UseOriginGuard(settings.Http.Address, settings.PublicUrl);
-        app.UseClusterGuard(() => node.Directory.Identity.ClusterId);
-        app.UseNodeCondition();
-        app.UseUnreadyConnections();
-        app.UseKeyHeaders();
-        app.UseTokenGuard(settings.HttpTokens, settings.AuthenticatesReads);
-        app.UseHeadRequests();
-        app.UseWebSockets();
-        app.UseRouting();
-        app.UseArgumentGuard();
-        app.UseGate();
-        app.UseRequiredKeys();
-        app.UseIdempotentRequests([.. capabilities.SelectMany(each => each.RoutesAnsweredOnce)]);
-        app.UseSpanNames();
-        app.MapNodeRoutes(capabilities, settings.Stage);
-        if (hasTelemetry)
-            app.MapMetrics();
-        return app;
+        try
+        {
+            AddPipeline(app, node, capabilities, hasTelemetry);
+            return app;
+        }
+        catch
+        {
+            // Mapping the routes creates the actor system. Its port must be free for the next attempt.
+            ((IDisposable)app).Dispose();
+            throw;
+        }
     }
 
     /// <summary>Publishes the node's endpoints to its peers and to the endpoints file. Called after start-up.</summary>
@@ -133,6 +124,31 @@ internal static class NodeHost
         string Reachable(string door) => settings.Peers.Reachable(door);
     }
 
+    private static void AddPipeline(WebApplication app, NodeFoundation node, IReadOnlyList<Capability> capabilities, bool hasTelemetry)
+    {
+        var settings = node.Settings;
+        app.UseUncachedAnswers();
+        app.UseAbortWithActorSystem();
+        app.UseMemberOrigins();
+        app.UseOriginGuard(settings.Http.Address, settings.PublicUrl);
+        app.UseClusterGuard(() => node.Directory.Identity.ClusterId);
+        app.UseNodeCondition();
+        app.UseUnreadyConnections();
+        app.UseKeyHeaders();
+        app.UseTokenGuard(settings.HttpTokens, settings.AuthenticatesReads);
+        app.UseHeadRequests();
+        app.UseWebSockets();
+        app.UseRouting();
+        app.UseArgumentGuard();
+        app.UseGate();
+        app.UseRequiredKeys();
+        app.UseIdempotentRequests([.. capabilities.SelectMany(each => each.RoutesAnsweredOnce)]);
+        app.UseSpanNames();
+        app.MapNodeRoutes(capabilities, settings.Stage);
+        if (hasTelemetry)
+            app.MapMetrics();
+    }
+
     private static void AddFoundation(IServiceCollection services, NodeFoundation node, LoggingLevelSwitch logLevel) => services
         .AddSingleton(node)
         .AddSingleton(node.Storage)
@@ -157,7 +173,11 @@ internal static class NodeHost
                 .AddTls(node.Settings.Peers.Tls)
                 .AddNodeStorage(node.Storage)
                 .WithActors((system, _) =>
-                    UnexpectedShutdown.Watch(system, provider.GetRequiredService<IHostApplicationLifetime>(), node.OnFatal));
+                {
+                    UnexpectedShutdown.Watch(system, provider.GetRequiredService<IHostApplicationLifetime>(), node.OnFatal);
+                    if (ResolveCache.DropOnTermination(system) is { } error)
+                        log.Warning("{Error:l}", error);
+                });
             foreach (var capability in capabilities)
                 capability.AddActors(akka, provider);
             akka.AddCommandHost(_ => capabilities.SelectMany(each => each.Palettes(provider))

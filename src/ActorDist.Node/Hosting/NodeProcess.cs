@@ -20,6 +20,8 @@ internal static class NodeProcess
     /// <summary>Akka.Hosting's code for a downed node. Unix reports it as 255.</summary>
     private const int ExitDowned = -1;
 
+    private static readonly TimeSpan ReturnRetry = TimeSpan.FromSeconds(1);
+
     /// <summary>Runs a node until it has left the cluster.</summary>
     /// <param name="options">The command line.</param>
     /// <param name="cancellation">Makes the node leave.</param>
@@ -47,48 +49,82 @@ internal static class NodeProcess
     {
         using var stop = new StopSignals(cancellation);
         var memory = new ProcessMemory();
-
-        // A return must not pick up an edit that is meant for the next start, or is half done.
-        LoadedHocon? hocon = null;
-        for (var isAgain = false; ; isAgain = true)
+        try
         {
-            try
+            // Only the first start reads the settings. A return must not pick up an edit that is meant for the next start, or is half done.
+            var hocon = LoadedHocon.Read(options);
+            DirectLoopback.Install();
+            var startup = await NodeStartup.ReadAsync(options, hocon, stop.Token);
+            startup = await startup.WithVerifiedTokensAsync(stop.Token);
+            startup = startup with { Capabilities = [.. startup.Capabilities, .. more] };
+            var exitCode = await RunOnceAsync(startup, hocon.Given, AddServices, isReturn: false, stop.Token);
+            while (exitCode is null)
             {
-                hocon ??= LoadedHocon.Read(options);
-                if (await RunOnceAsync(options, hocon, more, AddServices, isAgain, stop.Token) is { } exitCode)
-                    return exitCode;
+                memory.CountReturn();
+                exitCode = await ReturnAsync(startup, hocon.Given, AddServices, stop.Token);
             }
-            catch (Exception e) when (NodeStartup.IsRefusal(e))
-            {
-                await Console.Error.WriteLineAsync($"actordist cannot start: {e.Message.ReplaceLineEndings(" ")}");
-                return ExitCannotStart;
-            }
-            catch (OperationCanceledException) when (stop.Token.IsCancellationRequested)
-            {
-                // Stopped before the actor system started, for example while waiting for free disk space.
-                return 0;
-            }
+
+            return exitCode.Value;
+        }
+        catch (Exception e) when (NodeStartup.IsRefusal(e))
+        {
+            await Console.Error.WriteLineAsync($"actordist cannot start: {e.Message.ReplaceLineEndings(" ")}");
+            return ExitCannotStart;
+        }
+        catch (OperationCanceledException) when (stop.Token.IsCancellationRequested)
+        {
+            // Stopped before the actor system started, for example while waiting for free disk space.
+            return 0;
         }
 
         void AddServices(IServiceCollection services) => replace(memory.AddTo(services));
     }
 
+    /// <summary>
+    /// Runs the node again, and repeats a start that fails. Its address or a port may be gone for as long as the fault lasts, and a
+    /// supervisor would not restart a node that has refused to start.
+    /// </summary>
+    private static async Task<int?> ReturnAsync(
+        NodeStartup startup, Config given, Action<IServiceCollection> replace, CancellationToken cancellation)
+    {
+        string? printed = null;
+        while (true)
+        {
+            try
+            {
+                await WaitForRoomAsync(startup.Settings.Data, startup.Storage, cancellation);
+                return await RunOnceAsync(startup.ForReturn(), given, replace, isReturn: true, cancellation);
+            }
+            catch (StorageFailedException e) when (!e.IsFull)
+            {
+                // Another attempt would trust the disk without asking a peer. A new process asks.
+                await Console.Error.WriteLineAsync($"actordist has ended: {e.Message.ReplaceLineEndings(" ")}");
+                return ExitFailed;
+            }
+            catch (Exception e) when (MayPass(e))
+            {
+                var reason = e.Message.ReplaceLineEndings(" ");
+                if (!string.Equals(reason, printed, StringComparison.Ordinal))
+                    await Console.Error.WriteLineAsync($"actordist cannot return to its cluster yet, and keeps trying: {reason}");
+                printed = reason;
+            }
+
+            await Task.Delay(ReturnRetry, cancellation);
+        }
+    }
+
+    /// <summary>Whether an obstacle to a return can go away. A disk that the cluster has refused stays refused.</summary>
+    private static bool MayPass(Exception e) => e switch
+    {
+        DataDirectoryException directory => !directory.NeedsOperator,
+        _ => NodeStartup.IsRefusal(e),
+    };
+
     /// <summary>Runs the node once. Returns the exit code, or null to restart.</summary>
     private static async Task<int?> RunOnceAsync(
-        NodeOptions options,
-        LoadedHocon hocon,
-        IReadOnlyList<Capability> more,
-        Action<IServiceCollection> replace,
-        bool isAgain,
-        CancellationToken cancellation)
+        NodeStartup startup, Config given, Action<IServiceCollection> replace, bool isReturn, CancellationToken cancellation)
     {
-        DirectLoopback.Install();
-        var startup = await NodeStartup.ReadAsync(options, hocon, cancellation);
-        startup = await startup.WithVerifiedTokensAsync(cancellation);
-        var (settings, standard, storageOptions, level) = startup;
-        IReadOnlyList<Capability> capabilities = [.. standard, .. more];
-        if (isAgain)
-            await WaitForRoomAsync(settings.Data, storageOptions, cancellation);
+        var (settings, capabilities, storageOptions, level) = startup;
         cancellation.ThrowIfCancellationRequested();
         settings.CheckPorts();
         if (!storageOptions.AcceptLoss)
@@ -106,7 +142,7 @@ internal static class NodeProcess
                 directory.CountStart(storage);
                 KeepPrivate(directory, log);
                 var resources = new NodeResources(directory, storage, failure, log) { LogLevel = level };
-                isDowned = await RunAsync(settings, hocon.Given, capabilities, resources, replace, cancellation);
+                isDowned = await RunAsync(settings, given, capabilities, resources, replace, isReturn, cancellation);
             }
 
             // Closing the storage commits the last writes, which can also fail.
@@ -182,6 +218,21 @@ internal static class NodeProcess
         }
     }
 
+    /// <summary>Builds the host. That opens the port for peers, which may have been taken or lost since its check.</summary>
+    private static WebApplication Build(
+        NodeSettings settings, IReadOnlyList<Capability> capabilities, NodeResources resources, Action<IServiceCollection> replace)
+    {
+        try
+        {
+            return NodeHost.Build(settings, capabilities, resources, replace);
+        }
+        catch (Exception e) when (!NodeStartup.IsRefusal(e) && resources.Failure.Reason is null)
+        {
+            resources.Log.Error(e, "The node could not be built");
+            throw new SettingException(e.GetBaseException().Message);
+        }
+    }
+
     /// <summary>Runs the host, and returns whether Akka ended it as a downed node.</summary>
     private static async Task<bool> RunAsync(
         NodeSettings settings,
@@ -189,10 +240,11 @@ internal static class NodeProcess
         IReadOnlyList<Capability> capabilities,
         NodeResources resources,
         Action<IServiceCollection> replace,
+        bool isReturn,
         CancellationToken cancellation)
     {
         var (directory, failure) = (resources.Directory, resources.Failure);
-        await using var app = NodeHost.Build(settings, capabilities, resources, replace);
+        await using var app = Build(settings, capabilities, resources, replace);
         failure.StopOn(app.Lifetime);
         if (LogThreshold.HidesAkkaDebug(settings.Config))
             resources.Log.Warning("akka.loglevel=DEBUG adds nothing to this log. Set actordist.log.level=debug instead");
@@ -207,6 +259,11 @@ internal static class NodeProcess
         }
         catch (Exception) when (failure.IsReturn || (failure.StartsAgain && !cancellation.IsCancellationRequested))
         {
+            return false;
+        }
+        catch (Exception) when (isReturn && failure.Reason is not null)
+        {
+            // The storage or a replica has failed. That ends a returning node as it ends a running one.
             return false;
         }
         catch (Exception e)

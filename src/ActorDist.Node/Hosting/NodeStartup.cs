@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Storage;
 using ActorDist.Faults.Hocon;
 using ActorDist.Node.Access;
@@ -67,6 +68,17 @@ internal sealed record NodeStartup(
             + "To start without this check, set actordist.node.verify-tokens = off.");
         return this with { TokenWarning = await RetiredTokens.WaitForAnswerAsync(Settings, cancellation) };
     }
+
+    /// <summary>
+    /// The settings for the next actor system of this process. It keeps the resolved address, the cloud's settings, and the certificates
+    /// and tokens in use. Reading them again could fail: a partition may hide the name server, and a file may be half renewed.
+    /// </summary>
+    public NodeStartup ForReturn() => this with
+    {
+        Settings = Settings with { Clock = NodeClock.From(Settings.Config) },
+        LogLevel = LogThreshold.Read(Settings.Config),
+        TokenWarning = null,
+    };
 
     /// <summary>The default guards reads only if there is a token. An operator who writes the setting out expects one.</summary>
     private static void RequireTokenIfExpected(NodeSettings settings, Config given)

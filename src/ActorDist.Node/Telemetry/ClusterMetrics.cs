@@ -6,6 +6,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
 using ActorDist.Management.Membership;
+using ActorDist.Node.Capabilities;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -72,6 +73,12 @@ internal sealed class ClusterMetrics : IDisposable
             () => services.GetService<INodeStorage>()?.Shortage is null ? 0 : 1,
             unit: null,
             "1 while the node rejects writes for lack of disk space");
+
+        _meter.CreateObservableCounter(
+            "actordist.node.returns",
+            () => services.GetService<ProcessMemory>()?.Returns ?? 0,
+            "{return}",
+            "Restarts of the node within its process, after it was cut off or its disk was full or stalled");
 
         var (log, gathered) = (services.GetRequiredService<NodeEventLog>(), services.GetRequiredService<GatheredEvents>());
         _meter.CreateObservableCounter("actordist.events.recorded", () => log.Recorded, "{event}", "Events recorded at this node");

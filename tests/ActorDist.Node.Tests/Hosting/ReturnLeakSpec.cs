@@ -39,6 +39,30 @@ public sealed class ReturnLeakSpec
         Assert.InRange(after.Files - before.Files, int.MinValue, Slack);
     }
 
+    /// <summary>Only remote messages fill Akka's per-thread caches. A peer's metrics would keep the meters of n3.</summary>
+    [Fact]
+    public async Task The_ended_actor_systems_of_a_member_with_peers_are_freed()
+    {
+        int[] ports = [TestPorts.Next(), TestPorts.Next(), TestPorts.Next()];
+        string[] withoutMetrics = ["actordist.telemetry.enabled=off"];
+        await using var first = new RunningNode { Name = "n1", Port = ports[0], ClusterPorts = ports, Overrides = withoutMetrics };
+        await using var second = new RunningNode { Name = "n2", Port = ports[1], ClusterPorts = ports, Overrides = withoutMetrics };
+        await using var third = new RunningNode { Name = "n3", Port = ports[2], ClusterPorts = ports };
+        await Task.WhenAll(first.InitializeAsync().AsTask(), second.InitializeAsync().AsTask(), third.InitializeAsync().AsTask());
+
+        for (var count = 0; count < 6; count++)
+            await ReturnAsync(third);
+
+        await Eventually.HoldsAsync(
+            () =>
+            {
+                GC.Collect();
+                GC.WaitForPendingFinalizers();
+                return _ended.Count(part => part.IsAlive) <= 2;
+            },
+            () => $"all but the latest of the ended nodes are gone; alive: {string.Join(' ', _ended.Select(part => part.IsAlive))}");
+    }
+
     private static Usage Measure(RunningNode node)
     {
         var heap = GC.GetTotalMemory(forceFullCollection: true);

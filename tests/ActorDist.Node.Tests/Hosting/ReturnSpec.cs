@@ -1,53 +1,128 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
 using ActorDist.Cluster.Membership.Joining;
-using ActorDist.Cluster.Storage;
 using ActorDist.Core.Lifecycle;
-using ActorDist.Node.Hosting;
+using ActorDist.Node.Capabilities;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Serilog;
 using Xunit;
 
 namespace ActorDist.Node.Tests.Hosting;
 
-/// <summary>A restart within the process. The tests are in the shared node's collection only to run alone.</summary>
-[Collection(typeof(OnRunningNode))]
-public sealed class ReturnSpec
+/// <summary>A return is no cold start. These tests run alone, because a node's metrics cover the whole process.</summary>
+[Slow]
+[Collection(typeof(ReturnSpec))]
+[CollectionDefinition(DisableParallelization = true)]
+public sealed class ReturnSpec : IDisposable
 {
+    private readonly TemporaryDirectory _files = new();
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
+    public void Dispose() => _files.Dispose();
+
     [Fact]
-    public async Task A_node_returns_with_the_settings_of_its_start()
+    public async Task A_return_keeps_the_certificate_and_survives_an_empty_token_file()
     {
-        using var folder = new TemporaryDirectory();
-        await File.WriteAllTextAsync(folder["node.conf"], "actordist.log.files = 3", Cancel);
-        await using var node = new RunningNode { ConfigFile = folder["node.conf"] };
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var certificate = new CertificateRequest("CN=127.0.0.1", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(90));
+        await File.WriteAllTextAsync(_files["node.pem"], $"{certificate.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}", Cancel);
+        await File.WriteAllTextAsync(_files["tokens"], "secret", Cancel);
+        await using var node = new RunningNode
+        {
+            Overrides = [Setting("actordist.tls.certificate", _files["node.pem"]), Setting("actordist.token-file", _files["tokens"])],
+        };
         await node.InitializeAsync();
-        var services = node.Services;
-        await File.WriteAllTextAsync(folder["node.conf"], "actordist.log.fils = 4", Cancel);
 
-        services.GetRequiredService<ActorSystem>().EventStream.Publish(new LifecycleInput.LostMajority("A test says so."));
+        await File.WriteAllTextAsync(_files["node.pem"], "", Cancel);
+        await File.WriteAllTextAsync(_files["tokens"], "", Cancel);
+        await IsBackAsync(node, CutOff(node));
 
-        await Eventually.HoldsAsync(() => node.ExitCode.IsCompleted || (node.Services != services && HasStarted()));
-        Assert.False(node.ExitCode.IsCompleted);
-        Assert.Equal(3, node.Services.GetRequiredService<ActorSystem>().Settings.Config.GetInt("actordist.log.files"));
-
-        bool HasStarted() => node.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStarted.IsCancellationRequested;
+        var settings = node.Services.GetRequiredService<NodeFoundation>().Settings;
+        Assert.Equal(certificate.Thumbprint, settings.Certificates["peers"].Certificate.Thumbprint);
+        await File.WriteAllTextAsync(_files["tokens"], "renewed", Cancel);
+        await Eventually.HoldsAsync(() => settings.HttpTokens.Accept("renewed"), "the node still reloads its tokens");
     }
 
-    [Fact]
-    public void A_failed_write_cancels_a_return_unless_the_return_has_disabled_the_storage()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_return_that_finds_a_port_taken_is_retried_and_counted_once(bool isPeerPort)
     {
-        using var log = new LoggerConfiguration().CreateLogger();
-        var failure = new NodeFailure(log);
-        var restart = new StartAgainException("The node was cut off.");
-        failure.Report(restart);
-        failure.ReportStorage(new StorageFailedException("The storage is disabled.", mayHaveBeenWritten: false, restart));
-        Assert.True(failure.StartsAgain);
+        await using var node = new RunningNode { HttpPort = TestPorts.Next() };
+        await node.InitializeAsync();
+        Assert.Matches(Returns(0), await node.Http.GetStringAsync("/metrics", Cancel));
 
-        failure.ReportStorage(new StorageFailedException("A sync failed.", mayHaveBeenWritten: true, new IOException("I/O error")));
+        // The port is taken after the node's own check, so the first attempt fails while it starts. The next ones fail at that check.
+        using var intruder = new TcpListener(IPAddress.Loopback, isPeerPort ? node.Port : node.HttpPort);
+        node.BeforeStart = () =>
+        {
+            node.BeforeStart = null;
+            intruder.Start();
+        };
+        using var errors = new CapturedErrors();
+        var ended = CutOff(node);
+        await Eventually.HoldsAsync(
+            () => node.ExitCode.IsCompleted || errors.Text.Contains("keeps trying: Cannot listen", StringComparison.Ordinal),
+            () => $"the node tries again; it has printed: {errors.Text}");
+        intruder.Stop();
+        await IsBackAsync(node, ended);
 
-        Assert.False(failure.StartsAgain);
-        Assert.Equal("A sync failed.", failure.Reason);
+        Assert.Matches(Returns(1), await node.Http.GetStringAsync("/metrics", Cancel));
+    }
+
+    private static string Returns(int count) => $@"(?m)^actordist_node_returns_total(\{{.*\}})? {count}\b";
+
+    private static string Setting(string path, string file) => $"{path}={JsonSerializer.Serialize(file)}";
+
+    /// <summary>Returns the services of the actor system that ends.</summary>
+    private static IServiceProvider CutOff(RunningNode node)
+    {
+        var services = node.Services;
+        services.GetRequiredService<ActorSystem>().EventStream.Publish(new LifecycleInput.LostMajority("A test says so."));
+        return services;
+    }
+
+    private static async Task IsBackAsync(RunningNode node, IServiceProvider ended)
+    {
+        await Eventually.HoldsAsync(() => node.ExitCode.IsCompleted || (node.Services != ended && IsMember()), "the node returns");
+        Assert.False(node.ExitCode.IsCompleted, "The process has ended.");
+
+        bool IsMember() => node.HasStarted
+            && LifecycleBoard.Get(node.Services.GetRequiredService<ActorSystem>()).Status.State is LifecycleState.Member;
+    }
+
+    /// <summary>Captures the process's standard error.</summary>
+    private sealed class CapturedErrors : IDisposable
+    {
+        private readonly TextWriter _original = Console.Error;
+        private readonly StringWriter _text = new();
+        private readonly TextWriter _synchronized;
+
+        public CapturedErrors()
+        {
+            _synchronized = TextWriter.Synchronized(_text);
+            Console.SetError(_synchronized);
+        }
+
+        public string Text
+        {
+            get
+            {
+                lock (_synchronized)
+                    return _text.ToString();
+            }
+        }
+
+        public void Dispose()
+        {
+            Console.SetError(_original);
+            _synchronized.Dispose();
+            _text.Dispose();
+        }
     }
 }

@@ -18,6 +18,7 @@ public sealed class AlertsSpec
         ("actordist_shards_unallocated", "", "0", "16", "ShardsStalled"),
         ("actordist_shards_coordinator", "", "1", "0", "ShardsStalled"),
         ("dotnet_process_cpu_time_seconds_total", "cpu_mode='user'", "9 9 1+1", "9 9 1 9 1 9 1+1", "NodeRestarts"),
+        ("actordist_node_returns_total", "", "0 0 1+0", "0+1", "NodeReturns"),
         ("actordist_servers_desired", "instance='n1'", "4", null, null),
         ("actordist_cloud_configured", "instance='n2'", "1", "0", "CloudMissing"),
         ("actordist_cloud_calls_total", "actordist_operation='list',actordist_outcome='done'", "0+1000", null, null),
