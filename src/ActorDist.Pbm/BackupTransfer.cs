@@ -7,8 +7,8 @@ using ActorDist.Pbm.Protocol;
 namespace ActorDist.Pbm;
 
 /// <summary>
-/// <c>backup download</c>, <c>backup upload</c>, and the copy that <c>backup create</c> makes of a bare name. Each part of the file is one
-/// command on the authenticated connection.
+/// Moves backups between a node and this machine: for <c>download</c> and <c>upload</c>, and for a bare name in <c>create</c>,
+/// <c>check</c> and <c>restore</c>. Each part of the file is one command on the authenticated connection.
 /// </summary>
 internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<string> words, string path)
 {
@@ -19,13 +19,18 @@ internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<str
 
     private long _shownPercent = -1;
 
+    private bool KeepsNodeFile => words.Contains("--keep", StringComparer.Ordinal);
+
     /// <summary>Null for any other command, and if the node does not offer this one.</summary>
     public static BackupTransfer? Of(PbmConnection connection, IReadOnlyList<string> words, PbmFrames.Command? definition)
     {
         var file = words switch
         {
             ["backup", "download" or "upload", "-f" or "-F" or "--file", var given] => given,
+            ["backup", "download", "-f" or "-F" or "--file", var given, "--keep"] => given,
+            ["backup", "download", "--keep", "-f" or "-F" or "--file", var given] => given,
             ["backup", "create", ..] => BareNameIn(words),
+            ["backup", "check" or "restore", ..] when File.Exists(BareNameIn(words)) => BareNameIn(words),
             _ => null,
         };
         return definition is null || string.IsNullOrEmpty(file) ? null : new BackupTransfer(connection, words, Path.GetFullPath(file));
@@ -37,7 +42,8 @@ internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<str
     {
         "create" => CreateAsync(cancel),
         "download" => DownloadAsync(cancel),
-        _ => UploadAsync(cancel),
+        "upload" => UploadAsync(cancel),
+        _ => RunWithFileAsync(cancel),
     };
 
     /// <summary>A path is the user's own choice of a place on the node, whose operating system may differ from this one.</summary>
@@ -79,8 +85,52 @@ internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<str
             yield return progress;
 
         data["copy"] = path;
-        yield return written with { Msg = $"{written.Msg} | copied to {path}", Data = JsonElement.Parse(data.ToJsonString()) };
+        var copied = written with { Msg = $"{written.Msg} | copied to {path}", Data = JsonElement.Parse(data.ToJsonString()) };
+        yield return await DeleteOnNodeAsync(file, copied, cancel);
     }
+
+    /// <summary>Deletes the node's file if it equals the copy, and adds the outcome to the result.</summary>
+    /// <exception cref="IOException">The node has rejected that, so the copy is not verified.</exception>
+    private async Task<PbmFrames.Incoming> DeleteOnNodeAsync(DownloadedFile file, PbmFrames.Incoming result, CancellationToken cancel)
+    {
+        var deletes = file.IsNew && !KeepsNodeFile && NodeOffers("delete");
+        if (deletes)
+            await AskAsync("delete", ["--sha256", file.Hash()], cancel);
+
+        var data = JsonObject.Create(result.Data!.Value)!;
+        data["isOnNode"] = !deletes;
+        return result with
+        {
+            Msg = deletes ? $"{result.Msg} | deleted on the node" : result.Msg,
+            Data = JsonElement.Parse(data.ToJsonString()),
+        };
+    }
+
+    /// <summary>Runs a check or restore. If only this machine has the file, the node gets it for the duration of the command.</summary>
+    private async IAsyncEnumerable<PbmFrames.Incoming> RunWithFileAsync([EnumeratorCancellation] CancellationToken cancel)
+    {
+        var lends = NodeOffers("list") && !await IsOnNodeAsync(cancel);
+        if (lends)
+        {
+            await foreach (var progress in UploadAsync(cancel).Where(response => response.Final != true))
+                yield return progress;
+        }
+
+        await foreach (var response in connection.RunAsync(words, cancel))
+            yield return response;
+
+        if (lends)
+            await AskAsync("delete", [], cancel);
+    }
+
+    private async Task<bool> IsOnNodeAsync(CancellationToken cancel)
+    {
+        var listed = DataOf(await connection.RunAsync(["backup", "list"], cancel).LastAsync(cancel));
+        return listed.GetProperty("backups").EnumerateArray().Any(backup => backup.GetProperty("name").ValueEquals(Path.GetFileName(path)));
+    }
+
+    private bool NodeOffers(string command) =>
+        connection.Palettes.Any(palette => palette.Name is "backup" && palette.Find([command]) is not null);
 
     /// <param name="onNode">The node's file, in DATA/backups. It exists here only if the node runs on this machine.</param>
     private void RequireOutsideData(string onNode)
@@ -95,7 +145,7 @@ internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<str
         using var file = new DownloadedFile(path);
         await foreach (var progress in CopyAsync(file, cancel))
             yield return progress;
-        yield return Result("downloaded", path, new FileInfo(path).Length);
+        yield return await DeleteOnNodeAsync(file, Result("downloaded", path, new FileInfo(path).Length), cancel);
     }
 
     private async IAsyncEnumerable<PbmFrames.Incoming> CopyAsync(DownloadedFile file, [EnumeratorCancellation] CancellationToken cancel)
@@ -147,6 +197,9 @@ internal sealed class BackupTransfer(PbmConnection connection, IReadOnlyList<str
     {
         connection.DetectsSilence = true;
         var answer = await connection.RunAsync(["backup", command, "-f", Path.GetFileName(path), .. options], cancel).LastAsync(cancel);
-        return answer is { Error: not true, Data: { } data } ? data : throw new IOException($"{connection.Hello.Node}: {answer.Msg}");
+        return DataOf(answer);
     }
+
+    private JsonElement DataOf(PbmFrames.Incoming answer) =>
+        answer is { Error: not true, Data: { } data } ? data : throw new IOException($"{connection.Hello.Node}: {answer.Msg}");
 }

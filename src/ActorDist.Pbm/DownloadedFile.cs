@@ -27,6 +27,12 @@ internal sealed class DownloadedFile : IDisposable
 
     public FileStream Content { get; }
 
+    /// <summary>Whether <see cref="Complete"/> has created the file. One that was there already may be the node's own.</summary>
+    public bool IsNew { get; private set; }
+
+    /// <summary>Reads the completed file back, and returns its SHA-256 hash in hexadecimal.</summary>
+    public string Hash() => Convert.ToHexString(HashOf(_path));
+
     /// <summary>Gives the file its name. If an identical file has that name, the download has already been done.</summary>
     /// <exception cref="IOException">A different file has the name, or the disk has failed.</exception>
     public void Complete()
@@ -34,7 +40,8 @@ internal sealed class DownloadedFile : IDisposable
         Content.Flush();
         DurableFile.Sync(Content.SafeFileHandle, _unfinished);
         Content.Dispose();
-        if (!Path.Exists(_path))
+        IsNew = !Path.Exists(_path);
+        if (IsNew)
             File.Move(_unfinished, _path);
         else if (!File.Exists(_path) || !HashOf(_path).AsSpan().SequenceEqual(HashOf(_unfinished)))
             throw new IOException($"{_path} already exists, and differs from the node's file. Use another folder, or remove it.");

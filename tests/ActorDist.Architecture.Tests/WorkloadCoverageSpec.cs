@@ -42,7 +42,7 @@ public sealed class WorkloadCoverageSpec
         ["The simulator's operator and its health check use them."] = ["GET,POST /v1/replicas", "GET /v1/doctor"],
         ["SimulatedWalkSpec compares it with real writes under faults."] = ["GET /v1/health"],
         ["The simulator's operator calls the same service inside the node."] =
-            ["GET,PUT /v1/backups/{name}", "POST /v1/backups/{name}/download"],
+            ["GET /v1/backups", "GET,PUT,DELETE /v1/backups/{name}", "POST /v1/backups/{name}/download"],
         ["They control or inspect a node, and promise nothing about data."] =
             ["GET,PUT,POST,DELETE /v1/faults*", "GET,PUT /v1/log/level", "GET /v1/quorum", "POST /v1/quorum/repair", "GET /v1/registers/{key}/replicas", "GET /v1/crdts"],
         ["They are constant."] = ["GET /v1/crdts/types", "GET /v1.0/openapi.json", "GET /v1.0/{tenant}/limits"],

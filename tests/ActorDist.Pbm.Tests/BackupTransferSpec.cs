@@ -16,11 +16,14 @@ public sealed class BackupTransferSpec : IAsyncLifetime
     /// <summary>A bare name, whose copy goes to the working directory.</summary>
     private readonly string _name = $"{Guid.NewGuid():N}.backup";
     private PbmHost _node = null!;
+    private long _freeBytes = long.MaxValue;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync() => _node = await PbmHost.StartAsync(
-        options: null, joined: false, new BackupPalette(_backups, new BackupFolder(_files["data"])));
+        options: null,
+        joined: false,
+        new BackupPalette(_backups, new BackupFolder(_files["data"]) { KeepFree = 1000, FreeBytesOf = _ => _freeBytes }));
 
     public async ValueTask DisposeAsync()
     {
@@ -57,6 +60,59 @@ public sealed class BackupTransferSpec : IAsyncLifetime
         Assert.Equal("content", await File.ReadAllTextAsync(_name, Cancel));
         await PbmAsync(1, "no backup was started", "create", "-f", _name);
         Assert.False(Directory.Exists(_files["data"]));
+    }
+
+    [Fact]
+    public async Task The_node_loses_its_file_after_the_copy_and_borrows_it_for_a_check()
+    {
+        await PbmAsync(0, "deleted on the node", "create", "-f", _name);
+        await PbmAsync(0, "no backups", "list");
+
+        await PbmAsync(0, "good", "check", "-f", _name);
+
+        await PbmAsync(0, "no backups", "list");
+        Assert.Equal("content", await File.ReadAllTextAsync(_name, Cancel));
+    }
+
+    [Fact]
+    public async Task A_kept_file_is_listed_until_it_is_deleted()
+    {
+        await PbmAsync(0, "\"isOnNode\":true", "create", "-f", _name, "--keep", "--json");
+        await PbmAsync(0, "downloaded", "download", "-f", _files[_name], "--keep");
+        await PbmAsync(0, "good", "check", "-f", _name);
+        await PbmAsync(1, "differs", "delete", "-f", _name, "--sha256", "00");
+        await PbmAsync(1, "is a path", "delete", "-f", _files[_name]);
+        await PbmAsync(0, "7 bytes", "list");
+
+        await PbmAsync(0, "deleted", "delete", "-f", _name);
+
+        await PbmAsync(0, "no backups", "list");
+        Assert.True(File.Exists(_files[_name]));
+    }
+
+    [Fact]
+    public async Task A_download_onto_the_file_of_the_node_deletes_nothing()
+    {
+        var onNode = new BackupFolder(_files["data"]).PathOf(_name);
+        await PbmAsync(0, "written", "create", "-f", onNode);
+
+        await PbmAsync(0, "downloaded", "download", "-f", onNode);
+
+        Assert.Equal("content", await File.ReadAllTextAsync(onNode, Cancel));
+    }
+
+    [Fact]
+    public async Task A_backup_or_upload_stops_at_twice_the_reserve()
+    {
+        await File.WriteAllTextAsync(_files["other"], "content", Cancel);
+        _freeBytes = 2006;
+
+        await PbmAsync(1, "backup delete", "create", "-f", _name);
+        await PbmAsync(1, "backup delete", "upload", "-f", _files["other"]);
+
+        Assert.Empty(Directory.GetFiles(_files["data"], "*", SearchOption.AllDirectories));
+        _freeBytes = 2007;
+        await PbmAsync(0, "uploaded", "upload", "-f", _files["other"]);
     }
 
     [Fact]

@@ -32,16 +32,20 @@ internal sealed class BackupClient(
         await using var file = new BackupWriter(to, engine.Cluster!, time.GetUtcNow(), stores.Objects?.Missing ?? [], progress, key);
         var others = new StoreSnapshot(stores, cancellation);
         var footer = new Schema.Footer { Snapshot = true };
-        var isWatched = await keyedWrites.RunAsync(others, async () =>
+        var replicas = engine.Replica!.Configuration;
+        var absent = await keyedWrites.RunAsync(others, async () =>
         {
             await snapshots.ReadAsync(file.Add, others.OnRegistersCut, cancellation);
             await others.ReadAsync(file.Add);
         });
         footer.Missing.Add(others.Missing);
-        footer.ResendSafe = isWatched;
+        footer.ResendSafe = absent is [];
         (footer.Ended, footer.Floor) = (time.GetUtcNow().ToUnixTimeMilliseconds(), await floor.ReadAsync());
         footer.KeyHorizon = await stores.Registers.ReadKeyHorizonAsync();
-        return file.End(footer);
+        var report = file.End(footer);
+        var areOthersWatched = absent is not null && absent.All(name => report.Missing.Contains(name, StringComparer.Ordinal));
+        var hasEveryWrite = stores.Objects?.IsCompleteWithout(report.Missing.Count, replicas) == true;
+        return report with { ToleratesMissing = areOthersWatched && hasEveryWrite };
     }
 
     /// <inheritdoc/>

@@ -26,6 +26,8 @@ public static class BackupFiles
 
     private static string? ShortcomingOf(BackupReport report)
     {
+        if (report is { Missing.Count: > 0, ToleratesMissing: true, IsSnapshot: true })
+            return null;
         if (report.Missing.Count > 0)
             return $"writes that reached only {string.Join(", ", report.Missing)} are missing";
         if (!report.IsSnapshot)

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using ActorDist.Cluster.Storage;
 using ActorDist.Management.Files;
 
@@ -11,6 +12,75 @@ internal sealed class BackupFolder(string data)
     internal const string Unfinished = ".unfinished";
 
     private const string Name = "backups";
+
+    /// <summary>The storage's <c>keep-free</c> in bytes. With 0, a backup may fill the disk.</summary>
+    public long KeepFree { get; init; }
+
+    /// <summary>Reads the free bytes of a disk.</summary>
+    public Func<DriveInfo, long> FreeBytesOf { get; init; } = static disk => disk.AvailableFreeSpace;
+
+    /// <summary>The finished backups in the folder, oldest first.</summary>
+    public IReadOnlyList<StoredBackup> List() =>
+    [
+        .. Files().Where(file => !IsUnfinished(file))
+            .Select(file => new StoredBackup(file.Name, file.Length, new DateTimeOffset(file.LastWriteTimeUtc)))
+            .OrderBy(backup => backup.WrittenAt).ThenBy(backup => backup.Name, StringComparer.Ordinal),
+    ];
+
+    /// <summary>Deletes a backup from the folder.</summary>
+    /// <param name="name">Its file name.</param>
+    /// <param name="sha256">If given, the hash in hexadecimal of the caller's copy. A file that differs from it stays.</param>
+    /// <returns>False if there is no such backup.</returns>
+    /// <exception cref="BackupException">The name is invalid, the file differs, or it cannot be deleted.</exception>
+    public async Task<bool> DeleteAsync(string name, string? sha256 = null)
+    {
+        var path = PathOfName(name);
+        if (!File.Exists(path))
+            return false;
+        if (sha256 is not null && !string.Equals(sha256, await ReadAsync(path, HashAsync), StringComparison.OrdinalIgnoreCase))
+            throw new BackupException($"{path} differs from the copy, so it was not deleted. Remove the copy, and download it again.");
+
+        try
+        {
+            File.Delete(path);
+            return true;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new BackupException($"{path} cannot be deleted: {e.Message}", e);
+        }
+
+        static async Task<string> HashAsync(Stream file) => Convert.ToHexString(await SHA256.HashDataAsync(file));
+    }
+
+    /// <summary>Deletes the files of the backups and uploads that a crash has interrupted. Call it before any can start.</summary>
+    public void DeleteUnfinished()
+    {
+        foreach (var file in Files().Where(IsUnfinished))
+            file.Delete();
+    }
+
+    /// <summary>
+    /// Makes writes to a file on the data disk fail at twice the storage's reserve. At the reserve itself, the node would reject its
+    /// clients' writes until the file is deleted.
+    /// </summary>
+    public Stream Guard(string path, Stream file)
+    {
+        if (KeepFree == 0)
+            return file;
+
+        // .NET does not tell which file system a path is on. Another disk of exactly this size is merely guarded too.
+        var disk = FreeSpaceMonitor.DiskOf(Path.GetDirectoryName(path)!);
+        if (disk.TotalSize != FreeSpaceMonitor.DiskOf(data).TotalSize)
+            return file;
+        return new ReserveGuard(file, () => FreeBytesOf(disk), 2 * FreeSpaceMonitor.ReserveOf(KeepFree, disk.TotalSize));
+    }
+
+    /// <summary>Accepts only a file name, so that a token gives no access to other files, such as the node's private key.</summary>
+    /// <exception cref="BackupException">The argument is a path.</exception>
+    public string PathOfName(string name) => string.Equals(Path.GetFileName(name), name, StringComparison.Ordinal)
+        ? PathOf(name)
+        : throw new BackupException($"'{name}' is a path. Only files in the node's 'backups' folder can be copied or deleted, by name.");
 
     /// <summary>Resolves a file name to an absolute path.</summary>
     /// <exception cref="BackupException">The argument is neither a bare name nor an absolute path.</exception>
@@ -80,6 +150,10 @@ internal sealed class BackupFolder(string data)
             File.OpenHandle(path, FileMode.Open, FileAccess.Write, FileShare.None, FileOptions.DeleteOnClose).Dispose();
         return PrivatePath.OpenFile(path, FileMode.CreateNew, FileShare.None);
     }
+
+    private static bool IsUnfinished(FileInfo file) => file.Name.EndsWith(Unfinished, StringComparison.Ordinal);
+
+    private FileInfo[] Files() => new DirectoryInfo(Path.Combine(data, Name)) is { Exists: true } folder ? folder.GetFiles() : [];
 
     private static bool IsWithin(string folder, string path) => path.StartsWith(
         Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder)) + Path.DirectorySeparatorChar, StringComparison.Ordinal);

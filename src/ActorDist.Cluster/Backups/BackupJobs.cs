@@ -25,9 +25,9 @@ internal sealed class BackupJobs(IBackups backups, BackupFolder folder, ILogger<
         lock (_gate)
         {
             if (_last is { Stage: BackupStage.Writing } && IsRetryOfLast(name, key))
-                return Shown(_last);
+                return Shown(_last) with { IsReplay = true };
             if (File.Exists(path))
-                return Existing(name, path, key);
+                return Existing(name, path, key) with { IsReplay = true };
             if (_last is { Stage: BackupStage.Writing })
                 throw new BackupException($"This node is still writing the backup '{_last.Name}'. Start another when it has finished.");
 
@@ -103,7 +103,8 @@ internal sealed class BackupJobs(IBackups backups, BackupFolder folder, ILogger<
         BackupJob ended;
         try
         {
-            var report = await BackupFiles.WriteAsync(path, allowsPartial, file => backups.SaveAsync(file, key, _progress, _ending.Token));
+            var report = await BackupFiles.WriteAsync(
+                path, allowsPartial, file => backups.SaveAsync(folder.Guard(path, file), key, _progress, _ending.Token));
             ended = new BackupJob(name, BackupStage.Written) { Report = report };
         }
         catch (Exception e)
@@ -126,6 +127,9 @@ internal sealed record BackupJob(string Name, BackupStage Stage)
 
     /// <summary>The summary of the finished backup. Available only for the latest job since the node started.</summary>
     public BackupReport? Report { get; init; }
+
+    /// <summary>Whether <see cref="BackupJobs.Start"/> found the backup of an earlier request with the same key.</summary>
+    public bool IsReplay { get; init; }
 
     /// <summary>The error message, or null unless the backup failed.</summary>
     public string? Error { get; init; }

@@ -24,6 +24,12 @@ public sealed record BackupReport(
     /// the backup can apply it twice. It requires a snapshot, and that every member took part from start to end.
     /// </summary>
     public bool IsResendSafe { get; init; }
+
+    /// <summary>
+    /// Whether all nodes but the missing ones took part, and have every write that was acknowledged at a default level. It is known only
+    /// while the backup is written.
+    /// </summary>
+    internal bool ToleratesMissing { get; init; }
 }
 
 /// <summary>The result of a restore.</summary>

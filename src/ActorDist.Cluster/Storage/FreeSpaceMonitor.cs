@@ -11,7 +11,7 @@ internal sealed class FreeSpaceMonitor(string path, long keepFree)
     private const long Share = 20;
     private const double Mebi = 1024 * 1024;
 
-    private readonly DriveInfo _disk = new(OperatingSystem.IsWindows() ? Path.GetPathRoot(Path.GetFullPath(path))! : path);
+    private readonly DriveInfo _disk = DiskOf(path);
     private long _lookedAt = Environment.TickCount64 - LookEvery;
     private string? _shortage;
 
@@ -30,6 +30,12 @@ internal sealed class FreeSpaceMonitor(string path, long keepFree)
         }
     }
 
+    /// <summary>The reserve in bytes on a disk of this size.</summary>
+    public static long ReserveOf(long keepFree, long diskSize) => Math.Min(keepFree, diskSize / Share);
+
+    /// <summary>The disk of a directory.</summary>
+    public static DriveInfo DiskOf(string path) => new(OperatingSystem.IsWindows() ? Path.GetPathRoot(Path.GetFullPath(path))! : path);
+
     /// <summary>Whether this many bytes can be written. They may use the reserve.</summary>
     public bool HasFree(long bytes) => _disk.IsReady && _disk.AvailableFreeSpace >= bytes;
 
@@ -37,7 +43,7 @@ internal sealed class FreeSpaceMonitor(string path, long keepFree)
     {
         try
         {
-            var (free, reserve) = (_disk.AvailableFreeSpace, Math.Min(keepFree, _disk.TotalSize / Share));
+            var (free, reserve) = (_disk.AvailableFreeSpace, ReserveOf(keepFree, _disk.TotalSize));
             return free >= reserve ? null : string.Create(
                 CultureInfo.InvariantCulture,
                 $"the disk of {path} is full: {free / Mebi:0.#} MiB are left, and {reserve / Mebi:0.#} MiB are reserved. Writes resume "

@@ -258,4 +258,5 @@ internal static class NodeJson
 [JsonSerializable(typeof(DocumentJson.PresentBody))]
 [JsonSerializable(typeof(DocumentJson.DeletedBody))]
 [JsonSerializable(typeof(BackupJson.BackupBody))]
+[JsonSerializable(typeof(BackupJson.BackupListBody))]
 internal sealed partial class NodeJsonContext : JsonSerializerContext;

@@ -7,11 +7,13 @@ internal static class NodeCommands
     public static bool ActsOnNode(IReadOnlyList<string> words) => words switch
     {
         ["cluster", "leave" or "down", ..] => !words.Any(IsAddressSwitch),
-        ["cluster", "join", ..] or ["log", "level", _, ..] or ["backup", "restore" or "upload" or "download", ..] => true,
+        ["cluster", "join", ..] or ["log", "level", _, ..] => true,
+        ["backup", "restore" or "upload" or "download" or "delete", ..] => true,
         _ => false,
     };
 
-    public static bool DescribesNode(IReadOnlyList<string> words) => words is ["actor" or "log" or "phi" or "system", ..] or ["cluster", "status", ..];
+    public static bool DescribesNode(IReadOnlyList<string> words) => words is ["actor" or "log" or "phi" or "system", ..]
+        or ["cluster", "status", ..] or ["backup", "list", ..];
 
     public static bool IsAddressSwitch(string word) => word is "-a" or "-A" or "--address";
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Security.Cryptography;
 using ActorDist.Cluster.Backups;
 using ActorDist.Node.Capabilities.Backups;
 using ActorDist.Node.Http;
@@ -56,6 +57,34 @@ public sealed class BackupRoutesSpec : IAsyncLifetime
         await SendAsync(HttpMethod.Put, "nightly?allow-partial=true", HttpStatusCode.Accepted);
 
         Assert.Equal("content", await SendAsync(HttpMethod.Post, "nightly/download", HttpStatusCode.OK));
+    }
+
+    [Fact]
+    public async Task A_backup_is_listed_until_it_is_deleted_with_the_hash_of_its_copy()
+    {
+        await SendAsync(HttpMethod.Put, "nightly", HttpStatusCode.Accepted);
+        await SendAsync(HttpMethod.Delete, "nightly?sha256=00", HttpStatusCode.Conflict);
+        var listed = await SendAsync(HttpMethod.Get, "/v1/backups", HttpStatusCode.OK);
+        Assert.Contains("\"name\":\"nightly\",\"bytes\":7", listed, StringComparison.Ordinal);
+
+        await SendAsync(HttpMethod.Delete, $"nightly?sha256={Convert.ToHexString(SHA256.HashData("content"u8))}", HttpStatusCode.NoContent);
+
+        Assert.Equal("""{"backups":[]}""", await SendAsync(HttpMethod.Get, "/v1/backups", HttpStatusCode.OK));
+        await SendAsync(HttpMethod.Get, "nightly", HttpStatusCode.NotFound);
+        await SendAsync(HttpMethod.Delete, "nightly", HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task Only_the_leftover_of_a_crash_is_deleted_at_a_start()
+    {
+        await SendAsync(HttpMethod.Put, "nightly", HttpStatusCode.Accepted);
+        var folder = new BackupFolder(_data.Path);
+        await File.WriteAllTextAsync(folder.PathOf("weekly") + BackupFolder.Unfinished, "half", Cancel);
+        Assert.Equal("nightly", Assert.Single(folder.List()).Name);
+
+        folder.DeleteUnfinished();
+
+        Assert.Equal([folder.PathOf("nightly")], Directory.GetFiles(_data.Path, "*", SearchOption.AllDirectories));
     }
 
     private async Task<string> SendAsync(HttpMethod method, string path, HttpStatusCode expected)

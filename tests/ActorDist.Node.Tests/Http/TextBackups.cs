@@ -19,7 +19,7 @@ internal sealed class TextBackups : IBackups
     }
 
     public Task<BackupReport> CheckAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
-        throw new NotSupportedException();
+        Task.FromResult(new BackupReport("lab", DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch, from.Length, 0, 0, []));
 
     public Task<RestoreReport> RestoreAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
         throw new NotSupportedException();

@@ -156,15 +156,30 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
     }
 
     [SimulatedFact]
-    public async Task A_backup_without_a_replica_fails_unless_it_may_be_partial()
+    public async Task A_backup_without_one_of_three_replicas_has_every_acknowledged_write()
     {
         await NewClusterAsync(3);
+        Assert.Equal(204, (await Http.SendAsync("PUT", "v1/quorum/cart/alice", "milk")).Status);
+        Assert.Equal(204, (await Http.SendAsync("POST", "v1/crdts/pncounter/likes", """{"act":"inc"}""")).Status);
         await Cluster.Node("n3").KillAsync(Cancellation);
         await Eventually.HoldsAsync(async () => !(await PbmAsync("cluster", "show")).Contains("n3", StringComparison.Ordinal));
 
-        Assert.Matches(@"(?s)only n3 are missing.*\(failed\)", await PbmAsync("backup", "create", "-f", PathOf("all")));
+        Assert.Matches("written.* 1 objects of the quorum store, 1 replicated objects . without n3", await BackupAsync("create", "all"));
+    }
+
+    [SimulatedFact]
+    public async Task A_backup_without_as_many_replicas_as_a_write_needs_fails_unless_it_may_be_partial()
+    {
+        await NewClusterAsync(5);
+        foreach (var name in (string[])["n4", "n5"])
+        {
+            await Cluster.Node(name).KillAsync(Cancellation);
+            await Eventually.HoldsAsync(async () => !(await PbmAsync("cluster", "show")).Contains(name, StringComparison.Ordinal));
+        }
+
+        Assert.Matches(@"(?s)only n[45], n[45] are missing.*\(failed\)", await PbmAsync("backup", "create", "-f", PathOf("all")));
         Assert.False(File.Exists(PathOf("all")));
-        Assert.Matches("without n3.*not resend-safe", await BackupAsync("create", "all", "--allow-partial"));
+        Assert.Matches("without n[45], n[45].*not resend-safe", await BackupAsync("create", "all", "--allow-partial"));
     }
 
     /// <summary>The group has two servers in the backup, and four after the changes.</summary>

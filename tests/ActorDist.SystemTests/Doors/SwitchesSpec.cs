@@ -29,6 +29,8 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         "backup create --allow-partial",
         // pbm sets these for each part of a file. BackupTransferSpec checks their effect.
         "backup download --offset", "backup upload --size", "backup upload --data",
+        // These concern the copy that pbm makes. BackupTransferSpec checks their effect.
+        "backup create --keep", "backup download --keep", "backup delete --sha256",
         // This matters only on a node that is behind. CrdtResumeSpec checks the catching up.
         "crdt watch --after",
     ];

@@ -157,6 +157,8 @@ async function useStores() {
   await until('/v1/backups/a', backup => backup.state === 'written');
   await expect(200, 'PUT', '/v1/backups/a', undefined, { 'Idempotency-Key': 'monday' });
   await expect(409, 'PUT', '/v1/backups/a');
+  await expect(200, 'GET', '/v1/backups');
+  await expect(204, 'DELETE', '/v1/backups/a');
 }
 
 async function useGroups() {

@@ -18,7 +18,8 @@ internal sealed class BackupCommands : CommandHandlerActor
         {
             var path = folder.PathOfNew(arguments.Required("file"));
             var allowsPartial = arguments.Has("allow-partial");
-            var backup = await BackupFiles.WriteAsync(path, allowsPartial, file => backups.SaveAsync(file, progress, cancellation));
+            var backup = await BackupFiles.WriteAsync(
+                path, allowsPartial, file => backups.SaveAsync(folder.Guard(path, file), progress, cancellation));
             return Written(path, backup);
         }));
         Process("check", (_, arguments) => Run(async (progress, cancellation) =>
@@ -26,6 +27,8 @@ internal sealed class BackupCommands : CommandHandlerActor
             var path = folder.PathOf(arguments.Required("file"));
             return Checked(path, await BackupFolder.ReadAsync(path, file => backups.CheckAsync(file, progress, cancellation)));
         }));
+        Process("list", (_, _) => Run((_, _) => Task.FromResult(Listed(folder.List()))));
+        Process("delete", (_, arguments) => Run((_, _) => DeleteAsync(folder, arguments)));
         Process("finish", (_, arguments) =>
             Finish(backups, ModeOf(arguments.Has("adopt"), arguments.Has("adopt-unmarked"), arguments.Has("force"))));
         var transfer = Context.ActorOf(BackupTransferActor.Props(folder));
@@ -53,6 +56,21 @@ internal sealed class BackupCommands : CommandHandlerActor
                 return Restored(options.DryRun ? "dry-run" : "restored", path, report);
             });
         });
+    }
+
+    private static CommandResponse Listed(IReadOnlyList<StoredBackup> backups) => CommandResponse.Rows(
+        backups.Select(backup => RowText.Of($"{backup.Name} | {Moment(backup.WrittenAt)} | {backup.Bytes} bytes")),
+        backups.Count == 0 ? "(this node has no backups)" : null,
+        new { Backups = backups });
+
+    private static async Task<CommandResponse> DeleteAsync(BackupFolder folder, CommandArguments arguments)
+    {
+        var name = arguments.Required("file");
+        if (!await folder.DeleteAsync(name, arguments.ArgumentValue("sha256")))
+            return new ErroredCommandResponse($"This node has no backup '{name}'.") { Fault = CommandFault.Absent };
+
+        var path = folder.PathOf(name);
+        return new CommandResponse($"deleted | {path}", data: new { Outcome = "deleted", File = path });
     }
 
     private static CommandResponse Written(string path, BackupReport backup) => Row("written", path, backup);

@@ -10,10 +10,11 @@ internal sealed class BackupPalette(IBackups backups, BackupFolder folder) : Com
     public static CommandPalette Definition { get; } = new("backup", "back up and restore the cluster; files are on the node's machine",
     [
         new CommandDefinitionBuilder().WithName("create")
-            .WithDescription("writes a backup of the whole cluster; with a bare name, pbm also copies it to the current folder")
+            .WithDescription("writes a backup of the whole cluster; with a bare name, pbm moves it to the current folder")
             .WithArgument(File)
             .WithArgument(partial => partial.WithName("allow-partial").WithSwitch("--allow-partial").IsFlag()
                 .WithDescription("keeps the backup even if a node did not take part, so that writes may be missing"))
+            .WithArgument(Keep)
             .IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("check").WithDescription("verifies that this node can restore a backup, and shows its time and size")
             .WithArgument(File).IsStreaming().Build(),
@@ -39,8 +40,9 @@ internal sealed class BackupPalette(IBackups backups, BackupFolder folder) : Com
                 .WithDescription("skips the comparison: groups create and delete servers to reach their sizes, and orphans keep running"))
             .Build(),
         new CommandDefinitionBuilder().WithName("download")
-            .WithDescription("copies a backup from the node's 'backups' folder to this machine")
+            .WithDescription("moves a backup from the node's 'backups' folder to this machine")
             .WithArgument(LocalFile)
+            .WithArgument(Keep)
             .WithArgument(offset => offset.WithName("offset").WithSwitch("--offset")
                 .WithDescription("set by pbm: where the next part begins"))
             .Build(),
@@ -51,10 +53,20 @@ internal sealed class BackupPalette(IBackups backups, BackupFolder folder) : Com
                 .WithDescription("set by pbm: the file's length, with the first part"))
             .WithArgument(data => data.WithName("data").WithSwitch("--data").WithDescription("set by pbm: the next part, in Base64"))
             .Build(),
+        new CommandDefinitionBuilder().WithName("list").WithDescription("lists the files in the node's 'backups' folder").Build(),
+        new CommandDefinitionBuilder().WithName("delete").WithDescription("deletes a file from the node's 'backups' folder")
+            .WithArgument(file => file.WithName("file").WithDescription("its name")
+                .WithSwitch("-f").WithSwitch("-F").WithSwitch("--file").IsMandatory(true).WithDefaultValue("monday.backup"))
+            .WithArgument(hash => hash.WithName("sha256").WithSwitch("--sha256")
+                .WithDescription("the hash of your copy, in hexadecimal; a file that differs is not deleted"))
+            .Build(),
     ]);
 
     /// <inheritdoc />
     public override Props HandlerProps => Props.Create(() => new BackupCommands(backups, folder));
+
+    private static void Keep(ArgumentDefinitionBuilder argument) => argument.WithName("keep").WithSwitch("--keep").IsFlag()
+        .WithDescription("leaves the node's file in place after pbm has copied it");
 
     private static void LocalFile(ArgumentDefinitionBuilder argument) => argument.WithName("file")
         .WithDescription("a path on this machine; the node's copy has the same file name, and neither is ever replaced")

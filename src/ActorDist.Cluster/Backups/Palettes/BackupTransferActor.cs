@@ -21,7 +21,7 @@ internal sealed class BackupTransferActor : ReceiveActor
             var (client, arguments) = (Sender, new CommandArguments(command));
             try
             {
-                var path = PathOf(arguments.Required("file"));
+                var path = _folder.PathOfName(arguments.Required("file"));
                 client.Tell(await (command.Name is "download" ? DownloadAsync(path, arguments) : UploadAsync(path, arguments)));
             }
             catch (Exception e) when (e is BackupException or CommandRefusedException or IOException)
@@ -75,7 +75,7 @@ internal sealed class BackupTransferActor : ReceiveActor
         var stored = Task.Run(
             () => BackupFolder.WriteAsync(path, file =>
             {
-                opened.SetResult(file);
+                opened.SetResult(_folder.Guard(path, file));
                 return received.Task;
             }),
             CancellationToken.None);
@@ -91,11 +91,6 @@ internal sealed class BackupTransferActor : ReceiveActor
         upload.Received.TrySetCanceled(CancellationToken.None);
         await upload.Stored.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
     }
-
-    /// <summary>Accepts only a file name, so that a token gives no access to other files, such as the node's private key.</summary>
-    private string PathOf(string name) => string.Equals(Path.GetFileName(name), name, StringComparison.Ordinal)
-        ? _folder.PathOf(name)
-        : throw new BackupException($"'{name}' is a path. Only files in the node's 'backups' folder can be copied, by their name.");
 
     private sealed record Upload(string Path, long Size, Stream File, TaskCompletionSource<bool> Received, Task Stored);
 }

@@ -41,6 +41,19 @@ internal sealed class ObjectPart(
     /// <inheritdoc/>
     public int RestoresAtOnce => 256;
 
+    /// <summary>Whether a scan without this many replicas finds every write that was acknowledged at a default level.</summary>
+    /// <param name="missing">The number of replicas that the scan skipped.</param>
+    /// <param name="before">The replica set when the scan began. While the set changes, a write's copies can be anywhere.</param>
+    public bool IsCompleteWithout(int missing, Configuration before)
+    {
+        if (before.IsJoint || registers.Replica!.Configuration.Epoch != before.Epoch)
+            return false;
+
+        // CRDTs are written to a majority, and objects to w replicas.
+        var replicas = before.Members.Length;
+        return 2 * missing < replicas && missing < buckets.FewestCopies(replicas);
+    }
+
     /// <summary>Reads all objects in key order, and reports each replica that it skips.</summary>
     public IAsyncEnumerable<Schema.Entry> ReadAsync(CancellationToken cancellation, Action<string>? onSkipped = null) =>
         ScanAsync(only: "", onSkipped, cancellation);

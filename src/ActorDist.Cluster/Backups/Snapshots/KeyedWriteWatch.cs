@@ -12,8 +12,11 @@ internal sealed class KeyedWriteWatch(ActorSystem system, NodeDirectory director
     private readonly NodeSurvey _survey = new(system, KeyedWriteActor.Name);
 
     /// <summary>Runs <paramref name="readAsync"/> while all nodes announce their keyed writes to the snapshot.</summary>
-    /// <returns>False if a node may have written without announcing it: it is too old, did not answer, restarted or joined.</returns>
-    public async Task<bool> RunAsync(StoreSnapshot snapshot, Func<Task> readAsync)
+    /// <returns>
+    /// The names of the members that took no part, because they did not answer or joined. Null if another node may have written without
+    /// announcing it: it is too old, or stopped answering or restarted midway.
+    /// </returns>
+    public async Task<IReadOnlyList<string>?> RunAsync(StoreSnapshot snapshot, Func<Task> readAsync)
     {
         var members = Members();
         var found = await Task.WhenAll(directory.Nodes.Select(
@@ -21,7 +24,7 @@ internal sealed class KeyedWriteWatch(ActorSystem system, NodeDirectory director
         if (found.Any(one => one.Identity is { Subject: null }))
         {
             await readAsync();
-            return false;
+            return null;
         }
 
         var (id, nodes) = (Guid.NewGuid().ToString("N"), found.Where(one => one.Identity is not null).ToList());
@@ -33,7 +36,10 @@ internal sealed class KeyedWriteWatch(ActorSystem system, NodeDirectory director
             var areDrained = await AllAgreeAsync(Step.Watch);
             await readAsync();
             members.UnionWith(Members());
-            return areDrained && members.IsSubsetOf(nodes.Select(one => one.Node.Address)) && await AllAgreeAsync(Step.Renew);
+            members.ExceptWith(nodes.Select(one => (one.Node.Address, one.Node.Name)));
+            if (!areDrained || !await AllAgreeAsync(Step.Renew))
+                return null;
+            return [.. members.Select(member => member.Name)];
         }
         finally
         {
@@ -54,5 +60,5 @@ internal sealed class KeyedWriteWatch(ActorSystem system, NodeDirectory director
         }
     }
 
-    private HashSet<string> Members() => directory.Nodes.Select(node => node.Address).ToHashSet(StringComparer.Ordinal);
+    private HashSet<(string Address, string Name)> Members() => [.. directory.Nodes.Select(node => (node.Address, node.Name))];
 }

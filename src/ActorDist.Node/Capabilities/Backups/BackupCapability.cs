@@ -5,6 +5,7 @@ using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Palettes;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Storage;
 using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities.Backups;
@@ -14,7 +15,7 @@ internal sealed class BackupCapability : Capability
 {
     /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>
-        services.AddBackups().AddSingleton(new BackupFolder(node.Directory.Path)).AddSingleton<BackupJobs>()
+        services.AddBackups().AddSingleton(FolderOf(node)).AddSingleton<BackupJobs>()
             .AddSingleton<IRestorePreview, GroupRestorePreview>()
             .AddSingleton<CloudComparison>()
             .AddSingleton<IRestoredGroups, GroupAdoption>()
@@ -27,7 +28,19 @@ internal sealed class BackupCapability : Capability
             .AddSingleton<IGroupRecords>(provider => provider.GetRequiredService<RestoredGroups>());
 
     /// <inheritdoc/>
-    public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services) => akka.AddBackups();
+    public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services)
+    {
+        try
+        {
+            services.GetRequiredService<BackupFolder>().DeleteUnfinished();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            services.GetRequiredService<ILogger<BackupCapability>>().LogWarning("Cannot delete an unfinished backup: {Error}", e.Message);
+        }
+
+        akka.AddBackups();
+    }
 
     /// <inheritdoc/>
     public override IEnumerable<CommandPaletteHandler> Palettes(IServiceProvider services) =>
@@ -35,4 +48,9 @@ internal sealed class BackupCapability : Capability
 
     /// <inheritdoc/>
     public override void MapRoutes(IEndpointRouteBuilder routes) => routes.MapBackupRoutes();
+
+    private static BackupFolder FolderOf(NodeFoundation node) => new(node.Directory.Path)
+    {
+        KeepFree = NodeStorageOptions.FromConfig(node.Settings.Config.GetConfig("actordist.storage")).KeepFree,
+    };
 }

@@ -7,12 +7,13 @@ using ActorDist.Node.Http.Description;
 namespace ActorDist.Node.Capabilities.Backups;
 
 /// <summary>
-/// The HTTP routes that start a backup, report its status and download it. Backups are stored by name on the serving node.
+/// The HTTP routes that start, show, list, download and delete backups. Backups are stored by name on the serving node.
 /// </summary>
 internal static partial class BackupRoutes
 {
     private const string Route = "/v1/backups/{name}";
     private const string AllowPartial = "allow-partial";
+    private const string Hash = "sha256";
 
     /// <summary>How long a PUT waits for its backup, so that a script which only checks the status learns of a failure.</summary>
     private static readonly TimeSpan FailureWait = TimeSpan.FromSeconds(20);
@@ -46,6 +47,19 @@ internal static partial class BackupRoutes
             Refusals = [404, 409],
         });
 
+        routes.MapGet("/v1/backups", ListAsync).WithMetadata(new RouteDescription("backups", "Lists the backups on this node.")
+        {
+            Answer = typeof(BackupJson.BackupListBody),
+        });
+        routes.MapDelete(Route, Serve(DeleteAsync)).WithMetadata(RepeatRule.Harmless, new RouteDescription(
+            "backups",
+            "Deletes a backup from this node. One that is being written, or differs from the given hash, gets 409.",
+            RouteInput.Query(Hash, "The SHA-256 hash of your copy, in hexadecimal."))
+        {
+            Status = StatusCodes.Status204NoContent,
+            Refusals = [404, 409],
+        });
+
         RequestDelegate Serve(Func<HttpContext, BackupJobs, Task> serve) => RefusedRequestException.Answered(routes.ServiceProvider, serve);
     }
 
@@ -53,6 +67,28 @@ internal static partial class BackupRoutes
     {
         var name = Name(http);
         return WriteAsync(http, StatusCodes.Status200OK, jobs.Find(name) ?? throw Absent(name));
+    }
+
+    private static Task ListAsync(HttpContext http) => NodeJson.WriteAsync(
+        http, StatusCodes.Status200OK, new BackupJson.BackupListBody(http.RequestServices.GetRequiredService<BackupFolder>().List()));
+
+    private static async Task DeleteAsync(HttpContext http, BackupJobs jobs)
+    {
+        var name = Name(http);
+        if (jobs.Find(name) is { Stage: BackupStage.Writing })
+            throw new RefusedRequestException(StatusCodes.Status409Conflict, $"The backup '{name}' is still being written.");
+
+        try
+        {
+            if (!await http.RequestServices.GetRequiredService<BackupFolder>().DeleteAsync(name, http.Request.Query[Hash]))
+                throw Absent(name);
+        }
+        catch (BackupException conflict)
+        {
+            throw new RefusedRequestException(StatusCodes.Status409Conflict, conflict.Message);
+        }
+
+        http.Response.StatusCode = StatusCodes.Status204NoContent;
     }
 
     private static async Task StartAsync(HttpContext http, BackupJobs jobs)
@@ -63,6 +99,7 @@ internal static partial class BackupRoutes
         var allowsPartial = QuerySwitch.Of(given)
             ?? throw RefusedRequestException.BadRequest($"{AllowPartial} must be true or false; it is '{given}'.");
         var job = Start(jobs, name, key, allowsPartial);
+        RegisterHeaders.MarkReplay(http.Response, job.IsReplay);
         if (job.Stage == BackupStage.Written)
         {
             await WriteAsync(http, StatusCodes.Status200OK, job);

@@ -1,8 +1,14 @@
+using ActorDist.Cluster.Backups;
+
 namespace ActorDist.Node.Http.Bodies;
 
 /// <summary>The JSON bodies of the backup routes.</summary>
 internal static class BackupJson
 {
+    /// <summary>The backups on one node.</summary>
+    /// <param name="Backups">The finished files, oldest first.</param>
+    public sealed record BackupListBody(IReadOnlyList<StoredBackup> Backups);
+
     /// <summary>The status of a backup.</summary>
     /// <param name="Name">The backup's name.</param>
     /// <param name="State">writing, written or failed.</param>
