@@ -65,6 +65,7 @@ internal sealed class MembershipSerializer : ProtobufSerializer
         OldestWire = node.OldestWire,
         Scheme = node.Scheme,
         SharedSettings = node.SharedSettings,
+        UnquotesKeys = node.UnquotesKeys,
         ClusterId = node.ClusterId,
     };
 
@@ -80,6 +81,7 @@ internal sealed class MembershipSerializer : ProtobufSerializer
             OldestWire = node.OldestWire,
             Scheme = node.Scheme.Length > 0 ? node.Scheme : "http",
             SharedSettings = node.SharedSettings,
+            UnquotesKeys = node.UnquotesKeys,
             ClusterId = node.ClusterId,
         };
 
