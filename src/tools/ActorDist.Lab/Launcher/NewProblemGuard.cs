@@ -16,12 +16,14 @@ internal sealed class NewProblemGuard
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ClusterHome _home;
+    private readonly IReadOnlyList<AppBuild> _oldest;
     private readonly HashSet<string> _known;
     private TimeSpan _watch = FirstWatch;
 
-    private NewProblemGuard(ClusterHome home, IEnumerable<Problem> known)
+    private NewProblemGuard(ClusterHome home, IReadOnlyList<AppBuild> oldest, IEnumerable<Problem> known)
     {
         _home = home;
+        _oldest = oldest;
         _known = known.Select(problem => problem.Check).ToHashSet(StringComparer.Ordinal);
     }
 
@@ -31,9 +33,12 @@ internal sealed class NewProblemGuard
         if (home.Spec.App is not { } app || home.Nodes.All(node => app.BuildOf(node.Spec.Number).IsSameAs(node.Build)))
             return null;
 
-        // The problems of a build that an earlier restart stopped at must not become normal.
-        var untouched = home.Running.Where(node => Runs(node, app.Previous)).ToList();
-        return new NewProblemGuard(home, await ReadAsync(untouched.Count > 0 ? untouched : home.Running, cancellation));
+        // The problems of a build that an earlier restart stopped at must not become normal. So only the oldest build tells what is.
+        var oldest = home.Running.Select(node => node.Build).OfType<AppBuild>()
+            .OrderBy(build => Directory.GetCreationTimeUtc(build.Folder))
+            .DistinctBy(build => build.Project, StringComparer.Ordinal)
+            .ToList();
+        return new NewProblemGuard(home, oldest, await ReadAsync(home.Running.Where(node => Runs(node, oldest)), cancellation));
     }
 
     /// <exception cref="ClusterException">A node reports a new kind of problem.</exception>
@@ -52,14 +57,13 @@ internal sealed class NewProblemGuard
         async Task<bool> FindAsync(CancellationToken token)
         {
             // A node with a build in between is about to be replaced.
-            var app = _home.Spec.App!;
-            var nodes = _home.Running.Where(node => Runs(node, app.Builds) || Runs(node, app.Previous));
+            var nodes = _home.Running.Where(node => Runs(node, _home.Spec.App!.Builds) || Runs(node, _oldest));
             found = [.. (await ReadAsync(nodes, token)).Where(problem => !_known.Contains(problem.Check))];
             return found.Count > 0;
         }
     }
 
-    private static bool Runs(NodeProcess node, IReadOnlyList<AppBuild>? builds) => builds?.Any(build => build.IsSameAs(node.Build)) is true;
+    private static bool Runs(NodeProcess node, IReadOnlyList<AppBuild> builds) => builds.Any(build => build.IsSameAs(node.Build));
 
     private static async Task<IEnumerable<Problem>> ReadAsync(IEnumerable<NodeProcess> nodes, CancellationToken cancellation)
     {
