@@ -76,7 +76,8 @@ run() {
 
 # The compiler server outlives the build by ten minutes, as with any `dotnet build`. A warm compiler is several times faster.
 build() {
-  dotnet build "$1" -c Release --no-restore -v minimal -nologo -tl:off -nodeReuse:false -p:Precompile="$precompile" -p:UseSharedCompilation=true
+  dotnet build "$1" -c Release --no-restore -v minimal -nologo -tl:off -nodeReuse:false \
+    -p:Precompile="$precompile" -p:UseSharedCompilation=true
 }
 
 # Libraries copy no packages, so they can be built while the packages are compiled to machine code.

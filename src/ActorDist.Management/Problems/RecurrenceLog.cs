@@ -47,7 +47,7 @@ internal sealed class RecurrenceLog
     }
 
     /// <param name="now">The current time.</param>
-    /// <param name="listed">The problems of <see cref="FailureLog"/>, which names a recipient that gets many dead letters by itself.</param>
+    /// <param name="listed">The problems of <see cref="FailureLog"/>, which already names a recipient of many dead letters.</param>
     public List<Problem> Problems(DateTimeOffset now, IEnumerable<Problem> listed)
     {
         var families = listed.Where(problem => problem.Check is ProblemChecks.DeadLetters)

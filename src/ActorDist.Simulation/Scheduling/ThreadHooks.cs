@@ -135,6 +135,8 @@ internal static class ThreadHooks
     [Hook("System.Threading.TimerHolder::.ctor", Before = true)]
     [Hook("System.Net.Sockets.Socket::.ctor(AddressFamily,SocketType,ProtocolType)", "System.Net.Sockets", Before = true)]
     [Hook("System.Net.Sockets.Socket::.ctor(SafeSocketHandle,Boolean)", "System.Net.Sockets", Before = true)]
+    [Hook("System.Net.Sockets.SafeSocketHandle::.ctor()", "System.Net.Sockets", Before = true)]
+    [Hook("System.Net.Sockets.SafeSocketHandle::.ctor(IntPtr,Boolean)", "System.Net.Sockets", Before = true)]
     public static void NeverFinalize(object instance) => GC.SuppressFinalize(instance);
 
     private static bool TryEnterAfterFinalizers(object gate)

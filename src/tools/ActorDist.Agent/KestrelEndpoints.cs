@@ -2,7 +2,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace ActorDist.Agent;
 
-/// <summary>Moves the endpoints in an application's <c>Kestrel:Endpoints</c>, which would override the lab's <c>ASPNETCORE_URLS</c>.</summary>
+/// <summary>Moves the endpoints in an application's <c>Kestrel:Endpoints</c>, which would override <c>ASPNETCORE_URLS</c>.</summary>
 /// <param name="node">This node.</param>
 /// <param name="chosenUrls">The URLs that the user has set for this node.</param>
 internal sealed class KestrelEndpoints(ClusterFile.Node node, IReadOnlyList<string> chosenUrls)

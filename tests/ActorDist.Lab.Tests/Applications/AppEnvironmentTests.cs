@@ -56,7 +56,8 @@ public sealed class AppEnvironmentTests : IDisposable
     {
         var variables = new Dictionary<string, string?>(StringComparer.Ordinal);
 
-        Assert.Equal(new AppEnvironment("Production", IsNamed: true), Launch(profile: null, arguments.Split(' '), []).SetVariables(variables));
+        var environment = Launch(profile: null, arguments.Split(' '), []).SetVariables(variables);
+        Assert.Equal(new AppEnvironment("Production", IsNamed: true), environment);
     }
 
     [Fact]

@@ -46,7 +46,7 @@ public sealed class AppFinalReadsTests
     [InlineData("{id}", "run-3 run-3", "404", "violated: 1 acknowledged writes are stored more than once")]
     [InlineData("{n}", "run-3 run-3", "404", "unknown: 3 answers contained {n}, but some contained it more often")]
     [InlineData("{id}", "run-3", "no order ID", "unknown: 3 answers contained {id}, but so does the answer for an ID that was never")]
-    public async Task An_echo_or_a_repeat_by_the_application_itself_is_never_held(string expect, string third, string other, string expected)
+    public async Task An_echo_or_a_repeat_by_the_application_is_never_held(string expect, string third, string other, string expected)
     {
         var verdict = await JudgeAsync(expect, (_, id) => id switch
         {

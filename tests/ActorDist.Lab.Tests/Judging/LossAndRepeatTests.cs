@@ -7,11 +7,12 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Judging;
 
-/// <summary>Every model of <c>lab judge</c> gets a correct history, one with a lost write and one with a write that was applied again.</summary>
+/// <summary>Every model of <c>lab judge</c> gets a correct history, one with a lost write and one with a repeated write.</summary>
 public sealed class LossAndRepeatTests
 {
     private const string Lists = """txn [["append","x",1]] | txn [["append","x",2]] | txn [["append","x",3]] | txn""";
-    private const string Sends = """send [["send","k",1]] [["send","k",[0,1]]] | send [["send","k",2]] [["send","k",[1,2]]] | poll [["poll"]]""";
+    private const string Sends =
+        """send [["send","k",1]] [["send","k",[0,1]]] | send [["send","k",2]] [["send","k",[1,2]]] | poll [["poll"]]""";
 
     public static TheoryData<string> Models => [.. HistoryCheckers.Names];
 
@@ -91,6 +92,7 @@ public sealed class LossAndRepeatTests
         return HistoryCheckers.Run(model, events, reading, TestContext.Current.CancellationToken).Verdict;
 
         void Add(int process, EventType type, string function, string value) =>
-            events.Add(new HistoryEvent(events.Count, events.Count, process, type, function, Key: null, JsonNode.Parse(value), Error: null));
+            events.Add(new HistoryEvent(
+                events.Count, events.Count, process, type, function, Key: null, JsonNode.Parse(value), Error: null));
     }
 }

@@ -90,7 +90,8 @@ public sealed class DotnetRunParitySpec : IAsyncDisposable
         await RunWithDotnetAsync(app, own);
 
         string[] options = [.. variables.SelectMany(variable => (string[])["--env", $"{variable.Key}={variable.Value}"])];
-        var output = await _user.TypeAsync("cluster.sh up 1 --free-ports --app", [app.Folder, "--env", $"Report={app["../lab.txt"]}", .. options]);
+        var output = await _user.TypeAsync(
+            "cluster.sh up 1 --free-ports --app", [app.Folder, "--env", $"Report={app["../lab.txt"]}", .. options]);
         await Eventually.HoldsAsync(() => File.Exists(app["../lab.txt"]), patience: TimeSpan.FromMinutes(1));
 
         var seen = await File.ReadAllLinesAsync(app["../lab.txt"], Cancellation);
@@ -114,7 +115,11 @@ public sealed class DotnetRunParitySpec : IAsyncDisposable
         app.Write("appsettings.Development.json", """{ "Database": "scratch" }""");
         app.Write("appsettings.Production.json", """{ "Database": "production" }""");
         app.Write("../user/Microsoft/UserSecrets/parity/secrets.json", """{ "Secret": "hidden" }""");
-        var variables = new Dictionary<string, string?> { ["APPDATA"] = app["../user"], ["ConnectionStrings__orders-db"] = "from a variable" };
+        var variables = new Dictionary<string, string?>
+        {
+            ["APPDATA"] = app["../user"],
+            ["ConnectionStrings__orders-db"] = "from a variable",
+        };
         if (template is "console")
         {
             app.Edit("App.csproj", "</Project>", """

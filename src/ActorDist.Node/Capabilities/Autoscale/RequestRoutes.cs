@@ -84,7 +84,8 @@ internal static class RequestRoutes
 
     private static Task<Reply> RunAsync(HttpContext http, IScalingRequests requests, ScalingRequest request)
     {
-        var isHedge = QuerySwitch.Of(http.Request.Headers[HedgeHeader]) == true;
+        var isHedge = QuerySwitch.Of(http.Request.Headers[HedgeHeader])
+            ?? throw RefusedRequestException.BadRequest($"{HedgeHeader} must be true or false.");
         if (isHedge && requests is ScalingRequestClient client)
             return client.SubmitAsync(request, isHedge, http.RequestAborted);
 

@@ -14,6 +14,7 @@ internal static partial class BackupRoutes
     private const string Route = "/v1/backups/{name}";
     private const string AllowPartial = "allow-partial";
     private const string Hash = "sha256";
+    private const int HashDigits = 64;
 
     /// <summary>How long a PUT waits for its backup, so that a script which only checks the status learns of a failure.</summary>
     private static readonly TimeSpan FailureWait = TimeSpan.FromSeconds(20);
@@ -75,12 +76,15 @@ internal static partial class BackupRoutes
     private static async Task DeleteAsync(HttpContext http, BackupJobs jobs)
     {
         var name = Name(http);
+        string? hash = http.Request.Query[Hash];
+        if (hash is not null && (hash.Length != HashDigits || !hash.All(char.IsAsciiHexDigit)))
+            throw RefusedRequestException.BadRequest($"{Hash} must have {HashDigits} hexadecimal digits.");
         if (jobs.Find(name) is { Stage: BackupStage.Writing })
             throw new RefusedRequestException(StatusCodes.Status409Conflict, $"The backup '{name}' is still being written.");
 
         try
         {
-            if (!await http.RequestServices.GetRequiredService<BackupFolder>().DeleteAsync(name, http.Request.Query[Hash]))
+            if (!await http.RequestServices.GetRequiredService<BackupFolder>().DeleteAsync(name, hash))
                 throw Absent(name);
         }
         catch (BackupException conflict)

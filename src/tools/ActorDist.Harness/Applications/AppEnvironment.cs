@@ -12,7 +12,8 @@ internal sealed record AppEnvironment(string Name, bool IsNamed)
     /// <param name="environment">All variables of the process.</param>
     /// <param name="own">The user's variables, each <c>NAME=VALUE</c>. They win.</param>
     /// <param name="arguments">A host reads <c>--environment</c> in preference to any variable.</param>
-    public static AppEnvironment Complete(IDictionary<string, string?> environment, IReadOnlyList<string> own, IEnumerable<string> arguments)
+    public static AppEnvironment Complete(
+        IDictionary<string, string?> environment, IReadOnlyList<string> own, IEnumerable<string> arguments)
     {
         var named = Variables.OrderByDescending(IsOwn).Select(ValueOf).FirstOrDefault(value => value is not null);
         var name = named ?? "Development";

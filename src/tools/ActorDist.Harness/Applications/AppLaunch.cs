@@ -58,7 +58,9 @@ internal sealed class AppLaunch
 
     /// <summary>The arguments of <see cref="Dotnet"/>.</summary>
     public IReadOnlyList<string> Command =>
-        ["exec", "--runtimeconfig", _folders.RuntimeConfig, Path.Combine(_folders.Program, Path.GetFileName(_build.Assembly)), .. Arguments];
+    [
+        "exec", "--runtimeconfig", _folders.RuntimeConfig, Path.Combine(_folders.Program, Path.GetFileName(_build.Assembly)), .. Arguments,
+    ];
 
     /// <summary>The application's arguments.</summary>
     public IReadOnlyList<string> Arguments { get; }

@@ -24,7 +24,7 @@ internal static class LaunchNotice
             var profile = build.Profile is null ? "without a launch profile" : $"with the launch profile {build.Profile.Name}";
             yield return $"{build.Name} runs as {environment.Name}, {profile}. Unlike with dotnet run:";
             if (!environment.IsNamed)
-                yield return "  Nothing names an environment, and it is not Production. For that, pass: --env DOTNET_ENVIRONMENT=Production";
+                yield return "  Nothing names an environment. To run as Production, pass: --env DOTNET_ENVIRONMENT=Production";
             yield return "  The lab chooses the ports and the seeds, and can inject faults into Akka's transport.";
             var data = new AppFolders(Path.Combine(home.Folder, node.Name)).Data;
             yield return $"  Each node works in its own copy of the project's folder, such as {data}.";

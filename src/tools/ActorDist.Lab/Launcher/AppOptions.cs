@@ -65,7 +65,10 @@ internal sealed class AppOptions
         }
 
         var builds = Array.ConvertAll(projects, project => new AppBuild(project, Assembly: "", [], []));
-        return new AppSpec(builds, parsed.GetRequiredValue(_arguments), variables, roles) { LaunchProfile = parsed.GetValue(_launchProfile) };
+        return new AppSpec(builds, parsed.GetRequiredValue(_arguments), variables, roles)
+        {
+            LaunchProfile = parsed.GetValue(_launchProfile),
+        };
     }
 
     /// <summary>For each option that describes the processes, whether an existing cluster already has its value.</summary>

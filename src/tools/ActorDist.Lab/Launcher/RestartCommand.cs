@@ -73,7 +73,7 @@ internal static class RestartCommand
         else if (reverts)
         {
             var rest = home.Alive.Where(node => LacksLatestBuild(home, node)).Select(node => node.Name).ToList();
-            Console.WriteLine(rest.Count == 0 ? "All running nodes have the previous build." : $"The newer build runs on {Names.Of(rest)}.");
+            Console.WriteLine(rest.Count == 0 ? "All running nodes have the previous build." : $"The new build runs on {Names.Of(rest)}.");
         }
         else
         {
