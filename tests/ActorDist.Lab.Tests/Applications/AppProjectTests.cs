@@ -93,7 +93,8 @@ public sealed class AppProjectTests : IDisposable
         var launches = Array.ConvertAll(nodes, node => new AppLaunch(_root, cluster, node, app.BuildOf(node.Number), nodes[..2]));
 
         Assert.Equal(["1", "8081", "127.0.0.1:4053", "4053,4054,4055"], launches[0].Arguments);
-        Assert.Equal([Path.Combine(_root, "n2", "program", "Job.dll"), "4053,4054,4055"], launches[1].Command.TakeLast(2));
+        string[] expected = [Path.Combine(_root, "n2", "program", "Job.dll"), "4053,4054,4055"];
+        Assert.Equal(expected, launches[1].Command.TakeLast(2), StringComparer.Ordinal);
         Assert.Equal(["3", "8083", "127.0.0.1:4053,127.0.0.1:4054", "4053,4054,4055"], launches[2].Arguments);
         Assert.Equal(["PORT=4054"], launches[1].Variables);
         Assert.Equal("a=${b}-n1", launches[0].Hocon);
