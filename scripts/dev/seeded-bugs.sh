@@ -39,6 +39,7 @@ bugs=()
 while IFS= read -r line; do
   case $line in
     'bug '*) name=${line#bug } name=${name%%:*} bugs+=("$name") ;;
+    'by Node.'*) tests[$name]=${line#by Node.} projects[$name]=ActorDist.Node.Tests ;;
     'by '*Tests) tests[$name]=${line#by } projects[$name]=ActorDist.Core.Tests ;;
     'by '*Spec) tests[$name]=${line#by } projects[$name]=ActorDist.Cluster.Tests ;;
     'breaks '*) promises[$name]=${line#breaks } ;;

@@ -42,7 +42,7 @@ public sealed class BackupJobsSpec : IAsyncDisposable
 
         // After a restart, the node finds the finished backup in the folder.
         await using var later = new BackupJobs(_backups, new BackupFolder(_directory["n1"]));
-        Assert.Equal(new BackupJob("monday", BackupStage.Written), later.Start("monday", "first"));
+        Assert.Equal(new BackupJob("monday", BackupStage.Written) { IsReplay = true }, later.Start("monday", "first"));
         AssertConflict("already exists", () => later.Start("monday", "second"));
         AssertConflict("already exists", () => later.Start("monday"));
     }
