@@ -36,6 +36,29 @@ public sealed class FailoverRuleTests
         Assert.True(_lastMajority.NoteExit("c"));
     }
 
+    /// <summary>The members that a, b and c list.</summary>
+    [Theory]
+    [InlineData("a", "bc", "bc", true)]
+    [InlineData("a", "b", "", true)]
+    [InlineData("ab", "ab", "c", false)]
+    [InlineData("abc", "bc", "bc", false)]
+    [InlineData("a", "abc", "abc", false)]
+    [InlineData("a", "", "", false)]
+    [InlineData("", "bc", "bc", false)]
+    public void Only_a_member_of_a_second_cluster_without_a_majority_must_yield(string a, string b, string c, bool mustYield)
+    {
+        NodeSample[] nodes = [Listing("a", a), Listing("b", b), Listing("c", c)];
+        var sample = new ClusterSample(At: 0, nodes, new HashSet<(string, string)>(), [["a", "b", "c"]]);
+
+        Assert.Equal(mustYield, sample.IsInSplitMinority("a"));
+
+        static NodeSample Listing(string name, string members) =>
+            new(name, Start: 1, Disk: name, new HashSet<string>(StringComparer.Ordinal))
+            {
+                Fellows = [.. members.Select(each => $"{each}")],
+            };
+    }
+
     [Fact]
     public void An_exit_is_not_blamed_for_a_majority_that_was_already_lost_to_a_fault()
     {

@@ -23,7 +23,7 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
     {
         // A node that is shutting down, or whose disk is full, is not expected to serve or to vote.
         var running = nodes.Where(node => node is { Services: not null, Machine: { IsPaused: false, Disk.Fillers: 0 } });
-        var samples = running.Select(Read).ToList();
+        var samples = running.Select(node => Read(node) with { Fellows = FellowsOf(node, running) }).ToList();
         var stalled = nodes.Where(node => node.Services is not null || node.Machine.IsPaused).Except(running)
             .Select(node => (node.Name, node.Runs));
         var broken =
@@ -45,6 +45,15 @@ internal sealed class ClusterSampler(IReadOnlyList<SimulatedNode> nodes)
 
     private static ImmutableSortedSet<Akka.Cluster.Member> MembersOf(SimulatedNode node) =>
         node.Services is { } services ? Akka.Cluster.Cluster.Get(services.GetRequiredService<ActorSystem>()).State.Members : [];
+
+    private static List<string> FellowsOf(SimulatedNode node, IEnumerable<SimulatedNode> running)
+    {
+        var members = MembersOf(node).Select(member => member.UniqueAddress);
+        return [.. running.IntersectBy(members, AddressOf).Select(fellow => fellow.Name)];
+
+        static Akka.Cluster.UniqueAddress AddressOf(SimulatedNode other) =>
+            Akka.Cluster.Cluster.Get(other.Services!.GetRequiredService<ActorSystem>()).SelfUniqueAddress;
+    }
 
     private static IEnumerable<int?> MemberPorts(SimulatedNode node) => MembersOf(node).Select(member => member.Address.Port);
 

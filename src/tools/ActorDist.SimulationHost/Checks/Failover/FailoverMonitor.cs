@@ -95,7 +95,8 @@ internal sealed class FailoverMonitor
 
         var earlierExits = _exited.Count(node.Name.Equals);
         var isExpected = _plan.Expect.Any(each => each.Exited?.Count(node.Name.Equals) > earlierExits);
-        var mayStop = isExpected || (!_lastMajority.NoteExit(node.Name) && _stays.MayExit(node.Name));
+        var hasCause = _stays.MayExit(node.Name) || _latest?.IsInSplitMinority(node.Name) is true;
+        var mayStop = isExpected || (!_lastMajority.NoteExit(node.Name) && hasCause);
         var isReplica =
             _latest?.Nodes.Any(each => node.Name.Equals(each.Name, StringComparison.Ordinal) && _latest.IsReplica(each)) is true;
 
