@@ -70,7 +70,8 @@ public sealed class LossAndRepeatTests
             """{"0":1,"1":0}""",
             """{"0":1,"1":2}"""),
         "long-fork" => (
-            """txn [["r",0,1],["r",1,null]] | txn""", """[["r",0,1],["r",1,1]]""", """[["r",0,null],["r",1,1]]""", """[["r",0,2],["r",1,1]]"""),
+            """txn [["r",0,1],["r",1,null]] | txn""",
+            """[["r",0,1],["r",1,1]]""", """[["r",0,null],["r",1,1]]""", """[["r",0,2],["r",1,1]]"""),
         _ when model is "list-append" || IsolationLevels.All.Contains(model, StringComparer.Ordinal) =>
             (Lists, """[["r","x",[1,2,3]]]""", """[["r","x",[1,2,3]]] | txn [["r","x",[1,3]]]""", """[["r","x",[1,2,2,3]]]"""),
         _ => throw new ArgumentException($"Add histories for {model}.", nameof(model)),

@@ -56,7 +56,8 @@ public sealed class SpaceTimeDiagramSpec
         var history = new CheckedHistory(
             "registers", Clients: 3, JsonLinesHistory.Read(reader), new Dictionary<string, Judgement>(StringComparer.Ordinal));
         return SpaceTimeDiagram.Draw(history, new RunRecord(
-            "any", "a claim", "processes", 1, "lab.sh run any", DateTimeOffset.UnixEpoch, [], [], ActorDist.Harness.Verdicts.Verdict.Held, null,
+            "any", "a claim", "processes", 1, "lab.sh run any", DateTimeOffset.UnixEpoch, [], [],
+            ActorDist.Harness.Verdicts.Verdict.Held, null,
             new Dictionary<string, long>(StringComparer.Ordinal), [], [], [], []));
     }
 

@@ -35,7 +35,8 @@ internal static class StageHost
         {
             var act = director.Step((string)http.Request.RouteValues["name"]!);
             _ = int.TryParse(http.Request.Query["after"], NumberStyles.None, CultureInfo.InvariantCulture, out var after);
-            return JsonAnswer.WriteAsync(http, act?.Take(string.Equals(http.Request.Query["id"], act.Id, StringComparison.Ordinal) ? after : 0));
+            return JsonAnswer.WriteAsync(
+                http, act?.Take(string.Equals(http.Request.Query["id"], act.Id, StringComparison.Ordinal) ? after : 0));
         });
         app.MapPost("/stage/act/continue", http => JsonAnswer.DoAsync(http, () =>
         {

@@ -92,7 +92,9 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
 
     private IEnumerable<string> Lines()
     {
-        foreach (var side in Views.GroupBy(view => string.Join($"{Environment.NewLine}  ", [view.Message, .. view.Causes.Select(TerminalText.Escape), .. view.Notes]), StringComparer.Ordinal))
+        foreach (var side in Views.GroupBy(
+            view => string.Join($"{Environment.NewLine}  ", [view.Message, .. view.Causes.Select(TerminalText.Escape), .. view.Notes]),
+            StringComparer.Ordinal))
             yield return $"Seen from {Names.Of(side.Select(view => view.Node))}: {side.Key}";
         foreach (var line in Processes)
             yield return line;

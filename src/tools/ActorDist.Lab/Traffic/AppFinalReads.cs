@@ -15,7 +15,7 @@ internal sealed class AppFinalReads(AppCaller caller, AppRoute read, string expe
 {
     private const int Concurrency = 32;
 
-    /// <summary>No run gets this far, and no answer contains these digits by chance.</summary>
+    /// <summary>No run gets this far, and an answer is unlikely to contain these digits.</summary>
     private const int UnwrittenNumber = 1_987_654_321;
 
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
@@ -121,7 +121,7 @@ internal sealed class AppFinalReads(AppCaller caller, AppRoute read, string expe
         var usual = normal.Min() ?? 1;
         var doubled = probes.FindAll(probe => probe.Count > usual);
 
-        // A number may also appear by chance, such as in a timestamp. An ID cannot.
+        // A number may also be part of another field, such as a timestamp. An ID cannot.
         var areRepeats = normal.Count == 1 || (normal.Count > 1 && NamesTheRun(expect));
         var repeated = areRepeats ? doubled : [];
         var unread = probes.GroupBy(probe => probe.Write).Count(

@@ -18,7 +18,8 @@ internal static class SimulationHostProcess
     public static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string folder, CancellationToken cancellation)
     {
         OutputFolder.Claim(folder);
-        await File.WriteAllTextAsync(Path.Combine(folder, ClusterOutcome.PlanFile), JsonSerializer.Serialize(plan, ClusterPlan.Json), cancellation);
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, ClusterOutcome.PlanFile), JsonSerializer.Serialize(plan, ClusterPlan.Json), cancellation);
         return await Host.ErrorOfAsync(folder, cancellation) is { } error
             ? new ClusterOutcome(plan.Seed, Verdict.Violated, $"simulator: {error}")
             : JsonSerializer.Deserialize<ClusterOutcome>(
