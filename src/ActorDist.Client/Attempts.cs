@@ -29,7 +29,7 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
     /// <summary>Asks an address whether it can serve, without the token. A discovered address must also show the cluster.</summary>
     public async Task<Reply> ProbeAsync(Uri node, TimeSpan timeout)
     {
-        using var request = CreateAnonymousRequest(node, HttpMethod.Get, "alive?quorum=true");
+        using var request = CreateAnonymousRequest(node, Call.Get("alive?quorum=true"));
         var reply = await _connections.PoolFor(node, Lane.Ordinary).SendAsync(request, timeout, CancellationToken.None);
         if (reply.Silence is not null || nodes.IsGiven(node))
             return reply;
@@ -44,7 +44,7 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
     /// <summary>Makes one round trip that needs no quorum. Returns whether the address answered it.</summary>
     public async Task<bool> PingAsync(Uri node, TimeSpan timeout)
     {
-        using var request = CreateAnonymousRequest(node, HttpMethod.Get, "alive");
+        using var request = CreateAnonymousRequest(node, Call.Get("alive"));
         var reply = await _connections.PoolFor(node, Lane.Ordinary).SendAsync(request, timeout, CancellationToken.None);
         return reply.IsDone;
     }
@@ -52,9 +52,9 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
     /// <inheritdoc/>
     public void Dispose() => _connections.Dispose();
 
-    private static HttpRequestMessage CreateAnonymousRequest(Uri node, HttpMethod method, string route)
+    private static HttpRequestMessage CreateAnonymousRequest(Uri node, Call call)
     {
-        var request = new HttpRequestMessage(method, new Uri(node, route));
+        var request = call.ToRequest(node);
 
         // The TLS handshake falls back to HTTP/1.1 if the other side has no HTTP/2.
         if (Connections.UsesTls(node))
@@ -124,13 +124,13 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
 
     private async Task<Reply> AskForClusterAsync(Uri node, Lane lane, TimeSpan timeout, CancellationToken cancellation)
     {
-        using var request = CreateAnonymousRequest(node, HttpMethod.Get, "alive");
+        using var request = CreateAnonymousRequest(node, Call.Get("alive"));
         return await _connections.PoolFor(node, lane).SendAsync(request, timeout, cancellation);
     }
 
     private HttpRequestMessage CreateRequest(Uri node, Call call, string? clusterId)
     {
-        var request = CreateAnonymousRequest(node, call.Method, call.Route);
+        var request = CreateAnonymousRequest(node, call);
 
         // A route that is an absolute URL replaces the node's address.
         TokenExposure.Check(options, request.RequestUri!);
@@ -139,12 +139,6 @@ internal sealed class Attempts(ClientOptions options, KnownNodes nodes) : IDispo
 
         if (clusterId is not null)
             request.Headers.TryAddWithoutValidation(Reply.ClusterHeader, clusterId);
-
-        foreach (var header in call.Headers)
-            request.Headers.TryAddWithoutValidation(header.Name, header.Value);
-
-        if (call.Body is { } body)
-            request.Content = new ReadOnlyMemoryContent(body);
 
         return request;
     }

@@ -53,6 +53,19 @@ internal sealed record Call(HttpMethod Method, string Route)
         return this with { Body = Encoding.UTF8.GetBytes(body.ToJsonString()) };
     }
 
+    /// <summary>The request of one attempt, without credentials.</summary>
+    public HttpRequestMessage ToRequest(Uri node)
+    {
+        var request = new HttpRequestMessage(Method, new Uri(node, Route));
+        foreach (var header in Headers)
+            request.Headers.TryAddWithoutValidation(header.Name, header.Value);
+
+        if (Body is { } body)
+            request.Content = new ReadOnlyMemoryContent(body);
+
+        return request;
+    }
+
     public bool HasHeader(string name) => Headers.Any(header => string.Equals(header.Name, name, StringComparison.Ordinal));
 
     public bool IsSameRequestAs(Call other) =>

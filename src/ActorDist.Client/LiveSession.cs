@@ -40,9 +40,7 @@ internal sealed class LiveSession : IAsyncDisposable
     public static async Task<LiveSession> OpenAsync(NodeRequests nodes, TimeSpan lease, CancellationToken cancellation)
     {
         var sentAt = Stopwatch.GetTimestamp();
-        var body = new JsonObject { ["leaseMs"] = (long)lease.TotalMilliseconds, ["owner"] = Environment.MachineName };
-        var call = Call.Post("v1/recipes/sessions", body) with { Repetition = Repetition.Harmless, EndsWithSession = true };
-        var reply = await nodes.SendAsync(call, cancellation);
+        var reply = await nodes.SendAsync(Opening(lease, Environment.MachineName), cancellation);
         var id = reply.Expect().Text("session")!;
         if (Stopwatch.GetElapsedTime(sentAt) < lease / 3)
             return new LiveSession(nodes, id, lease, sentAt);
@@ -58,6 +56,14 @@ internal sealed class LiveSession : IAsyncDisposable
     /// <summary>The route of a recipe, below /v1/recipes.</summary>
     /// <exception cref="RefusedException">The name cannot be part of a URL.</exception>
     public static string RouteOf(string kind, string name) => $"{kind}/{Routes.Segment(kind, name)}";
+
+    public static Call Opening(TimeSpan lease, string owner)
+    {
+        var body = new JsonObject { ["leaseMs"] = (long)lease.TotalMilliseconds, ["owner"] = owner };
+        return Call.Post("v1/recipes/sessions", body) with { Repetition = Repetition.Harmless, EndsWithSession = true };
+    }
+
+    public static Call Closing(string session) => Call.Delete($"v1/recipes/sessions/{Uri.EscapeDataString(session)}");
 
     /// <summary>The request that renews sessions.</summary>
     public static Call Renewal(params string[] sessions)
@@ -154,7 +160,7 @@ internal sealed class LiveSession : IAsyncDisposable
         await _renewing;
         try
         {
-            var reply = await _nodes.SendAsync(Call.Delete($"v1/recipes/sessions/{Uri.EscapeDataString(Id)}"), CancellationToken.None);
+            var reply = await _nodes.SendAsync(Closing(Id), CancellationToken.None);
             reply.Expect(404, 410);
         }
         catch (Exception e) when (e is NotDoneException or ObjectDisposedException)

@@ -33,12 +33,8 @@ public sealed class QuorumStore
         if (bucket is "" || key is "")
             return new QuorumObject([], Context: null);
 
-        var call = Call.Get(Route(bucket, key) + _settings.ReadQuery).WithHeader("Accept", "application/json");
-        var reply = await _nodes.SendAsync(call, cancellation);
-        reply.Expect(300, 404);
-        var siblings = reply.Json["siblings"] as JsonArray ?? [];
-        var values = siblings.Select(sibling => RegisterValue.BytesOf(sibling!));
-        return new QuorumObject([.. values], reply.Headers.GetValueOrDefault(ContextHeader));
+        var reply = await _nodes.SendAsync(Get(bucket, key, _settings), cancellation);
+        return ObjectOf(reply.Expect(300, 404));
     }
 
     /// <summary>Writes a value.</summary>
@@ -50,22 +46,34 @@ public sealed class QuorumStore
     /// <exception cref="NotDoneException">Too few replicas acknowledged the write, or the object is at a size limit.</exception>
     public async Task PutAsync(
         string bucket, string key, ReadOnlyMemory<byte> value, QuorumObject? seen = null, CancellationToken cancellation = default) =>
-        await WriteAsync(Call.Put(Route(bucket, key) + _settings.WriteQuery, value), seen?.Context, cancellation);
+        (await _nodes.SendAsync(Put(bucket, key, value, _settings, seen?.Context), cancellation)).Expect();
 
     /// <summary>Deletes the values that were read. Later writes are kept.</summary>
     /// <inheritdoc cref="PutAsync"/>
     public async Task DeleteAsync(string bucket, string key, QuorumObject seen, CancellationToken cancellation = default) =>
-        await WriteAsync(Call.Delete(Route(bucket, key) + _settings.WriteQuery), seen.Context, cancellation);
+        (await _nodes.SendAsync(Delete(bucket, key, _settings, seen.Context), cancellation)).Expect();
+
+    internal static Call Get(string bucket, string key, QuorumSettings settings) =>
+        Call.Get(Route(bucket, key) + settings.ReadQuery).WithHeader("Accept", "application/json");
+
+    internal static Call Put(string bucket, string key, ReadOnlyMemory<byte> value, QuorumSettings settings, string? context) =>
+        Write(Call.Put(Route(bucket, key) + settings.WriteQuery, value), context);
+
+    internal static Call Delete(string bucket, string key, QuorumSettings settings, string? context) =>
+        Write(Call.Delete(Route(bucket, key) + settings.WriteQuery), context);
+
+    internal static QuorumObject ObjectOf(Reply reply)
+    {
+        var siblings = reply.Json["siblings"] as JsonArray ?? [];
+        var values = siblings.Select(sibling => RegisterValue.BytesOf(sibling!));
+        return new QuorumObject([.. values], reply.Headers.GetValueOrDefault(ContextHeader));
+    }
 
     private static string Route(string bucket, string key) => $"v1/quorum/{Routes.Segment("bucket", bucket)}/{Routes.Segment("key", key)}";
 
     /// <summary>A write with an unknown outcome is not repeated, because it could become a second sibling.</summary>
-    private async Task WriteAsync(Call write, string? context, CancellationToken cancellation)
-    {
-        var call = write.WithHeader(ContextHeader, context) with { Repetition = Repetition.Never };
-        var reply = await _nodes.SendAsync(call, cancellation);
-        reply.Expect();
-    }
+    private static Call Write(Call write, string? context) =>
+        write.WithHeader(ContextHeader, context) with { Repetition = Repetition.Never };
 }
 
 /// <summary>The result of a quorum read.</summary>

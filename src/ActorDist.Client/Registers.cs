@@ -46,13 +46,7 @@ public sealed class Registers
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task<long?> ReplaceAsync(string name, ReadOnlyMemory<byte> value, long version, CancellationToken cancellation = default)
     {
-        var call = Call.Put(Route(name), value);
-        if (version == 0)
-            call = call.WithHeader("If-None-Match", "*");
-        else
-            call = call.WithHeader("If-Match", string.Create(CultureInfo.InvariantCulture, $"\"{version}\""));
-
-        var reply = await _nodes.SendAsync(call, cancellation);
+        var reply = await _nodes.SendAsync(IfVersion(Call.Put(Route(name), value), version), cancellation);
         reply.Expect(412);
         return reply.Status == 412 ? null : VersionOf(reply);
     }
@@ -62,8 +56,7 @@ public sealed class Registers
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task<long> IncrementAsync(string name, long delta = 1, CancellationToken cancellation = default)
     {
-        var call = Call.Post($"{Route(name)}/increment", new JsonObject { ["delta"] = delta });
-        var reply = await _nodes.SendAsync(call, cancellation);
+        var reply = await _nodes.SendAsync(Increment(name, delta), cancellation);
         return (long)reply.Expect().Json["value"]!;
     }
 
@@ -127,9 +120,15 @@ public sealed class Registers
         }
     }
 
-    private static string Route(string name) => $"v1/registers/{Routes.Segment("register", name)}";
+    internal static Call IfVersion(Call write, long version) => version == 0
+        ? write.WithHeader("If-None-Match", "*")
+        : write.WithHeader("If-Match", string.Create(CultureInfo.InvariantCulture, $"\"{version}\""));
 
-    private static long VersionOf(Reply reply) =>
+    internal static Call Increment(string name, long delta) => Call.Post($"{Route(name)}/increment", new JsonObject { ["delta"] = delta });
+
+    internal static string Route(string name) => $"v1/registers/{Routes.Segment("register", name)}";
+
+    internal static long VersionOf(Reply reply) =>
         long.Parse(reply.Headers["ETag"].Trim('"'), NumberStyles.None, CultureInfo.InvariantCulture);
 }
 

@@ -62,18 +62,22 @@ public sealed class ReplicatedObjects
         if (name is "")
             return null;
 
-        var call = Call.Get($"{Route(type, name)}?r={Word(reach)}") with { IsLocal = reach == Reach.Local };
-        var reply = await _nodes.SendAsync(call, cancellation);
+        var reply = await _nodes.SendAsync(Read(type, name, reach), cancellation);
         reply.Expect(404);
         return reply.Status == 404 ? null : reply.Json["value"];
     }
+
+    internal static Call Read(string type, string name, Reach reach) =>
+        Call.Get($"{Route(type, name)}?r={Word(reach)}") with { IsLocal = reach == Reach.Local };
+
+    internal static string WriteRoute(string type, string name, Reach reach) => $"{Route(type, name)}?w={Word(reach)}";
 
     private async Task ChangeAsync(
         string type, string name, JsonObject change, Repetition ifLocal, Reach reach, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(change);
         var isLocal = reach == Reach.Local;
-        var call = Call.Post($"{Route(type, name)}?w={Word(reach)}", change) with
+        var call = Call.Post(WriteRoute(type, name, reach), change) with
         {
             // Even an add needs a key, or its late copy could undo a later remove. But a key requires a majority.
             Repetition = isLocal ? ifLocal : Repetition.Named,

@@ -16,6 +16,18 @@ public sealed record Transaction
 
     /// <summary>An idempotency key: another call with it returns the first result. If null, each call generates one.</summary>
     public string? Name { get; init; }
+
+    /// <summary>The name of a weaker isolation level, or null for the default.</summary>
+    internal string? Isolation { get; init; }
+
+    /// <summary>Earlier reads to validate at commit, as far as the isolation level requires.</summary>
+    internal IReadOnlyList<StepAnswer>? Read { get; init; }
+
+    /// <summary>The assumed maximum clock error. If set, the transaction gets a commit timestamp.</summary>
+    internal long? ClockBoundMs { get; init; }
+
+    /// <summary>Whether to delay the reply until the commit timestamp has passed on all clocks. Null means true.</summary>
+    internal bool? CommitWait { get; init; }
 }
 
 /// <summary>A condition on a register.</summary>

@@ -15,6 +15,12 @@ public sealed class Transactions
     public async Task<TransactionAnswer> RunAsync(Transaction transaction, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(transaction);
+        var reply = await _nodes.SendAsync(CallOf(transaction), cancellation);
+        return AnswerOf(transaction, reply.Expect());
+    }
+
+    internal static Call CallOf(Transaction transaction)
+    {
         var body = new JsonObject
         {
             ["compare"] = new JsonArray([.. transaction.If.Select(Of)]),
@@ -23,13 +29,23 @@ public sealed class Transactions
         };
         if (transaction.Name is { } name)
             body["name"] = name;
+        if (transaction.Isolation is { } isolation)
+            body["isolation"] = isolation;
+        if (transaction.Read is { } reads)
+            body["read"] = new JsonArray([.. reads.Select(read => new JsonObject { ["key"] = read.Register, ["version"] = read.Version })]);
+        if (transaction.ClockBoundMs is { } bound)
+            body["clockBoundMs"] = bound;
+        if (transaction.CommitWait is { } waits)
+            body["commitWait"] = waits;
+
         // A read-only transaction needs no idempotency key, which would cost an extra register write.
         var isRead = transaction.Name is null && transaction.Then.Concat(transaction.Else).All(step => step.Act is "get");
         var repetition = isRead ? Repetition.Asks : Repetition.Named;
-        var call = Call.Post("v1/transactions", body) with { Repetition = repetition };
-        var reply = await _nodes.SendAsync(call, cancellation);
-        reply.Expect();
+        return Call.Post("v1/transactions", body) with { Repetition = repetition };
+    }
 
+    internal static TransactionAnswer AnswerOf(Transaction transaction, Reply reply)
+    {
         var succeeded = (bool)reply.Json["succeeded"]!;
         var steps = succeeded ? transaction.Then : transaction.Else;
         var responses = reply.Json["responses"]!.AsArray().Cast<JsonObject>();

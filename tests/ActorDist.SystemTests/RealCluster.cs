@@ -93,7 +93,7 @@ public class RealCluster : IAsyncDisposable
                 async () =>
                 {
                     var replicas = await node.Client.ReplicasAsync(cancellation);
-                    var placement = await new QuorumHttpClient(node.Spec.Http).PlacementAsync("any/key", cancellation);
+                    var placement = await node.Client.PlacementAsync("any/key", cancellation);
                     seen = (await node.Client.IsReadyAsync(cancellation), replicas.Joint, replicas.Reports.Count(report => report.IsMember),
                         placement.PreferenceList.Count(place => place.IsUp));
                     return seen == (true, false, Nodes.Count, Nodes.Count);

@@ -16,13 +16,18 @@ public sealed class OutcomeSpec
 
     private static readonly Dictionary<string, Func<Uri, Task<OperationOutcome>>> Changes = new(StringComparer.Ordinal)
     {
-        ["register"] = async node => (await new RegisterHttpClient(node, Patience).DoAsync("a", RegisterCommand.Put("1"), Cancellation)).Outcome,
-        ["deleted register"] = async node => (await new RegisterHttpClient(node, Patience).DoAsync("a", RegisterCommand.Delete(), Cancellation)).Outcome,
-        ["transaction"] = async node => (await new TransactionHttpClient(node, Patience).SendAsync(new TransactionAsk([AskedStep.Write("a", "1")]), Cancellation)).Outcome,
-        ["quorum store"] = async node => (await new QuorumHttpClient(node).PutAsync("a/b", "1", "", context: null, Cancellation)).Outcome,
-        ["deleted object"] = async node => (await new QuorumHttpClient(node).DeleteAsync("a/b", "", "seen", Cancellation)).Outcome,
-        ["replicated object"] = node => new CrdtHttpClient(node).ChangeAsync("pncounter", "a", new CrdtAct("inc"), "local", Cancellation),
-        ["recipe"] = async node => (await new RecipeHttpClient(node, Patience).TryAsync("counter/a", "add", new { Number = 1 }, Cancellation)).Known(),
+        ["register"] = async node => (await new NodeClient(node).RegisterAsync("a", RegisterCommand.Put("1"), Cancellation)).Outcome,
+        ["deleted register"] = async node =>
+            (await new NodeClient(node).RegisterAsync("a", RegisterCommand.Delete(), Cancellation)).Outcome,
+        ["transaction"] = async node =>
+            (await new NodeClient(node).TransactAsync(new Transaction { Then = [Step.Put("a", "1")] }, Cancellation)).Outcome,
+        ["quorum store"] = async node =>
+            (await new NodeClient(node).QuorumPutAsync("a/b", "1", new(), context: null, Cancellation)).Outcome,
+        ["deleted object"] = async node => (await new NodeClient(node).QuorumDeleteAsync("a/b", new(), "seen", Cancellation)).Outcome,
+        ["replicated object"] = node =>
+            new NodeClient(node).ChangeCrdtAsync("pncounter", "a", new CrdtAct("inc"), Reach.Local, Cancellation),
+        ["recipe"] = async node =>
+            (await new NodeClient(node).TryRecipeAsync("counter/a", "add", new { Number = 1 }, Cancellation)).Known(),
         ["request to scale"] = async node => Of((await new NodeClient(node).SubmitAsync(new ScalingRequest("a", "web", 1), Patience, Cancellation)).Outcome),
         ["policy"] = async node => Of((await new GroupClient(node, "a").ExecuteAsync(
             new GroupHandle("a", "b", "c", new Dictionary<int, string> { [1] = "d" }), 1, "key", Patience, Cancellation)).Outcome),
@@ -79,7 +84,7 @@ public sealed class OutcomeSpec
     public async Task A_quorum_get_returns_all_siblings()
     {
         using var node = new DyingNode("""300 {"key":"a/b","siblings":[{"value":"book"},{"value":"pen"}],"context":"c","replicas":[]}""");
-        var read = await new QuorumHttpClient(node.Address).GetAsync("a/b", "", Cancellation);
+        var read = await new NodeClient(node.Address).QuorumGetAsync("a/b", new(), Cancellation);
         Assert.True(read.IsAnswered);
         Assert.Equal(["book", "pen"], read.Values);
     }
@@ -88,7 +93,7 @@ public sealed class OutcomeSpec
     public async Task An_unanswered_read_counts_as_failed()
     {
         using var node = new DyingNode("");
-        var (outcome, _) = await new RegisterHttpClient(node.Address, Patience).DoAsync("a", RegisterCommand.Get(), Cancellation);
+        var (outcome, _) = await new NodeClient(node.Address).RegisterAsync("a", RegisterCommand.Get(), Cancellation);
         Assert.Equal(OperationOutcome.Failed, outcome);
     }
 

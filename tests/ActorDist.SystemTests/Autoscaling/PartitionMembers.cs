@@ -19,8 +19,9 @@ internal sealed class PartitionMembers(IReadOnlyList<NodeProcess> nodes, Cancell
 
     public async Task<RecipeHttpReply> JoinAsync(string name, TimeSpan? lease = null, params IReadOnlyList<string> items)
     {
-        var session = await ClientOf(name).OpenAsync(lease ?? TimeSpan.FromMinutes(1), cancellation);
-        var joined = await ClientOf(name).DoAsync(_key, "join", new { Session = session, Name = name, Items = items.Count > 0 ? items : Items }, cancellation);
+        var session = await ClientOf(name).OpenSessionAsync(lease ?? TimeSpan.FromMinutes(1), cancellation);
+        var joined = await ClientOf(name).RecipeAsync(
+            _key, "join", new { Session = session, Name = name, Items = items.Count > 0 ? items : Items }, cancellation);
         if (joined.IsOk)
         {
             lock (_sessions)
@@ -31,19 +32,19 @@ internal sealed class PartitionMembers(IReadOnlyList<NodeProcess> nodes, Cancell
     }
 
     public Task<RecipeHttpReply> ReleaseAsync(string name, string session, params IReadOnlyList<string> items) =>
-        ClientOf(name).DoAsync(_key, "release", new { Session = session, Name = name, Items = items }, cancellation);
+        ClientOf(name).RecipeAsync(_key, "release", new { Session = session, Name = name, Items = items }, cancellation);
 
     public Task<bool> EndAsync(string name)
     {
         _sessions.Remove(name, out var session);
-        return ClientOf(name).CloseAsync(session!, cancellation);
+        return ClientOf(name).CloseSessionAsync(session!, cancellation);
     }
 
     /// <summary>Stops using a member's session, so that it expires.</summary>
     public void Forget(string name) => _sessions.Remove(name);
 
     /// <summary>Opens a session that belongs to no member.</summary>
-    public Task<string> StrangerAsync() => ClientOf("stranger").OpenAsync(TimeSpan.FromMinutes(1), cancellation);
+    public Task<string> StrangerAsync() => ClientOf("stranger").OpenSessionAsync(TimeSpan.FromMinutes(1), cancellation);
 
     /// <summary>
     /// Releases moving items until every member has its share. At each poll, an item must have one owner, and its epoch must rise with
@@ -90,6 +91,6 @@ internal sealed class PartitionMembers(IReadOnlyList<NodeProcess> nodes, Cancell
         return state;
     }
 
-    private RecipeHttpClient ClientOf(string name) =>
-        new(nodes[(int)((uint)StringComparer.Ordinal.GetHashCode(name) % nodes.Count)].Spec.Http);
+    private NodeClient ClientOf(string name) =>
+        nodes[(int)((uint)StringComparer.Ordinal.GetHashCode(name) % nodes.Count)].Client;
 }

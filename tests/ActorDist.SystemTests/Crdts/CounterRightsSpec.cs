@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 using Xunit;
@@ -22,11 +23,11 @@ public sealed class CounterRightsSpec() : ClusterTest(RealCluster.Of(3, Downing.
 
         var refused = await Assert.ThrowsAsync<HttpRequestException>(() => ChangeAsync("n3", "dec", 1));
         Assert.Contains("n1 has 100", refused.Message, StringComparison.Ordinal);
-        Assert.Equal(100, await Client("n2").CountAsync("bounded-counter", "stock", "all", Cancellation));
+        Assert.Equal(100, await Client("n2").CountAsync("bounded-counter", "stock", Reach.All, Cancellation));
     }
 
-    private CrdtHttpClient Client(string node) => new(Home.Node(node).Spec.Http);
+    private NodeClient Client(string node) => Home.Node(node).Client;
 
     private Task<OperationOutcome> ChangeAsync(string node, string act, long by) =>
-        Client(node).ChangeAsync("bounded-counter", "stock", new CrdtAct(act, By: by), "local", Cancellation);
+        Client(node).ChangeCrdtAsync("bounded-counter", "stock", new CrdtAct(act, By: by), Reach.Local, Cancellation);
 }

@@ -6,6 +6,7 @@ using System.Text.Json;
 using ActorDist.Bench.Curves;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Doors;
@@ -45,12 +46,14 @@ public sealed class BackupSpec : IAsyncLifetime
         var lost = await StartAsync(3);
         foreach (var name in (string[])["kept", "changed", "deleted"])
             await PutAsync(lost[0], $"v1/registers/{name}", "old");
-        var objects = new QuorumHttpClient(lost[1].Spec.Http);
+        var objects = lost[1].Client;
         for (var i = 0; i < 600; i++)
-            Assert.True((await objects.PutAsync($"many/{i}", $"v{i}", "", context: null, Cancellation)).IsDone);
-        var crdts = new CrdtHttpClient(lost[2].Spec.Http);
-        Assert.Equal(OperationOutcome.Ok, await crdts.ChangeAsync("pncounter", "likes", new CrdtAct("inc", By: 5), "all", Cancellation));
-        Assert.Equal(OperationOutcome.Ok, await crdts.ChangeAsync("op-set", "tags", new CrdtAct("add", "red"), "all", Cancellation));
+            Assert.True((await objects.QuorumPutAsync($"many/{i}", $"v{i}", new(), context: null, Cancellation)).IsDone);
+        var crdts = lost[2].Client;
+        Assert.Equal(
+            OperationOutcome.Ok, await crdts.ChangeCrdtAsync("pncounter", "likes", new CrdtAct("inc", By: 5), Reach.All, Cancellation));
+        Assert.Equal(
+            OperationOutcome.Ok, await crdts.ChangeCrdtAsync("op-set", "tags", new CrdtAct("add", "red"), Reach.All, Cancellation));
 
         var made = await PbmAsync(lost[0], "create", file);
         Assert.Equal("written", made.GetProperty("outcome").GetString());
@@ -66,13 +69,14 @@ public sealed class BackupSpec : IAsyncLifetime
         await PutAsync(lost[0], "v1/registers/changed", "new");
         using (var deleted = await _http.DeleteAsync(new Uri(lost[0].Spec.Http, "v1/registers/deleted"), Cancellation))
             deleted.EnsureSuccessStatusCode();
-        Assert.True((await objects.PutAsync("many/1", "later", "", (await objects.GetAsync("many/1", "", Cancellation)).Context, Cancellation)).IsDone);
+        Assert.True((await objects.QuorumPutAsync(
+            "many/1", "later", new(), (await objects.QuorumGetAsync("many/1", new(), Cancellation)).Context, Cancellation)).IsDone);
         await PbmAsync(lost[2], "restore", file);
         Assert.Equal("old", await GetAsync(lost[1], "v1/registers/kept"));
         Assert.Equal("new", await GetAsync(lost[1], "v1/registers/changed"));
         Assert.Equal("", await GetAsync(lost[1], "v1/registers/deleted"));
-        Assert.Equal(["later"], (await objects.GetAsync("many/1", "", Cancellation)).Values);
-        Assert.Equal(5, await crdts.CountAsync("pncounter", "likes", "all", Cancellation));
+        Assert.Equal(["later"], (await objects.QuorumGetAsync("many/1", new(), Cancellation)).Values);
+        Assert.Equal(5, await crdts.CountAsync("pncounter", "likes", Reach.All, Cancellation));
 
         // Restore into a new cluster that has only one value of its own.
         await _clusters[0].Control.KillAllAsync();
@@ -81,11 +85,11 @@ public sealed class BackupSpec : IAsyncLifetime
         await PbmAsync(found[1], "restore", file);
         Assert.Equal("old", await GetAsync(found[2], "v1/registers/kept"));
         Assert.Equal("own", await GetAsync(found[2], "v1/registers/changed"));
-        objects = new QuorumHttpClient(found[2].Spec.Http);
+        objects = found[2].Client;
         for (var i = 0; i < 600; i++)
-            Assert.Equal([$"v{i}"], (await objects.GetAsync($"many/{i}", "", Cancellation)).Values);
-        crdts = new CrdtHttpClient(found[0].Spec.Http);
-        Assert.Equal(5, await crdts.CountAsync("pncounter", "likes", "all", Cancellation));
+            Assert.Equal([$"v{i}"], (await objects.QuorumGetAsync($"many/{i}", new(), Cancellation)).Values);
+        crdts = found[0].Client;
+        Assert.Equal(5, await crdts.CountAsync("pncounter", "likes", Reach.All, Cancellation));
         Assert.Equal(["red"], await crdts.ElementsAsync("op-set", "tags", Cancellation));
 
         // A truncated backup is rejected before anything is restored.
@@ -104,15 +108,17 @@ public sealed class BackupSpec : IAsyncLifetime
         var file = Path.Combine(_folder, "late.backup");
         var lost = await StartAsync(3);
         await lost[2].KillAsync(Cancellation);
-        var crdts = new CrdtHttpClient(lost[0].Spec.Http);
+        var crdts = lost[0].Client;
         foreach (var type in (string[])["pncounter", "op-counter"])
         {
             for (var i = 0; i < Objects; i++)
-                Assert.Equal(OperationOutcome.Ok, await crdts.ChangeAsync(type, $"{type}-{i}", new CrdtAct("inc", By: 5), "local", Cancellation));
+                Assert.Equal(OperationOutcome.Ok, await crdts.ChangeCrdtAsync(
+                    type, $"{type}-{i}", new CrdtAct("inc", By: 5), Reach.Local, Cancellation));
         }
 
         await _clusters[0].Control.StartAsync("n3", new Progress<string>(), Cancellation);
-        Assert.Equal(OperationOutcome.Ok, await crdts.ChangeAsync("pncounter", "last", new CrdtAct("inc", By: 5), "local", Cancellation));
+        Assert.Equal(
+            OperationOutcome.Ok, await crdts.ChangeCrdtAsync("pncounter", "last", new CrdtAct("inc", By: 5), Reach.Local, Cancellation));
         Assert.Equal((2 * Objects) + 1, (await PbmAsync(lost[2], "create", file)).GetProperty("replicated").GetInt64());
 
         await _clusters[0].Control.StartAsync("n4", new Progress<string>(), Cancellation);
@@ -123,7 +129,7 @@ public sealed class BackupSpec : IAsyncLifetime
         var found = await StartAsync(1);
         await PbmAsync(found[0], "restore", file);
         await PbmAsync(found[0], "restore", file);
-        Assert.Equal(5, await new CrdtHttpClient(found[0].Spec.Http).CountAsync("op-counter", "op-counter-7", "local", Cancellation));
+        Assert.Equal(5, await found[0].Client.CountAsync("op-counter", "op-counter-7", Reach.Local, Cancellation));
     }
 
     [Fact]
@@ -136,7 +142,7 @@ public sealed class BackupSpec : IAsyncLifetime
         var endless = BackupOfSet("long.backup", Enumerable.Range(0, 300_000).Select(i => i % 2));
         var found = await StartAsync(1);
         var restore = Script.RunAsync("scripts/pbm", _folder, At(found[0]), "backup", "restore", "-f", endless);
-        var restored = new CrdtHttpClient(found[0].Spec.Http);
+        var restored = found[0].Client;
 
         // Once the second element is visible, the first is on disk.
         await Polling.UntilAsync(
@@ -197,7 +203,7 @@ public sealed class BackupSpec : IAsyncLifetime
     {
         var file = Path.Combine(_folder, "full.backup");
         var lost = await StartAsync(1);
-        var crdts = new CrdtHttpClient(lost[0].Spec.Http);
+        var crdts = lost[0].Client;
 
         // The limit is 128 KiB. The element that crosses it is the last one accepted.
         foreach (var letter in "abcd")
@@ -207,7 +213,7 @@ public sealed class BackupSpec : IAsyncLifetime
 
         var found = await StartAsync(1, "actordist.crdts.max-state=64KiB");
         await PbmAsync(found[0], "restore", file);
-        crdts = new CrdtHttpClient(found[0].Spec.Http);
+        crdts = found[0].Client;
         await RefusedAsync('e');
         foreach (var letter in "abc")
             Assert.Equal(OperationOutcome.Ok, await ChangeAsync("remove", letter));
@@ -215,7 +221,7 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Equal("de", string.Concat((await crdts.ElementsAsync("op-set", "tags", Cancellation)).Select(element => element[0])));
 
         Task<OperationOutcome> ChangeAsync(string act, char letter) =>
-            crdts.ChangeAsync("op-set", "tags", new CrdtAct(act, new string(letter, 40_000)), "local", Cancellation);
+            crdts.ChangeCrdtAsync("op-set", "tags", new CrdtAct(act, new string(letter, 40_000)), Reach.Local, Cancellation);
 
         async Task RefusedAsync(char letter) =>
             Assert.Contains("max-state", (await Assert.ThrowsAsync<HttpRequestException>(() => ChangeAsync("add", letter))).Message, StringComparison.Ordinal);

@@ -1,5 +1,4 @@
 using System.Globalization;
-using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Machines;
 using Xunit;
@@ -61,20 +60,20 @@ public sealed class LostDisksSpec() : ClusterTest(RealCluster.Of(1, Downing.OnCr
     {
         await PutAsync(node, "Ghent");
         await Cluster.PbmAsync(node, "crdt", "inc", "-k", "visits", "-t", "pncounter", "-b", "4711", "-w", "all");
-        var quorum = new QuorumHttpClient(node.Spec.Http);
+        var quorum = node.Client;
         for (var i = 0; i < Objects; i++)
-            Assert.True((await quorum.PutAsync($"cart/{i}", $"v{i}", "", context: null, Cancellation)).IsDone);
+            Assert.True((await quorum.QuorumPutAsync($"cart/{i}", $"v{i}", new(), context: null, Cancellation)).IsDone);
     }
 
     private async Task AssertDataAsync(NodeProcess node)
     {
         Assert.Contains("Ghent", await Cluster.PbmAsync(node, "register", "get", "-k", "town"), StringComparison.Ordinal);
         Assert.Contains("4711", await Cluster.PbmAsync(node, "crdt", "get", "-k", "visits", "-t", "pncounter", "-r", "all"), StringComparison.Ordinal);
-        var quorum = new QuorumHttpClient(node.Spec.Http);
+        var quorum = node.Client;
         for (var i = 0; i < Objects; i++)
         {
             // A put that a slow node retries at another replica leaves equal siblings.
-            var values = (await quorum.GetAsync($"cart/{i}", "", Cancellation)).Values;
+            var values = (await quorum.QuorumGetAsync($"cart/{i}", new(), Cancellation)).Values;
             Assert.Equal($"v{i}", Assert.Single(values.Distinct(StringComparer.Ordinal)));
         }
     }

@@ -1,4 +1,4 @@
-using ActorDist.Harness.Clients;
+using ActorDist.Client;
 using ActorDist.Harness.Processes;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Processes;
@@ -18,10 +18,6 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     private NodeProcess Node => _cluster.Nodes[0];
-
-    private QuorumHttpClient Objects => new(Node.Spec.Http);
-
-    private CrdtHttpClient Crdts => new(Node.Spec.Http);
 
     private string Backup => _files["monday.backup"];
 
@@ -90,8 +86,10 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
         await DoneAsync("DELETE", "registers/town", key: "mistake");
         await DoneAsync("DELETE", "registers/other");
         await DoneAsync("PUT", "registers/changed", "new");
-        await Objects.DeleteAsync("cart/a", "", (await Objects.GetAsync("cart/a", "", Cancellation)).Context!, Cancellation);
-        await Objects.PutAsync("cart/b", "new", "", (await Objects.GetAsync("cart/b", "", Cancellation)).Context, Cancellation);
+        await Node.Client.QuorumDeleteAsync(
+            "cart/a", new(), (await Node.Client.QuorumGetAsync("cart/a", new(), Cancellation)).Context!, Cancellation);
+        await Node.Client.QuorumPutAsync(
+            "cart/b", "new", new(), (await Node.Client.QuorumGetAsync("cart/b", new(), Cancellation)).Context, Cancellation);
         string[] keys = ["-k", "register/town", "-k", "register/changed", "--prefix", "quorum/cart/"];
 
         await RejectedAsync("no value for 'town'", "restore", [.. keys, "-k", "town"]);
@@ -150,7 +148,7 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
         await PbmAsync("restore");
         await HasStoredDataAsync();
         foreach (var type in sets)
-            Assert.Equal(["red"], await Crdts.ElementsAsync(type, type, Cancellation));
+            Assert.Equal(["red"], await Node.Client.ElementsAsync(type, type, Cancellation));
 
         Task<Script.Result> OfflineAsync() => Script.RunAsync(
             "artifacts/bin/ActorDist.Node/release/actordist", _cluster.Home.Folder, "backup", "--data", Node.DataFolder, "--file", Backup);
@@ -161,7 +159,7 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
     {
         await using var other = new RealCluster(RealCluster.Of(1, Downing.Off, "actordist.quorum.buckets.cart.mode=last-write-wins"));
         await other.ResetAsync(Cancellation);
-        await new QuorumHttpClient(other.Nodes[0].Spec.Http).PutAsync("cart/a", "x", "", context: null, Cancellation);
+        await other.Nodes[0].Client.QuorumPutAsync("cart/a", "x", new(), context: null, Cancellation);
         await other.PbmAsync(other.Nodes[0], "backup", "create", "-f", Backup);
 
         await RejectedAsync("bucket 'cart' has mode", "check");
@@ -181,8 +179,8 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
         for (var i = 0; i < 20; i++)
             Assert.Equal([$"v{i}"], await ValuesAsync($"cart/{i}"));
         Assert.Equal(["x"], await ValuesAsync("lww/one"));
-        Assert.Equal(5, await Crdts.CountAsync("pncounter", "likes", "all", Cancellation));
-        Assert.Equal(["red"], await Crdts.ElementsAsync("op-set", "tags", Cancellation));
+        Assert.Equal(5, await Node.Client.CountAsync("pncounter", "likes", Reach.All, Cancellation));
+        Assert.Equal(["red"], await Node.Client.ElementsAsync("op-set", "tags", Cancellation));
         Assert.Contains("milk", (await DoneAsync("GET", "recipes/queue/orders")).Body, StringComparison.Ordinal);
         Assert.Contains("n1-1-1.1", (await DoneAsync("GET", "recipes/lock/deploy")).Body, StringComparison.Ordinal);
     }
@@ -219,7 +217,8 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
 
     private async Task<string> ReadAsync(string name) => (await DoneAsync("GET", $"registers/{name}")).Body;
 
-    private async Task<List<string>> ValuesAsync(string key) => [.. (await Objects.GetAsync(key, "", Cancellation)).Values.Order()];
+    private async Task<List<string>> ValuesAsync(string key) =>
+        [.. (await Node.Client.QuorumGetAsync(key, new(), Cancellation)).Values.Order()];
 
     private async Task<KeyedDoor.Answer> DoneAsync(string method, string route, string? body = null, string? key = null)
     {

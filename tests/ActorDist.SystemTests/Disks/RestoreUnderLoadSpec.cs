@@ -259,11 +259,11 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
         await Eventually.HoldsAsync(async () => (await Task.WhenAll(Cluster.Nodes.Select(_ => JsonAsync("GET", OwnCopy))))
             .All(read => (int)read["value"]! == sent["op-counter"]));
         Assert.Equal(Texts(Numbers("set")), (await JsonAsync("GET", "crdts/aw-set/users?r=all"))["value"]!.AsArray().Select(one => $"{one}").Order());
-        var objects = new QuorumHttpClient(Cluster.Nodes[0].Spec.Http);
+        var objects = Cluster.Nodes[0].Client;
         foreach (var cart in Numbers("siblings").GroupBy(i => i % Carts))
-            Assert.Equal(Texts(cart), (await objects.GetAsync($"cart/{cart.Key}", "", Cancellation)).Values.Order());
+            Assert.Equal(Texts(cart), (await objects.QuorumGetAsync($"cart/{cart.Key}", new(), Cancellation)).Values.Order());
         foreach (var i in Numbers("new object"))
-            Assert.Equal([$"{i}"], (await objects.GetAsync($"orders/{i}", "", Cancellation)).Values);
+            Assert.Equal([$"{i}"], (await objects.QuorumGetAsync($"orders/{i}", new(), Cancellation)).Values);
         if (!takesOrders)
             return;
         foreach (var i in Numbers("queue"))

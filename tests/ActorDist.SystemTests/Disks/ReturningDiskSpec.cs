@@ -15,7 +15,7 @@ public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
     public async Task Should_refuse_to_start_from_an_old_copy_of_its_data_directory()
     {
         var node = Cluster.Nodes[^1];
-        var client = new QuorumHttpClient(node.Spec.Http);
+        var client = node.Client;
         await PutAsync(client, "before");
         node.CopyDisk();
         await PutAsync(client, "after");
@@ -68,9 +68,9 @@ public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
             () => $"{reason ?? "nothing is wanting"}, and {answering} replicas answer; it says: {seen}");
     }
 
-    private static async Task PutAsync(QuorumHttpClient client, string value)
+    private static async Task PutAsync(NodeClient client, string value)
     {
         for (var i = 0; i < 10; i++)
-            Assert.True((await client.PutAsync($"copied/{i}", value, "w=3", context: null, Cancellation)).IsDone);
+            Assert.True((await client.QuorumPutAsync($"copied/{i}", value, new() { W = 3 }, context: null, Cancellation)).IsDone);
     }
 }

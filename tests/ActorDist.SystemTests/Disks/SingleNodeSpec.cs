@@ -1,4 +1,3 @@
-using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
 
@@ -14,9 +13,9 @@ public sealed class SingleNodeSpec() : ClusterTest(RealCluster.Of(1))
         var node = Home.Nodes[0];
         await node.KillAsync(Cancellation);
         await StartAsync();
-        var client = new QuorumHttpClient(node.Spec.Http);
+        var client = node.Client;
         for (var i = 0; i < 20; i++)
-            Assert.True((await client.PutAsync($"logged/{i}", $"v{i}", "", context: null, Cancellation)).IsDone);
+            Assert.True((await client.QuorumPutAsync($"logged/{i}", $"v{i}", new(), context: null, Cancellation)).IsDone);
         await node.KillAsync(Cancellation);
 
         var (storage, away) = (Path.Combine(node.DataFolder, "storage"), Directory.CreateDirectory(Path.Combine(Home.Folder, "away")).FullName);
@@ -29,7 +28,7 @@ public sealed class SingleNodeSpec() : ClusterTest(RealCluster.Of(1))
             File.Move(log, Path.Combine(storage, Path.GetFileName(log)));
         await StartAsync();
         for (var i = 0; i < 20; i++)
-            Assert.Equal([$"v{i}"], (await client.GetAsync($"logged/{i}", "", Cancellation)).Values);
+            Assert.Equal([$"v{i}"], (await client.QuorumGetAsync($"logged/{i}", new(), Cancellation)).Values);
     }
 
     private Task StartAsync() => Cluster.Control.StartAsync("n1", new Progress<string>(), Cancellation);

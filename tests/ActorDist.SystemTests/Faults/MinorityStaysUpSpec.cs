@@ -43,9 +43,9 @@ public sealed class MinorityStaysUpSpec() : ClusterTest(RealCluster.Of(3, Downin
 
         await Cluster.ReadyAsync(Cancellation);
         Assert.Equal(processes, Cluster.Nodes.Select(node => node.Identity));
-        var counters = new CrdtHttpClient(first.Spec.Http);
-        await Eventually.HoldsAsync(async () => await counters.CountAsync("pncounter", "visits", "all", Cancellation) == 3);
-        await Eventually.HoldsAsync(async () => await counters.CountAsync("op-counter", "likes", "local", Cancellation) == 3);
+        var counters = first.Client;
+        await Eventually.HoldsAsync(async () => await counters.CountAsync("pncounter", "visits", Reach.All, Cancellation) == 3);
+        await Eventually.HoldsAsync(async () => await counters.CountAsync("op-counter", "likes", Reach.Local, Cancellation) == 3);
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using System.Net;
-using ActorDist.Harness.Clients;
 using Xunit;
 
 namespace ActorDist.SystemTests.MainJob;
@@ -38,14 +37,14 @@ public sealed class FailoverSpec(ThreeNodes cluster) : ClusterTest(cluster)
         Assert.Equal(HttpStatusCode.ServiceUnavailable, stale.StatusCode);
         foreach (var node in new[] { majority, minority })
         {
-            var put = await new QuorumHttpClient(node.Spec.Http).PutAsync("sides/both", node.Name, "w=1", context: null, Cancellation);
+            var put = await node.Client.QuorumPutAsync("sides/both", node.Name, new() { W = 1 }, context: null, Cancellation);
             Assert.True(put.IsDone, $"{node.Name}: {put}");
         }
 
         await Cluster.PbmAsync(majority, "fault", "heal");
         await Cluster.ReadyAsync(Cancellation);
         Assert.Equal("during", await http.GetStringAsync("v1/registers/side", Cancellation));
-        Assert.Equal(["n1", "n3"], (await new QuorumHttpClient(minority.Spec.Http).GetAsync("sides/both", "r=3", Cancellation)).Values.Order());
+        Assert.Equal(["n1", "n3"], (await minority.Client.QuorumGetAsync("sides/both", new() { R = 3 }, Cancellation)).Values.Order());
     }
 
     [Fact]

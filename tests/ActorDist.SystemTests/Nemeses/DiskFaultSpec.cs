@@ -21,7 +21,7 @@ public sealed class DiskFaultSpec() : ClusterTest(RealCluster.Of(1))
 
     private FaultyCluster Faulty => new(Home, new FaultSwitchLinks(() => Home.Nodes), _run);
 
-    private RegisterHttpClient Registers => new(Home.Node(Name).Spec.Http, Patience);
+    private NodeClient Client => Home.Node(Name).Client.Within(Patience);
 
     public override async ValueTask InitializeAsync()
     {
@@ -106,7 +106,7 @@ public sealed class DiskFaultSpec() : ClusterTest(RealCluster.Of(1))
         for (var i = 0; i < count; i++)
         {
             var name = $"disk-{_acknowledged.Count}-{Guid.NewGuid():n}";
-            if ((await Registers.DoAsync(name, RegisterCommand.Put(name), Cancellation)).Outcome == OperationOutcome.Ok)
+            if ((await Client.RegisterAsync(name, RegisterCommand.Put(name), Cancellation)).Outcome == OperationOutcome.Ok)
                 _acknowledged.Add(name);
         }
     }
@@ -125,7 +125,7 @@ public sealed class DiskFaultSpec() : ClusterTest(RealCluster.Of(1))
         Assert.True(_acknowledged.Count >= 20);
         foreach (var name in _acknowledged)
         {
-            var (outcome, reply) = await Registers.DoAsync(name, RegisterCommand.Get(), Cancellation);
+            var (outcome, reply) = await Client.RegisterAsync(name, RegisterCommand.Get(), Cancellation);
             Assert.Equal((OperationOutcome.Ok, name), (outcome, reply.Value));
         }
     }

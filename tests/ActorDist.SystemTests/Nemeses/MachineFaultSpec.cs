@@ -1,4 +1,3 @@
-using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Harness.Nemeses.Machines;
@@ -18,10 +17,10 @@ public sealed class MachineFaultSpec() : ClusterTest(RealCluster.Of(3, Downing.O
     public async Task Should_lose_nothing_if_each_machine_is_replaced_before_during_or_after_its_shutdown()
     {
         // Each object is written to two of three nodes, and none of the original disks is left at the end.
-        var client = new QuorumHttpClient(Home.Node("n1").Spec.Http);
+        var client = Home.Node("n1").Client;
         for (var i = 0; i < Objects; i++)
         {
-            var put = await client.PutAsync($"machines/{i}", $"v{i}", "w=2", context: null, Cancellation);
+            var put = await client.QuorumPutAsync($"machines/{i}", $"v{i}", new() { W = 2 }, context: null, Cancellation);
             Assert.True(put.IsDone, $"{i}: {put}");
         }
 
@@ -38,6 +37,9 @@ public sealed class MachineFaultSpec() : ClusterTest(RealCluster.Of(3, Downing.O
         Assert.All(_run.Faults, fault => Assert.Equal(2, fault.Evidence.Count));
         Assert.Equal(["n1", "n2", "n3"], Home.Nodes.Select(node => node.Name));
         for (var i = 0; i < Objects; i++)
-            Assert.Equal([$"v{i}"], (await client.GetAsync($"machines/{i}", "r=2", Cancellation)).Values.Distinct(StringComparer.Ordinal));
+        {
+            var read = await client.QuorumGetAsync($"machines/{i}", new() { R = 2 }, Cancellation);
+            Assert.Equal([$"v{i}"], read.Values.Distinct(StringComparer.Ordinal));
+        }
     }
 }

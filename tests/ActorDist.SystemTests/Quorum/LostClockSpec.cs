@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using Xunit;
@@ -12,7 +13,7 @@ namespace ActorDist.SystemTests.Quorum;
 public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Writes = 8;
-    private const string All = "r=3&sloppy=off";
+    private static readonly QuorumSettings All = new() { R = 3, Sloppy = false };
 
     [Fact]
     public async Task Killing_the_replica_that_assigns_dots_loses_no_write_and_revives_no_deleted_value()
@@ -43,10 +44,11 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
         await Cluster.TakeInAsync(node, Cancellation);
 
         // The new disk's counter starts at 1 again, but under a new replica ID.
-        var client = new QuorumHttpClient(node.Spec.Http);
+        var client = node.Client;
         QuorumWrite? again = null;
         await Eventually.HoldsAsync(
-            async () => (again = await client.PutAsync(key, "again", "w=2&sloppy=off", context: null, Cancellation)).IsDone,
+            async () =>
+                (again = await client.QuorumPutAsync(key, "again", new() { W = 2, Sloppy = false }, context: null, Cancellation)).IsDone,
             () => $"{node.Name} takes writes in again: {again?.Error}");
         acknowledged.Add("again");
         Assert.Empty(acknowledged.Except(await ValuesAsync(key), StringComparer.Ordinal));
@@ -76,7 +78,7 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
     {
         QuorumPlacement? placement = null;
         await Eventually.HoldsAsync(
-            async () => (placement = await new QuorumHttpClient(Cluster.Nodes[0].Spec.Http).PlacementAsync(key, Cancellation))
+            async () => (placement = await Cluster.Nodes[0].Client.PlacementAsync(key, Cancellation))
                 .PreferenceList.Count == Cluster.Nodes.Count,
             () => $"the replicas are known: {placement?.PreferenceList.Count}");
         return placement!.Primaries;
@@ -85,33 +87,35 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
     /// <summary>A fallback stands in for the primary that is away, and hands over the deletion when it is back.</summary>
     private async Task DeleteAndWriteAsync(NodeProcess node, string key, string value)
     {
-        var client = new QuorumHttpClient(node.Spec.Http);
+        var client = node.Client;
         QuorumRead? seen = null;
         await Eventually.HoldsAsync(
-            async () => (seen = await client.GetAsync(key, "r=2", Cancellation)).IsAnswered,
+            async () => (seen = await client.QuorumGetAsync(key, new() { R = 2 }, Cancellation)).IsAnswered,
             () => $"{key} is read without the replica that was killed: {seen?.Error}");
         Assert.Equal(Writes, seen!.Values.Count);
         QuorumWrite? write = null;
         await Eventually.HoldsAsync(
-            async () => (write = await client.DeleteAsync(key, "w=3&sloppy=on", seen.Context!, Cancellation)).IsDone,
+            async () => (write = await client.QuorumDeleteAsync(key, new() { W = 3, Sloppy = true }, seen.Context!, Cancellation)).IsDone,
             () => $"{key} is deleted: {write?.Error}");
-        Assert.Empty((await client.GetAsync(key, "r=2", Cancellation)).Values);
+        Assert.Empty((await client.QuorumGetAsync(key, new() { R = 2 }, Cancellation)).Values);
         await Eventually.HoldsAsync(
-            async () => (write = await client.PutAsync(key, value, "w=3&sloppy=on", context: null, Cancellation)).IsDone,
+            async () =>
+                (write = await client.QuorumPutAsync(key, value, new() { W = 3, Sloppy = true }, context: null, Cancellation)).IsDone,
             () => $"{key} is written again: {write?.Error}");
     }
 
     /// <summary>Blind puts, so that each is a sibling of its own; all are acknowledged.</summary>
     private async Task<List<string>> WriteAsync(NodeProcess node, string key, string prefix)
     {
-        var client = new QuorumHttpClient(node.Spec.Http);
+        var client = node.Client;
         List<string> acknowledged = [];
         for (var i = 0; i < Writes; i++)
         {
             var value = $"{prefix} {i}";
             QuorumWrite? write = null;
             await Eventually.HoldsAsync(
-                async () => (write = await client.PutAsync(key, value, "w=3&sloppy=off", context: null, Cancellation)).IsDone,
+                async () =>
+                    (write = await client.QuorumPutAsync(key, value, new() { W = 3, Sloppy = false }, context: null, Cancellation)).IsDone,
                 () => $"{node.Name} writes '{value}': {write?.Error}");
             acknowledged.Add(value);
         }
@@ -122,12 +126,12 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
     /// <summary>Sends puts without a context until one gets no answer. Returns the acknowledged values.</summary>
     private static async Task<IReadOnlyList<string>> WriteUntilKilledAsync(NodeProcess node, string key)
     {
-        var client = new QuorumHttpClient(node.Spec.Http);
+        var client = node.Client;
         List<string> acknowledged = [];
         for (var i = 0; i < Writes; i++)
         {
             var value = $"meanwhile {i}";
-            if (!(await client.PutAsync(key, value, "w=2", context: null, Cancellation)).IsDone)
+            if (!(await client.QuorumPutAsync(key, value, new() { W = 2 }, context: null, Cancellation)).IsDone)
                 break;
             acknowledged.Add(value);
         }
@@ -138,10 +142,11 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
     /// <summary>Reads until read repair has made all primaries equal, and returns their values.</summary>
     private async Task<IReadOnlyList<string>> ValuesAsync(string key)
     {
-        var client = new QuorumHttpClient(Cluster.Nodes[0].Spec.Http);
+        var client = Cluster.Nodes[0].Client;
         QuorumRead? read = null;
         await Eventually.HoldsAsync(
-            async () => (read = await client.GetAsync(key, All, Cancellation)).IsAnswered && (await client.PlacementAsync(key, Cancellation)).IsWhole,
+            async () => (read = await client.QuorumGetAsync(key, All, Cancellation)).IsAnswered
+                && (await client.PlacementAsync(key, Cancellation)).IsWhole,
             () => $"all primaries of {key} hold the same: {read?.Error}");
         return read!.Values;
     }

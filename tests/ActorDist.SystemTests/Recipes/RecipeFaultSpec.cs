@@ -27,18 +27,18 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
         using var holder = Script.Start(
             "artifacts/bin/ActorDist.Tools/release/actordist-tools", Home.Folder, "hold-lock", "--node", $"{Cluster.Nodes[0].Spec.Http}", "--name", name, "--lease-ms",
             Lease.TotalMilliseconds.ToString(CultureInfo.InvariantCulture));
-        var client = ClientOf(Cluster.Nodes[1]);
+        var client = Cluster.Nodes[1].Client;
         await Eventually.HoldsAsync(
             async () => (await client.ShowAsync($"fenced/{name}", Cancellation)).GetProperty("token").GetInt64() > 0,
             () => "the holder writes");
         var first = (await client.ShowAsync($"fenced/{name}", Cancellation)).GetProperty("token").GetInt64();
 
         Assert.True(holder.Identity.Send(Signal.Stop));
-        var session = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
-        var next = await client.DoAsync($"lock/{name}", "acquire", new { Session = session, WaitMs = 30_000 }, Cancellation);
+        var session = await client.OpenSessionAsync(TimeSpan.FromMinutes(1), Cancellation);
+        var next = await client.RecipeAsync($"lock/{name}", "acquire", new { Session = session, WaitMs = 30_000 }, Cancellation);
         Assert.True(next.IsOk, $"{next}");
         Assert.True(next.Token > first, $"token {next.Token} after {first}");
-        Assert.True((await client.DoAsync($"fenced/{name}", "put", new { next.Token, Value = "next" }, Cancellation)).IsOk);
+        Assert.True((await client.RecipeAsync($"fenced/{name}", "put", new { next.Token, Value = "next" }, Cancellation)).IsOk);
 
         Assert.True(holder.Identity.Send(Signal.Continue));
         var end = await holder.EndAsync();
@@ -54,7 +54,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
         using var holder = Script.Start(
             "artifacts/bin/ActorDist.Tools/release/actordist-tools", Home.Folder, "hold-lock", "--node", $"{victim.Spec.Http}", "--name", name, "--lease-ms",
             Lease.TotalMilliseconds.ToString(CultureInfo.InvariantCulture));
-        var client = ClientOf(Cluster.Nodes[0]);
+        var client = Cluster.Nodes[0].Client;
         await Eventually.HoldsAsync(
             async () => (await client.ShowAsync($"lock/{name}", Cancellation)).GetProperty("holders").GetArrayLength() == 1,
             () => "the holder holds");
@@ -63,8 +63,8 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
         await victim.KillAsync(Cancellation);
         var killed = Stopwatch.StartNew();
 
-        var session = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
-        var next = await client.DoAsync($"lock/{name}", "acquire", new { Session = session, WaitMs = 60_000 }, Cancellation);
+        var session = await client.OpenSessionAsync(TimeSpan.FromMinutes(1), Cancellation);
+        var next = await client.RecipeAsync($"lock/{name}", "acquire", new { Session = session, WaitMs = 60_000 }, Cancellation);
         TestContext.Current.TestOutputHelper?.WriteLine($"granted {killed.Elapsed.TotalSeconds:0.0} s after the kill, lease {Lease}");
         Assert.True(next.IsOk && next.Token > first, $"{next}, before: {first}");
     }
@@ -72,24 +72,24 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_pass_on_an_expired_lock_in_time_despite_slow_links_and_many_closed_sessions()
     {
-        var (name, client) = (NewName(), ClientOf(Cluster.Nodes[0]));
+        var (name, client) = (NewName(), Cluster.Nodes[0].Client);
         var sessions = await Task.WhenAll(Enumerable.Range(0, 200).Select(async number =>
         {
-            var session = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
-            Assert.True((await client.DoAsync($"lock/{name}-{number}", "acquire", new { Session = session }, Cancellation)).IsOk);
+            var session = await client.OpenSessionAsync(TimeSpan.FromMinutes(1), Cancellation);
+            Assert.True((await client.RecipeAsync($"lock/{name}-{number}", "acquire", new { Session = session }, Cancellation)).IsOk);
             return session;
         }));
-        var silent = await client.OpenAsync(TimeSpan.FromSeconds(4), Cancellation);
-        Assert.True((await client.DoAsync($"lock/{name}", "acquire", new { Session = silent }, Cancellation)).IsOk);
+        var silent = await client.OpenSessionAsync(TimeSpan.FromSeconds(4), Cancellation);
+        Assert.True((await client.RecipeAsync($"lock/{name}", "acquire", new { Session = silent }, Cancellation)).IsOk);
 
         var links = new FaultSwitchLinks(() => Cluster.Nodes);
         await links.BreakAsync(new LinkFault.Slow(Delay: "60ms"), Cancellation);
         try
         {
-            await Task.WhenAll(sessions.Select(session => client.CloseAsync(session, Cancellation)));
-            var next = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
+            await Task.WhenAll(sessions.Select(session => client.CloseSessionAsync(session, Cancellation)));
+            var next = await client.OpenSessionAsync(TimeSpan.FromMinutes(1), Cancellation);
             var began = Stopwatch.StartNew();
-            var grant = await client.DoAsync($"lock/{name}", "acquire", new { Session = next, WaitMs = 15_000 }, Cancellation);
+            var grant = await client.RecipeAsync($"lock/{name}", "acquire", new { Session = next, WaitMs = 15_000 }, Cancellation);
             TestContext.Current.TestOutputHelper?.WriteLine($"granted or not after {began.Elapsed.TotalSeconds:0.0} s");
             Assert.True(grant.IsOk, $"{grant}");
         }
@@ -124,7 +124,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
         async Task CoveredByAsync(IReadOnlyList<NodeProcess> nodes)
         {
             JsonElement state = default;
-            var client = ClientOf(Cluster.Nodes[0]);
+            var client = Cluster.Nodes[0].Client;
             await Eventually.HoldsAsync(
                 async () =>
                 {
@@ -143,20 +143,20 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     {
         const int Items = 60;
         var (name, victim) = (NewName(), Cluster.Nodes[^1]);
-        var clients = Cluster.Others(victim).Select(ClientOf).ToArray();
+        var clients = Cluster.Others(victim).Select(node => node.Client).ToArray();
         for (var i = 0; i < Items; i++)
         {
-            Assert.True((await clients[0].DoAsync(
+            Assert.True((await clients[0].RecipeAsync(
                 $"work-queue/{name}", "put", new { Value = $"{i}", Limit = 100 }, Cancellation)).IsOk);
         }
 
         // This consumer takes items and never acknowledges them.
         const int Silent = 5;
         var delivered = new List<string>();
-        var silent = await clients[1].OpenAsync(Lease, Cancellation);
+        var silent = await clients[1].OpenSessionAsync(Lease, Cancellation);
         for (var i = 0; i < Silent; i++)
         {
-            var taken = await clients[1].DoAsync($"work-queue/{name}", "take", new { Session = silent }, Cancellation);
+            var taken = await clients[1].RecipeAsync($"work-queue/{name}", "take", new { Session = silent }, Cancellation);
             Assert.True(taken.IsOk, $"{taken}");
             delivered.Add(taken.Value!);
         }
@@ -164,24 +164,25 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
         await victim.KillAsync(Cancellation);
         await Task.WhenAll(clients.Select(async client =>
         {
-            var session = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
+            var session = await client.OpenSessionAsync(TimeSpan.FromMinutes(1), Cancellation);
             while (true)
             {
-                var taken = await client.DoAsync($"work-queue/{name}", "take", new { Session = session, WaitMs = 10_000 }, Cancellation);
+                var taken = await client.RecipeAsync(
+                    $"work-queue/{name}", "take", new { Session = session, WaitMs = 10_000 }, Cancellation);
                 if (taken.Code == HttpStatusCode.NotFound)
                     return;
                 if (!taken.IsOk)
                 {
                     // The take may have succeeded without a reply. Closing the session makes the queue deliver that item again.
-                    await Eventually.HoldsAsync(() => client.CloseAsync(session, Cancellation), "the lock session is closed");
-                    session = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
+                    await Eventually.HoldsAsync(() => client.CloseSessionAsync(session, Cancellation), "the lock session is closed");
+                    session = await client.OpenSessionAsync(TimeSpan.FromMinutes(1), Cancellation);
                     continue;
                 }
 
                 lock (delivered)
                     delivered.Add(taken.Value!);
                 await Eventually.HoldsAsync(
-                    async () => (await client.DoAsync($"work-queue/{name}", "ack", new { taken.Token }, Cancellation)).Code
+                    async () => (await client.RecipeAsync($"work-queue/{name}", "ack", new { taken.Token }, Cancellation)).Code
                         != HttpStatusCode.ServiceUnavailable,
                     "the acknowledgement is answered");
             }
@@ -221,14 +222,12 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
             Assert.True(response.StatusCode == code && text.Contains(said, StringComparison.Ordinal), $"{path}: {response.StatusCode} {text}");
         }
 
-        var client = ClientOf(Cluster.Nodes[0]);
+        var client = Cluster.Nodes[0].Client;
         Assert.Equal(0, (await client.ShowAsync("lock/x", Cancellation)).GetProperty("holders").GetArrayLength());
         Assert.Equal(0, (await client.ShowAsync("queue/x", Cancellation)).GetProperty("items").GetArrayLength());
     }
 
     private static string NewName() => $"spec-{Interlocked.Increment(ref Names)}";
-
-    private static RecipeHttpClient ClientOf(NodeProcess node) => new(node.Spec.Http);
 
     /// <summary>Whether exactly these members own all items, with shares that differ by at most one.</summary>
     private static bool IsCoveredBy(JsonElement partition, IReadOnlyList<NodeProcess> members)

@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Verification.Histories;
@@ -16,8 +17,8 @@ internal sealed class CountedObject(string type)
     /// <summary>Keeps incrementing on each of these nodes until that node stops answering.</summary>
     public Task CountUntilKilledAsync(IEnumerable<NodeProcess> nodes, CancellationToken cancellation) => Task.WhenAll(nodes.Select(async node =>
     {
-        var client = new CrdtHttpClient(node.Spec.Http);
-        while (await client.ChangeAsync(type, _name, One, "majority", cancellation) == OperationOutcome.Ok)
+        var client = node.Client;
+        while (await client.ChangeCrdtAsync(type, _name, One, Reach.Majority, cancellation) == OperationOutcome.Ok)
             Interlocked.Increment(ref _acknowledged);
     }));
 
@@ -28,7 +29,7 @@ internal sealed class CountedObject(string type)
         await Eventually.HoldsAsync(
             async () =>
             {
-                counted = await Task.WhenAll(nodes.Select(node => new CrdtHttpClient(node.Spec.Http).CountAsync(type, _name, "local", cancellation)));
+                counted = await Task.WhenAll(nodes.Select(node => node.Client.CountAsync(type, _name, Reach.Local, cancellation)));
                 return counted.All(count => count >= Acknowledged && count == counted[0]);
             },
             () => $"all {Acknowledged} acknowledged counts of {_name} are at every node; there are {string.Join(", ", counted)}");

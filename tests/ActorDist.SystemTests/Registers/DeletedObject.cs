@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Verification.Histories;
@@ -13,13 +14,13 @@ internal sealed class DeletedObject(string type)
     /// <summary>Creates the set on one node, and deletes it on another.</summary>
     public async Task MakeAsync(NodeProcess one, NodeProcess other, CancellationToken cancellation)
     {
-        var (here, there) = (new CrdtHttpClient(one.Spec.Http), new CrdtHttpClient(other.Spec.Http));
-        Assert.Equal(OperationOutcome.Ok, await here.ChangeAsync(type, _name, new CrdtAct("add", "milk"), "all", cancellation));
-        Assert.Equal(OperationOutcome.Ok, await there.DeleteAsync(type, _name, "majority", cancellation));
+        var (here, there) = (one.Client, other.Client);
+        Assert.Equal(OperationOutcome.Ok, await here.ChangeCrdtAsync(type, _name, new CrdtAct("add", "milk"), Reach.All, cancellation));
+        Assert.Equal(OperationOutcome.Ok, await there.DeleteCrdtAsync(type, _name, Reach.Majority, cancellation));
     }
 
     /// <summary>Waits until each of these nodes says that it was deleted.</summary>
     public Task IsGoneAsync(IReadOnlyCollection<NodeProcess> nodes, CancellationToken cancellation) => Eventually.HoldsAsync(
-        async () => (await Task.WhenAll(nodes.Select(node => new CrdtHttpClient(node.Spec.Http).IsDeletedAsync(type, _name, cancellation)))).All(gone => gone),
+        async () => (await Task.WhenAll(nodes.Select(node => node.Client.IsDeletedAsync(type, _name, cancellation)))).All(gone => gone),
         () => $"every node says that {_name} was deleted");
 }

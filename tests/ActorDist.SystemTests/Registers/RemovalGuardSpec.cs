@@ -14,13 +14,13 @@ public sealed class RemovalGuardSpec() : ClusterTest(RealCluster.Of(7))
     private const int Objects = 150;
     private static readonly string[] Stopped = ["n5", "n6", "n7"];
 
-    private QuorumHttpClient Quorum => new(Home.Node("n1").Spec.Http);
+    private NodeClient Client => Home.Node("n1").Client;
 
     [SimulatedFact]
     public async Task Should_require_force_and_name_the_disks_that_hold_the_missing_objects()
     {
         for (var i = 0; i < Objects; i++)
-            Assert.True((await Quorum.PutAsync($"cart/{i}", "milk", "w=3&pw=3", context: null, Cancellation)).IsDone);
+            Assert.True((await Client.QuorumPutAsync($"cart/{i}", "milk", new() { W = 3, PW = 3 }, context: null, Cancellation)).IsDone);
 
         // Two disks acknowledge a write, so two silent replicas are already too many.
         foreach (var node in Stopped[1..])
@@ -58,7 +58,11 @@ public sealed class RemovalGuardSpec() : ClusterTest(RealCluster.Of(7))
     {
         var found = 0;
         for (var i = 0; i < Objects; i++)
-            found += (await Quorum.GetAsync($"cart/{i}", "r=3", Cancellation)).Values.Contains("milk", StringComparer.Ordinal) ? 1 : 0;
+        {
+            var read = await Client.QuorumGetAsync($"cart/{i}", new() { R = 3 }, Cancellation);
+            found += read.Values.Contains("milk", StringComparer.Ordinal) ? 1 : 0;
+        }
+
         return found;
     }
 }

@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Verification.Histories;
@@ -41,13 +42,13 @@ public sealed class ReplicaChangeSpec(RealCluster cluster) : SystemSpec(cluster)
     {
         var leaving = Cluster.Nodes[^1];
         var others = Cluster.Others(leaving);
-        var bucket = await PutAllAsync(leaving, "w=1");
+        var bucket = await PutAllAsync(leaving, new() { W = 1 });
         var name = $"local-{Guid.NewGuid():N}";
         foreach (var type in (string[])["pncounter", "op-counter"])
         {
             Assert.Equal(
                 OperationOutcome.Ok,
-                await new CrdtHttpClient(leaving.Spec.Http).ChangeAsync(type, $"{type}-{name}", new CrdtAct("inc"), "local", Cancellation));
+                await leaving.Client.ChangeCrdtAsync(type, $"{type}-{name}", new CrdtAct("inc"), Reach.Local, Cancellation));
         }
 
         await others[0].Client.ChangeReplicasAsync([], [leaving.Name], Cancellation);
@@ -56,19 +57,19 @@ public sealed class ReplicaChangeSpec(RealCluster cluster) : SystemSpec(cluster)
         foreach (var node in others)
         {
             foreach (var type in (string[])["pncounter", "op-counter"])
-                Assert.Equal(1, await new CrdtHttpClient(node.Spec.Http).CountAsync(type, $"{type}-{name}", "local", Cancellation));
+                Assert.Equal(1, await node.Client.CountAsync(type, $"{type}-{name}", Reach.Local, Cancellation));
         }
 
         await Cluster.RestoreAsync(Cancellation);
         await others[0].Client.ChangeReplicasAsync([leaving.Name], [], Cancellation);
     }
 
-    private static async Task<string> PutAllAsync(NodeProcess node, string numbers = "")
+    private static async Task<string> PutAllAsync(NodeProcess node, QuorumSettings? settings = null)
     {
-        var (bucket, client) = ($"moved-{Guid.NewGuid():N}", new QuorumHttpClient(node.Spec.Http));
+        var (bucket, client) = ($"moved-{Guid.NewGuid():N}", node.Client);
         for (var i = 0; i < Objects; i++)
         {
-            var write = await client.PutAsync($"{bucket}/{i}", $"v{i}", numbers, context: null, Cancellation);
+            var write = await client.QuorumPutAsync($"{bucket}/{i}", $"v{i}", settings ?? new(), context: null, Cancellation);
             Assert.True(write.IsDone, write.Error);
         }
 
@@ -79,11 +80,11 @@ public sealed class ReplicaChangeSpec(RealCluster cluster) : SystemSpec(cluster)
     {
         foreach (var node in nodes)
         {
-            var client = new QuorumHttpClient(node.Spec.Http);
+            var client = node.Client;
             for (var i = 0; i < Objects; i++)
             {
                 // On a busy machine, a delayed put can be stored twice, as two siblings.
-                var read = await client.GetAsync($"{bucket}/{i}", "", Cancellation);
+                var read = await client.QuorumGetAsync($"{bucket}/{i}", new(), Cancellation);
                 Assert.Equal([$"v{i}"], read.Values.Distinct(StringComparer.Ordinal));
             }
         }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
@@ -64,7 +63,7 @@ internal static class ItemOperations
 
     private static Task<EndpointReply> PostAsync(NodeConnection node, string path, object body, CancellationToken cancellation)
     {
-        var call = Call.Post(path, JsonSerializer.SerializeToNode(body, NodeHttp.Format)!.AsObject());
+        var call = Call.Post(path, NodeHttp.Fields(body));
         return SendAsync(node, call.WithHeader(NodeHttp.KeyHeader, NodeHttp.NoKey), cancellation);
     }
 

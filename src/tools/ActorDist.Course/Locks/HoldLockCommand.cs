@@ -38,15 +38,15 @@ internal static class HoldLockCommand
 
     private static async Task<int> RunAsync(Uri node, string name, TimeSpan lease, CancellationToken cancellation)
     {
-        var client = new RecipeHttpClient(node);
-        var session = await client.OpenAsync(lease, cancellation);
-        var grant = await client.DoAsync($"lock/{name}", "acquire", new { Session = session, WaitMs = 30_000 }, cancellation);
+        var client = new NodeClient(node);
+        var session = await client.OpenSessionAsync(lease, cancellation);
+        var grant = await client.RecipeAsync($"lock/{name}", "acquire", new { Session = session, WaitMs = 30_000 }, cancellation);
         if (!grant.IsOk)
             throw new ClusterException($"lock {name}: {grant.Outcome} {grant.Error}");
         Say($"held {grant.Token}");
         for (var renewedAt = Environment.TickCount64; ;)
         {
-            var write = await client.DoAsync($"fenced/{name}", "put", new { grant.Token, Value = $"by {grant.Token}" }, cancellation);
+            var write = await client.RecipeAsync($"fenced/{name}", "put", new { grant.Token, Value = $"by {grant.Token}" }, cancellation);
             if (write.Code == HttpStatusCode.PreconditionFailed)
             {
                 Say($"refused {grant.Token}: {write.Error}");
@@ -56,7 +56,7 @@ internal static class HoldLockCommand
             if (Environment.TickCount64 - renewedAt > lease.TotalMilliseconds / 3)
             {
                 renewedAt = Environment.TickCount64;
-                _ = await client.RenewAsync(session, cancellation);
+                _ = await client.RenewSessionAsync(session, cancellation);
             }
 
             await Task.Delay(Interval, cancellation);

@@ -7,11 +7,12 @@ using ActorDist.Verification.Workloads.Streams;
 namespace ActorDist.Harness.Clients;
 
 /// <summary>
-/// An HTTP client for one node. Reads throw <see cref="HttpRequestException"/> if the node does not answer. A submission reports that as
-/// its outcome instead.
+/// The tools' client of one node. It sends each data request of ActorDist.Client exactly once, without retries, hedging or a generated
+/// idempotency key, and reports it as ok, failed or unknown. The views throw <see cref="HttpRequestException"/> if the node is silent.
 /// </summary>
 /// <param name="node">The node's base URI.</param>
-internal sealed class NodeClient(Uri node)
+/// <param name="dataTimeout">Replaces the default timeouts of the stores and recipes.</param>
+internal sealed partial class NodeClient(Uri node, TimeSpan? dataTimeout = null)
 {
     private const int PageSize = 1000;
     private static readonly TimeSpan ChangeTimeout = TimeSpan.FromSeconds(60);
@@ -20,8 +21,12 @@ internal sealed class NodeClient(Uri node)
     private static readonly TimeSpan ListTimeout = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan StoreTimeout = TimeSpan.FromSeconds(10);
 
     public Uri Address => node;
+
+    /// <summary>The same node with another timeout for the stores and recipes.</summary>
+    public NodeClient Within(TimeSpan timeout) => new(node, timeout);
 
     /// <summary>Whether the node reports that it is ready. False if it does not answer.</summary>
     public async Task<bool> IsReadyAsync(CancellationToken cancellation) => (await AskAsync("ready", ReadTimeout, cancellation)).IsDone;
@@ -33,6 +38,17 @@ internal sealed class NodeClient(Uri node)
     /// <summary>The node's lifecycle state, such as awaiting-majority. Null if it does not answer.</summary>
     public async Task<string?> StateAsync(CancellationToken cancellation) =>
         (await AskAsync("ready", ReadTimeout, cancellation)).Text("state");
+
+    /// <summary>The doctor's summary. Null if the node does not answer, or its version has no such route.</summary>
+    /// <exception cref="ClusterException">The node rejects the token.</exception>
+    public async Task<HealthView?> HealthAsync(CancellationToken cancellation)
+    {
+        var reply = await AskAsync("v1/health", ReadTimeout, cancellation);
+        if (reply.Status == (int)HttpStatusCode.Unauthorized)
+            throw LabCredentials.Rejection(node);
+
+        return reply.IsDone ? reply.Read<HealthView>(At("v1/health")) : null;
+    }
 
     /// <summary>The cluster as the node sees it.</summary>
     public Task<MembersView> MembersAsync(CancellationToken cancellation) => GetAsync<MembersView>("cluster/members", cancellation);
@@ -92,7 +108,7 @@ internal sealed class NodeClient(Uri node)
         // With HTTP/1.1, each timeout closes a connection, and the TLS handshakes of the retries would overload the nodes.
         if (node.Scheme is "https")
             request.Version = HttpVersion.Version20;
-        var reply = await NodeHttp.Shared.SendAsync(LabCredentials.Authorize(RequestTrail.Note(request)), timeout, cancellation);
+        var reply = await NodeHttp.SendAsync(request, timeout, cancellation);
         return reply.Status is 200 or 404;
     }
 
@@ -115,8 +131,9 @@ internal sealed class NodeClient(Uri node)
     /// <summary>Submits a request once.</summary>
     public async Task<SubmitReply> SubmitAsync(ScalingRequest request, TimeSpan timeout, CancellationToken cancellation)
     {
-        var at = At($"v1/requests/{Uri.EscapeDataString(request.RequestId)}");
-        var reply = await NodeHttp.SendAsync(HttpMethod.Put, at, NodeHttp.Json(new { request.GroupId, request.Change }), timeout, cancellation);
+        using var submission = ScalingGroups.Submission(request.RequestId, request.GroupId, request.Change).ToRequest(node);
+        var at = submission.RequestUri!;
+        var reply = await NodeHttp.SendAsync(submission, timeout, cancellation);
         if (!reply.IsDone)
             return SubmitReply.Of(reply);
 
@@ -127,6 +144,12 @@ internal sealed class NodeClient(Uri node)
             Owner = executor.Owner,
             BypassedOwner = executor.BypassedOwner,
         };
+    }
+
+    private async Task<Reply> SendAsync(Call call, TimeSpan defaultTimeout, CancellationToken cancellation)
+    {
+        using var request = call.ToRequest(node);
+        return await NodeHttp.SendAsync(request, dataTimeout ?? defaultTimeout, cancellation);
     }
 
     private Task<Reply> AskAsync(string route, TimeSpan timeout, CancellationToken cancellation) =>

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using ActorDist.Client;
 using ActorDist.Testbed.Processes;
@@ -12,7 +13,7 @@ namespace ActorDist.Harness.Clients;
 /// </summary>
 internal static class NodeHttp
 {
-    public const string KeyHeader = "Idempotency-Key";
+    public const string KeyHeader = CallKey.Header;
 
     /// <summary>The key that declines the protection from a resend.</summary>
     public const string NoKey = "none";
@@ -38,6 +39,9 @@ internal static class NodeHttp
     public static HttpContent Json(object body) =>
         new ByteArrayContent(JsonSerializer.SerializeToUtf8Bytes(body, body.GetType(), Format)) { Headers = { ContentType = new("application/json", "utf-8") } };
 
+    /// <summary>Converts an object to the body of a <see cref="Call"/>.</summary>
+    public static JsonObject Fields(object body) => JsonSerializer.SerializeToNode(body, body.GetType(), Format)!.AsObject();
+
     /// <summary>Sends one request with a timeout. Null headers are omitted. A POST without a key declines one.</summary>
     public static async Task<Reply> SendAsync(
         HttpMethod method, Uri at, HttpContent? body, TimeSpan patience, CancellationToken cancellation, params IEnumerable<(string Name, string? Value)> headers)
@@ -49,8 +53,12 @@ internal static class NodeHttp
                 request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        return await Shared.SendAsync(LabCredentials.Authorize(RequestTrail.Note(DeclineKey(request))), patience, cancellation);
+        return await SendAsync(request, patience, cancellation);
     }
+
+    /// <summary>Sends one request with the lab's token. A POST without a key declines one.</summary>
+    public static Task<Reply> SendAsync(HttpRequestMessage request, TimeSpan patience, CancellationToken cancellation) =>
+        Shared.SendAsync(LabCredentials.Authorize(RequestTrail.Note(DeclineKey(request))), patience, cancellation);
 
     /// <summary>Makes a POST without an idempotency key decline one, for a caller that never resends it.</summary>
     public static HttpRequestMessage DeclineKey(HttpRequestMessage request)

@@ -1,11 +1,8 @@
-using System.Text.Json.Serialization;
-
 namespace ActorDist.Harness.Clients;
 
 /// <summary>An object's placement and replica states.</summary>
 /// <param name="PreferenceList">All replicas in the key's order.</param>
 /// <param name="Inspections">The state of each replica that answered.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record QuorumPlacement(IReadOnlyList<PlaceView> PreferenceList, IReadOnlyList<HoldingView> Inspections)
 {
     /// <summary>The names of the key's primaries.</summary>
@@ -30,12 +27,10 @@ internal sealed record QuorumPlacement(IReadOnlyList<PlaceView> PreferenceList, 
 /// <param name="Node">Its name.</param>
 /// <param name="IsPrimary">Whether it is one of the key's primaries.</param>
 /// <param name="IsUp">Whether the node that was asked believes that it can reach it.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record PlaceView(string Node, bool IsPrimary, bool IsUp);
 
 /// <summary>One replica's copy of an object.</summary>
 /// <param name="Node">Its name.</param>
 /// <param name="Siblings">The number of values.</param>
 /// <param name="Digest">A hash that is equal for identical copies.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record HoldingView(string Node, int Siblings, string Digest);

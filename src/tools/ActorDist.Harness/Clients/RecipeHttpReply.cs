@@ -1,4 +1,5 @@
 using System.Net;
+using ActorDist.Client;
 
 namespace ActorDist.Harness.Clients;
 
@@ -15,4 +16,11 @@ internal sealed record RecipeHttpReply(HttpStatusCode Code, string Outcome, long
 
     /// <summary>Whether it was done or granted.</summary>
     public bool IsOk => Code == HttpStatusCode.OK;
+
+    public static RecipeHttpReply Of(Reply reply) => new(
+        (HttpStatusCode)reply.Status, reply.Text("outcome") ?? "", (long?)reply.Json["token"] ?? 0,
+        reply.Text("value"), reply.Text("error"))
+    {
+        Version = (long?)reply.Json["version"] ?? 0,
+    };
 }

@@ -48,11 +48,8 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     /// <summary>Looks up a node by name.</summary>
     public NodeProcess Node(string name) => home.Node(name);
 
-    /// <summary>Returns a quorum store client for a node.</summary>
-    public QuorumHttpClient Quorum(string node) => new(home.Node(node).Spec.Http);
-
-    /// <summary>Returns a CRDT client for a node.</summary>
-    public CrdtHttpClient Crdts(string node) => new(home.Node(node).Spec.Http);
+    /// <summary>The client of one node.</summary>
+    public NodeClient Client(string node) => home.Node(node).Client;
 
     /// <summary>Records and prints an event.</summary>
     public void Say(string what, string detail) => run.Say(what, detail);
@@ -167,7 +164,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
         await UntilAsync(
             async token =>
             {
-                var placement = await Quorum(node).PlacementAsync("any/key", token);
+                var placement = await Client(node).PlacementAsync("any/key", token);
                 return placement.PreferenceList.Where(place => place.IsUp && !string.Equals(place.Node, node, StringComparison.Ordinal))
                     .Select(place => place.Node).ToHashSet(StringComparer.Ordinal).SetEquals(others);
             },
@@ -185,7 +182,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
             {
                 foreach (var key in torn.ToArray())
                 {
-                    if ((await Quorum(node).PlacementAsync(key, token)).IsWhole)
+                    if ((await Client(node).PlacementAsync(key, token)).IsWhole)
                         torn.Remove(key);
                 }
 

@@ -1,4 +1,3 @@
-using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
@@ -24,7 +23,7 @@ internal static class NodeProbe
 
     private static async Task<bool> AnswersAsync(NodeProcess node, CancellationToken cancellation)
     {
-        var (outcome, _) = await new RegisterHttpClient(node.Spec.Http, RequestTimeout).DoAsync("lab-probe", RegisterCommand.Get(), cancellation);
+        var (outcome, _) = await node.Client.Within(RequestTimeout).RegisterAsync("lab-probe", RegisterCommand.Get(), cancellation);
         return outcome == OperationOutcome.Ok;
     }
 }

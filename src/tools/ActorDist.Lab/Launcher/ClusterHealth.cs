@@ -31,7 +31,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
 
     public static async Task<ClusterHealth> ReadAsync(ClusterHome home, CancellationToken cancellation)
     {
-        var answers = await Task.WhenAll(home.Running.Select(node => HealthClient.ReadAsync(node.Spec.Http, cancellation)));
+        var answers = await Task.WhenAll(home.Running.Select(node => node.Client.HealthAsync(cancellation)));
         HealthView[] views = [.. answers.OfType<HealthView>()];
         IEnumerable<OwnedProcess> silent = home.Nodes.ExceptBy(views.Select(view => view.Node), node => node.Name, StringComparer.Ordinal);
         var commands = views.SelectMany(view => view.Commands).Select(WithoutFolders);

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using ActorDist.Harness.Applications;
-using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Lab.Applications;
 using ActorDist.Lab.Timelines;
@@ -159,7 +158,7 @@ internal sealed class AppLoad : ITrafficLoad
         if (nodes.Any(node => node.State == NodeState.Paused))
             return null;
 
-        var views = await Task.WhenAll(nodes.Select(node => HealthClient.ReadAsync(node.Spec.Http, CancellationToken.None)));
+        var views = await Task.WhenAll(nodes.Select(node => node.Client.HealthAsync(CancellationToken.None)));
         if (Array.Exists(views, view => view is null || view.Commands.Count > 0))
             return null;
         return $"{string.Join(' ', nodes.Select(node => node.Identity))} {FaultLog.Read(_home).LastOrDefault()?.At:O}";

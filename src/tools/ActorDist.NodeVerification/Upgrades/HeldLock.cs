@@ -1,4 +1,3 @@
-using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
 
@@ -15,26 +14,26 @@ internal sealed class HeldLock(string session, long token)
     /// <exception cref="ClusterException">The lock was not granted.</exception>
     public static async Task<HeldLock> AcquireAsync(NodeProcess node, CancellationToken cancellation)
     {
-        var recipes = new RecipeHttpClient(node.Spec.Http);
-        var session = await recipes.OpenAsync(Lease, cancellation);
-        var grant = await recipes.DoAsync(Key, "acquire", new { Session = session, WaitMs }, cancellation);
+        var recipes = node.Client;
+        var session = await recipes.OpenSessionAsync(Lease, cancellation);
+        var grant = await recipes.RecipeAsync(Key, "acquire", new { Session = session, WaitMs }, cancellation);
         return grant.IsOk ? new HeldLock(session, grant.Token) : throw new ClusterException($"Acquiring {Key} failed: {grant}");
     }
 
     /// <summary>Passes the lock to another session. Returns the broken rule, or null.</summary>
     public async Task<string?> HandOverAsync(NodeProcess node, CancellationToken cancellation)
     {
-        var recipes = new RecipeHttpClient(node.Spec.Http);
-        var rival = await recipes.OpenAsync(Lease, cancellation);
-        var early = await recipes.DoAsync(Key, "acquire", new { Session = rival, WaitMs = ShortWaitMs }, cancellation);
+        var recipes = node.Client;
+        var rival = await recipes.OpenSessionAsync(Lease, cancellation);
+        var early = await recipes.RecipeAsync(Key, "acquire", new { Session = rival, WaitMs = ShortWaitMs }, cancellation);
         if (early.IsOk)
             return $"{Key} was granted while another session held it";
 
-        var release = await recipes.DoAsync(Key, "release", new { Session = session, Token = token }, cancellation);
+        var release = await recipes.RecipeAsync(Key, "release", new { Session = session, Token = token }, cancellation);
         if (!release.IsOk)
             return $"the holder of {Key} could not release its grant {token}: {release}";
 
-        var next = await recipes.DoAsync(Key, "acquire", new { Session = rival, WaitMs }, cancellation);
+        var next = await recipes.RecipeAsync(Key, "acquire", new { Session = rival, WaitMs }, cancellation);
         return next.IsOk && next.Token > token ? null : $"the grant of {Key} after token {token} was {next}";
     }
 }

@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Runs;
 using ActorDist.Testbed.Processes;
@@ -15,11 +16,11 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
     private const int Clients = 3;
 
     /// <summary>Majority writes, so that one wiped disk loses no acknowledged increment.</summary>
-    private const string Level = "majority";
+    private const Reach Level = Reach.Majority;
 
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(120);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
-    private readonly CrdtHttpClient[] _apis = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
+    private readonly NodeClient[] _apis = [.. place.Nodes.Select(node => node.Client)];
     private long[] _sums = [];
 
     /// <inheritdoc/>
@@ -36,7 +37,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
         Clients,
         Think,
         (client, random) => History.DoAsync(client, "add", key: null, 1L, async () =>
-            (await random.NextOf(_apis).ChangeAsync(type, place.Prefix, new CrdtAct("inc"), Level, CancellationToken.None), 1L)),
+            (await random.NextOf(_apis).ChangeCrdtAsync(type, place.Prefix, new CrdtAct("inc"), Level, CancellationToken.None), 1L)),
         stop);
 
     /// <inheritdoc/>
@@ -58,7 +59,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
         {
             var api = _apis[node];
             await History.DoAsync(node, "read", key: null, input: null, async () =>
-                (OperationOutcome.Ok, await api.CountAsync(type, place.Prefix, "local", cancellation) ?? 0));
+                (OperationOutcome.Ok, await api.CountAsync(type, place.Prefix, Reach.Local, cancellation) ?? 0));
         }
     }
 
@@ -84,7 +85,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
     {
         try
         {
-            return await Task.WhenAll(_apis.Select(async api => await api.CountAsync(type, place.Prefix, "local", cancellation) ?? 0));
+            return await Task.WhenAll(_apis.Select(async api => await api.CountAsync(type, place.Prefix, Reach.Local, cancellation) ?? 0));
         }
         catch (HttpRequestException)
         {

@@ -15,7 +15,7 @@ internal sealed class KeyedRegisterClients(WorkloadPlace place) : RegisterClient
         var (key, last) = ($"write {Interlocked.Increment(ref _keys)}", default(RegisterReply));
         var known = await Place.RetryAsync(random, async () =>
         {
-            var (outcome, reply) = await AnyNode(random).DoAsync(name, command, CancellationToken.None, key);
+            var (outcome, reply) = await AnyNode(random).RegisterAsync(name, command, CancellationToken.None, key);
             last = outcome == OperationOutcome.Ok ? reply : last;
             return outcome;
         });

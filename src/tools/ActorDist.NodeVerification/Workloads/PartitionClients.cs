@@ -1,4 +1,3 @@
-using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Workloads.Partitions;
@@ -60,7 +59,7 @@ internal sealed class PartitionClients(WorkloadPlace place) : ISoakWorkload
     private async Task BelongAsync(int member, CancellationToken stop)
     {
         var node = place.Nodes[member];
-        var worker = new PartitionWorker(place.Run, node, member, new RecipeHttpClient(node.Spec.Http, Patience), place.Prefix);
+        var worker = new PartitionWorker(place.Run, node, member, node.Client.Within(Patience), place.Prefix);
         lock (_lock)
             _workers.Add(worker);
         await worker.BelongAsync(Numbers, stop);

@@ -14,7 +14,8 @@ namespace ActorDist.NodeVerification.Workloads;
 /// <param name="process">The process number in the history.</param>
 /// <param name="client">The node's recipe client.</param>
 /// <param name="set">The set's name.</param>
-internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int process, RecipeHttpClient client, string set = PartitionWorker.Numbers)
+internal sealed class PartitionWorker(
+    RunRecorder run, NodeProcess node, int process, NodeClient client, string set = PartitionWorker.Numbers)
 {
     private const string Numbers = "numbers";
 
@@ -92,9 +93,9 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
         try
         {
             _renewedAt = run.Now;
-            _session = await client.OpenAsync(Lease, stop);
+            _session = await client.OpenSessionAsync(Lease, stop);
             // The join can fail while an earlier, lost session still holds this name.
-            return (await client.DoAsync(_key, "join", new { Session = _session, Name, Items = items }, stop)).IsOk;
+            return (await client.RecipeAsync(_key, "join", new { Session = _session, Name, Items = items }, stop)).IsOk;
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {
@@ -108,7 +109,7 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
         var sentAt = run.Now;
         if (sentAt - _renewedAt < LeaseNanoseconds / 6)
             return;
-        if (await client.RenewAsync(_session, CancellationToken.None))
+        if (await client.RenewSessionAsync(_session, CancellationToken.None))
             _renewedAt = sentAt;
     }
 
@@ -137,10 +138,10 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
         }
 
         if (moving.Count > 0)
-            await client.DoAsync(_key, "release", new { Session = _session, Name, Items = moving }, CancellationToken.None);
+            await client.RecipeAsync(_key, "release", new { Session = _session, Name, Items = moving }, CancellationToken.None);
         foreach (var (item, epoch) in unwritten)
         {
-            if (!(await client.DoAsync(Fenced(item, set), "put", new { Token = epoch, Value = Name }, CancellationToken.None)).IsOk)
+            if (!(await client.RecipeAsync(Fenced(item, set), "put", new { Token = epoch, Value = Name }, CancellationToken.None)).IsOk)
                 continue;
             lock (_owned)
                 _written.Add(item);

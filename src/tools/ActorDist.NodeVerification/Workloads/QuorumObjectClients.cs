@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Runs;
 using ActorDist.Testbed.Processes;
@@ -19,7 +20,9 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
     private static readonly string[] Buckets = ["siblings", "lww", "plain"];
 
-    private readonly QuorumHttpClient[] _nodes = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
+    private static readonly QuorumSettings Reads = new() { R = ReplicaCount.All, Sloppy = true, Timeout = TimeSpan.FromSeconds(3) };
+    private static readonly QuorumSettings Writes = new() { Sloppy = true, Timeout = TimeSpan.FromSeconds(2) };
+    private readonly NodeClient[] _nodes = [.. place.Nodes.Select(node => node.Client)];
     private long _objects;
 
     public ClientHistory History { get; } = place.History(place.Nodes.Count);
@@ -44,7 +47,7 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
             allAnswered = true;
             foreach (var number in added.Except(found).ToList())
             {
-                var read = await _nodes[number % _nodes.Length].GetAsync(Key(number), "r=all&sloppy=on&timeout=3s", token);
+                var read = await _nodes[number % _nodes.Length].QuorumGetAsync(Key(number), Reads, token);
                 allAnswered &= read.IsAnswered;
                 if (read.Values.Contains($"{number}", StringComparer.Ordinal))
                     found.Add(number);
@@ -67,7 +70,7 @@ internal sealed class QuorumObjectClients(WorkloadPlace place) : ISoakWorkload
         return History.DoAsync(client, "add", key: null, number, async () =>
         {
             var put = await random.NextOf(_nodes)
-                .PutAsync(Key(number), $"{number}", "sloppy=on&timeout=2s", context: null, CancellationToken.None);
+                .QuorumPutAsync(Key(number), $"{number}", Writes, context: null, CancellationToken.None);
             return (put.Outcome, (JsonNode)number);
         });
     }

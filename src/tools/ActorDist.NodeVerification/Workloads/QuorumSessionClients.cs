@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Runs;
 using ActorDist.Verification.Histories;
@@ -14,9 +15,9 @@ namespace ActorDist.NodeVerification.Workloads;
 internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
 {
     private const int ValuesOfAClient = 1_000_000;
-    private const string Query = "sloppy=on&timeout=2s";
+    private static readonly QuorumSettings Settings = new() { R = 1, W = 1, Sloppy = true, Timeout = TimeSpan.FromSeconds(2) };
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(120);
-    private readonly QuorumHttpClient[] _apis = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
+    private readonly NodeClient[] _apis = [.. place.Nodes.Select(node => node.Client)];
     private readonly Dictionary<string, string>[] _tokens =
         [.. place.Nodes.Select(_ => new Dictionary<string, string>(StringComparer.Ordinal))];
 
@@ -61,7 +62,7 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
         await Enumerable.Range(0, History.Clients).FirstViolationAsync(async client =>
         {
             var key = Key(client);
-            var read = await _apis[0].GetAsync(key, $"r=all&{Query}", CancellationToken.None);
+            var read = await _apis[0].QuorumGetAsync(key, Settings with { R = ReplicaCount.All }, CancellationToken.None);
             var before = History.Operations.Where(each => key.Equals(each.Key, StringComparison.Ordinal) && each.Call <= point.Ended)
                 .Where(each => each.Outcome != OperationOutcome.Failed).ToList();
             var least = before.Where(each => MustSurvive(each, point)).Max(each => (long?)each.Output) ?? 0;
@@ -89,24 +90,24 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
         ? WriteAsync(client, random.NextOf(_apis))
         : ReadAsync(client, random.Next(2) == 0 ? client : random.Next(History.Clients), random.NextOf(_apis));
 
-    private Task WriteAsync(int client, QuorumHttpClient api)
+    private Task WriteAsync(int client, NodeClient api)
     {
         var (key, value) = (Key(client), (client * (long)ValuesOfAClient) + ++_written[client]);
         return History.DoAsync(client, "write", key, value, async () =>
         {
-            var write = await api.PutAsync(
-                key, value.ToString(CultureInfo.InvariantCulture), $"w=1&{Query}", _contexts[client], CancellationToken.None, Token(client, key));
+            var write = await api.QuorumPutAsync(
+                key, value.ToString(CultureInfo.InvariantCulture), Settings, _contexts[client], CancellationToken.None, Token(client, key));
             Keep(client, key, write.Session);
             return (write.Outcome, value);
         });
     }
 
-    private Task ReadAsync(int client, int of, QuorumHttpClient api)
+    private Task ReadAsync(int client, int of, NodeClient api)
     {
         var key = Key(of);
         return History.DoAsync(client, "read", key, input: null, async () =>
         {
-            var read = await api.GetAsync(key, $"r=1&{Query}", CancellationToken.None, Token(client, key));
+            var read = await api.QuorumGetAsync(key, Settings, CancellationToken.None, Token(client, key));
             if (!read.IsAnswered)
                 return (OperationOutcome.Failed, null);
             Keep(client, key, read.Session);
@@ -118,7 +119,7 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
 
     private string Key(int client) => $"{place.Prefix}/{client}";
 
-    private string Token(int client, string key) => _tokens[client].GetValueOrDefault(key, QuorumHttpClient.NewSession);
+    private string Token(int client, string key) => _tokens[client].GetValueOrDefault(key, NodeClient.NewSession);
 
     private void Keep(int client, string key, string? token)
     {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Runs;
 using ActorDist.Testbed.Processes;
@@ -19,7 +20,8 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     private const int ElementsOfAClient = 1_000_000;
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
-    private readonly QuorumHttpClient[] _apis = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
+    private static readonly QuorumSettings Settings = new() { R = 2, W = 2, Sloppy = true, Timeout = TimeSpan.FromSeconds(2) };
+    private readonly NodeClient[] _apis = [.. place.Nodes.Select(node => node.Client)];
     private readonly long[] _added = new long[place.Nodes.Count];
     private int? _torn;
 
@@ -67,7 +69,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
                 SortedSet<long> elements = [];
                 for (var key = 0; key < Keys; key++)
                 {
-                    var read = await api.GetAsync(Key(key), "r=2&sloppy=on&timeout=3s", cancellation);
+                    var read = await api.QuorumGetAsync(Key(key), Settings with { Timeout = TimeSpan.FromSeconds(3) }, cancellation);
                     if (!read.IsAnswered)
                         return (OperationOutcome.Failed, null);
                     elements.UnionWith(read.Values.SelectMany(Elements));
@@ -103,14 +105,14 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     {
         var key = Key(random.Next(Keys));
         var api = random.NextOf(_apis);
-        var read = await api.GetAsync(key, "r=2&sloppy=on&timeout=2s", CancellationToken.None);
+        var read = await api.QuorumGetAsync(key, Settings, CancellationToken.None);
         if (!read.IsAnswered)
             return;
         var element = (client * (long)ElementsOfAClient) + _added[client]++;
         var union = string.Join(',', read.Values.SelectMany(Elements).Append(element).Distinct().Order());
         await History.DoAsync(client, "add", key: null, element, async () =>
         {
-            var put = await api.PutAsync(key, union, "w=2&sloppy=on&timeout=2s", read.Context, CancellationToken.None);
+            var put = await api.QuorumPutAsync(key, union, Settings, read.Context, CancellationToken.None);
             return (put.Outcome, (JsonNode)element);
         });
     }

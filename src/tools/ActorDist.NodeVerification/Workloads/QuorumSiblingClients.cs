@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
@@ -12,13 +13,13 @@ namespace ActorDist.NodeVerification.Workloads;
 /// </summary>
 internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
 {
-    private const string Strict = "sloppy=false&timeout=2s";
+    private static readonly QuorumSettings Strict = new() { Sloppy = false, Timeout = TimeSpan.FromSeconds(2) };
     private const int StepsPerKey = 40;
 
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    private readonly QuorumHttpClient[] _nodes = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
+    private readonly NodeClient[] _nodes = [.. place.Nodes.Select(node => node.Client)];
     private readonly (string Key, QuorumRead Read)?[] _lastReads = new (string, QuorumRead)?[3];
     private int _steps;
     private bool _isFinished;
@@ -104,16 +105,16 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
         return History.DoAsync(client, value is null ? "delete" : "put", key, new JsonObject { ["value"] = value, ["replaces"] = ArrayOf(seen?.Values ?? []) }, async () =>
         {
             var write = await (value is null
-                ? node.DeleteAsync(key, Strict, seen!.Context!, CancellationToken.None)
-                : node.PutAsync(key, value, Strict, seen?.Context, CancellationToken.None));
+                ? node.QuorumDeleteAsync(key, Strict, seen!.Context!, CancellationToken.None)
+                : node.QuorumPutAsync(key, value, Strict, seen?.Context, CancellationToken.None));
             return (write.Outcome, write.Dot ?? write.Error);
         });
     }
 
-    private Task<OperationOutcome> GetAsync(int client, string function, string key, QuorumHttpClient node) =>
+    private Task<OperationOutcome> GetAsync(int client, string function, string key, NodeClient node) =>
         History.DoAsync(client, function, key, input: null, async () =>
         {
-            var read = await node.GetAsync(key, Strict, CancellationToken.None);
+            var read = await node.QuorumGetAsync(key, Strict, CancellationToken.None);
             _lastReads[client] = (key, read);
             return (read.IsAnswered ? OperationOutcome.Ok : OperationOutcome.Failed, ArrayOf(read.Values));
         });

@@ -14,7 +14,7 @@ internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoak
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
     private static readonly RegisterCodec Codec = new();
-    private readonly RegisterHttpClient[] _apis = [.. place.Nodes.Select(node => new RegisterHttpClient(node.Spec.Http, Patience))];
+    private readonly NodeClient[] _apis = [.. place.Nodes.Select(node => node.Client.Within(Patience))];
     private readonly Dictionary<int, RegisterReply>[] _seen = [.. Enumerable.Range(0, clients ?? place.Nodes.Count).Select(_ => new Dictionary<int, RegisterReply>())];
     private readonly int[] _written = new int[clients ?? place.Nodes.Count];
 
@@ -39,7 +39,7 @@ internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoak
         var get = RegisterCommand.Get();
         foreach (var name in History.Operations.Select(each => each.Key!).Distinct(StringComparer.Ordinal))
         {
-            if (await _apis[0].DoAsync(name, get, CancellationToken.None) is not (OperationOutcome.Ok, var reply))
+            if (await _apis[0].RegisterAsync(name, get, CancellationToken.None) is not (OperationOutcome.Ok, var reply))
                 throw new HttpRequestException($"the register {name} could not be read");
             var read = new ClientOperation(History.NewProcess(), "get", name, Codec.WriteInput(get).Value, point.Began)
             {
@@ -59,9 +59,9 @@ internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoak
 
     /// <summary>Sends a command once, without an idempotency key.</summary>
     protected virtual Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientRandom random, string name, RegisterCommand command) =>
-        AnyNode(random).DoAsync(name, command, CancellationToken.None);
+        AnyNode(random).RegisterAsync(name, command, CancellationToken.None);
 
-    protected RegisterHttpClient AnyNode(ClientRandom random) => random.NextOf(_apis);
+    protected NodeClient AnyNode(ClientRandom random) => random.NextOf(_apis);
 
     private async Task StepAsync(int client, ClientRandom random)
     {

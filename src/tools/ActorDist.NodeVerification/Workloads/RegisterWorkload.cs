@@ -21,7 +21,7 @@ internal sealed class RegisterWorkload(IReadOnlyList<Uri> nodes, int clients, st
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(30);
 
     private readonly HistoryRecorder<RegisterCommand, RegisterReply> _history = new(clients);
-    private readonly RegisterHttpClient[] _apis = [.. nodes.Select(node => new RegisterHttpClient(node, Patience))];
+    private readonly NodeClient[] _apis = [.. nodes.Select(node => new NodeClient(node, Patience))];
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private long _done;
 
@@ -74,7 +74,7 @@ internal sealed class RegisterWorkload(IReadOnlyList<Uri> nodes, int clients, st
             var command = Next(random, seen.GetValueOrDefault(register), string.Create(CultureInfo.InvariantCulture, $"{client}.{i}"));
             var name = string.Create(CultureInfo.InvariantCulture, $"{prefix}-{register}");
             var operation = _history.Invoke(process, name, command, _clock.ElapsedTicks);
-            var (outcome, reply) = await _apis[random.Next(_apis.Length)].DoAsync(name, command, CancellationToken.None);
+            var (outcome, reply) = await _apis[random.Next(_apis.Length)].RegisterAsync(name, command, CancellationToken.None);
             switch (outcome)
             {
                 case OperationOutcome.Ok:

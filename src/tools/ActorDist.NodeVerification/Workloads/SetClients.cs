@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Runs;
 using ActorDist.Testbed.Processes;
@@ -17,10 +18,10 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
     private const string Judged = "set-full";
     private const int Clients = 3;
     private const int ElementsOfAClient = 1_000_000;
-    private const string Level = "majority";
+    private const Reach Level = Reach.Majority;
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
-    private readonly CrdtHttpClient[] _apis = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
+    private readonly NodeClient[] _apis = [.. place.Nodes.Select(node => node.Client)];
     private readonly long[] _added = new long[Clients];
     private readonly List<ReplicaView> _views = [];
 
@@ -88,7 +89,7 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
         var element = (client * (long)ElementsOfAClient) + _added[client]++;
         var act = new CrdtAct("add", element.ToString(CultureInfo.InvariantCulture));
         return History.DoAsync(client, "add", key: null, element, async () =>
-            (await random.NextOf(_apis).ChangeAsync(type, place.Prefix, act, Level, CancellationToken.None), element));
+            (await random.NextOf(_apis).ChangeCrdtAsync(type, place.Prefix, act, Level, CancellationToken.None), element));
     }
 
     private HashSet<string> Acknowledged() => Elements(operation => operation.Outcome == OperationOutcome.Ok);

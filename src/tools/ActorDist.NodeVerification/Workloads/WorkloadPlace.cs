@@ -1,4 +1,3 @@
-using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Harness.Runs;
 using ActorDist.Testbed.Processes;
@@ -69,7 +68,7 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>Whether all primaries of a quorum object hold the same version.</summary>
     /// <exception cref="HttpRequestException">A real node did not answer.</exception>
     public async Task<bool> PrimariesAgreeAsync(string key, CancellationToken cancellation) =>
-        Disks?.PrimariesAgree(key) ?? (await new QuorumHttpClient(Nodes[0].Spec.Http).PlacementAsync(key, cancellation)).HasConverged;
+        Disks?.PrimariesAgree(key) ?? (await Nodes[0].Client.PlacementAsync(key, cancellation)).HasConverged;
 
     /// <summary>
     /// Resends a keyed request until it succeeds. One in four is sent once more, as if its reply had been lost. One in three is given up

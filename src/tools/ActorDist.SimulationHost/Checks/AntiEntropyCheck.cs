@@ -1,6 +1,5 @@
-using ActorDist.Harness.Clients;
+using ActorDist.Client;
 using ActorDist.SimulationHost.Faults;
-using ActorDist.Verification.Histories;
 
 namespace ActorDist.SimulationHost.Checks;
 
@@ -8,6 +7,7 @@ namespace ActorDist.SimulationHost.Checks;
 internal static class AntiEntropyCheck
 {
     private const string Marker = "exchanged-marker", Key = $"siblings/{Marker}";
+    private static readonly QuorumSettings OneCopy = new() { N = 1, W = 1, Sloppy = false };
 
     /// <summary>Returns the violation, or null.</summary>
     public static async Task<string?> RunAsync(SimulatedNode via, DiskAudit disks)
@@ -17,7 +17,7 @@ internal static class AntiEntropyCheck
             : !await MachineFaults.UntilAsync(() => disks.IsEverywhere(write)) ? $"anti-entropy: {Key} never reached its other replicas"
             : null;
 
-        async Task<bool> PutAsync() => await new QuorumHttpClient(via.Spec.Http)
-            .PutAsync(Key, Marker, "n=1&w=1&sloppy=false", context: null, CancellationToken.None) is { Outcome: OperationOutcome.Ok };
+        async Task<bool> PutAsync() =>
+            (await via.Client.QuorumPutAsync(Key, Marker, OneCopy, context: null, CancellationToken.None)).IsDone;
     }
 }

@@ -1,4 +1,3 @@
-using ActorDist.Harness.Clients;
 using ActorDist.NodeVerification.Simulation.WholeNode;
 using ActorDist.SimulationHost.Faults;
 using ActorDist.Verification.Histories;
@@ -15,14 +14,14 @@ internal static class HintCheck
     /// <summary>Returns the violation, or null.</summary>
     public static async Task<string?> RunAsync(List<SimulatedNode> replicas, DiskAudit disks, FaultInjector faults)
     {
-        var placement = await new QuorumHttpClient(replicas[0].Spec.Http).PlacementAsync(Key, CancellationToken.None);
+        var placement = await replicas[0].Client.PlacementAsync(Key, CancellationToken.None);
         var primary = replicas.Single(node => node.Name.Equals(placement.Primaries.First(), StringComparison.Ordinal));
         var (via, areWritten) = (replicas.First(node => node != primary), false);
         await faults.ApplyAsync(new ScheduledFault("kill", At: 0, For: 0, [primary.Name]), async () =>
         {
             // With n=2, even three replicas include a fallback.
-            var put = await new QuorumHttpClient(via.Spec.Http)
-                .PutAsync(Key, Marker, "n=2&w=2&sloppy=on", context: null, CancellationToken.None);
+            var put = await via.Client
+                .QuorumPutAsync(Key, Marker, new() { N = 2, W = 2, Sloppy = true }, context: null, CancellationToken.None);
             areWritten = put.Outcome == OperationOutcome.Ok && await disks.WriteAsync(via, DiskAudit.Store.Quorum);
         });
         await faults.HealAsync(CancellationToken.None);

@@ -81,7 +81,7 @@ internal sealed class MinorityCheck(SimulatedNode cutOff, SimulatedNode inMajori
         const string Path = "v1/crdts/pncounter/interrupted";
         var first = await SendAsync(inMajority, HttpMethod.Post, $"{Path}?w=all", Increment, key: "interrupted");
         var retry = await SendAsync(inMajority, HttpMethod.Post, $"{Path}?w=all", Increment, key: "interrupted");
-        var count = await new CrdtHttpClient(inMajority.Spec.Http).CountAsync("pncounter", "interrupted", "local", CancellationToken.None);
+        var count = await inMajority.Client.CountAsync("pncounter", "interrupted", Reach.Local, CancellationToken.None);
         return (first.Known(), retry.Known(), count) is (OperationOutcome.Unknown, OperationOutcome.Unknown, 1)
             ? null
             : $"an increment of all replicas was {first.Known()}, its retry was {retry.Known()}, and {inMajority.Name} counts {count}";

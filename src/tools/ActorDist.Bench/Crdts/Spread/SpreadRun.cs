@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorDist.Bench.Registers.Output;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Testbed.Processes;
@@ -134,7 +135,7 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
     /// <returns>Whether it is on the node's disk.</returns>
     /// <exception cref="HttpRequestException">The node refuses it.</exception>
     private static async Task<bool> AddAsync(NodeProcess node, string name, string element, CancellationToken cancellation) =>
-        await new CrdtHttpClient(node.Spec.Http).ChangeAsync(Type, name, new CrdtAct("add", element), "local", cancellation) == OperationOutcome.Ok;
+        await node.Client.ChangeCrdtAsync(Type, name, new CrdtAct("add", element), Reach.Local, cancellation) == OperationOutcome.Ok;
 
     /// <summary>
     /// Waits until a node has every CRDT and element. Listing the small CRDTs suffices, because each was created with its only element.

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Client;
 using ActorDist.Core.Clocks;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Nemeses;
@@ -11,8 +12,7 @@ namespace ActorDist.Course.Experiments.Clocks;
 /// </summary>
 internal sealed class CausalWriters(ExperimentCluster cluster, Random random)
 {
-    private const string Get = "r=2&sloppy=off";
-    private const string Put = "w=2&sloppy=off";
+    private static readonly QuorumSettings Strict = new() { R = 2, W = 2, Sloppy = false };
 
     /// <summary>The number of values returned as siblings of a write that should have replaced them.</summary>
     public int NotReplaced { get; private set; }
@@ -29,7 +29,7 @@ internal sealed class CausalWriters(ExperimentCluster cluster, Random random)
             var node = cluster.Nodes[random.Next(cluster.Nodes.Count)].Name;
             if (!seen.Remove(node, out var read))
             {
-                seen.Add(node, await ReadAsync(node, $"sets/{name}", Get, cancellation));
+                seen.Add(node, await ReadAsync(node, $"sets/{name}", Strict, cancellation));
                 continue;
             }
 
@@ -43,7 +43,7 @@ internal sealed class CausalWriters(ExperimentCluster cluster, Random random)
             }
 
             var number = done.Count.ToString(CultureInfo.InvariantCulture);
-            var write = await cluster.Quorum(node).PutAsync($"sets/{name}", number, Put, read.Context, cancellation);
+            var write = await cluster.Client(node).QuorumPutAsync($"sets/{name}", number, Strict, read.Context, cancellation);
             if (!write.IsDone || write.Dot is null)
                 throw new ClusterException($"a put did not succeed: {write.Error}");
             done.Add(new CausalWrite(
@@ -56,18 +56,19 @@ internal sealed class CausalWriters(ExperimentCluster cluster, Random random)
     /// <summary>Samples a node's last-write-wins clock by writing a fresh object there and reading its timestamp.</summary>
     private async Task<HybridTimestamp> StampAsync(string node, string name, CancellationToken cancellation)
     {
-        var write = await cluster.Quorum(node).PutAsync($"lww/{name}", "now", "w=1&sloppy=off", context: null, cancellation);
+        var write = await cluster.Client(node).QuorumPutAsync(
+            $"lww/{name}", "now", new() { W = 1, Sloppy = false }, context: null, cancellation);
         if (!write.IsDone)
             throw new ClusterException($"a put did not succeed: {write.Error}");
-        var read = await ReadAsync(node, $"lww/{name}", "r=1&sloppy=off", cancellation);
+        var read = await ReadAsync(node, $"lww/{name}", new() { R = 1, Sloppy = false }, cancellation);
         var parts = (read.WrittenAt ?? throw new ClusterException($"lww/{name} has no timestamp")).Split('+');
         return new HybridTimestamp(
             long.Parse(parts[0], CultureInfo.InvariantCulture), ushort.Parse(parts[1], CultureInfo.InvariantCulture));
     }
 
-    private async Task<QuorumRead> ReadAsync(string node, string key, string query, CancellationToken cancellation)
+    private async Task<QuorumRead> ReadAsync(string node, string key, QuorumSettings settings, CancellationToken cancellation)
     {
-        var read = await cluster.Quorum(node).GetAsync(key, query, cancellation);
+        var read = await cluster.Client(node).QuorumGetAsync(key, settings, cancellation);
         return read.IsAnswered ? read : throw new ClusterException($"a get was not answered: {read.Error}");
     }
 }

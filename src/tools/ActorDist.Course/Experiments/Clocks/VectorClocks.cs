@@ -109,13 +109,14 @@ internal sealed class VectorClocks : IClusterExperiment
     private static async Task WrittenAsync(
         ExperimentCluster cluster, string node, string key, string value, string? context, CancellationToken cancellation)
     {
-        if (await cluster.Quorum(node).PutAsync(key, value, "w=3&sloppy=off", context, cancellation) is { IsDone: false } write)
+        var write = await cluster.Client(node).QuorumPutAsync(key, value, new() { W = 3, Sloppy = false }, context, cancellation);
+        if (!write.IsDone)
             throw new ClusterException($"a put did not succeed: {write.Error}");
     }
 
     private static async Task<QuorumRead> SeenAsync(ExperimentCluster cluster, string key, CancellationToken cancellation)
     {
-        var read = await cluster.Quorum("n2").GetAsync(key, "r=3&sloppy=off", cancellation);
+        var read = await cluster.Client("n2").QuorumGetAsync(key, new() { R = 3, Sloppy = false }, cancellation);
         return read.IsAnswered ? read : throw new ClusterException($"a get was not answered: {read.Error}");
     }
 }

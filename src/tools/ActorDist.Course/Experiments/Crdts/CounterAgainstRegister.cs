@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Harness.Processes;
@@ -42,14 +43,16 @@ internal sealed class CounterAgainstRegister : IClusterExperiment
         var written = await AddAsync(cluster, ReadAddWriteAsync, cancellation);
         cluster.Run.Phase("counter");
         var counted = await AddAsync(
-            cluster, (client, token) => client.ChangeAsync(Counter, "sum", new CrdtAct("inc", By: 1), "local", token), cancellation);
+            cluster, (client, token) => client.ChangeCrdtAsync(Counter, "sum", new CrdtAct("inc", By: 1), Reach.Local, token),
+            cancellation);
         cluster.Run.Phase("reading");
         long register = 0, counter = 0;
         var isSame = await Polling.UntilAsync(
             async token =>
             {
-                var registers = await Task.WhenAll(cluster.Nodes.Select(node => RegisterAsync(cluster.Crdts(node.Name), token)));
-                var counters = await Task.WhenAll(cluster.Nodes.Select(async node => await cluster.Crdts(node.Name).CountAsync(Counter, "sum", "local", token) ?? 0));
+                var registers = await Task.WhenAll(cluster.Nodes.Select(node => RegisterAsync(cluster.Client(node.Name), token)));
+                var counters = await Task.WhenAll(cluster.Nodes.Select(
+                    async node => await cluster.Client(node.Name).CountAsync(Counter, "sum", Reach.Local, token) ?? 0));
                 (register, counter) = (registers[0], counters[0]);
                 return registers.All(each => each == register) && counters.All(each => each == counter) && counter >= counted.Acknowledged;
             },
@@ -71,27 +74,27 @@ internal sealed class CounterAgainstRegister : IClusterExperiment
             : Finding.Held(counts);
     }
 
-    private static async Task<OperationOutcome> ReadAddWriteAsync(CrdtHttpClient client, CancellationToken cancellation)
+    private static async Task<OperationOutcome> ReadAddWriteAsync(NodeClient client, CancellationToken cancellation)
     {
         var sum = await RegisterAsync(client, cancellation);
-        return await client.ChangeAsync(
-            Register, "written", new CrdtAct("set", Value: (sum + 1).ToString(CultureInfo.InvariantCulture)), "local", cancellation);
+        return await client.ChangeCrdtAsync(
+            Register, "written", new CrdtAct("set", Value: (sum + 1).ToString(CultureInfo.InvariantCulture)), Reach.Local, cancellation);
     }
 
-    private static async Task<long> RegisterAsync(CrdtHttpClient client, CancellationToken cancellation) =>
-        await client.GetAsync(Register, "written", "local", cancellation) is { } value
+    private static async Task<long> RegisterAsync(NodeClient client, CancellationToken cancellation) =>
+        await client.GetCrdtAsync(Register, "written", Reach.Local, cancellation) is { } value
             ? long.Parse(value.GetValue<string>(), CultureInfo.InvariantCulture)
             : 0;
 
     private static async Task<(int Acknowledged, int Unknown)> AddAsync(
-        ExperimentCluster cluster, Func<CrdtHttpClient, CancellationToken, Task<OperationOutcome>> add, CancellationToken cancellation)
+        ExperimentCluster cluster, Func<NodeClient, CancellationToken, Task<OperationOutcome>> add, CancellationToken cancellation)
     {
         var ends = await Task.WhenAll(cluster.Nodes.Select(async node =>
         {
             var (acknowledged, unknown) = (0, 0);
             for (var i = 0; i < AddsEach; i++)
             {
-                var outcome = await add(cluster.Crdts(node.Name), cancellation);
+                var outcome = await add(cluster.Client(node.Name), cancellation);
                 acknowledged += outcome == OperationOutcome.Ok ? 1 : 0;
                 unknown += outcome == OperationOutcome.Unknown ? 1 : 0;
             }

@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Harness.Processes;
@@ -45,10 +46,10 @@ internal sealed class DuplicatedOperations : IClusterExperiment
             var count = 0;
             for (var i = 0; i < AddsEach; i++)
             {
-                var client = cluster.Crdts(node.Name);
+                var client = cluster.Client(node.Name);
                 var outcomes = await Task.WhenAll(
-                    client.ChangeAsync(ByOperations, "sum", new CrdtAct("inc"), "local", cancellation),
-                    client.ChangeAsync(ByStates, "twin", new CrdtAct("inc"), "local", cancellation));
+                    client.ChangeCrdtAsync(ByOperations, "sum", new CrdtAct("inc"), Reach.Local, cancellation),
+                    client.ChangeCrdtAsync(ByStates, "twin", new CrdtAct("inc"), Reach.Local, cancellation));
                 count += outcomes.All(outcome => outcome == OperationOutcome.Ok) ? 1 : 0;
             }
 
@@ -84,7 +85,8 @@ internal sealed class DuplicatedOperations : IClusterExperiment
         await Polling.UntilAsync(
             async token =>
             {
-                counts = await Task.WhenAll(cluster.Nodes.Select(async node => await cluster.Crdts(node.Name).CountAsync(type, name, "local", token) ?? 0));
+                counts = await Task.WhenAll(
+                    cluster.Nodes.Select(async node => await cluster.Client(node.Name).CountAsync(type, name, Reach.Local, token) ?? 0));
                 return isExpected(counts);
             },
             TimeSpan.FromSeconds(seconds),

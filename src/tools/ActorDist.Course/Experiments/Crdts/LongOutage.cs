@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Harness.Processes;
@@ -52,7 +53,7 @@ internal sealed class LongOutage : IClusterExperiment
         // The restart leaves an entry of n1 to prune. n2 restarts too, because it loses its membership if it is alone for a few seconds.
         await Task.WhenAll(cluster.KillAsync("n1", cancellation), cluster.KillAsync("n2", cancellation));
         await Task.WhenAll(cluster.StartAsync("n1", cancellation), cluster.StartAsync("n2", cancellation));
-        await ChangeAsync("n2", "orset", "colours", new CrdtAct("remove", "blue"), "majority");
+        await ChangeAsync("n2", "orset", "colours", new CrdtAct("remove", "blue"), Reach.Majority);
         await UntilPrunedAsync(cluster, "n1", cancellation);
         await Task.Delay(Remembered + Remembered, cancellation);
         await cluster.StartAsync("n3", cancellation);
@@ -71,9 +72,9 @@ internal sealed class LongOutage : IClusterExperiment
             ? Finding.Violated($"after a long outage of all nodes, {afterAll}")
             : Finding.Held(("likes", First + Second), ("nodes that came back", 1 + cluster.Nodes.Count));
 
-        async Task ChangeAsync(string node, string type, string name, CrdtAct act, string level = "all")
+        async Task ChangeAsync(string node, string type, string name, CrdtAct act, Reach level = Reach.All)
         {
-            if (await cluster.Crdts(node).ChangeAsync(type, name, act, level, cancellation) != OperationOutcome.Ok)
+            if (await cluster.Client(node).ChangeCrdtAsync(type, name, act, level, cancellation) != OperationOutcome.Ok)
                 throw new ClusterException($"{node} did not confirm a change of {name}");
         }
 
@@ -92,8 +93,9 @@ internal sealed class LongOutage : IClusterExperiment
                 {
                     try
                     {
-                        var crdts = cluster.Crdts(node.Name);
-                        var (count, colours) = (await crdts.CountAsync("pncounter", "likes", "all", cancellation), await crdts.ElementsAsync("orset", "colours", cancellation));
+                        var crdts = cluster.Client(node.Name);
+                        var count = await crdts.CountAsync("pncounter", "likes", Reach.All, cancellation);
+                        var colours = await crdts.ElementsAsync("orset", "colours", cancellation);
                         seen = $"{count} likes and {string.Join(", ", colours)}";
                         return count == likes && colours is ["red"];
                     }

@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Nemeses;
@@ -69,7 +70,8 @@ internal sealed class SetMerge : IClusterExperiment
 
             async Task AddAsync(string node, string element)
             {
-                if (await cluster.Crdts(node).ChangeAsync(Type, name, new CrdtAct("add", element), "local", cancellation) != OperationOutcome.Ok)
+                var add = new CrdtAct("add", element);
+                if (await cluster.Client(node).ChangeCrdtAsync(Type, name, add, Reach.Local, cancellation) != OperationOutcome.Ok)
                     throw new ClusterException($"{node} did not acknowledge adding {element}");
             }
         }
@@ -79,7 +81,8 @@ internal sealed class SetMerge : IClusterExperiment
 
         async Task<bool> IsAsync(string node, string name, string expected) => string.Equals(await ShownAsync(node, name), expected, StringComparison.Ordinal);
 
-        async Task<string> ShownAsync(string node, string name) => string.Join(',', await cluster.Crdts(node).ElementsAsync(Type, name, cancellation));
+        async Task<string> ShownAsync(string node, string name) =>
+            string.Join(',', await cluster.Client(node).ElementsAsync(Type, name, cancellation));
 
         // Describes the first node that does not converge to the expected set, or returns null.
         async Task<string?> OtherAsync(IEnumerable<string> all, string name, string expected)

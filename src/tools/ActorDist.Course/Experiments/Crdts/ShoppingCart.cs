@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Nemeses;
@@ -38,18 +39,18 @@ internal sealed class ShoppingCart : IClusterExperiment
         cluster.Run.Phase("before");
         foreach (var type in (string[])[AddWins, RemoveWins])
         {
-            await DoAsync("n1", type, "add", "milk", "all");
-            await DoAsync("n1", type, "add", "bread", "all");
+            await DoAsync("n1", type, "add", "milk", Reach.All);
+            await DoAsync("n1", type, "add", "bread", Reach.All);
         }
 
         cluster.Run.Phase("partition");
         await cluster.BreakAsync(new LinkFault.Partition(["n1"], ["n2", "n3"]), "n1 is isolated", cancellation);
         foreach (var type in (string[])[AddWins, RemoveWins])
         {
-            await DoAsync("n1", type, "remove", "milk", "local");
-            await DoAsync("n1", type, "remove", "bread", "local");
-            await DoAsync("n2", type, "add", "milk", "local");
-            await DoAsync("n2", type, "add", "eggs", "local");
+            await DoAsync("n1", type, "remove", "milk", Reach.Local);
+            await DoAsync("n1", type, "remove", "bread", Reach.Local);
+            await DoAsync("n2", type, "add", "milk", Reach.Local);
+            await DoAsync("n2", type, "add", "eggs", Reach.Local);
         }
 
         var isApart = await IsAsync("n1", AddWins, "") && await IsAsync("n2", AddWins, "bread,eggs,milk");
@@ -66,14 +67,15 @@ internal sealed class ShoppingCart : IClusterExperiment
             : !isApart ? Finding.Unknown("the replicas did not diverge during the partition", counts)
             : Finding.Held(counts);
 
-        async Task DoAsync(string node, string type, string act, string element, string level)
+        async Task DoAsync(string node, string type, string act, string element, Reach level)
         {
-            if (await cluster.Crdts(node).ChangeAsync(type, CartOf(type), new CrdtAct(act, element), level, cancellation) != OperationOutcome.Ok)
+            var outcome = await cluster.Client(node).ChangeCrdtAsync(type, CartOf(type), new CrdtAct(act, element), level, cancellation);
+            if (outcome != OperationOutcome.Ok)
                 throw new ClusterException($"{node} did not {act} {element}");
         }
 
         async Task<string> ShownAsync(string node, string type) =>
-            string.Join(',', await cluster.Crdts(node).ElementsAsync(type, CartOf(type), cancellation));
+            string.Join(',', await cluster.Client(node).ElementsAsync(type, CartOf(type), cancellation));
 
         async Task<bool> IsAsync(string node, string type, string expected) => string.Equals(await ShownAsync(node, type), expected, StringComparison.Ordinal);
 

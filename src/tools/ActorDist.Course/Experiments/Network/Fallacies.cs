@@ -43,7 +43,7 @@ internal sealed class Fallacies : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         // Warm up, because a process's first requests are slow.
-        await RoundTrips.MeasureAsync("warm-up", cluster.Quorum("n1"), isCut: false, cancellation);
+        await RoundTrips.MeasureAsync("warm-up", cluster.Client("n1"), isCut: false, cancellation);
         var before = await MeasureAsync(cluster, "before", fault: null, "", cancellation);
         var delay = await MeasureAsync(cluster, "latency", new LinkFault.Slow(Delay: $"{Delay}ms"), $"every link delays by {Delay} ms", cancellation);
         var loss = await MeasureAsync(
@@ -83,7 +83,7 @@ internal sealed class Fallacies : IClusterExperiment
         cluster.Run.Phase(phase);
         if (fault is not null)
             await cluster.BreakAsync(fault, said, cancellation);
-        var measured = await RoundTrips.MeasureAsync(phase, cluster.Quorum("n1"), isCut: fault is LinkFault.Partition, cancellation);
+        var measured = await RoundTrips.MeasureAsync(phase, cluster.Client("n1"), isCut: fault is LinkFault.Partition, cancellation);
         cluster.Say("measured", $"{measured}");
         if (fault is not null)
         {

@@ -38,13 +38,14 @@ internal sealed record RoundTrips(string Phase, IReadOnlyList<double> Gets, int 
 
     /// <summary>Measures through one node. During a partition it sends fewer gets, with a short timeout, and no puts.</summary>
     /// <exception cref="ClusterException">A put failed.</exception>
-    public static async Task<RoundTrips> MeasureAsync(string phase, QuorumHttpClient node, bool isCut, CancellationToken cancellation)
+    public static async Task<RoundTrips> MeasureAsync(string phase, NodeClient node, bool isCut, CancellationToken cancellation)
     {
         var (gets, unanswered, puts) = (new List<double>(Asked), 0, new List<double>(Puts));
         for (var i = 0; i < (isCut ? AskedInACut : Asked); i++)
         {
             var began = Stopwatch.GetTimestamp();
-            var read = await node.GetAsync(Key, isCut ? "r=3&sloppy=off&timeout=500ms" : "r=3&sloppy=off&timeout=5s", cancellation);
+            var timeout = TimeSpan.FromSeconds(isCut ? 0.5 : 5);
+            var read = await node.QuorumGetAsync(Key, new() { R = 3, Sloppy = false, Timeout = timeout }, cancellation);
             if (read.IsAnswered)
                 gets.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
             else
@@ -54,8 +55,9 @@ internal sealed record RoundTrips(string Phase, IReadOnlyList<double> Gets, int 
         for (var i = 0; !isCut && i < Puts; i++)
         {
             var began = Stopwatch.GetTimestamp();
-            var write = await node.PutAsync(
-                string.Create(CultureInfo.InvariantCulture, $"sets/{phase}-{i}"), Large, "w=3&sloppy=off&timeout=8s", context: null, cancellation);
+            var write = await node.QuorumPutAsync(
+                string.Create(CultureInfo.InvariantCulture, $"sets/{phase}-{i}"), Large,
+                new() { W = 3, Sloppy = false, Timeout = TimeSpan.FromSeconds(8) }, context: null, cancellation);
             if (!write.IsDone)
                 throw new ClusterException($"a put of {LargeValue} bytes did not succeed: {write.Error}");
             puts.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);

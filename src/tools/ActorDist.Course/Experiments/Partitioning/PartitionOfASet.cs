@@ -45,7 +45,8 @@ internal sealed class PartitionOfASet : IClusterExperiment
     /// <inheritdoc/>
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
-        var workers = cluster.Nodes.Select((node, i) => new PartitionWorker(cluster.Run, node, i, new RecipeHttpClient(node.Spec.Http, Patience))).ToList();
+        var workers = cluster.Nodes.Select(
+            (node, i) => new PartitionWorker(cluster.Run, node, i, node.Client.Within(Patience))).ToList();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         cluster.Run.Phase("joining");
         var working = Task.WhenAll(workers.Select(worker => WorkAsync(worker, stop.Token)));
@@ -76,7 +77,7 @@ internal sealed class PartitionOfASet : IClusterExperiment
         }
 
         cluster.Run.Phase("judging");
-        var refused = await RefusedAsync(new RecipeHttpClient(cluster.Nodes[0].Spec.Http), orphans, cancellation);
+        var refused = await RefusedAsync(cluster.Nodes[0].Client, orphans, cancellation);
         cluster.Say("fenced", $"{refused} of {orphans.Count} writes with the dead node's epoch were refused");
         var (judgement, gap) = new PartitionJudge(Numbers, (long)LongestGap.TotalNanoseconds).Judge([.. workers.SelectMany(worker => worker.Holds)], start, end);
         cluster.Say("judged", judgement.Sentence);
@@ -124,7 +125,8 @@ internal sealed class PartitionOfASet : IClusterExperiment
         cancellation);
 
     /// <summary>Writes with the dead node's stale epochs, as if it had only been paused, and counts the rejections.</summary>
-    private static async Task<int> RefusedAsync(RecipeHttpClient recipes, IReadOnlyDictionary<string, long> orphans, CancellationToken cancellation)
+    private static async Task<int> RefusedAsync(
+        NodeClient recipes, IReadOnlyDictionary<string, long> orphans, CancellationToken cancellation)
     {
         var refused = 0;
         foreach (var (number, epoch) in orphans)
@@ -132,7 +134,8 @@ internal sealed class PartitionOfASet : IClusterExperiment
             await ExperimentCluster.UntilAsync(
                 async token =>
                 {
-                    var write = await recipes.DoAsync(PartitionWorker.Fenced(number), "put", new { Token = epoch, Value = Victim }, token);
+                    var write = await recipes.RecipeAsync(
+                        PartitionWorker.Fenced(number), "put", new { Token = epoch, Value = Victim }, token);
                     refused += write.Code == HttpStatusCode.PreconditionFailed ? 1 : 0;
                     return write.Code is HttpStatusCode.PreconditionFailed or HttpStatusCode.OK;
                 },

@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Nemeses;
@@ -18,9 +19,7 @@ internal sealed class Bridge : IClusterExperiment
     private const int Keys = 20;
     private const string Left = "n1";
     private const string Right = "n5";
-    private const string Put = "w=3&sloppy=off&timeout=3s";
-    private const string Get = "r=3&sloppy=off&timeout=3s";
-    private static readonly TimeSpan RegisterPatience = TimeSpan.FromSeconds(10);
+    private static readonly QuorumSettings Strict = new() { R = 3, W = 3, Sloppy = false, Timeout = TimeSpan.FromSeconds(3) };
 
     /// <inheritdoc/>
     public string Name => "bridge";
@@ -41,12 +40,12 @@ internal sealed class Bridge : IClusterExperiment
     /// <inheritdoc/>
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
-        var left = new RegisterHttpClient(cluster.Node(Left).Spec.Http, RegisterPatience);
-        var right = new RegisterHttpClient(cluster.Node(Right).Spec.Http, RegisterPatience);
+        var left = cluster.Client(Left);
+        var right = cluster.Client(Right);
         for (var i = 0; i < Keys; i++)
         {
-            if (!(await cluster.Quorum(Left).PutAsync(Key(i), "before", "w=5", context: null, cancellation)).IsDone
-                || !IsTaken(await left.DoAsync(Register(i), RegisterCommand.Put("before", ifVersion: 0), cancellation)))
+            if (!(await cluster.Client(Left).QuorumPutAsync(Key(i), "before", new() { W = 5 }, context: null, cancellation)).IsDone
+                || !IsTaken(await left.RegisterAsync(Register(i), RegisterCommand.Put("before", ifVersion: 0), cancellation)))
             {
                 throw new ClusterException("the initial values could not be written");
             }
@@ -58,7 +57,8 @@ internal sealed class Bridge : IClusterExperiment
             cancellation);
         await cluster.UntilReachesAsync(Left, ["n2", "n3"], cancellation);
         await cluster.UntilReachesAsync(Right, ["n3", "n4"], cancellation);
-        var believers = (await Task.WhenAll(new[] { Left, Right }.Select(node => cluster.Quorum(node).PlacementAsync(Key(0), cancellation))))
+        var believers = (await Task.WhenAll(
+            new[] { Left, Right }.Select(node => cluster.Client(node).PlacementAsync(Key(0), cancellation))))
             .Count(view => view.PreferenceList.Count(place => place.IsPrimary && place.IsUp) > view.PreferenceList.Count / 2);
         cluster.Say("majorities", $"{believers} of 2 sides see more than half of the replicas");
 
@@ -66,10 +66,10 @@ internal sealed class Bridge : IClusterExperiment
         for (var i = 0; i < Keys; i++)
         {
             both += await WriteBothAsync(cluster, Key(i), cancellation) ? 1 : 0;
-            siblings += await ShowsBothAsync(cluster.Quorum(Left), Key(i), Get, cancellation) ? 1 : 0;
+            siblings += await ShowsBothAsync(cluster.Client(Left), Key(i), Strict, cancellation) ? 1 : 0;
             var writes = await Task.WhenAll(
-                left.DoAsync(Register(i), RegisterCommand.Put("left", ifVersion: 1), cancellation),
-                right.DoAsync(Register(i), RegisterCommand.Put("right", ifVersion: 1), cancellation));
+                left.RegisterAsync(Register(i), RegisterCommand.Put("left", ifVersion: 1), cancellation),
+                right.RegisterAsync(Register(i), RegisterCommand.Put("right", ifVersion: 1), cancellation));
             twice += writes.All(IsTaken) ? 1 : 0;
             taken += writes.Count(IsTaken) == 1 ? 1 : 0;
             refused += writes.Any(IsTaken) && writes.Any(IsRefused) ? 1 : 0;
@@ -83,7 +83,7 @@ internal sealed class Bridge : IClusterExperiment
         var torn = await cluster.UntilWholeAsync(Left, [.. Enumerable.Range(0, Keys).Select(Key)], cancellation);
         var kept = 0;
         for (var i = 0; i < Keys; i++)
-            kept += await ShowsBothAsync(cluster.Quorum(Left), Key(i), "r=5&sloppy=off", cancellation) ? 1 : 0;
+            kept += await ShowsBothAsync(cluster.Client(Left), Key(i), new() { R = 5, Sloppy = false }, cancellation) ? 1 : 0;
         cluster.Say("whole", $"{Keys - torn} objects converged on all five replicas, and {kept} show both sides' writes");
 
         (string, long)[] counts =
@@ -113,16 +113,17 @@ internal sealed class Bridge : IClusterExperiment
     /// <summary>Both sides read the key, then write with the context that they read.</summary>
     private static async Task<bool> WriteBothAsync(ExperimentCluster cluster, string key, CancellationToken cancellation)
     {
-        var (left, right) = (cluster.Quorum(Left), cluster.Quorum(Right));
-        var seen = await Task.WhenAll(left.GetAsync(key, Get, cancellation), right.GetAsync(key, Get, cancellation));
+        var (left, right) = (cluster.Client(Left), cluster.Client(Right));
+        var seen = await Task.WhenAll(left.QuorumGetAsync(key, Strict, cancellation), right.QuorumGetAsync(key, Strict, cancellation));
         var puts = await Task.WhenAll(
-            left.PutAsync(key, "left", Put, seen[0].Context, cancellation), right.PutAsync(key, "right", Put, seen[1].Context, cancellation));
+            left.QuorumPutAsync(key, "left", Strict, seen[0].Context, cancellation),
+            right.QuorumPutAsync(key, "right", Strict, seen[1].Context, cancellation));
         return puts.All(put => put.IsDone);
     }
 
-    private static async Task<bool> ShowsBothAsync(QuorumHttpClient node, string key, string query, CancellationToken cancellation)
+    private static async Task<bool> ShowsBothAsync(NodeClient node, string key, QuorumSettings settings, CancellationToken cancellation)
     {
-        var values = (await node.GetAsync(key, query, cancellation)).Values;
+        var values = (await node.QuorumGetAsync(key, settings, cancellation)).Values;
         return values.Contains("left", StringComparer.Ordinal) && values.Contains("right", StringComparer.Ordinal);
     }
 }

@@ -56,15 +56,15 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
         for (var i = 0; i < Keys; i++)
         {
             var key = $"{bucket}/{second}-{i}";
-            var first = await cluster.Quorum("n1").PutAsync(key, "first", "w=2", context: null, cancellation);
+            var first = await cluster.Client("n1").QuorumPutAsync(key, "first", new() { W = 2 }, context: null, cancellation);
             if (!first.IsDone)
                 throw new ClusterException($"a put did not succeed: {first.Error}");
             // Accurate clocks order two writes only if they fall in different milliseconds.
             await Task.Delay(TimeSpan.FromMilliseconds(2), cancellation);
-            if (!(await cluster.Quorum(second).PutAsync(key, "second", "w=2", context: null, cancellation)).IsDone)
+            if (!(await cluster.Client(second).QuorumPutAsync(key, "second", new() { W = 2 }, context: null, cancellation)).IsDone)
                 continue;
             acknowledged++;
-            var read = await cluster.Quorum("n3").GetAsync(key, "r=2", cancellation);
+            var read = await cluster.Client("n3").QuorumGetAsync(key, new() { R = 2 }, cancellation);
             if (!read.IsAnswered)
                 throw new ClusterException($"a get was not answered: {read.Error}");
             lost += read.Values.Contains("second", StringComparer.Ordinal) ? 0 : 1;

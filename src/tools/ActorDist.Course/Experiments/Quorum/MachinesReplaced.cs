@@ -34,9 +34,11 @@ internal sealed class MachinesReplaced : IClusterExperiment
         var atRisk = 0;
         for (var i = 0; i < Objects; i++)
         {
-            if (!(await cluster.Quorum("n1").PutAsync(Key(i), "kept", "w=3&sloppy=off", context: null, cancellation)).IsDone)
+            var put = await cluster.Client("n1").QuorumPutAsync(
+                Key(i), "kept", new() { W = 3, Sloppy = false }, context: null, cancellation);
+            if (!put.IsDone)
                 throw new ClusterException("the objects could not be written");
-            atRisk += (await cluster.Quorum("n1").PlacementAsync(Key(i), cancellation)).Primaries.All(Lost.Contains) ? 1 : 0;
+            atRisk += (await cluster.Client("n1").PlacementAsync(Key(i), cancellation)).Primaries.All(Lost.Contains) ? 1 : 0;
         }
 
         cluster.Say("written", $"{Objects} objects, {atRisk} of them to {Names.Of(Lost)} only");
@@ -54,7 +56,8 @@ internal sealed class MachinesReplaced : IClusterExperiment
         {
             QuorumRead? read = null;
             await ExperimentCluster.UntilAsync(
-                async token => (read = await cluster.Quorum("n1").GetAsync(Key(i), "r=2", token)).IsAnswered, $"{Key(i)} is read", cancellation);
+                async token => (read = await cluster.Client("n1").QuorumGetAsync(Key(i), new() { R = 2 }, token)).IsAnswered,
+                $"{Key(i)} is read", cancellation);
             missing += read!.Values is ["kept"] ? 0 : 1;
         }
 

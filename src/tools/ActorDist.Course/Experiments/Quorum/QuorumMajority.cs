@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Nemeses;
@@ -18,8 +19,8 @@ internal sealed class QuorumMajority : IClusterExperiment
     /// <summary>The number of keys with no primary in the minority. Minority writes to them survive only as hints.</summary>
     private const int HintedKeys = 5;
 
-    private const string Strict = "w=2&sloppy=off&timeout=3s";
-    private const string Sloppy = "w=2&sloppy=on&timeout=3s";
+    private static readonly QuorumSettings Strict = new() { W = 2, Sloppy = false, Timeout = TimeSpan.FromSeconds(3) };
+    private static readonly QuorumSettings Sloppy = new() { W = 2, Sloppy = true, Timeout = TimeSpan.FromSeconds(3) };
     private static readonly string[] Majority = ["n1", "n2", "n3"];
     private static readonly string[] Minority = ["n4", "n5"];
     private static readonly string[] WritesOfBoth = ["majority", "minority"];
@@ -46,7 +47,7 @@ internal sealed class QuorumMajority : IClusterExperiment
         var keys = await KeysAsync(cluster, cancellation);
         foreach (var key in keys)
         {
-            if (!(await cluster.Quorum("n1").PutAsync(key, "before", "w=3", context: null, cancellation)).IsDone)
+            if (!(await cluster.Client("n1").QuorumPutAsync(key, "before", new() { W = 3 }, context: null, cancellation)).IsDone)
                 throw new ClusterException("the initial values could not be written");
         }
 
@@ -59,12 +60,12 @@ internal sealed class QuorumMajority : IClusterExperiment
         string? refusal = null;
         foreach (var key in keys)
         {
-            left += (await ReplaceAsync(cluster.Quorum("n1"), key, "majority", Strict, cancellation)).IsDone ? 1 : 0;
-            var strict = await ReplaceAsync(cluster.Quorum("n4"), key, "refused", Strict, cancellation);
+            left += (await ReplaceAsync(cluster.Client("n1"), key, "majority", Strict, cancellation)).IsDone ? 1 : 0;
+            var strict = await ReplaceAsync(cluster.Client("n4"), key, "refused", Strict, cancellation);
             accepted += strict.IsDone ? 1 : 0;
             refused += strict.IsRefused ? 1 : 0;
             refusal ??= strict.Error;
-            right += (await ReplaceAsync(cluster.Quorum("n4"), key, "minority", Sloppy, cancellation)).IsDone ? 1 : 0;
+            right += (await ReplaceAsync(cluster.Client("n4"), key, "minority", Sloppy, cancellation)).IsDone ? 1 : 0;
         }
 
         cluster.Say("majority", $"{left} of {Keys} writes with w=2 were acknowledged at n1");
@@ -98,7 +99,7 @@ internal sealed class QuorumMajority : IClusterExperiment
         var (shared, hinted) = (new List<string>(), new List<string>());
         for (var i = 0; shared.Count + hinted.Count < Keys; i++)
         {
-            var placement = await cluster.Quorum("n1").PlacementAsync($"majority/{i}", cancellation);
+            var placement = await cluster.Client("n1").PlacementAsync($"majority/{i}", cancellation);
             var there = placement.Primaries.Count(node => Minority.Contains(node, StringComparer.Ordinal));
             if (there == 1 && shared.Count < Keys - HintedKeys)
                 shared.Add($"majority/{i}");
@@ -120,7 +121,7 @@ internal sealed class QuorumMajority : IClusterExperiment
                 (lost, wrong) = (0, 0);
                 foreach (var key in keys)
                 {
-                    var read = await cluster.Quorum("n2").GetAsync(key, "r=3&sloppy=off", token);
+                    var read = await cluster.Client("n2").QuorumGetAsync(key, new() { R = 3, Sloppy = false }, token);
                     lost += WritesOfBoth.Except(read.Values, StringComparer.Ordinal).Any() ? 1 : 0;
                     wrong += read.Values.Except(WritesOfBoth, StringComparer.Ordinal).Any() ? 1 : 0;
                 }
@@ -135,9 +136,9 @@ internal sealed class QuorumMajority : IClusterExperiment
 
     /// <summary>Reads the key with r=1 and overwrites the result.</summary>
     private static async Task<QuorumWrite> ReplaceAsync(
-        QuorumHttpClient node, string key, string value, string query, CancellationToken cancellation)
+        NodeClient node, string key, string value, QuorumSettings settings, CancellationToken cancellation)
     {
-        var seen = await node.GetAsync(key, "r=1&notfound-ok=off&timeout=3s", cancellation);
-        return await node.PutAsync(key, value, query, seen.Context, cancellation);
+        var seen = await node.QuorumGetAsync(key, new() { R = 1, NotFoundOk = false, Timeout = TimeSpan.FromSeconds(3) }, cancellation);
+        return await node.QuorumPutAsync(key, value, settings, seen.Context, cancellation);
     }
 }

@@ -44,11 +44,11 @@ internal sealed class Reorder : IClusterExperiment
         while (rounds < MostRounds && reordered < Enough)
         {
             var key = $"order/{rounds++}";
-            var here = FirstSeenAsync(cluster.Quorum("n1"), key, cancellation);
-            var there = FirstSeenAsync(cluster.Quorum("n2"), key, cancellation);
+            var here = FirstSeenAsync(cluster.Client("n1"), key, cancellation);
+            var there = FirstSeenAsync(cluster.Client("n2"), key, cancellation);
             var puts = await Task.WhenAll(
-                cluster.Quorum("n1").PutAsync(key, "X", "w=1", context: null, cancellation),
-                cluster.Quorum("n2").PutAsync(key, "Y", "w=1", context: null, cancellation));
+                cluster.Client("n1").QuorumPutAsync(key, "X", new() { W = 1 }, context: null, cancellation),
+                cluster.Client("n2").QuorumPutAsync(key, "Y", new() { W = 1 }, context: null, cancellation));
             if (puts.FirstOrDefault(put => !put.IsDone) is { } failed)
                 throw new ClusterException($"a put did not succeed: {failed.Error}");
             if (await here is not { } first || await there is not { } other || string.Equals(first, other, StringComparison.Ordinal))
@@ -67,7 +67,7 @@ internal sealed class Reorder : IClusterExperiment
     }
 
     /// <summary>Returns the value that this node saw first, or null if both appeared in the same read.</summary>
-    private static async Task<string?> FirstSeenAsync(QuorumHttpClient node, string key, CancellationToken cancellation)
+    private static async Task<string?> FirstSeenAsync(NodeClient node, string key, CancellationToken cancellation)
     {
         string? first = null;
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -75,7 +75,7 @@ internal sealed class Reorder : IClusterExperiment
         while (!patience.IsCancellationRequested)
         {
             // The nearest replica answers r=1, so this reads the node's own copy.
-            var read = await node.GetAsync(key, "r=1&sloppy=off", cancellation);
+            var read = await node.QuorumGetAsync(key, new() { R = 1, Sloppy = false }, cancellation);
             if (read.Values.Count > 1)
                 return first;
             if (read.Values is [var only])
@@ -87,16 +87,17 @@ internal sealed class Reorder : IClusterExperiment
 
     private static async Task<int> RegisterOrdersAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
-        var nodes = cluster.Nodes.Select(node => new RegisterHttpClient(node.Spec.Http, TimeSpan.FromSeconds(10))).ToArray();
+        var nodes = cluster.Nodes.Select(node => node.Client).ToArray();
         var differing = 0;
         for (var round = 0; round < RegisterRounds; round++)
         {
             var name = $"order-{round}";
             var appends = await Task.WhenAll(
-                nodes[0].DoAsync(name, RegisterCommand.Append("X"), cancellation), nodes[1].DoAsync(name, RegisterCommand.Append("Y"), cancellation));
+                nodes[0].RegisterAsync(name, RegisterCommand.Append("X"), cancellation),
+                nodes[1].RegisterAsync(name, RegisterCommand.Append("Y"), cancellation));
             if (appends.Any(append => append.Outcome != OperationOutcome.Ok))
                 throw new ClusterException($"an append to {name} did not succeed");
-            var reads = await Task.WhenAll(nodes.Select(node => node.DoAsync(name, RegisterCommand.Get(), cancellation)));
+            var reads = await Task.WhenAll(nodes.Select(node => node.RegisterAsync(name, RegisterCommand.Get(), cancellation)));
             if (reads.Any(read => read.Outcome != OperationOutcome.Ok))
                 throw new ClusterException($"a read of {name} did not succeed");
             differing += reads.Select(read => read.Reply.Value).Distinct(StringComparer.Ordinal).ToArray() is ["XY" or "YX"] ? 0 : 1;

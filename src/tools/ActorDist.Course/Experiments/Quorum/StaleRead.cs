@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Harness.Processes;
@@ -32,13 +33,14 @@ internal sealed class StaleRead : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         for (var i = 0; i < Keys; i++)
-            await DoneAsync(cluster.Quorum("n1").PutAsync(Key(i), "old", "w=3", context: null, cancellation));
+            await DoneAsync(cluster.Client("n1").QuorumPutAsync(Key(i), "old", new() { W = 3 }, context: null, cancellation));
         cluster.Say("put", $"{Keys} objects, 'old', on all three replicas");
         await cluster.KillAsync(Back, cancellation);
         for (var i = 0; i < Keys; i++)
         {
-            var seen = await cluster.Quorum("n1").GetAsync(Key(i), "r=2", cancellation);
-            await DoneAsync(cluster.Quorum("n1").PutAsync(Key(i), "new", "w=2&sloppy=off", seen.Context, cancellation));
+            var seen = await cluster.Client("n1").QuorumGetAsync(Key(i), new() { R = 2 }, cancellation);
+            await DoneAsync(
+                cluster.Client("n1").QuorumPutAsync(Key(i), "new", new() { W = 2, Sloppy = false }, seen.Context, cancellation));
         }
 
         cluster.Say("put", "'new' to each object, acknowledged by n1 and n2 (w=2)");
@@ -49,9 +51,9 @@ internal sealed class StaleRead : IClusterExperiment
         {
             // Read each key only once, because read repair fixes the stale copy.
             if (i % 2 == 0)
-                stale += await SeesOldAsync(cluster, i, "r=1&sloppy=off", cancellation) ? 1 : 0;
+                stale += await SeesOldAsync(cluster, i, new() { R = 1, Sloppy = false }, cancellation) ? 1 : 0;
             else
-                missed += await SeesOldAsync(cluster, i, "r=2&sloppy=off", cancellation) ? 1 : 0;
+                missed += await SeesOldAsync(cluster, i, new() { R = 2, Sloppy = false }, cancellation) ? 1 : 0;
         }
 
         cluster.Say("got", $"at {Back} with r=1: {stale} of {Keys / 2} are 'old', missing acknowledged puts");
@@ -70,9 +72,10 @@ internal sealed class StaleRead : IClusterExperiment
             throw new ClusterException($"a put did not succeed: {write.Error}");
     }
 
-    private static async Task<bool> SeesOldAsync(ExperimentCluster cluster, int key, string query, CancellationToken cancellation)
+    private static async Task<bool> SeesOldAsync(
+        ExperimentCluster cluster, int key, QuorumSettings settings, CancellationToken cancellation)
     {
-        var read = await cluster.Quorum(Back).GetAsync(Key(key), query, cancellation);
+        var read = await cluster.Client(Back).QuorumGetAsync(Key(key), settings, cancellation);
         return read.IsAnswered
             ? !read.Values.Contains("new", StringComparer.Ordinal)
             : throw new ClusterException($"a get was not answered: {read.Error}");

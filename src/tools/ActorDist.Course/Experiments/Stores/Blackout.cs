@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Harness.Nemeses.Disks;
@@ -51,8 +52,10 @@ internal sealed class Blackout : IClusterExperiment
                 async item => await registers.DoAsync("n1", item, CasRegisterInput.Read()) is (OperationOutcome.Ok, var found) ? found.Value == Value : null),
             new(
                 "quorum objects",
-                async (node, item) => (await cluster.Quorum(node).PutAsync($"{Name}/{item}", "kept", "w=2", context: null, cancellation)).IsDone,
-                async item => await cluster.Quorum("n1").GetAsync($"{Name}/{item}", "r=2", cancellation) is { IsAnswered: true } read ? read.Values.Count > 0 : null),
+                async (node, item) => (await cluster.Client(node).QuorumPutAsync(
+                    $"{Name}/{item}", "kept", new() { W = 2 }, context: null, cancellation)).IsDone,
+                async item => await cluster.Client("n1").QuorumGetAsync(
+                    $"{Name}/{item}", new() { R = 2 }, cancellation) is { IsAnswered: true } read ? read.Values.Count > 0 : null),
             Set(ByState),
             Set(ByOperations),
         ];
@@ -82,8 +85,10 @@ internal sealed class Blackout : IClusterExperiment
 
         Store Set(string type) => new(
             $"elements of {type}",
-            async (node, item) => await cluster.Crdts(node).ChangeAsync(type, $"{Name}-{type}", new CrdtAct("add", item), "majority", cancellation) == OperationOutcome.Ok,
-            async item => (await cluster.Crdts("n1").ElementsAsync(type, $"{Name}-{type}", cancellation)).Contains(item, StringComparer.Ordinal));
+            async (node, item) => await cluster.Client(node).ChangeCrdtAsync(
+                type, $"{Name}-{type}", new CrdtAct("add", item), Reach.Majority, cancellation) == OperationOutcome.Ok,
+            async item =>
+                (await cluster.Client("n1").ElementsAsync(type, $"{Name}-{type}", cancellation)).Contains(item, StringComparer.Ordinal));
     }
 
     /// <summary>Writes unique items to one store and checks that they survive.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using ActorDist.Harness.Clients;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.CasRegister;
@@ -12,8 +11,6 @@ namespace ActorDist.Course.Experiments.Stores;
 internal sealed class ConsensusRegisters(ExperimentCluster cluster) : IRegisterStore
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
-    private readonly Dictionary<string, RegisterHttpClient> _doors = cluster.Nodes.ToDictionary(
-        node => node.Name, node => new RegisterHttpClient(node.Spec.Http, Patience), StringComparer.Ordinal);
 
     /// <inheritdoc/>
     public async Task<(OperationOutcome Outcome, CasRegisterOutput Output)> DoAsync(string node, string key, CasRegisterInput input)
@@ -24,7 +21,7 @@ internal sealed class ConsensusRegisters(ExperimentCluster cluster) : IRegisterS
             CasRegisterFunction.Cas => RegisterCommand.CompareAndSwap(Text(input.Expected), Text(input.Value)),
             _ => RegisterCommand.Get(),
         };
-        var (outcome, reply) = await _doors[node].DoAsync(key, command, CancellationToken.None);
+        var (outcome, reply) = await cluster.Client(node).Within(Patience).RegisterAsync(key, command, CancellationToken.None);
         return (outcome, input.Function switch
         {
             CasRegisterFunction.Read => CasRegisterOutput.Found(reply.Value is null ? null : long.Parse(reply.Value, CultureInfo.InvariantCulture)),

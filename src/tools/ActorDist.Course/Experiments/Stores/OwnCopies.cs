@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using ActorDist.Harness.Clients;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.CasRegister;
@@ -13,9 +12,6 @@ internal sealed class OwnCopies(ExperimentCluster cluster) : IRegisterStore
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
     private readonly ConsensusRegisters _registers = new(cluster);
-    private readonly Dictionary<string, RegisterHttpClient> _doors = cluster.Nodes.ToDictionary(
-        node => node.Name, node => new RegisterHttpClient(node.Spec.Http, Patience), StringComparer.Ordinal);
-
     private readonly ConcurrentDictionary<string, ConcurrentQueue<TimeSpan?>> _ages = new(StringComparer.Ordinal);
 
     /// <summary>The age bounds that a node reported, in read order. An entry is null if it reported none.</summary>
@@ -26,7 +22,7 @@ internal sealed class OwnCopies(ExperimentCluster cluster) : IRegisterStore
     {
         if (input.Function != CasRegisterFunction.Read)
             return await _registers.DoAsync(node, key, input);
-        if (await _doors[node].GetStaleAsync(key, CancellationToken.None) is not { } read)
+        if (await cluster.Client(node).Within(Patience).GetStaleAsync(key, CancellationToken.None) is not { } read)
             return (OperationOutcome.Failed, default);
         _ages.GetOrAdd(node, _ => []).Enqueue(read.Age);
         return (OperationOutcome.Ok, CasRegisterOutput.Found(read.Value is null ? null : long.Parse(read.Value, CultureInfo.InvariantCulture)));

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Client;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
@@ -14,10 +15,11 @@ internal sealed class QuorumRegisters(ExperimentCluster cluster, int answers = 1
     /// <inheritdoc/>
     public async Task<(OperationOutcome Outcome, CasRegisterOutput Output)> DoAsync(string node, string key, CasRegisterInput input)
     {
-        var (door, name) = (cluster.Quorum(node), Object(key));
+        var (door, name) = (cluster.Client(node), Object(key));
+        var settings = new QuorumSettings { R = answers, W = answers, Sloppy = true, Timeout = TimeSpan.FromSeconds(1) };
         if (input.Function == CasRegisterFunction.Read)
         {
-            var read = await door.GetAsync(name, $"r={answers}&sloppy=on&timeout=1s", CancellationToken.None);
+            var read = await door.QuorumGetAsync(name, settings, CancellationToken.None);
             if (!read.IsAnswered)
                 return (OperationOutcome.Failed, default);
             return read.Values.Count < 2
@@ -26,7 +28,7 @@ internal sealed class QuorumRegisters(ExperimentCluster cluster, int answers = 1
         }
 
         var value = input.Value!.Value.ToString(CultureInfo.InvariantCulture);
-        var write = await door.PutAsync(name, value, $"w={answers}&sloppy=on&timeout=1s", context: null, CancellationToken.None);
+        var write = await door.QuorumPutAsync(name, value, settings, context: null, CancellationToken.None);
         return (write.Outcome, CasRegisterOutput.Done);
     }
 

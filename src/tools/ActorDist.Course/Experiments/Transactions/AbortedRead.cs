@@ -1,5 +1,5 @@
+using ActorDist.Client;
 using ActorDist.Core.Transactions;
-using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Course.Experiments.Transactions;
@@ -48,20 +48,17 @@ internal static class AbortedRead
     private static async Task<(bool IsRefused, IReadOnlySet<long> Seen, IReadOnlySet<long> Stood)> RoundAsync(Interleaving play, long value)
     {
         var (x, y, writer) = (play.Register(X), play.Register(Y), play.Door("n1"));
-        var read = await writer.SendAsync(new TransactionAsk(AskedStep.Read(y)), CancellationToken.None);
+        var read = await writer.TransactAsync(new Transaction { Then = [Step.Get(y)] }, CancellationToken.None);
         if (read.Outcome != OperationOutcome.Ok)
             return (false, new SortedSet<long>(), new SortedSet<long>());
-        var transaction = writer.SendAsync(
-            new TransactionAsk(AskedStep.Write(x, Interleaving.Text(value)), AskedStep.Write(y, Interleaving.Text(value)))
-            {
-                Read = [new AskedRead(y, read.Responses[0].Version)],
-            },
-            CancellationToken.None);
+        Step[] writes = [Step.Put(x, Interleaving.Text(value)), Step.Put(y, Interleaving.Text(value))];
+        var transaction = writer.TransactAsync(new Transaction { Then = writes, Read = read.Steps }, CancellationToken.None);
         var seen = play.LookAsync("n2", X, play.Level, transaction);
 
         // At read uncommitted, the observer is also the reader. A second reader could miss the staged value by chance.
         var stood = play.Level == Isolation.ReadUncommitted ? seen : play.LookAsync("n2", X, Isolation.ReadUncommitted, transaction);
-        await play.Door("n3").SendAsync(new TransactionAsk(AskedStep.Write(y, "20")).At(Isolation.None), CancellationToken.None);
+        await play.Door("n3").TransactAsync(
+            new Transaction { Then = [Step.Put(y, "20")], Isolation = Isolation.None.Name() }, CancellationToken.None);
         return ((await transaction).IsOutdated, await seen, await stood);
     }
 }

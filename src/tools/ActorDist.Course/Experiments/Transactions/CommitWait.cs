@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using ActorDist.Harness.Clients;
+using ActorDist.Client;
 using ActorDist.Harness.Nemeses;
 using ActorDist.Harness.Processes;
 using ActorDist.Harness.Runs;
@@ -16,7 +16,6 @@ internal sealed class CommitWait : IClusterExperiment
 {
     private const int BoundMs = 20;
     private const int Pairs = 20;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     /// <inheritdoc/>
     public string Name => "commit-wait";
@@ -75,8 +74,8 @@ internal sealed class CommitWait : IClusterExperiment
         async Task<long> WriteAsync(string node, string register)
         {
             var began = Stopwatch.GetTimestamp();
-            var reply = await new TransactionHttpClient(cluster.Node(node).Spec.Http, Patience).SendAsync(
-                new TransactionAsk(AskedStep.Add($"{name}-{register}", 1)) { ClockBoundMs = BoundMs, CommitWait = waits }, cancellation);
+            var write = new Transaction { Then = [Step.Increment($"{name}-{register}")], ClockBoundMs = BoundMs, CommitWait = waits };
+            var reply = await cluster.Client(node).TransactAsync(write, cancellation);
             times.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
             return reply is { Outcome: OperationOutcome.Ok, Timestamp: { } timestamp }
                 ? timestamp

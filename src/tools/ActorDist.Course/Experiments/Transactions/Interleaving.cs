@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Client;
 using ActorDist.Core.Transactions;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Nemeses;
@@ -14,7 +15,6 @@ namespace ActorDist.Course.Experiments.Transactions;
 /// <param name="level">The isolation level.</param>
 internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Isolation level)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private readonly Lock _lock = new();
     private readonly List<(string Who, string What)> _steps = [];
 
@@ -25,7 +25,7 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
     public OpenTransaction Begin(string name, string node) => new(this, name, Door(node));
 
     /// <summary>Returns a client whose requests are not recorded in the schedule.</summary>
-    public TransactionHttpClient Door(string node) => new(cluster.Node(node).Spec.Http, Patience);
+    public NodeClient Door(string node) => cluster.Client(node);
 
     /// <summary>Adds the prefix to a register name.</summary>
     public string Register(string name) => $"{prefix}-{name}";
@@ -35,14 +35,14 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
     {
         lock (_lock)
             _steps.Clear();
-        await DoneAsync(new TransactionAsk([.. registers.Select(each => AskedStep.Write(Register(each.Name), Text(each.Value)))]));
+        await DoneAsync(new Transaction { Then = [.. registers.Select(each => Step.Put(Register(each.Name), Text(each.Value)))] });
         Say("", string.Join(", ", registers.Select(each => $"{each.Name} = {each.Value}")));
     }
 
     /// <summary>Reads the final values atomically.</summary>
     public async Task<long[]> EndAsync(params string[] names)
     {
-        var values = (await DoneAsync(new TransactionAsk([.. names.Select(name => AskedStep.Read(Register(name)))]))).Responses
+        var values = (await DoneAsync(new Transaction { Then = [.. names.Select(name => Step.Get(Register(name)))] })).Steps
             .Select(Number).ToArray();
         Say("", string.Join(", ", names.Zip(values, (name, value) => $"{name} = {value}")));
         return values;
@@ -54,9 +54,10 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
         var (door, found) = (Door(node), new SortedSet<long>());
         do
         {
-            var reply = await door.SendAsync(new TransactionAsk(AskedStep.Read(Register(register))).At(at), CancellationToken.None);
+            var reply = await door.TransactAsync(
+                new Transaction { Then = [Step.Get(Register(register))], Isolation = at.Name() }, CancellationToken.None);
             if (reply.Outcome == OperationOutcome.Ok)
-                found.Add(Number(reply.Responses[0]));
+                found.Add(Number(reply.Steps[0]));
         }
         while (!until.IsCompleted);
         return found;
@@ -83,12 +84,12 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
     internal static string Text(long value) => value.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Parses a register's value. A missing register is 0.</summary>
-    internal static long Number(FoundRegister found) => found.Exists ? long.Parse(found.Value!, CultureInfo.InvariantCulture) : 0;
+    internal static long Number(StepAnswer found) => found.Value is { } value ? long.Parse(value.Text, CultureInfo.InvariantCulture) : 0;
 
     /// <summary>Sends a setup or final-read transaction at the strongest level, and throws if it fails.</summary>
-    private async Task<TransactionReply> DoneAsync(TransactionAsk ask)
+    private async Task<TransactionReply> DoneAsync(Transaction ask)
     {
-        var reply = await Door(cluster.Nodes[0].Name).SendAsync(ask, CancellationToken.None);
+        var reply = await Door(cluster.Nodes[0].Name).TransactAsync(ask, CancellationToken.None);
         return reply.Outcome == OperationOutcome.Ok
             ? reply
             : throw new ClusterException($"a transaction on {cluster.Nodes[0].Name} did not succeed: {reply.Error}");

@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Core.Transactions;
 using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
@@ -9,15 +10,15 @@ namespace ActorDist.Course.Experiments.Transactions;
 /// An interactive transaction. Each request carries the read set so far, and the commit carries the buffered writes. Without isolation,
 /// writes apply immediately.
 /// </summary>
-internal sealed class OpenTransaction(Interleaving told, string name, TransactionHttpClient door)
+internal sealed class OpenTransaction(Interleaving told, string name, NodeClient door)
 {
-    private readonly SortedDictionary<string, long> _read = new(StringComparer.Ordinal);
-    private readonly List<AskedStep> _writes = [];
+    private readonly SortedDictionary<string, StepAnswer> _read = new(StringComparer.Ordinal);
+    private readonly List<Step> _writes = [];
 
     /// <summary>Reads a register (0 if missing). Returns null and resets the transaction if an earlier read is outdated.</summary>
     public async Task<long?> ReadAsync(string register)
     {
-        var reply = await SendAsync(AskedStep.Read(told.Register(register)));
+        var reply = await SendAsync(Step.Get(told.Register(register)));
         if (reply.IsOutdated)
         {
             Say($"reads {register}: refused, a value that it read earlier has changed");
@@ -26,8 +27,8 @@ internal sealed class OpenTransaction(Interleaving told, string name, Transactio
             return null;
         }
 
-        var found = reply.Responses[0];
-        _read[found.Key] = found.Version;
+        var found = reply.Steps[0];
+        _read[found.Register] = found;
         var value = Interleaving.Number(found);
         Say($"reads {register} = {value}");
         return value;
@@ -36,7 +37,7 @@ internal sealed class OpenTransaction(Interleaving told, string name, Transactio
     /// <summary>Buffers a write until commit, or applies it immediately if there is no isolation.</summary>
     public async Task WriteAsync(string register, long value)
     {
-        var write = AskedStep.Write(told.Register(register), Interleaving.Text(value));
+        var write = Step.Put(told.Register(register), Interleaving.Text(value));
         if (told.Level == Isolation.None)
             await SendAsync(write);
         else
@@ -56,16 +57,16 @@ internal sealed class OpenTransaction(Interleaving told, string name, Transactio
     /// <summary>Commits, and reads a register in the same request.</summary>
     public async Task<long> CommitAndReadAsync(string register)
     {
-        var reply = await SendAsync([.. _writes, AskedStep.Read(told.Register(register))]);
-        var value = Interleaving.Number(reply.Responses[^1]);
+        var reply = await SendAsync([.. _writes, Step.Get(told.Register(register))]);
+        var value = Interleaving.Number(reply.Steps[^1]);
         Say($"reads {register} = {value} and commits");
         return value;
     }
 
-    private async Task<TransactionReply> SendAsync(params AskedStep[] steps)
+    private async Task<TransactionReply> SendAsync(params Step[] steps)
     {
-        var reply = await door.SendAsync(
-            new TransactionAsk(steps) { Read = [.. _read.Select(each => new AskedRead(each.Key, each.Value))] }.At(told.Level), CancellationToken.None);
+        var reply = await door.TransactAsync(
+            new Transaction { Then = steps, Read = [.. _read.Values], Isolation = told.Level.Name() }, CancellationToken.None);
         return reply.Outcome == OperationOutcome.Ok || reply.IsOutdated ? reply : throw new ClusterException($"{name} got no answer: {reply.Error}");
     }
 

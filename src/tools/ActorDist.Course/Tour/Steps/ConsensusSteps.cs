@@ -107,7 +107,8 @@ internal static class ConsensusSteps
         await WriteAsync(Old, cluster.Nodes.Length);
         await cluster.PartitionAsync("The majority changes the price. The minority still has the old copy.");
         await WriteAsync(New, 1);
-        var (outcome, _) = await cluster.Registers(last, timeoutSeconds: 1.5).DoAsync(cluster.Key, RegisterCommand.Get(), cluster.Stop);
+        var (outcome, _) = await cluster.Registers(last, timeoutSeconds: 1.5).RegisterAsync(
+            cluster.Key, RegisterCommand.Get(), cluster.Stop);
         var strict = outcome == OperationOutcome.Ok ? "an answer" : "no answer";
         await ShowAsync(New);
         var local = await cluster.Registers(last).GetStaleAsync(cluster.Key, cluster.Stop);
@@ -150,7 +151,8 @@ internal static class ConsensusSteps
         var (timeline, home, away, stayed, moved) = (cluster.Timeline, cluster.Last, cluster.First, 0, 0);
         timeline.Add(new Mark(timeline.Now, MarkKind.Models, "Consistency models during a partition"));
         await cluster.PartitionAsync($"A client of {home} tries three guarantees, from the strongest to the weakest.");
-        var (strict, _) = await cluster.Registers(home, timeoutSeconds: 1.5).DoAsync(cluster.Key, RegisterCommand.Put("value"), cluster.Stop);
+        var (strict, _) = await cluster.Registers(home, timeoutSeconds: 1.5).RegisterAsync(
+            cluster.Key, RegisterCommand.Put("value"), cluster.Stop);
         timeline.Reply(List, home, "linearizable", strict == OperationOutcome.Ok ? "answered" : "no answer");
         for (var i = 0; i < Writes; i++)
         {
@@ -190,12 +192,13 @@ internal static class ConsensusSteps
             (accepted, rejected) is ("accepted", "rejected") && current > old,
             $"The resource {accepted} Bob's write with token {current} and {rejected} Ada's with token {old}.");
 
-        RecipeHttpClient Recipes(string node) => new(cluster.Lab.Node(node).Spec.Http);
+        NodeClient Recipes(string node) => cluster.Lab.Node(node).Client;
 
         async Task<long> AcquireAsync(string node, string name, TimeSpan lease)
         {
-            var session = await Recipes(node).OpenAsync(lease, cluster.Stop);
-            var grant = await Recipes(node).DoAsync($"lock/{cluster.Key}", "acquire", new { Session = session, WaitMs = 30_000 }, cluster.Stop);
+            var session = await Recipes(node).OpenSessionAsync(lease, cluster.Stop);
+            var grant = await Recipes(node).RecipeAsync(
+                $"lock/{cluster.Key}", "acquire", new { Session = session, WaitMs = 30_000 }, cluster.Stop);
             if (!grant.IsOk)
                 throw new ClusterException($"{name} did not get the lock: {grant.Error ?? grant.Outcome}");
             timeline.Holds(node, $"{name}: token {grant.Token}", "holds the lock");
@@ -205,7 +208,7 @@ internal static class ConsensusSteps
 
         async Task<string> WriteAsync(string node, string name, long token)
         {
-            var write = await Recipes(node).DoAsync($"fenced/{cluster.Key}", "put", new { Token = token, Value = name }, cluster.Stop);
+            var write = await Recipes(node).RecipeAsync($"fenced/{cluster.Key}", "put", new { Token = token, Value = name }, cluster.Stop);
             var outcome = write.IsOk ? "accepted"
                 : write.Code == HttpStatusCode.PreconditionFailed ? "rejected"
                 : throw new ClusterException($"{name}'s write failed: {write.Error}");
@@ -220,7 +223,8 @@ internal static class ConsensusSteps
     {
         (OperationOutcome Outcome, RegisterReply Reply) result = default;
         await cluster.UntilAsync(
-            $"{node} answers", async () => (result = await cluster.Registers(node).DoAsync(cluster.Key, command, cluster.Stop)).Outcome == OperationOutcome.Ok);
+            $"{node} answers", async () =>
+                (result = await cluster.Registers(node).RegisterAsync(cluster.Key, command, cluster.Stop)).Outcome == OperationOutcome.Ok);
         return result.Reply;
     }
 }

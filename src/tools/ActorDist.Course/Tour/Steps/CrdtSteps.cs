@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Runs;
 using ActorDist.Verification.Histories;
@@ -13,13 +14,13 @@ internal static class CrdtSteps
     {
         const string List = "Changes to the cart (add-wins set)";
         cluster.Timeline.Caption("Every node has a replica of one shopping cart, which starts with eggs.");
-        await ChangeAsync(cluster, cluster.First, "add", "eggs", "all");
-        await ShopAsync(cluster.First, "add", "milk", "all");
+        await ChangeAsync(cluster, cluster.First, "add", "eggs", Reach.All);
+        await ShopAsync(cluster.First, "add", "milk", Reach.All);
         await cluster.PartitionAsync("Both sides of a partition change the cart with -w local, without asking each other.");
         await ShopAsync(cluster.First, "remove", "milk");
         await ShopAsync(cluster.First, "add", "tea");
-        await ChangeAsync(cluster, cluster.Last, "add", "milk", "local");
-        await ChangeAsync(cluster, cluster.Last, "remove", "eggs", "local");
+        await ChangeAsync(cluster, cluster.Last, "add", "milk", Reach.Local);
+        await ChangeAsync(cluster, cluster.Last, "remove", "eggs", Reach.Local);
         cluster.Timeline.Reply(List, cluster.Last, "add milk, remove eggs", await ReadAsync(cluster, cluster.Last));
         string[] apart = [], merged = [];
         await cluster.UntilAsync("each side agrees", async () => (apart = await ShowAsync()).Length <= 2);
@@ -31,7 +32,7 @@ internal static class CrdtSteps
             apart is ["eggs, tea", "milk"] && merged[0] is "milk, tea",
             $"All {cluster.Nodes.Length} replicas merged {{{apart[0]}}} and {{{apart[^1]}}} into {{{merged[0]}}}, from 2 additions and 2 removals.");
 
-        async Task ShopAsync(string node, string act, string item, string level = "local")
+        async Task ShopAsync(string node, string act, string item, Reach level = Reach.Local)
         {
             await ChangeAsync(cluster, node, act, item, level);
             await ShowAsync();
@@ -47,10 +48,12 @@ internal static class CrdtSteps
         }
     }
 
-    private static Task ChangeAsync(StepCluster cluster, string node, string act, string item, string level = "local") => cluster.UntilAsync(
-        $"{node} can {act} {item}",
-        async () => await cluster.Lab.Crdts(node).ChangeAsync(Type, cluster.Key, new CrdtAct(act, item), level, cluster.Stop) == OperationOutcome.Ok);
+    private static Task ChangeAsync(StepCluster cluster, string node, string act, string item, Reach level = Reach.Local) =>
+        cluster.UntilAsync(
+            $"{node} can {act} {item}",
+            async () => await cluster.Lab.Client(node).ChangeCrdtAsync(
+                Type, cluster.Key, new CrdtAct(act, item), level, cluster.Stop) == OperationOutcome.Ok);
 
     private static async Task<string> ReadAsync(StepCluster cluster, string node) =>
-        string.Join(", ", (await cluster.Lab.Crdts(node).ElementsAsync(Type, cluster.Key, cluster.Stop)).DefaultIfEmpty("(empty)"));
+        string.Join(", ", (await cluster.Lab.Client(node).ElementsAsync(Type, cluster.Key, cluster.Stop)).DefaultIfEmpty("(empty)"));
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorDist.Client;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Nemeses.Nodes;
 using ActorDist.Harness.Runs;
@@ -50,7 +51,8 @@ internal static class NetworkSteps
         async Task ReadAsync(CancellationToken stop)
         {
             var (phase, began) = (run.CurrentPhase, timeline.Now);
-            var read = await cluster.Lab.Quorum(cluster.First).GetAsync($"tour/{cluster.Key}", $"{cluster.Everywhere}&r=all&timeout={Timeout}ms", stop);
+            var settings = cluster.Everywhere with { R = ReplicaCount.All, Timeout = TimeSpan.FromMilliseconds(Timeout) };
+            var read = await cluster.Lab.Client(cluster.First).QuorumGetAsync($"tour/{cluster.Key}", settings, stop);
             var ms = Math.Round((timeline.Now - began) * 1000);
             var isInOnePhase = string.Equals(phase, run.CurrentPhase, StringComparison.Ordinal);
             reads.Enqueue((isInOnePhase ? phase : null, ms, read.IsAnswered));

@@ -1,3 +1,5 @@
+using System.Globalization;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Nemeses;
@@ -32,9 +34,9 @@ internal sealed class StepCluster(ClusterHome home, Act act, int seed, Cancellat
     public string Key => $"tour-{act.Experiment}-{seed}";
 
     /// <summary>Quorum store options that put a key on every replica.</summary>
-    public string Everywhere => $"n={Nodes.Length}&sloppy=off";
+    public QuorumSettings Everywhere => new() { N = Nodes.Length, Sloppy = false };
 
-    public RegisterHttpClient Registers(string node, double timeoutSeconds = 10) => new(home.Node(node).Spec.Http, TimeSpan.FromSeconds(timeoutSeconds));
+    public NodeClient Registers(string node, double timeoutSeconds = 10) => Lab.Client(node).Within(TimeSpan.FromSeconds(timeoutSeconds));
 
     /// <summary>Waits until the speaker presses the button with this label.</summary>
     public Task SpeakerAsync(string button) => act.WaitForSpeakerAsync(button, stop);
@@ -86,7 +88,8 @@ internal sealed class StepCluster(ClusterHome home, Act act, int seed, Cancellat
     public Task PutAsync(string node, string key, string value, string w, string? context = null) =>
         UntilAsync($"{node} accepts a write with w={w}", async () =>
         {
-            var write = await Lab.Quorum(node).PutAsync(key, value, $"{Everywhere}&w={w}&timeout=8s", context, stop);
+            var write = await Lab.Client(node).QuorumPutAsync(
+                key, value, Everywhere with { W = CountOf(w), Timeout = TimeSpan.FromSeconds(8) }, context, stop);
             return write.IsDone || (write.IsRefused ? false : throw new ClusterException($"A write through {node} timed out: {write.Error}"));
         });
 
@@ -95,14 +98,16 @@ internal sealed class StepCluster(ClusterHome home, Act act, int seed, Cancellat
     {
         QuorumRead? read = null;
         await UntilAsync(
-            $"{node} answers a read with r={r}", async () => (read = await Lab.Quorum(node).GetAsync(key, $"{Everywhere}&r={r}", stop)).IsAnswered);
+            $"{node} answers a read with r={r}",
+            async () => (read = await Lab.Client(node).QuorumGetAsync(key, Everywhere with { R = CountOf(r) }, stop)).IsAnswered);
         var clock = read!.Clock?.Trim('{', '}').Split(", ").Order(StringComparer.Ordinal);
         return read with { Values = [.. read.Values.Order(StringComparer.Ordinal)], Clock = clock is null ? null : $"{{{string.Join(", ", clock)}}}" };
     }
 
     /// <summary>Whether a node gets answers from r replicas right now.</summary>
     public async Task<bool> ReachesAsync(string node, string r) =>
-        (await Lab.Quorum(node).GetAsync($"tour/{Key}", $"{Everywhere}&r={r}&timeout=1s", stop)).IsAnswered;
+        (await Lab.Client(node).QuorumGetAsync(
+            $"tour/{Key}", Everywhere with { R = CountOf(r), Timeout = TimeSpan.FromSeconds(1) }, stop)).IsAnswered;
 
     /// <summary>Reads a key through every replica with r=1, and draws the answers on the nodes.</summary>
     public Task<QuorumRead[]> ShowAsync(string key, bool withClocks = false) => Task.WhenAll(Nodes.Select(async node =>
@@ -122,4 +127,11 @@ internal sealed class StepCluster(ClusterHome home, Act act, int seed, Cancellat
     }
 
     public static string Text(QuorumRead read) => string.Join(" | ", read.Values);
+
+    private static ReplicaCount CountOf(string replicas) => replicas switch
+    {
+        "all" => ReplicaCount.All,
+        "quorum" => ReplicaCount.Majority,
+        _ => int.Parse(replicas, CultureInfo.InvariantCulture),
+    };
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
@@ -19,7 +20,7 @@ internal sealed class StreamClients : ISoakWorkload
     private const string Set = "set";
     private const string Add = "add";
     private const string Type = "max-register";
-    private const string Level = "majority";
+    private const Reach Level = Reach.Majority;
     private const int Writers = 2;
     private const int WatchersOfEach = 2;
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(200);
@@ -31,7 +32,7 @@ internal sealed class StreamClients : ISoakWorkload
 
     private readonly WorkloadPlace _place;
     private readonly RecipeEndpoint[] _recipes;
-    private readonly CrdtHttpClient[] _objects;
+    private readonly NodeClient[] _objects;
     private readonly EventWatcher[] _events;
     private readonly (StateWatcher States, StreamWatcher Stream)[] _ofObject;
     private readonly StateWatcher[] _ofRecipe;
@@ -47,7 +48,7 @@ internal sealed class StreamClients : ISoakWorkload
     {
         _place = place;
         _recipes = [.. place.Nodes.Select(node => new RecipeEndpoint(node))];
-        _objects = [.. place.Nodes.Select(node => new CrdtHttpClient(node.Spec.Http))];
+        _objects = [.. place.Nodes.Select(node => node.Client)];
         History = place.History(Writers + (3 * WatchersOfEach));
         _answeredAt = new long[History.Clients];
         _events = Each(0, (client, random) => new EventWatcher(NameOf(client), place.Nodes, place.Run, random, () => Heard(client)));
@@ -184,7 +185,7 @@ internal sealed class StreamClients : ISoakWorkload
         await History.DoAsync(client, Set, _place.Prefix, number, async () =>
         {
             var act = new CrdtAct(Set, Value: number.ToString(CultureInfo.InvariantCulture));
-            var outcome = await random.NextOf(_objects).ChangeAsync(Type, _place.Prefix, act, Level, CancellationToken.None);
+            var outcome = await random.NextOf(_objects).ChangeCrdtAsync(Type, _place.Prefix, act, Level, CancellationToken.None);
             Acknowledge(_set, outcome, number);
             return (outcome, number);
         });

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
@@ -18,10 +19,10 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(7);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(60);
     private static readonly BankCodec Codec = new();
-    private readonly TransactionHttpClient[] _apis = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
+    private readonly NodeClient[] _apis = [.. place.Nodes.Select(node => node.Client.Within(Patience))];
     private readonly string[] _accounts = [.. Enumerable.Range(1, 5).Select(number => $"{place.Prefix}-{number}")];
     private readonly string _count = $"{place.Prefix}-transfers";
-    private readonly ConcurrentQueue<(BankInput Input, TransactionAsk Request)> _sent = new();
+    private readonly ConcurrentQueue<(BankInput Input, Transaction Request)> _sent = new();
     private int _transfers;
     private long? _counted;
 
@@ -34,8 +35,8 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellation)
     {
-        var opening = new TransactionAsk([.. _accounts.Select(account => AskedStep.Write(account, $"{Each}"))]);
-        var opened = await _apis[0].SendAsync(opening, cancellation);
+        var opening = new Transaction { Then = [.. _accounts.Select(account => Step.Put(account, $"{Each}"))] };
+        var opened = await _apis[0].TransactAsync(opening, cancellation);
         if (opened.Outcome != OperationOutcome.Ok)
             throw new HttpRequestException($"the accounts could not be opened: {opened.Error}");
     }
@@ -112,29 +113,35 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     {
         var name = $"{place.Prefix} {Interlocked.Increment(ref _transfers)}";
         var input = new BankInput(_accounts[random.Next(_accounts.Length)], _accounts[random.Next(_accounts.Length)], random.Next(1, Most));
-        var transfer = new TransactionAsk(AskedStep.Add(input.From, -input.Amount!.Value), AskedStep.Add(input.To, input.Amount.Value), AskedStep.Add(_count, 1)) { Name = name };
+        var amount = input.Amount!.Value;
+        Step[] steps = [Step.Increment(input.From, -amount), Step.Increment(input.To, amount), Step.Increment(_count)];
+        var transfer = new Transaction { Then = steps, Name = name };
         _sent.Enqueue((input, transfer));
         return History.DoAsync(client, "transfer", key: null, Codec.WriteInput(input).Value, async () =>
             (await SendAsync(transfer, random), Codec.WriteInput(input).Value));
     }
 
-    private Task<OperationOutcome> SendAsync(TransactionAsk transfer, ClientRandom random) =>
-        place.RetryAsync(random, async () => (await random.NextOf(_apis).SendAsync(transfer, CancellationToken.None)).Outcome);
+    private Task<OperationOutcome> SendAsync(Transaction transfer, ClientRandom random) =>
+        place.RetryAsync(random, async () => (await random.NextOf(_apis).TransactAsync(transfer, CancellationToken.None)).Outcome);
 
     /// <summary>The balances, followed by the number of transfers.</summary>
     private async Task<long[]> TotalsAsync(CancellationToken cancellation)
     {
-        var reply = await _apis[0].SendAsync(new TransactionAsk([.. _accounts.Append(_count).Select(AskedStep.Read)]), cancellation);
+        var reply = await _apis[0].TransactAsync(new Transaction { Then = [.. _accounts.Append(_count).Select(Step.Get)] }, cancellation);
         return reply.Outcome == OperationOutcome.Ok
-            ? [.. reply.Responses.Select(found => long.Parse(found.Value ?? "0", CultureInfo.InvariantCulture))]
+            ? [.. reply.Steps.Select(found => Balance(found) ?? 0)]
             : throw new HttpRequestException($"the accounts could not be read: {reply.Error}");
     }
 
+    private static long? Balance(StepAnswer found) =>
+        found.Value is { } value ? long.Parse(value.Text, CultureInfo.InvariantCulture) : null;
+
     private Task ReadAsync(int client, ClientRandom random) => History.DoAsync(client, "read", key: null, input: null, async () =>
     {
-        var reply = await random.NextOf(_apis).SendAsync(new TransactionAsk([.. _accounts.Select(AskedStep.Read)]), CancellationToken.None);
+        var reply = await random.NextOf(_apis).TransactAsync(
+            new Transaction { Then = [.. _accounts.Select(Step.Get)] }, CancellationToken.None);
         return (reply.Outcome, reply.Outcome != OperationOutcome.Ok ? null : Codec.WriteOutput(
             BankInput.Read,
-            reply.Responses.ToDictionary(found => found.Key, found => found.Exists ? long.Parse(found.Value!, CultureInfo.InvariantCulture) : (long?)null, StringComparer.Ordinal)).Value);
+            reply.Steps.ToDictionary(found => found.Register, Balance, StringComparer.Ordinal)).Value);
     });
 }

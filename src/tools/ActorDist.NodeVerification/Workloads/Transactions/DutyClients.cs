@@ -1,3 +1,4 @@
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
@@ -16,7 +17,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
     private const int Pairs = 3;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(7);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(40);
-    private readonly TransactionHttpClient[] _apis = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
+    private readonly NodeClient[] _apis = [.. place.Nodes.Select(node => node.Client.Within(Patience))];
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(place.Nodes.Count);
@@ -27,8 +28,8 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellation)
     {
-        var begun = await _apis[0].SendAsync(
-            new TransactionAsk([.. Enumerable.Range(0, Pairs).SelectMany(Pair).Select(person => AskedStep.Write(person, On))]), cancellation);
+        var steps = Enumerable.Range(0, Pairs).SelectMany(Pair).Select(person => Step.Put(person, On));
+        var begun = await _apis[0].TransactAsync(new Transaction { Then = [.. steps] }, cancellation);
         if (begun.Outcome != OperationOutcome.Ok)
             throw new HttpRequestException($"nobody could go on duty: {begun.Error}");
     }
@@ -72,7 +73,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         return History.DoAsync(client, Count, $"pair {pair}", input: null, async () =>
         {
             var reply = await LookAsync(random, pair);
-            return (reply.Outcome, reply.Outcome == OperationOutcome.Ok ? reply.Responses.Count(IsOn) : null);
+            return (reply.Outcome, reply.Outcome == OperationOutcome.Ok ? reply.Steps.Count(IsOn) : null);
         });
     }
 
@@ -82,22 +83,22 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         var seen = await LookAsync(random, pair);
         if (seen.Outcome != OperationOutcome.Ok)
             return;
-        var (self, other) = (seen.Responses[person], seen.Responses[1 - person]);
+        var (self, other) = (seen.Steps[person], seen.Steps[1 - person]);
         var isLeaving = IsOn(self);
         if (isLeaving && !IsOn(other))
             return;
         var what = isLeaving ? "leaves" : "comes";
         await History.DoAsync(client, Change, $"pair {pair}", what, async () =>
         {
-            var reply = await random.NextOf(_apis).SendAsync(
-                new TransactionAsk(AskedStep.Write(self.Key, isLeaving ? "0" : On)) { Read = [.. seen.Responses.Select(each => new AskedRead(each.Key, each.Version))] },
+            var reply = await random.NextOf(_apis).TransactAsync(
+                new Transaction { Then = [Step.Put(self.Register, isLeaving ? "0" : On)], Read = seen.Steps },
                 CancellationToken.None);
             return (reply.Outcome, what);
         });
     }
 
     private Task<TransactionReply> LookAsync(ClientRandom random, int pair) =>
-        random.NextOf(_apis).SendAsync(new TransactionAsk([.. Pair(pair).Select(AskedStep.Read)]), CancellationToken.None);
+        random.NextOf(_apis).TransactAsync(new Transaction { Then = [.. Pair(pair).Select(Step.Get)] }, CancellationToken.None);
 
-    private static bool IsOn(FoundRegister person) => string.Equals(person.Value, On, StringComparison.Ordinal);
+    private static bool IsOn(StepAnswer person) => string.Equals(person.Value?.Text, On, StringComparison.Ordinal);
 }

@@ -1,5 +1,5 @@
 using System.Globalization;
-using ActorDist.Harness.Clients;
+using ActorDist.Client;
 using ActorDist.Verification.Models;
 using ActorDist.Verification.Models.VersionedRegister;
 using ActorDist.Verification.Transactions;
@@ -13,14 +13,15 @@ internal sealed class ListTransactions(WorkloadPlace place) : TransactionClients
 
     protected override MicroOperation Write(string key, long value) => MicroOperation.Append(key, value);
 
-    protected override AskedStep Ask(in MicroOperation write) => AskedStep.Extend(write.Key, Text(write));
+    protected override Step Ask(in MicroOperation write) => Step.Append(write.Key, Text(write));
 
     protected override RegisterCommand AskPlain(in MicroOperation write) => RegisterCommand.Append(Text(write));
 
-    protected override MicroOperation Told(in MicroOperation step, FoundRegister found, bool isWrittenLater) => step.Function != MicroFunction.Read
-        ? step
-        : MicroOperation.Read(step.Key, ValueSequence.Of([.. (found.Value ?? "").Split(End, StringSplitOptions.RemoveEmptyEntries)
-            .Select(number => long.Parse(number, CultureInfo.InvariantCulture))]));
+    protected override MicroOperation Told(in MicroOperation step, StepAnswer found, bool isWrittenLater) =>
+        step.Function != MicroFunction.Read
+            ? step
+            : MicroOperation.Read(step.Key, ValueSequence.Of([.. (found.Value?.Text ?? "").Split(End, StringSplitOptions.RemoveEmptyEntries)
+                .Select(number => long.Parse(number, CultureInfo.InvariantCulture))]));
 
     private static string Text(in MicroOperation write) => string.Create(CultureInfo.InvariantCulture, $"{write.Value}{End}");
 }

@@ -1,9 +1,12 @@
+using System.Text;
+using ActorDist.Client;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Runs;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.VersionedRegister;
 using ActorDist.Verification.Transactions;
+using Transaction = ActorDist.Verification.Transactions.Transaction;
 
 namespace ActorDist.NodeVerification.Workloads.Transactions;
 
@@ -30,8 +33,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(60);
     private static readonly TimeSpan HotThink = TimeSpan.FromMilliseconds(200);
     private static readonly TransactionCodec Codec = new();
-    private readonly TransactionHttpClient[] _apis = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
-    private readonly RegisterHttpClient[] _plain = [.. place.Nodes.Select(node => new RegisterHttpClient(node.Spec.Http, Patience))];
+    private readonly NodeClient[] _apis = [.. place.Nodes.Select(node => node.Client.Within(Patience))];
     private readonly int[] _writes = new int[AtOnce];
     private long _number;
 
@@ -68,7 +70,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
         var (reads, found) = (new Transaction([.. Keys().Select(key => MicroOperation.Read(key))]), new List<MicroOperation>());
         foreach (var read in reads)
         {
-            var told = (await PlainAsync(_plain[0], read)).Told ?? throw new HttpRequestException($"{read.Key} could not be read");
+            var told = (await PlainAsync(_apis[0], read)).Told ?? throw new HttpRequestException($"{read.Key} could not be read");
             found.Add(told[0] with { Version = null });
         }
 
@@ -89,7 +91,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     protected abstract MicroOperation Write(string key, long value);
 
     /// <summary>Converts a write to a transaction step.</summary>
-    protected abstract AskedStep Ask(in MicroOperation write);
+    protected abstract Step Ask(in MicroOperation write);
 
     /// <summary>Converts a write to a plain register command.</summary>
     protected abstract RegisterCommand AskPlain(in MicroOperation write);
@@ -98,14 +100,20 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     /// <param name="step">The step.</param>
     /// <param name="found">The register after it, with the version after the transaction.</param>
     /// <param name="isWrittenLater">Whether a later step writes it.</param>
-    protected abstract MicroOperation Told(in MicroOperation step, FoundRegister found, bool isWrittenLater);
+    protected abstract MicroOperation Told(in MicroOperation step, StepAnswer found, bool isWrittenLater);
+
+    private static StepAnswer FoundIn(string key, RegisterReply reply)
+    {
+        var version = reply.Version ?? 0;
+        return new StepAnswer(key, reply.Value is null ? null : new RegisterValue(Encoding.UTF8.GetBytes(reply.Value), version), version);
+    }
 
     private async Task StepAsync(int client, ClientRandom random)
     {
         if (place.HotKeys && random.Next(2) == 0)
         {
             var write = NextWrite(random.Next(HotSlots));
-            await DoAsync(client, new Transaction(write), () => PlainAsync(_plain[client / 2], write));
+            await DoAsync(client, new Transaction(write), () => PlainAsync(_apis[client / 2], write));
             return;
         }
 
@@ -113,7 +121,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
         var steps = new Transaction([.. Enumerable.Range(0, random.Next(1, MostSteps + 1)).Select(_ => Draw(random)).DistinctBy(step => (step.Key, step.Function))]);
         var node = place.HotKeys ? client / 2 : random.NextNode(_apis.Length);
         await DoAsync(client, steps, () =>
-            steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_plain[node], steps[0]) : TransactAsync(_apis[node], steps));
+            steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_apis[node], steps[0]) : TransactAsync(_apis[node], steps));
     }
 
     private MicroOperation Draw(Random random)
@@ -139,20 +147,20 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
             return (outcome, told is null ? null : Codec.WriteOutput(steps, told).Value);
         });
 
-    private async Task<(OperationOutcome Outcome, Transaction? Told)> TransactAsync(TransactionHttpClient api, Transaction steps)
+    private async Task<(OperationOutcome Outcome, Transaction? Told)> TransactAsync(NodeClient api, Transaction steps)
     {
-        var reply = await api.SendAsync(
-            new TransactionAsk([.. steps.Select(step => step.Function == MicroFunction.Read ? AskedStep.Read(step.Key) : Ask(step))]), CancellationToken.None);
+        var asked = steps.Select(step => step.Function == MicroFunction.Read ? Step.Get(step.Key) : Ask(step));
+        var reply = await api.TransactAsync(new() { Then = [.. asked] }, CancellationToken.None);
         return reply.Outcome != OperationOutcome.Ok ? (reply.Outcome, null) : (reply.Outcome, new Transaction([.. steps.Select((step, index) =>
-            Told(step, reply.Responses[index], steps.Skip(index + 1).Any(later =>
+            Told(step, reply.Steps[index], steps.Skip(index + 1).Any(later =>
                 later.Function != MicroFunction.Read && string.Equals(later.Key, step.Key, StringComparison.Ordinal))))]));
     }
 
-    private async Task<(OperationOutcome Outcome, Transaction? Told)> PlainAsync(RegisterHttpClient api, MicroOperation step)
+    private async Task<(OperationOutcome Outcome, Transaction? Told)> PlainAsync(NodeClient api, MicroOperation step)
     {
         var command = step.Function == MicroFunction.Read ? RegisterCommand.Get() : AskPlain(step);
-        var (outcome, reply) = await api.DoAsync(step.Key, command, CancellationToken.None);
+        var (outcome, reply) = await api.RegisterAsync(step.Key, command, CancellationToken.None);
         return outcome != OperationOutcome.Ok ? (outcome, null) : (outcome, new Transaction(
-            Told(step, new FoundRegister(step.Key, reply.Status == RegisterStatus.Ok, reply.Value, reply.Version ?? 0), isWrittenLater: false)));
+            Told(step, FoundIn(step.Key, reply), isWrittenLater: false)));
     }
 }
