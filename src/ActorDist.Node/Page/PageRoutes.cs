@@ -11,7 +11,7 @@ internal static class PageRoutes
     private const string Api = "api.html";
 
     private static readonly DashboardAssets Assets = new(typeof(DashboardAssets).Assembly, typeof(PageRoutes).Assembly);
-    private static readonly SavedRunPage SavedRun = new(typeof(DashboardAssets).Assembly, typeof(PageRoutes).Assembly);
+    private static readonly StandalonePage Standalone = new(typeof(DashboardAssets).Assembly, typeof(PageRoutes).Assembly);
 
     /// <summary>Maps /, /document, /api and the pages' files.</summary>
     public static void MapPage(this IEndpointRouteBuilder routes)
@@ -19,8 +19,8 @@ internal static class PageRoutes
         routes.MapGet("/", http => ServeAsync(http, Start)).ExcludeFromDescription();
         routes.MapGet("/document", http => ServeAsync(http, Document)).ExcludeFromDescription();
         routes.MapGet("/api", http => ServeAsync(http, Api)).ExcludeFromDescription();
-        routes.MapGet(SavedRunPage.Route, http => Results.Content(SavedRun.Of(), SavedRunPage.ContentType).ExecuteAsync(http))
-            .ExcludeFromDescription();
+        routes.MapGet(StandalonePage.SavedRunRoute, http =>
+            Results.Content(Standalone.SavedRun(), StandalonePage.ContentType).ExecuteAsync(http)).ExcludeFromDescription();
         foreach (var name in Assets.Names)
         {
             routes.MapGet("/" + name, http => ServeAsync(http, name)).ExcludeFromDescription();
@@ -29,7 +29,7 @@ internal static class PageRoutes
 
     /// <summary>Whether a path without its trailing slash is one of these routes.</summary>
     internal static bool Serves(string path) =>
-        path is "" or "/document" or "/api" or SavedRunPage.Route || Assets.Names.Contains(path[1..], StringComparer.Ordinal);
+        path is "" or "/document" or "/api" or StandalonePage.SavedRunRoute || Assets.Names.Contains(path[1..], StringComparer.Ordinal);
 
     /// <summary>
     /// Serves a file with a content security policy that allows only local assets. Connections to other nodes are allowed, for failover.

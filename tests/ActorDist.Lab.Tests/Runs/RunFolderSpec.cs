@@ -74,7 +74,8 @@ public sealed partial class RunFolderSpec : IDisposable
         new RunFolder(_folder).Write(Run(Markup) with { Summary = Markup, Marks = [new Mark(0, MarkKind.Caption, Markup)] }, []);
         var page = File.ReadAllText(new RunFolder(_folder).Report);
         Assert.DoesNotContain("<script>", page, StringComparison.OrdinalIgnoreCase);
-        Assert.Equal(2, page.AsSpan().Count("</script"));
+        var withoutMarkup = ReportPage.Of(Run("a claim"), []);
+        Assert.Equal(withoutMarkup.AsSpan().Count("</script"), page.AsSpan().Count("</script"));
     }
 
     [Fact]

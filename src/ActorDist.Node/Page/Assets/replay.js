@@ -81,6 +81,6 @@ function play(saved) {
   }, frameMs);
 }
 
-const saved = JSON.parse(find('#run').textContent);
+const saved = JSON.parse(find('#data').textContent);
 if (saved) play(saved);
 else render(find('main'), ['This page holds no run. Press “Save this run” on the dashboard.']);

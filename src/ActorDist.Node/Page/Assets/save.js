@@ -1,6 +1,6 @@
 import { withoutUserText } from './redaction.js';
 
-// Writes the run into the page that SavedRunPage.cs builds. replay.js reads it.
+// Writes the run into the page that StandalonePage.cs builds. replay.js reads it.
 
 /** @typedef {import('./observations.js').Span<any>[]} Spans */
 /** @typedef {{ type: string, name: string, keepers: string[], copies: [string, Spans][] }} SavedKey */
@@ -19,7 +19,7 @@ import { withoutUserText } from './redaction.js';
  * @property {SavedKey[]} [keys]
  */
 
-const placeholder = '<script id="run" type="application/json">null<';
+const placeholder = '<script id="data" type="application/json">null<';
 
 /** Loaded at once, so that a run can be saved after its server has stopped. If this fails, saving tries again and reports the error. */
 const preloadedPage = loadPage().catch(() => null);

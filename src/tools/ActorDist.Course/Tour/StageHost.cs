@@ -1,6 +1,5 @@
 using System.Globalization;
 using ActorDist.Course.Experiments;
-using ActorDist.Harness.Reports;
 using ActorDist.Lab.Web;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -82,7 +81,6 @@ internal static class StageHost
             if (director.Report((string)http.Request.RouteValues["run"]!) is not { } file)
                 return JsonAnswer.RefuseAsync(http, StatusCodes.Status404NotFound, "There is no such report.");
             http.Response.ContentType = "text/html; charset=utf-8";
-            http.Response.Headers.ContentSecurityPolicy = PlayerPage.Policy;
             return http.Response.SendFileAsync(file, http.RequestAborted);
         });
         app.MapGet("/cluster/overview", async http => await JsonAnswer.WriteAsync(

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
@@ -8,7 +7,6 @@ using ActorDist.Harness.Verdicts;
 using ActorDist.Lab.LocalDashboard;
 using ActorDist.Lab.Timelines;
 using ActorDist.Management.Timelines;
-using ActorDist.Node.Page;
 
 namespace ActorDist.Lab.Demo;
 
@@ -60,7 +58,7 @@ internal sealed class DemoRecording : IAsyncDisposable
             await KeepViewsAsync(node, cancellation);
 
         var run = new { History = _recorder.After(0, 0, 0), _recorder.ShardCount, GossipReports = _gossip };
-        var page = new SavedRunPage(PlayerPage.Assets).Of(JsonSerializer.Serialize(run, PlayerPage.Json));
+        var page = PlayerPage.SavedRun(run);
         try
         {
             var path = Path.Combine(Directory.CreateTempSubdirectory("actordist-run-").FullName, "demo.html");

@@ -21,8 +21,8 @@ internal static class DashboardHost
         var assets = new DashboardAssets(PlayerPage.Assets);
         foreach (var (path, name) in assets.Names.Select(name => ($"/{name}", name)).Append(("/", "index.html")))
             app.MapGet(path, http => assets.ServeAsync(http, name, $" ws://{http.Request.Host}"));
-        var savedRun = new SavedRunPage(PlayerPage.Assets);
-        app.MapGet(SavedRunPage.Route, http => Results.Content(savedRun.Of(), SavedRunPage.ContentType).ExecuteAsync(http));
+        app.MapGet(StandalonePage.SavedRunRoute, http =>
+            Results.Content(PlayerPage.SavedRun(run: null), StandalonePage.ContentType).ExecuteAsync(http));
 
         app.MapGet("/cluster/overview", async http =>
         {
