@@ -26,48 +26,24 @@ internal sealed class ExperimentRun(IExperiment experiment, string world, int se
     public async Task<Finding> RunAsync(RunFolder folder, CancellationToken cancellation)
     {
         var began = DateTimeOffset.UtcNow;
-        var inNamespaces = string.Equals(world, Worlds.Namespaces, StringComparison.Ordinal);
-        var trial = experiment is IClusterExperiment onCluster
-            ? await new ClusterTrial(onCluster, timeline, Recorder, seed) { Shown = Shown }.RunAsync(Nodes, inNamespaces, Keep, cancellation)
-            : new Trial(await FindAsync((ISimulatedExperiment)experiment, cancellation), [], []);
-        var finding = trial.Finding;
-        folder.Write(
-            new RunRecord(
-                experiment.Name,
-                experiment.Claim,
-                world,
-                seed,
-                Installation.Current.Hint("./scripts/lab.sh run ")
-                + $"{experiment.Name} --world {world} --seed {seed}{(Nodes is null ? "" : $" --nodes {Nodes}")}{Options}",
-                began,
-                trial.Nodes,
-                trial.Settings,
-                finding.Verdict,
-                finding.Reason,
-                finding.Counts,
-                Recorder.Events,
-                Recorder.Phases,
-                Recorder.Faults,
-                Recorder.Availability)
-            {
-                Tables = Recorder.Tables,
-                Marks = Recorder.Timeline.After(0),
-                Summary = finding.Summary,
-                Explanation = experiment.Explanation,
-            },
-            Recorder.Histories());
-        return finding;
+        var trial = await TrialAsync(cancellation);
+        var command = Installation.Current.Hint("./scripts/lab.sh run ")
+            + $"{experiment.Name} --world {world} --seed {seed}{(Nodes is null ? "" : $" --nodes {Nodes}")}{Options}";
+        var run = Recorder.Record(experiment.Name, experiment.Claim, world, seed, command, began, trial.Finding);
+        run = run with { Nodes = trial.Nodes, Settings = trial.Settings, Explanation = experiment.Explanation };
+        folder.Write(run, Recorder.Histories());
+        return trial.Finding;
     }
 
-    private async Task<Finding> FindAsync(ISimulatedExperiment simulated, CancellationToken cancellation)
+    private async Task<Trial> TrialAsync(CancellationToken cancellation)
     {
-        try
+        if (experiment is IClusterExperiment onCluster)
         {
-            return await simulated.RunAsync(Recorder, seed, cancellation);
+            var trial = new ClusterTrial(onCluster, timeline, Recorder, seed) { Shown = Shown };
+            return await trial.RunAsync(Nodes, inNamespaces: world is Worlds.Namespaces, Keep, cancellation);
         }
-        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
-        {
-            return Finding.Unknown(Finding.Stopped);
-        }
+
+        var simulated = (ISimulatedExperiment)experiment;
+        return new Trial(await ClusterTrial.FindAsync(() => simulated.RunAsync(Recorder, seed, cancellation), cancellation), [], []);
     }
 }

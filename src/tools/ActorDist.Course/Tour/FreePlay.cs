@@ -72,15 +72,10 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
     public Finding Judge(RunFolder folder, IReadOnlyList<string> nodes)
     {
         var finding = Judge();
-        folder.Write(
-            new RunRecord(
-                Name, Claim, Worlds.Processes, _take,
-                Installation.Current.Hint("./scripts/demo.sh --stage"), DateTimeOffset.UtcNow - TimeSpan.FromMicroseconds(Recorder.Now / 1000), nodes, [],
-                finding.Verdict, finding.Reason, finding.Counts, Recorder.Events, Recorder.Phases, Recorder.Faults, Recorder.Availability)
-            {
-                Marks = Recorder.Timeline.After(0),
-            },
-            Recorder.Histories());
+        var began = DateTimeOffset.UtcNow - TimeSpan.FromMicroseconds(Recorder.Now / 1000);
+        var command = Installation.Current.Hint("./scripts/demo.sh --stage");
+        var run = Recorder.Record(Name, Claim, Worlds.Processes, _take, command, began, finding);
+        folder.Write(run with { Nodes = nodes }, Recorder.Histories());
         return finding;
     }
 

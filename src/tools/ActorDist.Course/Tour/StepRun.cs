@@ -15,19 +15,12 @@ internal static class StepRun
     {
         var (began, run) = (DateTimeOffset.UtcNow, act.Recorder);
         var finding = await ClusterTrial.FindAsync(() => step.Model?.RunAsync(run, seed, stop) ?? OnClusterAsync(step, home, act, seed, stop), stop);
-        var isLive = step.Model is null;
-        folder.Write(
-            new RunRecord(
-                step.Name, step.Claim, isLive ? Worlds.Processes : Worlds.Simulated, seed,
-                Installation.Current.Hint("./scripts/demo.sh --stage"), began,
-                isLive ? [.. home.Nodes.Select(node => node.Name)] : [], isLive ? home.Spec.Settings : [],
-                finding.Verdict, finding.Reason, finding.Counts, run.Events, run.Phases, run.Faults, run.Availability)
-            {
-                Tables = run.Tables,
-                Marks = run.Timeline.After(0),
-                Summary = finding.Summary,
-            },
-            run.Histories());
+        var command = Installation.Current.Hint("./scripts/demo.sh --stage");
+        var world = step.Model is null ? Worlds.Processes : Worlds.Simulated;
+        var record = run.Record(step.Name, step.Claim, world, seed, command, began, finding);
+        if (step.Model is null)
+            record = record with { Nodes = [.. home.Nodes.Select(node => node.Name)], Settings = home.Spec.Settings };
+        folder.Write(record, run.Histories());
         return finding;
     }
 

@@ -218,6 +218,17 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         return verdicts;
     }
 
+    /// <summary>The record of everything so far. <see cref="RunRecord"/> explains the parameters.</summary>
+    public RunRecord Record(string name, string claim, string world, int seed, string command, DateTimeOffset began, Finding finding) =>
+        new(
+            name, claim, world, seed, command, began, Nodes: [], Settings: [],
+            finding.Verdict, finding.Reason, finding.Counts, Events, Phases, Faults, Availability)
+        {
+            Tables = Tables,
+            Marks = Timeline.After(0),
+            Summary = finding.Summary,
+        };
+
     /// <summary>Returns all histories with their Jepsen-style nemesis events and verdicts.</summary>
     public IReadOnlyList<CheckedHistory> Histories() =>
         [.. _stores.Select(store => new CheckedHistory(store.Store, store.Clients, WithFaults(store.Events()), Judge(store)))];
