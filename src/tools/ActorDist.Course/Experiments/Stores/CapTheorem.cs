@@ -30,8 +30,14 @@ internal sealed class CapTheorem : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         var (registers, quorum) = await TwoSides.RunAsync(cluster, areMoving: false, cancellation);
-        var consistent = cluster.Run.Judge(registers)[StoreChecking.Linearizable];
-        var available = cluster.Run.Judge(quorum)[StoreChecking.Linearizable];
+        return Check(cluster.Run, registers, quorum);
+    }
+
+    /// <summary>Checks the claim on the histories of both stores. Their clients must have finished.</summary>
+    public static Finding Check(RunRecorder run, StoreHistory registers, StoreHistory quorum)
+    {
+        var consistent = run.Judge(registers)[StoreChecking.Linearizable];
+        var available = run.Judge(quorum)[StoreChecking.Linearizable];
         var (majority, minority) = (TwoSides.Answered(registers, TwoSides.Majority), TwoSides.Answered(registers, TwoSides.Minority));
         var (left, right) = (TwoSides.Answered(quorum, TwoSides.Majority), TwoSides.Answered(quorum, TwoSides.Minority));
         (string, long)[] counts =
@@ -40,13 +46,14 @@ internal sealed class CapTheorem : IClusterExperiment
             ("registers, answered to the majority in the partition", majority), ("registers, answered to the minority in the partition", minority),
             ("quorum store, answered to the majority in the partition", left), ("quorum store, answered to the minority in the partition", right),
         ];
-        return consistent.Verdict == Verdict.Violated ? Finding.Violated($"the registers are not linearizable: {consistent.Sentence}", counts)
-            : minority > 0 ? Finding.Violated($"the minority's registers answered {minority} operations in the partition", counts)
-            : left > 0 && right == 0 ? Finding.Violated("the quorum store answered no operation in the minority", counts)
+        return consistent.Verdict == Verdict.Violated
+            ? Finding.Violated($"The registers are not linearizable: {consistent.Sentence}", counts)
+            : minority > 0 ? Finding.Violated($"The minority's registers answered {minority} operations in the partition", counts)
+            : left > 0 && right == 0 ? Finding.Violated("The quorum store answered no operation in the minority", counts)
             : majority == 0 || left == 0 ? Finding.Unknown(
-                "the majority answered no operation during the partition, so nothing was tested", counts)
-            : consistent.Verdict == Verdict.Unknown ? Finding.Unknown($"the registers: {consistent.Sentence}", counts)
-            : available.Verdict != Verdict.Violated ? Finding.Unknown($"the quorum store: {available.Sentence}", counts)
+                "The majority answered no operation during the partition, so nothing was tested", counts)
+            : consistent.Verdict == Verdict.Unknown ? Finding.Unknown($"Registers: {consistent.Sentence}", counts)
+            : available.Verdict != Verdict.Violated ? Finding.Unknown($"Quorum store: {available.Sentence}", counts)
             : Finding.Held(counts) with
             {
                 Summary = $"In the minority, registers answered {minority} operations and stayed linearizable. The quorum store answered {right} and did not.",

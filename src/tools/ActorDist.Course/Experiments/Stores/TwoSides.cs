@@ -72,9 +72,12 @@ internal static class TwoSides
     }
 
     /// <summary>Operations that one side answered in the partition.</summary>
-    public static int Answered(StoreHistory history, string side) => history.Availability
-        .Where(each => string.Equals(each.Phase, Partition, StringComparison.Ordinal) && string.Equals(each.Side, side, StringComparison.Ordinal))
-        .Sum(each => each.Ok);
+    public static int Answered(StoreHistory history, string side) => Outcomes(history, side).Ok;
+
+    /// <summary>How one side's operations ended in a phase.</summary>
+    public static Availability Outcomes(StoreHistory history, string side, string phase = Partition) =>
+        history.Availability.FirstOrDefault(each => (each.Phase, each.Side) == (phase, side))
+        ?? new Availability(history.Store, phase, side, 0, 0, 0);
 
     /// <summary>The side of a node.</summary>
     public static string SideOf(string node) => Two.Contains(node, StringComparer.Ordinal) ? Minority : Majority;

@@ -6,7 +6,6 @@ using ActorDist.Harness.Nemeses;
 using ActorDist.Harness.Runs;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
-using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.VersionedRegister;
 
 namespace ActorDist.Course.Tour.Steps;
@@ -28,29 +27,28 @@ internal static class ConsensusSteps
         {
             await cluster.UntilAsync(
                 "both sides have used both stores",
-                () => stale > 0 && Minority(registers).Asked >= 3 && Minority(quorum).Ok >= 3 && TwoSides.Answered(registers, TwoSides.Majority) > 0);
+                () => stale > 0 && Minority(registers).Asked >= 3 && Minority(quorum).Ok >= 3
+                    && TwoSides.Answered(registers, TwoSides.Majority) > 0 && TwoSides.Answered(quorum, TwoSides.Majority) > 0);
             await cluster.HealAsync("After the heal, registers answer on every node again.");
             foreach (var node in cluster.Nodes)
                 cluster.Timeline.Holds(node, "");
             await cluster.UntilAsync("the minority's registers answer again", () => Minority(registers, "healing").Ok >= 3);
         }
 
-        var (consistent, available) = (run.Judge(registers)[StoreChecking.Linearizable], run.Judge(quorum)[StoreChecking.Linearizable]);
-        return consistent.Verdict == Verdict.Violated ? Finding.Violated($"The registers are not linearizable: {consistent.Sentence}")
-            : consistent.Verdict == Verdict.Unknown ? Finding.Unknown($"Registers: {consistent.Sentence}")
-            : available.Verdict != Verdict.Violated ? Finding.Unknown($"Quorum store: {available.Sentence}")
-            : Finding.Of(
-                Minority(registers).Ok == 0,
-                $"In the minority, registers answered {Minority(registers).Ok} of {Minority(registers).Asked} operations and stayed linearizable, while "
-                + $"the quorum store answered {Minority(quorum).Ok} of {Minority(quorum).Asked} at the cost of {stale} stale reads in the cluster.");
+        return CapTheorem.Check(run, registers, quorum) with
+        {
+            Summary = $"In the minority, registers answered {Minority(registers).Ok} of {Minority(registers).Asked} operations and stayed "
+                + $"linearizable, while the quorum store answered {Minority(quorum).Ok} of {Minority(quorum).Asked} at the cost of "
+                + $"{stale} stale reads in the cluster.",
+        };
 
         string SideOf(string node) => cluster.Minority.Contains(node, StringComparer.Ordinal) ? TwoSides.Minority : TwoSides.Majority;
 
         BackgroundLoop Clients(IRegisterStore store, StoreHistory history) =>
             new(new StoreClients(lab, store, history, areMoving: false) { Think = TimeSpan.FromMilliseconds(300) }.RunAsync);
 
-        static Availability Minority(StoreHistory history, string phase = TwoSides.Partition) => history.Availability.FirstOrDefault(
-            each => (each.Phase, each.Side) == (phase, TwoSides.Minority), new Availability(history.Store, phase, TwoSides.Minority, 0, 0, 0));
+        static Availability Minority(StoreHistory history, string phase = TwoSides.Partition) =>
+            TwoSides.Outcomes(history, TwoSides.Minority, phase);
     }
 
     public static async Task<Finding> BridgeAsync(StepCluster cluster)
