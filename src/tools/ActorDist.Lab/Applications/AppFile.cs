@@ -32,17 +32,25 @@ internal sealed record AppFile
 
     public TrafficPlan Traffic { get; init; } = new();
 
+    public CheckPlan Check { get; init; } = new();
+
     /// <exception cref="ClusterException">The file is invalid.</exception>
-    public static AppFile Beside(string project)
+    public static AppFile Beside(string project) => At(Path.Combine(Path.GetDirectoryName(project)!, Name));
+
+    /// <exception cref="ClusterException">The file is invalid.</exception>
+    public static AppFile At(string path)
     {
-        var path = Path.Combine(Path.GetDirectoryName(project)!, Name);
         try
         {
             if (!File.Exists(path))
                 return new AppFile();
 
             var file = JsonSerializer.Deserialize<AppFile>(File.ReadAllText(path), Format) ?? new AppFile();
-            string?[] items = [.. file.Args, .. file.Env.Values, .. file.Traffic.Routes, .. file.Traffic.Headers];
+            string?[] items =
+            [
+                .. file.Args, .. file.Env.Values, .. file.Traffic.Routes, .. file.Traffic.Headers, .. file.Check.Headers,
+                .. file.Check.Faults,
+            ];
             if (Array.Exists(items, item => item is null))
                 throw new ClusterException($"{path} has null in args, env, routes or headers. Give a string, or remove the item.");
             return file;
@@ -61,6 +69,6 @@ internal sealed record AppFile
         [_, "traffic", "retry"] => "Give it once, as true or false.",
         [_, "traffic", "expect" or "watch"] => "Give it once, as a string.",
         [_, "traffic", ..] => "Give traffic once, as an object with the fields routes, body, headers, retry, expect and watch.",
-        _ => "It must be one JSON object with the fields args, env and traffic.",
+        _ => "It must be one JSON object with the fields args, env, traffic and check.",
     };
 }

@@ -9,6 +9,8 @@ namespace ActorDist.Lab.Launcher;
 /// <summary>The options of <c>cluster up</c> that run a user's application instead of ActorDist nodes.</summary>
 internal sealed class AppOptions
 {
+    private const int DefaultNodes = 3;
+
     private readonly Option<string[]> _projects = Repeatable(
         "--app",
         "Build and run your own Akka.NET application: a project file or its folder. If repeated, the nodes take turns.",
@@ -68,6 +70,22 @@ internal sealed class AppOptions
         return new AppSpec(builds, parsed.GetRequiredValue(_arguments), variables, roles)
         {
             LaunchProfile = parsed.GetValue(_launchProfile),
+        };
+    }
+
+    /// <summary>The cluster that runs an application. It has no cloud, and only the user's own settings.</summary>
+    /// <exception cref="ClusterException">A setting is not path=value.</exception>
+    public static ClusterSpec SpecOf(AppSpec app, int? count, bool freePorts, string[] settings)
+    {
+        if (Array.Find(settings, setting => setting.IndexOf('=', StringComparison.Ordinal) < 1) is { } wrong)
+            throw new ClusterException($"--set takes path=value; got '{wrong}'.");
+
+        var spec = ClusterSpec.Of(count ?? DefaultNodes, "demo", freePorts, settings);
+        return spec with
+        {
+            App = app,
+            Nodes = [.. spec.Nodes.Select(node => node.ForApplication())],
+            DashboardPort = freePorts ? FreePorts.Next() : DashboardProcess.DefaultPort,
         };
     }
 

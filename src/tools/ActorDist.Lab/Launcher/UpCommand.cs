@@ -15,7 +15,6 @@ namespace ActorDist.Lab.Launcher;
 internal sealed class UpCommand
 {
     private const int DefaultNodes = 5;
-    private const int DefaultAppNodes = 3;
 
     private readonly Argument<int?> _nodes = new("nodes")
     {
@@ -71,7 +70,7 @@ internal sealed class UpCommand
                 RequireSameProgram(home, saved.App, app);
             if (app is not null && home.Alive.Count == 0)
             {
-                var spec = _options.AppSpecOf(parsed, count ?? saved?.Nodes.Count ?? DefaultAppNodes, app);
+                var spec = _options.AppSpecOf(parsed, count ?? saved?.Nodes.Count, app);
                 return await StartAsync(home, await BuildAsync(home, spec, cancellation), saved, cancellation);
             }
 
@@ -118,7 +117,7 @@ internal sealed class UpCommand
     {
         var count = parsed.GetValue(_nodes);
         if (app is not null)
-            return _options.AppSpecOf(parsed, count ?? DefaultAppNodes, app);
+            return _options.AppSpecOf(parsed, count, app);
         if (saved is not null && count is null && _options.AreAllOmitted(parsed))
             return saved;
 

@@ -116,22 +116,11 @@ internal sealed class UpOptions
 
     /// <summary>The cluster that runs an application. It has no cloud, and only the user's own settings.</summary>
     /// <exception cref="ClusterException">An option applies only to ActorDist nodes, or a setting is not path=value.</exception>
-    public ClusterSpec AppSpecOf(ParseResult parsed, int count, AppSpec app)
+    public ClusterSpec AppSpecOf(ParseResult parsed, int? count, AppSpec app)
     {
         if (All.Except([_freePorts, _settings, .. App.All]).FirstOrDefault(option => IsTyped(parsed, option)) is { } unfit)
             throw new ClusterException($"{unfit.Name} applies only to ActorDist nodes, not to --app.");
-        var settings = parsed.GetRequiredValue(_settings);
-        if (Array.Find(settings, setting => setting.IndexOf('=', StringComparison.Ordinal) < 1) is { } wrong)
-            throw new ClusterException($"--set takes path=value; got '{wrong}'.");
-
-        var freePorts = parsed.GetValue(_freePorts);
-        var spec = ClusterSpec.Of(count, parsed.GetRequiredValue(_profile), freePorts, settings);
-        return spec with
-        {
-            App = app,
-            Nodes = [.. spec.Nodes.Select(node => node.ForApplication())],
-            DashboardPort = freePorts ? FreePorts.Next() : DashboardProcess.DefaultPort,
-        };
+        return AppOptions.SpecOf(app, count, parsed.GetValue(_freePorts), parsed.GetRequiredValue(_settings));
     }
 
     /// <summary>The user's settings come last, so they override the launcher's.</summary>
