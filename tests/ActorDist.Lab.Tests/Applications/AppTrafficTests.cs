@@ -1,5 +1,7 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Text;
+using ActorDist.Lab.AppChecks;
 using ActorDist.Lab.Applications;
 using ActorDist.Lab.Traffic;
 using ActorDist.Testbed.Processes;
@@ -49,7 +51,7 @@ public sealed class AppTrafficTests
     }
 
     [Fact]
-    public void Each_request_counts_once_and_only_a_successful_answer_can_be_wrong()
+    public void Each_request_counts_once_and_a_skipped_one_is_no_pass()
     {
         var tally = new AppTally(new AppAnswers(0, 0, 0) { Expect = "v1" });
         var schedule = new TrafficSchedule(new TrafficOptions(Rate: 6, TimeSpan.FromSeconds(1)));
@@ -57,13 +59,13 @@ public sealed class AppTrafficTests
         Assert.False(schedule.IsOver);
         schedule.StartDue(TimeSpan.FromSeconds(7), TryStart, tally.Seconds);
         Assert.True(schedule.IsOver);
-        tally.Close(new AppAnswer("n1", "GET /a", 200, $"{new string(' ', 500)}v1"), "v1", TimeSpan.FromMilliseconds(5));
+        tally.Succeeded(new AppAnswer("n1", "GET /a", 200, "v1"), TimeSpan.FromMilliseconds(5));
         Assert.Equal("1 answers contained v1, but 1 requests were skipped. Lower the rate.", tally.Totals.ToAudit().Sentence);
         Assert.Equal("unknown", tally.Totals.ToAudit().Verdict);
         Assert.Equal("held", (tally.Totals with { Skipped = 0 }).ToAudit().Verdict);
-        tally.Close(new AppAnswer("n2", "GET /a", 200, "v0\u001b[2J"), "v1", TimeSpan.FromMilliseconds(9));
-        tally.Close(new AppAnswer("n3", "GET /a", 504, "v1"), "v1", TimeSpan.FromSeconds(10));
-        tally.Close(new AppAnswer("n3", "GET /a", Status: null, "No answer"), "v1", TimeSpan.FromSeconds(15));
+        tally.Wrong(new AppAnswer("n2", "GET /a", 200, "v0\u001b[2J"));
+        tally.Failed(new AppAnswer("n3", "GET /a", 504, "v1"));
+        tally.Failed(new AppAnswer("n3", "GET /a", Status: null, "No answer"));
 
         var at = DateTimeOffset.UnixEpoch;
         tally.Seconds.End(at);
@@ -89,11 +91,38 @@ public sealed class AppTrafficTests
     [Fact]
     public void Unchecked_answers_are_no_pass() => Assert.Equal("unknown", new AppAnswers(100, 0, 0).ToAudit().Verdict);
 
+    [Theory]
+    [InlineData("POST")]
+    [InlineData("PUT")]
+    [InlineData("PATCH")]
+    [InlineData("DELETE")]
+    public async Task A_write_whose_connection_closes_is_sent_once_and_has_no_answer(string method)
+    {
+        var node = NodeSpec.WithFreePorts(1).ForApplication();
+        using var listener = new TcpListener(IPAddress.Loopback, node.AppPort!.Value);
+        listener.Start();
+        using var caller = new AppCaller([], AppRoute.ValuesOf("run", 1));
+
+        var route = AppRoute.Parse($"{method} /charges/1");
+        var sending = caller.SendAsync(node, route, AppRoute.ValuesOf("run", 1), TimeSpan.FromMinutes(1));
+        using (var connection = await listener.AcceptTcpClientAsync(TestContext.Current.CancellationToken))
+        {
+            using var request = new StreamReader(connection.GetStream());
+            while (await request.ReadLineAsync(TestContext.Current.CancellationToken) is not ("" or null))
+                continue;
+
+            // As after a kill, a second attempt would be refused, and so look as if nothing had been sent.
+            listener.Stop();
+        }
+
+        Assert.StartsWith("No answer", (await sending)?.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_call_carries_its_body_and_headers_and_follows_no_redirect()
     {
         var node = NodeSpec.WithFreePorts(1).ForApplication();
-        using var caller = new AppCaller(["Idempotency-Key: {id}", "Content-Type: application/xml"]);
+        using var caller = new AppCaller(["Idempotency-Key: {id}", "Content-Type: application/xml"], AppRoute.ValuesOf("run", 1));
         var values = AppRoute.ValuesOf("run", 7);
         Assert.Null(await caller.SendAsync(node, AppRoute.Parse("/"), values, Timeout));
 

@@ -137,7 +137,7 @@ public sealed class ApplicationBuildsSpec : IAsyncDisposable
         string[] routes = ["--route", "DELETE /notes", "--route", "PUT /notes/{id}", "--route", "GET /notes/{id}"];
         var lost = await _user.TryAsync("cluster.sh traffic --seconds 3 --rate 1 --expect {id}", routes);
         Assert.Equal(1, lost.ExitCode);
-        Assert.Contains("acknowledged writes are lost", lost.Output, StringComparison.Ordinal);
+        Assert.Contains("An acknowledged write is lost", lost.Output, StringComparison.Ordinal);
     }
 
     private static async Task<TemplateApplication> CreateAsync()

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorDist.Harness.Applications;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Applications;
@@ -33,6 +34,11 @@ internal sealed record AppFile
     public TrafficPlan Traffic { get; init; } = new();
 
     public CheckPlan Check { get; init; } = new();
+
+    /// <summary>The check of the first project that has one.</summary>
+    /// <exception cref="ClusterException">A file is invalid.</exception>
+    public static CheckPlan CheckOf(AppSpec app) =>
+        app.Builds.Select(build => Beside(build.Project).Check).MaxBy(check => check.Write is not null)!;
 
     /// <exception cref="ClusterException">The file is invalid.</exception>
     public static AppFile Beside(string project) => At(Path.Combine(Path.GetDirectoryName(project)!, Name));

@@ -34,18 +34,18 @@ internal static class AppTrafficOutput
             Print(answers);
         }
 
-        if (answers.Expect is not null)
+        if (answers.HasVerdict)
             new DemoTimeline(silent: isJson).Verdict(Enum.Parse<Verdict>(audit.Verdict, ignoreCase: true), audit.Sentence);
         if (audit.Verdict is "violated" || answers.Succeeded == 0)
             return CommandAction.Failed;
 
-        var isClean = answers.Expect is null ? answers is { Failed: 0, Skipped: 0 } : audit.Verdict is "held";
+        var isClean = answers.HasVerdict ? audit.Verdict is "held" : answers is { Failed: 0, Skipped: 0 };
         return isClean ? CommandAction.Done : CommandAction.NotClean;
     }
 
     private static void Print(AppAnswers answers)
     {
-        Console.WriteLine(answers.Expect is null
+        Console.WriteLine(!answers.HasVerdict
             ? $"{answers.Succeeded} requests succeeded, {answers.Failed} failed. Without --expect, no answer was checked."
             : $"{answers.Succeeded} requests succeeded, {answers.Failed} failed and {answers.Wrong} got a wrong answer.");
         if (answers.Skipped > 0)
@@ -56,5 +56,7 @@ internal static class AppTrafficOutput
             Console.WriteLine($"Last wrong answer: {wrong}");
         foreach (var watched in answers.Watched)
             Console.WriteLine(watched);
+        foreach (var step in answers.Story)
+            Console.WriteLine($"  {step.At.ToLocalTime():HH:mm:ss.fff}  {step.Text}");
     }
 }

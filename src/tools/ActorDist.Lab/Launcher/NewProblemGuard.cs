@@ -1,5 +1,4 @@
 using ActorDist.Harness.Applications;
-using ActorDist.Harness.Clients;
 using ActorDist.Harness.Processes;
 using ActorDist.Management.Commands;
 using ActorDist.Testbed.Processes;
@@ -13,14 +12,13 @@ internal sealed class NewProblemGuard
     private static readonly TimeSpan FirstWatch = TimeSpan.FromSeconds(6);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ClusterHome _home;
     private readonly IReadOnlyList<AppBuild> _oldest;
     private readonly HashSet<string> _known;
     private TimeSpan _watch = FirstWatch;
 
-    private NewProblemGuard(ClusterHome home, IReadOnlyList<AppBuild> oldest, IEnumerable<Problem> known)
+    private NewProblemGuard(ClusterHome home, IReadOnlyList<AppBuild> oldest, IEnumerable<AppProblem> known)
     {
         _home = home;
         _oldest = oldest;
@@ -38,49 +36,31 @@ internal sealed class NewProblemGuard
             .OrderBy(build => Directory.GetCreationTimeUtc(build.Folder))
             .DistinctBy(build => build.Project, StringComparer.Ordinal)
             .ToList();
-        return new NewProblemGuard(home, oldest, await ReadAsync(home.Running.Where(node => Runs(node, oldest)), cancellation));
+        var known = await AppDoctor.ReadAsync(home.Running.Where(node => Runs(node, oldest)), cancellation);
+        return new NewProblemGuard(home, oldest, known);
     }
 
     /// <exception cref="ClusterException">A node reports a new kind of problem.</exception>
     public async Task RequireNoneAsync(IProgress<string> progress, CancellationToken cancellation)
     {
         progress.Report("watching for problems");
-        List<Problem> found = [];
+        List<AppProblem> found = [];
         await Polling.UntilAsync(FindAsync, _watch, Interval, cancellation);
         _watch = TimeSpan.Zero;
         if (found.Count == 0)
             return;
 
-        var lines = found.Select(problem => TerminalText.Escape($"{problem.Node}: {problem.Message} {problem.Remedy}"));
+        var lines = found.Select(problem => TerminalText.Escape($"{problem}"));
         throw new ClusterException(string.Join($"{Environment.NewLine}  ", lines.Prepend("The new build raised problems:")));
 
         async Task<bool> FindAsync(CancellationToken token)
         {
             // A node with a build in between is about to be replaced.
             var nodes = _home.Running.Where(node => Runs(node, _home.Spec.App!.Builds) || Runs(node, _oldest));
-            found = [.. (await ReadAsync(nodes, token)).Where(problem => !_known.Contains(problem.Check))];
+            found = [.. (await AppDoctor.ReadAsync(nodes, token)).Where(problem => !_known.Contains(problem.Check))];
             return found.Count > 0;
         }
     }
 
     private static bool Runs(NodeProcess node, IReadOnlyList<AppBuild> builds) => builds.Any(build => build.IsSameAs(node.Build));
-
-    private static async Task<IEnumerable<Problem>> ReadAsync(IEnumerable<NodeProcess> nodes, CancellationToken cancellation)
-    {
-        var reports = await Task.WhenAll(nodes.Select(ReadOneAsync));
-        return reports.SelectMany(problems => problems);
-
-        async Task<IReadOnlyList<Problem>> ReadOneAsync(NodeProcess node)
-        {
-            var at = new Uri(node.Spec.Http, "v1/doctor");
-            var reply = await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, ReadTimeout, cancellation);
-            return reply.IsDone
-                ? reply.Read<Diagnosis>(at).Checks
-                : [new Problem(node.Name, "no-answer", $"The doctor got no report: {reply.Error}", "See the node's log.")];
-        }
-    }
-
-    private sealed record Diagnosis(IReadOnlyList<Problem> Checks);
-
-    private sealed record Problem(string Node, string Check, string Message, string Remedy);
 }

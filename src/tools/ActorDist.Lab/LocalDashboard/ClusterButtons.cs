@@ -1,7 +1,6 @@
 using System.Globalization;
 using ActorDist.Harness.Links;
 using ActorDist.Harness.Processes;
-using ActorDist.Lab.Applications;
 using ActorDist.Lab.Launcher;
 using ActorDist.Lab.Timelines;
 using ActorDist.Lab.Traffic;
@@ -86,7 +85,7 @@ internal sealed class ClusterButtons(string folder, CancellationToken shutdown)
     }
 
     /// <summary>Returns after the first second of traffic, which continues in the background.</summary>
-    public async Task StartTrafficAsync(string rateText, TrafficPlan plan)
+    public async Task StartTrafficAsync(string rateText, AppRequests requests)
     {
         if (!int.TryParse(rateText, CultureInfo.InvariantCulture, out var rate) || rate is < 1 or > TrafficCommand.MaxRate)
             throw new ClusterException($"The rate must be from 1 to {TrafficCommand.MaxRate} requests per second; it is '{rateText}'.");
@@ -98,7 +97,7 @@ internal sealed class ClusterButtons(string folder, CancellationToken shutdown)
         {
             try
             {
-                await new TrafficRun(home, new TrafficOptions(rate), plan).RunAsync(_ => started.TrySetResult(), shutdown);
+                await new TrafficRun(home, new TrafficOptions(rate), requests).RunAsync(_ => started.TrySetResult(), shutdown);
             }
             catch (Exception e) when (started.Task.IsCompleted)
             {

@@ -47,7 +47,7 @@ internal sealed class CodeWatch
     {
         try
         {
-            return AppLoad.PlanOf(app).Routes;
+            return AppLoad.DefaultRoutesOf(app);
         }
         catch (Exception e) when (e is ClusterException or IOException)
         {

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorDist.Dashboard.Page;
 using ActorDist.Harness.Reports;
 using ActorDist.Lab.Applications;
+using ActorDist.Lab.Traffic;
 using ActorDist.Lab.Web;
 using ActorDist.Node.Page;
 using Microsoft.AspNetCore.Builder;
@@ -49,7 +50,7 @@ internal static class DashboardHost
             http, () => buttons.PartitionAsync($"{http.Request.Query["nodes"]}".Split(','))));
         app.MapDelete("/lab/partition", http => JsonAnswer.DoAsync(http, buttons.HealAsync));
         app.MapPost("/lab/traffic", http => JsonAnswer.DoAsync(
-            http, () => buttons.StartTrafficAsync($"{http.Request.Query["rate"]}", PlanOf(http))));
+            http, () => buttons.StartTrafficAsync($"{http.Request.Query["rate"]}", RequestsOf(http.Request.Query))));
         app.MapDelete("/lab/traffic", http => JsonAnswer.DoAsync(http, buttons.StopTrafficAsync));
         app.MapGet("/lab/servers", async http =>
             await JsonAnswer.WriteAsync(http, await ServerPanel.ReadAsync(recorder.Scene.Home, http.RequestAborted)));
@@ -58,8 +59,9 @@ internal static class DashboardHost
         return app;
     }
 
-    private static TrafficPlan PlanOf(HttpContext http) =>
-        new() { Routes = [.. http.Request.Query["route"].OfType<string>()], Expect = http.Request.Query["expect"] };
+    private static AppRequests RequestsOf(IQueryCollection query) => new(
+        new TrafficPlan { Routes = [.. query["route"].OfType<string>()], Expect = query["expect"] },
+        new CheckPlan { Write = query["write"], Read = query["read"], Model = query["model"], Retry = $"{query["retry"]}" is "true" });
 
     private static SeenStory SeenOf(IQueryCollection query) => new(
         int.TryParse(query["press"], NumberStyles.None, CultureInfo.InvariantCulture, out var press) ? press : null,

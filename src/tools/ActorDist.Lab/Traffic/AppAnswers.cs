@@ -1,3 +1,5 @@
+using ActorDist.Lab.AppChecks;
+
 namespace ActorDist.Lab.Traffic;
 
 /// <summary>The totals of the traffic to an application. Each request counts once, by the last answer that it got.</summary>
@@ -12,13 +14,22 @@ internal sealed record AppAnswers(int Succeeded, int Failed, int Wrong)
     /// <summary>The expected text with its placeholders, or null if answers are not checked.</summary>
     public string? Expect { get; init; }
 
+    /// <summary>What the check requires, or null if the requests are plain routes.</summary>
+    public string? Claim { get; init; }
+
+    /// <summary>The first violation that the check found, in one or two sentences. It holds no queries or bodies.</summary>
+    public string? Finding { get; init; }
+
+    /// <summary>The calls and faults that led to it. They hold no queries or bodies either.</summary>
+    public IReadOnlyList<StoryStep> Story { get; init; } = [];
+
     /// <summary>Requests that were never sent, because too many were open.</summary>
     public int Skipped { get; init; }
 
     /// <summary>Writes that had succeeded, and that the final reads lacked.</summary>
     public int Lost { get; init; }
 
-    /// <summary>Resent writes that the final reads showed more often than any write that was sent once.</summary>
+    /// <summary>Writes that a read showed more than once.</summary>
     public int Repeated { get; init; }
 
     /// <summary>Why not every acknowledged write is known to have survived. Null if all were read again, or if no route writes.</summary>
@@ -33,36 +44,38 @@ internal sealed record AppAnswers(int Succeeded, int Failed, int Wrong)
     /// <summary>Each running node's latest answer to the watched path.</summary>
     public IReadOnlyList<AppAnswer> Watched { get; init; } = [];
 
-    /// <summary>Without an expected text there is no verdict, because a 2xx status does not show that an answer is right.</summary>
+    /// <summary>A 2xx status alone does not show that an answer is right.</summary>
+    internal bool HasVerdict => Claim is not null || Expect is not null;
+
+    private string Progress => Claim is null ? $"{Succeeded} answers contained {Expect}" : $"{Succeeded} writes were acknowledged";
+
     public TrafficAudit ToAudit()
     {
-        var none = new TrafficAudit("unknown", "", Succeeded, Expect is null ? 0 : Succeeded + Wrong, Lost, Repeated, 0, 0);
-        if (Violation(none.Checked) is { } violation)
-            return none with { Verdict = "violated", Sentence = violation };
+        var none = new TrafficAudit("unknown", "", Succeeded, HasVerdict ? Succeeded + Wrong : 0, Lost, Repeated, 0, 0);
+        if (Finding is not null)
+            return none with { Verdict = "violated", Sentence = Finding };
+        if (Wrong > 0)
+            return none with { Verdict = "violated", Sentence = $"{Wrong} of {none.Checked} answers did not contain {Expect ?? "the write"}." };
         if (Gap() is { } gap)
             return none with { Sentence = gap };
-        return none with { Verdict = "held", Sentence = $"All {Succeeded} answers contained {Expect}." };
-    }
 
-    private string? Violation(int answers)
-    {
-        if (Lost > 0)
-            return $"{Lost} acknowledged writes are lost: a final read did not contain {Expect}.";
-        if (Repeated > 0)
-            return $"{Repeated} acknowledged writes are stored more than once.";
-        return Wrong > 0 ? $"{Wrong} of {answers} answers did not contain {Expect}." : null;
+        var sentence = Claim is null ? $"All {Progress}." : $"{Progress}, and read again through every node. {Claim}";
+        return none with { Verdict = "held", Sentence = sentence };
     }
 
     private string? Gap()
     {
-        if (Expect is null)
+        if (!HasVerdict)
             return "The answers were counted, but not checked.";
         if (Succeeded == 0)
             return "No request has succeeded, so no answer was checked.";
         if (Failed > 0)
-            return $"{Succeeded} answers contained {Expect}, but {Failed} requests failed.";
+            return $"{Progress}, but {Failed} requests failed.";
         if (Skipped > 0)
-            return $"{Succeeded} answers contained {Expect}, but {Skipped} requests were skipped. Lower the rate.";
-        return Unverified is null ? null : $"{Succeeded} answers contained {Expect}, but {Unverified}";
+            return $"{Progress}, but {Skipped} requests were skipped. Lower the rate.";
+        return Unverified is null ? null : $"{Progress}, but {Unverified}";
     }
 }
+
+/// <summary>One step of a violation. <c>Who</c> is a node's name, <c>fault</c> or <c>repair</c>.</summary>
+internal sealed record StoryStep(DateTimeOffset At, string Who, string Text);

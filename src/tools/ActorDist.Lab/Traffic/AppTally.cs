@@ -1,3 +1,5 @@
+using ActorDist.Lab.AppChecks;
+
 namespace ActorDist.Lab.Traffic;
 
 /// <summary>Counts the answers of an application. Thread-safe.</summary>
@@ -10,34 +12,34 @@ internal sealed class AppTally(AppAnswers empty)
 
     public AppAnswers Totals => _totals with { Skipped = Seconds.AllSkipped };
 
-    /// <summary>Ends a request with its last answer. <paramref name="expected"/> is the text that it must contain, if any.</summary>
-    public void Close(AppAnswer answer, string? expected, TimeSpan latency)
+    public void Succeeded(AppAnswer answer, TimeSpan latency)
     {
-        if (!answer.IsSuccess)
-        {
-            Change(totals => totals with { Failed = totals.Failed + 1, LastFailure = answer.Shortened() });
-            Seconds.Failed();
-            return;
-        }
-
-        if (expected is not null && !answer.Text.Contains(expected, StringComparison.Ordinal))
-        {
-            Change(totals => totals with { Wrong = totals.Wrong + 1, LastWrong = answer.Shortened() });
-            Seconds.Wrong();
-            return;
-        }
-
         Change(totals => totals with { Succeeded = totals.Succeeded + 1, LastSuccess = answer.Shortened() });
         Seconds.Acknowledged(latency);
     }
 
-    public void SetFinalReads(FinalReadResult result) => Change(totals => totals with
+    public void Failed(AppAnswer answer)
     {
-        Lost = result.Lost,
-        Repeated = result.Repeated,
-        Unverified = result.Unverified,
-        LastWrong = result.Witness?.Shortened() ?? totals.LastWrong,
+        Change(totals => totals with { Failed = totals.Failed + 1, LastFailure = answer.Shortened() });
+        Seconds.Failed();
+    }
+
+    public void Wrong(AppAnswer answer)
+    {
+        Change(totals => totals with { Wrong = totals.Wrong + 1, LastWrong = answer.Shortened() });
+        Seconds.Wrong();
+    }
+
+    /// <summary>The first violation keeps its story. A later audit may only raise the counts.</summary>
+    public void SetViolation(Violation violation, IReadOnlyList<StoryStep> story) => Change(totals => totals with
+    {
+        Finding = totals.Finding ?? violation.Sentence,
+        Story = totals.Finding is null ? story : totals.Story,
+        Lost = Math.Max(totals.Lost, violation.Kind == ViolationKind.Lost ? violation.Count : 0),
+        Repeated = Math.Max(totals.Repeated, violation.Kind == ViolationKind.Repeated ? violation.Count : 0),
     });
+
+    public void SetUnverified(string? reason) => Change(totals => totals with { Unverified = reason });
 
     public void SetWatched(IEnumerable<AppAnswer> answers) =>
         Change(totals => totals with { Watched = [.. answers.Select(answer => answer.Shortened())] });

@@ -9,7 +9,7 @@ namespace ActorDist.Lab.Traffic;
 /// Sends requests at a steady rate: scaling requests to ActorDist nodes, or those of a plan to an application. It is an open loop, so a
 /// request that waits does not delay the next one.
 /// </summary>
-internal sealed class TrafficRun(ClusterHome home, TrafficOptions options, TrafficPlan? plan = null)
+internal sealed class TrafficRun(ClusterHome home, TrafficOptions options, AppRequests? requests = null)
 {
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(10);
 
@@ -23,7 +23,9 @@ internal sealed class TrafficRun(ClusterHome home, TrafficOptions options, Traff
     /// <exception cref="ClusterException">The plan is invalid, no node is ready, or traffic is already running.</exception>
     public async Task<TrafficStatus> RunAsync(Action<TrafficStatus>? report, CancellationToken stop)
     {
-        using ITrafficLoad load = home.Spec.App is null ? new ScalingLoad(home, options) : new AppLoad(home, plan ?? new TrafficPlan());
+        using ITrafficLoad load = home.Spec.App is null
+            ? new ScalingLoad(home, options)
+            : new AppLoad(home, requests ?? new AppRequests(new TrafficPlan(), new CheckPlan()));
         using var claim = TrafficFiles.Claim(home);
         await load.PrepareAsync(stop);
         Publish("running");

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using ActorDist.Harness.Applications;
 using ActorDist.Testbed.Processes;
 
-namespace ActorDist.Lab.Traffic;
+namespace ActorDist.Lab.AppChecks;
 
 /// <summary>One HTTP call to an application. Its path and body may have placeholders.</summary>
 internal sealed partial record AppRoute(HttpMethod Method, string Path, string? Body)
@@ -14,6 +14,9 @@ internal sealed partial record AppRoute(HttpMethod Method, string Path, string? 
     private static readonly string[] Methods = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"];
 
     public bool IsRead => Method == HttpMethod.Get || Method == HttpMethod.Head;
+
+    /// <summary>A query may hold credentials, so reports show only this.</summary>
+    public string WithoutQuery => $"{Method} {Path.Split('?')[0]}";
 
     /// <summary>Reads <c>[METHOD] /path [body]</c>.</summary>
     /// <exception cref="ClusterException">The text has another form.</exception>

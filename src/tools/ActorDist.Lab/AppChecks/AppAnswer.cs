@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace ActorDist.Lab.Traffic;
+namespace ActorDist.Lab.AppChecks;
 
 /// <summary>What one node answered to one call.</summary>
 /// <param name="Node">The node.</param>

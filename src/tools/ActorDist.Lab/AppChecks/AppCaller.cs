@@ -4,7 +4,7 @@ using System.Text;
 using ActorDist.Harness.Applications;
 using ActorDist.Testbed.Processes;
 
-namespace ActorDist.Lab.Traffic;
+namespace ActorDist.Lab.AppChecks;
 
 /// <summary>Sends single calls to an application's nodes. It follows no redirect, so it reaches nothing but those nodes.</summary>
 internal sealed class AppCaller : IDisposable
@@ -19,14 +19,14 @@ internal sealed class AppCaller : IDisposable
 
     private readonly string[][] _headers;
 
-    /// <summary>Takes the headers of every call, each <c>Name: value</c>.</summary>
+    /// <summary>Takes the headers of every call, each <c>Name: value</c>, and an example of the placeholders' values.</summary>
     /// <exception cref="ClusterException">A header has another form, or an unknown placeholder.</exception>
-    public AppCaller(IReadOnlyList<string> headers)
+    public AppCaller(IReadOnlyList<string> headers, IReadOnlyDictionary<string, string> example)
     {
         _headers = [.. headers.Select(header => header.Split(':', 2, StringSplitOptions.TrimEntries))];
         foreach (var header in headers)
         {
-            var parts = Placeholders.Fill(header, AppRoute.ValuesOf("run", 1)).Split(':', 2, StringSplitOptions.TrimEntries);
+            var parts = Placeholders.Fill(header, example).Split(':', 2, StringSplitOptions.TrimEntries);
             var hasName = parts[0].Length > 0 && parts[0].All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_');
             if (parts.Length != 2 || !hasName || parts[1].Any(char.IsControl))
                 throw new ClusterException($"'{header}' is not a header. Write it as \"Name: value\".");
@@ -39,7 +39,7 @@ internal sealed class AppCaller : IDisposable
         var route = template.Fill(values);
         using var request = new HttpRequestMessage(route.Method, $"{node.AppHttp!.GetLeftPart(UriPartial.Authority)}{route.Path}");
         if (route.Body is { } body)
-            request.Content = new StringContent(body, Encoding.UTF8, body is ['{' or '[' or '"', ..] ? "application/json" : "text/plain");
+            request.Content = new StringContent(body, Encoding.UTF8, MediaTypeOf(template.Body!));
 
         // If a connection closes before any answer, .NET silently repeats a request that has no content.
         if (!route.IsRead)
@@ -69,6 +69,9 @@ internal sealed class AppCaller : IDisposable
     }
 
     public void Dispose() => _http.Dispose();
+
+    /// <summary>A body that is only a placeholder begins with a brace too, and ASP.NET Core binds a bare number from JSON.</summary>
+    private static string MediaTypeOf(string body) => body is ['{' or '[' or '"', ..] ? "application/json" : "text/plain";
 
     private static void SetHeader(HttpRequestMessage request, string name, string value)
     {

@@ -1,0 +1,28 @@
+using ActorDist.Harness.Runs;
+
+namespace ActorDist.Lab.AppChecks;
+
+/// <summary>Something that a correct application cannot do. It holds none of the user's queries, headers or bodies.</summary>
+/// <param name="Kind">What went wrong.</param>
+/// <param name="Sentence">The finding.</param>
+/// <param name="Steps">The calls that show it.</param>
+internal sealed record Violation(ViolationKind Kind, string Sentence, IReadOnlyList<RunEvent> Steps)
+{
+    /// <summary>How many writes are known to be affected in this way.</summary>
+    public int Count { get; init; } = 1;
+
+    /// <summary>The last time at which all was well, if that is after the first step. Earlier faults cannot be the cause.</summary>
+    public double? WellAt { get; init; }
+}
+
+/// <summary>The most serious kind comes first.</summary>
+internal enum ViolationKind
+{
+    Lost,
+    Repeated,
+    Wrong,
+    Stale,
+    Unavailable,
+    Crashed,
+    Unhealthy,
+}
