@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Experiments, fault injection and checkers:
+#   lab.sh test --app PROJECT [--simulate] [--json]   does your application lose or repeat writes under faults?
 #   lab.sh simulate [--seed S] [--count N] [--json]   registers against a simulated network, disks and crashes
 #   lab.sh simulate cluster [--seed S] [--count N]    whole nodes in virtual time, under random faults
 #   lab.sh killmatrix [--simulated] [--json]          one rule broken at a time, and which experiment catches it
@@ -17,7 +18,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 case " ${*:-} " in
   " simulate "* | " killmatrix "* | *" --mutant"*) "$root/scripts/build-lab.sh" ;;
-  " node "* | " judge "* | " rejudge "* | " report "* | " list "* | " --help ") "$root/scripts/build-lab.sh" Exercises ;;
+  " test "* | " node "* | " judge "* | " rejudge "* | " report "* | " list "* | " --help ") "$root/scripts/build-lab.sh" Exercises ;;
   *) "$root/scripts/build-lab.sh" Experiments ;;
 esac
 

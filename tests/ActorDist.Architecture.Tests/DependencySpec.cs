@@ -20,6 +20,7 @@ public sealed class DependencySpec
     private const string Dashboard = "ActorDist.Dashboard";
     private const string Agent = "ActorDist.Agent";
     private const string Lab = "lab";
+    private const string AppTest = "ActorDist.AppTest";
     private const string Course = "ActorDist.Course";
     private const string NodeVerification = "ActorDist.NodeVerification";
 
@@ -27,7 +28,7 @@ public sealed class DependencySpec
     [
         Core, Faults, Verification, Testbed, Cluster, Autoscale, Client, Management, Dashboard, "actordist", "pbm",
         "ActorDist.Simulation", "ActorDist.Testbed.Simulation",
-        Agent, Harness, Lab, Course, NodeVerification, Bench, "actordist-tools", "actordist-mutant", "actordist-sim", "actordist-exercise",
+        Agent, Harness, Lab, AppTest, Course, NodeVerification, Bench, "actordist-tools", "actordist-mutant", "actordist-sim",
     ];
 
     /// <summary>Each assembly, and the assemblies that it may reference.</summary>
@@ -47,6 +48,7 @@ public sealed class DependencySpec
         { Agent, [Faults, Management, Core] },
         { Harness, [Testbed, Client, Verification, Management, Core] },
         { Lab, [Harness, Testbed, Client, Verification, Faults, Management, Core] },
+        { AppTest, [Lab, Agent, Harness, Testbed, Faults, Management, Core, "ActorDist.Simulation", "ActorDist.Testbed.Simulation"] },
         { NodeVerification, [Harness, Testbed, Client, Verification, Management, Core] },
         { Course, [Lab, NodeVerification, Harness, Testbed, Client, Verification, Management, Core] },
         { Bench, [Harness, Testbed, Client, Verification, Management, Core] },

@@ -59,6 +59,9 @@ public sealed class SimulatedDatabase
 
     internal static SimulatedDatabase? Current { get; private set; }
 
+    /// <summary>The machines that cannot reach the database.</summary>
+    internal List<Machine> Disconnected => _disconnected;
+
     internal Dictionary<(string Plugin, string Id), SimulatedJournal.Table> Journals { get; } = [];
 
     /// <summary>The events of all journals, in the order in which they were stored. An event's position is its offset in queries.</summary>
@@ -78,6 +81,19 @@ public sealed class SimulatedDatabase
         ActorSystems.Created = ReplacePlugins;
         Interception.Handler = ReadJournals.Intercept;
         return Current = new SimulatedDatabase();
+    }
+
+    /// <summary>Like <see cref="Install"/>, but an in-memory journal stays, so that it loses its events as it would in production.</summary>
+    internal static SimulatedDatabase InstallForDurableJournals()
+    {
+        const string InMemory = "akka.persistence.journal.inmem";
+        var database = Install();
+        ActorSystems.Created = system =>
+        {
+            if (system.Settings.Config.GetString("akka.persistence.journal.plugin", InMemory) is not InMemory)
+                ReplacePlugins(system);
+        };
+        return database;
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorDist.AppTest;
 using ActorDist.Bench.Autoscale;
 using ActorDist.Bench.Autoscale.Scaling;
 using ActorDist.Bench.Checkers;
@@ -45,7 +46,7 @@ internal static class AllCommands
         [
             ("Run a cluster", [.. LabCommand.ClusterCommands(NodeMutant.All.Select(mutant => mutant.Name)), StageCommand.Create()]),
             ("Run experiments", [.. experiments[true], .. RunFolderCommands.Create(), NemesesCommand.Create(), HoldLockCommand.Create()]),
-            ("Test your own system", [NodeCommand.Create(), CheckHistoryCommand.Create()]),
+            ("Test your own system", [TestCommand.Create(), NodeCommand.Create(), CheckHistoryCommand.Create()]),
             ("Test ActorDist", [SoakCommand.Create(), SimulateCommand.Create(), KillMatrixCommand.Create(), UpgradeCommand.Create()]),
             ("Benchmarks",
             [

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using ActorDist.Course.Exercises;
 using ActorDist.Course.Maelstrom.Network;
 using ActorDist.Course.Maelstrom.Nodes;
 using ActorDist.Course.Maelstrom.Workloads;
@@ -17,10 +16,10 @@ internal static class NodeCommand
     private const int MostClients = 1000;
 
     private static readonly Option<string> Workload = OneOf(
-        [.. AllWorkloads.Names, .. Exercise.All.Select(exercise => exercise.Name)],
+        AllWorkloads.Names,
         new("--workload", "-w")
         {
-            Description = "The requests to send and the properties to check. The akka- workloads simulate examples/plain-akka.",
+            Description = "The requests to send and the properties to check.",
             DefaultValueFactory = _ => "lin-kv",
         });
 
@@ -131,7 +130,7 @@ internal static class NodeCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        if ((StrayOptions.Find(parsed, Arguments) ?? FindUnusedByExercise(parsed)) is { } error)
+        if (StrayOptions.Find(parsed, Arguments) is { } error)
         {
             await parsed.InvocationConfiguration.Error.WriteLineAsync($"error: {error}");
             return CommandAction.BadUsage;
@@ -143,17 +142,6 @@ internal static class NodeCommand
         var command = Installation.Current.Hint("./scripts/lab.sh ") + string.Join(' ', parsed.Tokens);
         return await new NodeTestSession(Options(parsed), parsed.GetValue(TestCount), parsed.GetValue(Report)?.FullName, parsed.GetValue(Json), command)
             .RunAsync(cancellation);
-    }
-
-    private static string? FindUnusedByExercise(ParseResult parsed)
-    {
-        if (Exercise.Find(parsed.GetRequiredValue(Workload)) is not { } exercise)
-            return null;
-        Option[] used = [Workload, Program, Seed, TestCount, LogStderr, Report, Json];
-        var given = parsed.CommandResult.Command.Options.Except(used).Where(option => parsed.GetResult(option) is { Implicit: false });
-        return given.Select(option => option.Name).Concat(parsed.GetValue(Arguments) ?? []).FirstOrDefault() is { } unused
-            ? $"{exercise.Name} chooses its own nodes, requests and faults. Remove {unused}."
-            : null;
     }
 
     private static string[] Split(string names) => names.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

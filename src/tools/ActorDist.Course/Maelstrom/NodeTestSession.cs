@@ -1,5 +1,4 @@
 using System.Globalization;
-using ActorDist.Course.Exercises;
 using ActorDist.Course.Maelstrom.Nodes;
 using ActorDist.Course.Maelstrom.Output;
 using ActorDist.Course.Maelstrom.Protocol;
@@ -21,8 +20,6 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
 {
     private const int ExitUnknown = 3;
 
-    private bool IsExercise => Exercise.Find(options.Workload) is not null;
-
     /// <summary>Runs the tests until one does not pass, and returns the last one's exit code.</summary>
     public async Task<int> RunAsync(CancellationToken cancellation)
     {
@@ -30,11 +27,7 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
         var arguments = options.Arguments;
         try
         {
-            if (IsExercise)
-            {
-                program = await PrepareExerciseAsync(cancellation);
-            }
-            else if (NodeProject.Find(options.Program) is { } source)
+            if (NodeProject.Find(options.Program) is { } source)
             {
                 await Console.Error.WriteLineAsync($"building {source}");
                 (program, arguments) = (NodeProgram.Find("dotnet"), [await NodeProject.BuildAsync(source, cancellation), .. arguments]);
@@ -60,17 +53,6 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
         }
     }
 
-    /// <summary>Builds only the student's project, and returns its assembly.</summary>
-    private async Task<string> PrepareExerciseAsync(CancellationToken cancellation)
-    {
-        var source = NodeProject.Find(options.Program) ?? throw new ClusterException(
-            $"{options.Program} is not a .NET project. {options.Workload} requires one such as examples/plain-akka/app.");
-        if (await ExerciseHostProcess.PrepareAsync(cancellation) is { } obstacle)
-            throw new ClusterException(obstacle);
-        await Console.Error.WriteLineAsync($"building {source}");
-        return await NodeProject.BuildAsync(source, cancellation);
-    }
-
     private async Task<Verdict> RunAsync(NodeTestOptions test, string program, CancellationToken cancellation)
     {
         var timeline = new DemoTimeline(silent: json);
@@ -80,17 +62,6 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
         OutputFolder.Delete(logs);
         OutputFolder.Claim(logs);
         var folder = new RunFolder(place);
-        if (IsExercise)
-        {
-            var exercise = new ExerciseTest(new ExerciseRequest(test.Workload, program, test.Seed), command, json, test.LogErrors);
-            return await exercise.RunAsync(folder, logs, cancellation) switch
-            {
-                Harness.Verdicts.Verdict.Held => Verdict.Held,
-                Harness.Verdicts.Verdict.Violated => Verdict.Violated,
-                _ => Verdict.Unknown,
-            };
-        }
-
         var run = new RunRecorder(timeline);
         NodeLauncher launch = (output, readErrors) => Nodes.NodeProcess.Start(program, test.Arguments, output, readErrors);
         var result = await new NodeTest(test, launch, run, logs, TimeProvider.System).RunAsync(cancellation);

@@ -22,7 +22,7 @@ internal sealed class AppFolders(string node)
         Directory.CreateDirectory(Data);
         var program = new CopiedFolder(Program).UpdateFrom(build.Folder).Select(name => Path.Combine(Program, name));
         var content = build.Content is null ? [] : new CopiedFolder(Data).UpdateFrom(build.Content);
-        File.WriteAllText(RuntimeConfig, WithAgent(Path.ChangeExtension(build.Assembly, "runtimeconfig.json")));
+        File.WriteAllText(RuntimeConfig, RuntimeConfigWith(build, Path.Combine(AppContext.BaseDirectory, "ActorDist.Agent.dll")));
         return [.. program, .. content.Select(name => Path.Combine(Data, name))];
     }
 
@@ -40,15 +40,15 @@ internal sealed class AppFolders(string node)
         File.Delete(record);
     }
 
-    /// <summary>Makes the program load the agent, and run on the frameworks that the agent requires.</summary>
-    private static string WithAgent(string runtimeConfig)
+    /// <summary>Makes a program load a startup hook of the lab, and run on the frameworks that the lab requires.</summary>
+    public static string RuntimeConfigWith(AppBuild build, string hook)
     {
-        var config = JsonNode.Parse(File.ReadAllText(runtimeConfig))!;
+        var config = JsonNode.Parse(File.ReadAllText(Path.ChangeExtension(build.Assembly, "runtimeconfig.json")))!;
         var options = config["runtimeOptions"]!.AsObject();
         options.Remove("framework");
         options["frameworks"] = new JsonArray(Framework("Microsoft.NETCore.App"), Framework("Microsoft.AspNetCore.App"));
         var properties = options["configProperties"] ??= new JsonObject();
-        properties["STARTUP_HOOKS"] = Path.Combine(AppContext.BaseDirectory, "ActorDist.Agent.dll");
+        properties["STARTUP_HOOKS"] = hook;
         properties["System.StartupHookProvider.IsSupported"] = true;
         properties["System.Text.Json.JsonSerializer.IsReflectionEnabledByDefault"] = true;
         return config.ToJsonString();

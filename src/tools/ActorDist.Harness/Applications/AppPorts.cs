@@ -15,7 +15,10 @@ internal static class AppPorts
     ];
 
     /// <summary>Adds a free port for each name that a node lacks. It changes nothing for ActorDist nodes.</summary>
-    public static ClusterSpec Assign(ClusterSpec spec)
+    public static ClusterSpec Assign(ClusterSpec spec) => Assign(spec, FreePorts.Next);
+
+    /// <summary>The same with another source of ports.</summary>
+    public static ClusterSpec Assign(ClusterSpec spec, Func<int> nextPort)
     {
         if (spec.App is not { } app)
             return spec;
@@ -23,7 +26,7 @@ internal static class AppPorts
         var ofBuilds = app.Builds.SelectMany(build => build.Arguments.Concat(build.Variables));
         var texts = ofBuilds.Concat(app.Arguments).Concat(app.Variables).Concat(spec.Settings);
         var names = WellKnown.Select(port => port.Name).Concat(texts.SelectMany(Placeholders.PortsIn)).ToList();
-        return spec with { Nodes = [.. spec.Nodes.Select(node => node with { NamedPorts = Complete(node, names) })] };
+        return spec with { Nodes = [.. spec.Nodes.Select(node => node with { NamedPorts = Complete(node, names, nextPort) })] };
     }
 
     /// <summary>The HOCON that moves the well-known ports.</summary>
@@ -31,11 +34,11 @@ internal static class AppPorts
         .Where(port => node.NamedPorts?.ContainsKey(port.Name) is true)
         .Select(port => $"{port.Setting} = {node.NamedPorts![port.Name]}");
 
-    private static Dictionary<string, int> Complete(NodeSpec node, List<string> names)
+    private static Dictionary<string, int> Complete(NodeSpec node, List<string> names, Func<int> nextPort)
     {
         var ports = node.NamedPorts?.ToDictionary(StringComparer.Ordinal) ?? new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var name in names.Where(name => !ports.ContainsKey(name)))
-            ports[name] = FreePorts.Next();
+            ports[name] = nextPort();
         return ports;
     }
 }

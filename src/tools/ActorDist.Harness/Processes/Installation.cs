@@ -50,7 +50,8 @@ internal sealed partial class Installation(string folder)
         return Scripts is null ? written : $"{Quote(Scripts)}/{script}";
     }
 
-    private string Quote(string path)
+    /// <summary>A word as the user's shell must get it.</summary>
+    public string Quote(string path)
     {
         if (path.All(letter => char.IsLetterOrDigit(letter) || letter is '/' or '.' or '_' or '-'))
             return path;

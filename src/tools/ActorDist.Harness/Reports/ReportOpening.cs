@@ -12,11 +12,13 @@ internal static class ReportOpening
         // The reason of an unknown verdict may end with a node's log.
         var lines = ReportPage.InSeconds(run.Reason ?? run.Summary ?? Measurements(run)).Split('\n', 2, StringSplitOptions.TrimEntries);
         var details = lines is [_, var rest] ? $"<details><summary>Details</summary><pre>{Svg.Text(rest)}</pre></details>" : "";
+        var steps = run.Story.Select(step => $"<tr><td>{step.Seconds:0.000}&nbsp;s</td><td>{Svg.Text(step.Detail)}</td></tr>");
+        var story = run.Story.Count == 0 ? "" : $"<table class=\"story\">{string.Concat(steps)}</table>";
         var (heading, why) = Why(run);
         var reasoning = why is null ? "" : $"<dt>{heading}</dt><dd>{Svg.Text(why.TrimEnd())}</dd>";
         return $"""
             <dl class="opening"><dt>Claim</dt><dd>{Svg.Text(run.Claim)}</dd>
-            <dt>What happened</dt><dd><p class="conclusion">{Svg.Text(lines[0])}</p>{details}</dd>
+            <dt>What happened</dt><dd><p class="conclusion">{Svg.Text(lines[0])}</p>{story}{details}</dd>
             {reasoning}</dl>
             """;
     }

@@ -44,6 +44,9 @@ internal sealed record RunRecord(
     /// <summary>The run's <see cref="Timeline"/>.</summary>
     public IReadOnlyList<Mark> Marks { get; init; } = [];
 
+    /// <summary>The few calls and faults that show a violation.</summary>
+    public IReadOnlyList<RunEvent> Story { get; init; } = [];
+
     /// <summary>The result in one sentence, with its numbers.</summary>
     public string? Summary { get; init; }
 

@@ -1,0 +1,227 @@
+using ActorDist.Harness.Runs;
+using ActorDist.Harness.Verdicts;
+using ActorDist.Lab.AppChecks;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.AppTest.Runs;
+
+/// <summary>
+/// One run of a test on a cluster that is up: it tries the routes, injects one fault after another, and reads the writes again after each.
+/// It ends at the first violation, so the fault before it is the likely cause.
+/// </summary>
+internal sealed class TestRun : IDisposable
+{
+    /// <summary>How many of the last writes before each fault are sent again at the end.</summary>
+    private const int ResentPerFault = 4;
+
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(90);
+
+    private readonly IBreakableCluster _cluster;
+    private readonly TestSettings _settings;
+    private readonly CancellationToken _cancellation;
+    private readonly CheckClient _client;
+    private readonly TestLog _log;
+    private readonly DoctorVisits _doctor;
+    private readonly List<int> _injected = [];
+    private double _auditedAt;
+
+    public TestRun(IBreakableCluster cluster, TestSettings settings, Random random, Action<RunEvent> progress, CancellationToken cancellation)
+    {
+        _cluster = cluster;
+        _settings = settings;
+        _cancellation = cancellation;
+        _client = new CheckClient(new CheckDefinition(settings.Check), random) { Timeout = settings.Timeout };
+        _log = new TestLog(_client, progress);
+        _doctor = new DoctorVisits(cluster, cancellation);
+    }
+
+    /// <summary>Changes the build of a node that has ended. If it is set, the test is a rolling upgrade and a rollback.</summary>
+    public Action<string, BuildAge>? SetBuild { get; init; }
+
+    public async Task<TestResult> RunAsync()
+    {
+        TestResult result;
+        try
+        {
+            result = new TestResult(Verdict.Held, await TestAsync());
+        }
+        catch (TestEndedException e)
+        {
+            result = new TestResult(e.Violation is null ? Verdict.Unknown : Verdict.Violated, e.Message)
+            {
+                Kind = e.Violation?.Kind,
+                Story = StoryOf(e.Violation),
+                Details = e.Details,
+            };
+        }
+
+        return result with
+        {
+            Events = _log.Events,
+            Faults = _log.Faults,
+            Injected = _injected,
+            Counts = CallSummary.CountsOf(_client.History),
+            Calls = CallSummary.MarksOf(_client.History),
+        };
+    }
+
+    public void Dispose() => _client.Dispose();
+
+    /// <summary>If no call shows what went wrong, the story is what has happened since the last good check.</summary>
+    private IReadOnlyList<RunEvent> StoryOf(Violation? violation) => violation is { Steps.Count: > 0 }
+        ? Story.Tell(violation, _log.Events)
+        : _log.Events[(_log.Events.FindLastIndex(each => each.What is "check" or "routes") + 1)..];
+
+    private async Task<string> TestAsync()
+    {
+        if (await new RouteTrial(_client, _cancellation).RunAsync(_cluster.Nodes) is { } failure)
+            throw await _doctor.ExplainAsync(failure.Reason, failure.Answer);
+
+        _log.Add("routes", $"the write and the read work through {string.Join(", ", _client.Nodes.Select(node => node.Name))}");
+        var faults = PlanFaults();
+        await using (var load = new TestLoad(_client, _settings.Rate))
+        {
+            await RecoverAsync(load, "without a fault");
+            if (SetBuild is null)
+                await InjectAsync(faults, load);
+            else
+                await UpgradeAsync(faults, load);
+
+            _log.Add("doctor", "watching for problems");
+            await _doctor.RequireRecoveryAsync();
+            await load.DrainAsync();
+        }
+
+        await AuditAsync(_client.History.Keys, "at the end");
+        if (_settings.Check.Retry && _client.Definition.HasIdentity)
+            await ResendAsync();
+        return Conclude(faults);
+    }
+
+    private List<PlannedFault> PlanFaults()
+    {
+        var named = FaultSchedule.Parse(_settings.Check.Faults);
+        var obstacles = (named ?? FaultSchedule.Default)
+            .ToDictionary(kind => kind, kind => FaultSchedule.ObstacleTo(kind, _cluster.Members.Count, _cluster.Dependencies.Count));
+        if (named?.Where(kind => obstacles[kind] is not null).ToList() is [var unfit, ..])
+            throw new TestEndedException($"The fault {FaultSchedule.NameOf(unfit)} cannot be injected, because {obstacles[unfit]}.");
+        if (named is null && SetBuild is not null)
+            return [];
+
+        var kinds = obstacles.Where(each => each.Value is null).Select(each => each.Key).ToList();
+        var all = FaultSchedule.Draw(_settings.Seed, kinds, _settings.Rounds, [.. _cluster.Nodes.Select(node => node.Name)], _cluster.Members);
+        if (_settings.Only?.Where(number => number > all.Count).ToList() is [var missing, ..])
+            throw new TestEndedException($"--only names fault {missing}, but this test has {all.Count} faults.");
+        return [.. all.Where(fault => _settings.Only?.Contains(fault.Number) is not false)];
+    }
+
+    private async Task InjectAsync(List<PlannedFault> faults, TestLoad load)
+    {
+        var injector = new FaultInjector(_cluster, _client, load, _log, _cancellation);
+        foreach (var fault in faults)
+        {
+            _injected.Add(fault.Number);
+            _log.Faults.Add(await injector.InjectAsync(fault));
+            await RecoverAsync(load, $"after fault {_injected.Count} of {faults.Count}");
+        }
+    }
+
+    /// <summary>Any faults strike while both builds run. Each direction ends with a read of all keys, which replays the other's events.</summary>
+    private async Task UpgradeAsync(List<PlannedFault> faults, TestLoad load)
+    {
+        foreach (var age in (BuildAge[])[BuildAge.New, BuildAge.Old])
+        {
+            var build = $"the {age} build".ToLowerInvariant();
+            foreach (var (index, node) in _cluster.Nodes.Select(node => node.Name).Index())
+            {
+                var from = _log.Now;
+                _log.Fault($"{node} was stopped, to start with {build}");
+                await _cluster.StopAsync(node);
+                SetBuild!(node, age);
+                await RecoverAsync(load, $"with {build} on {node}");
+                _log.Faults.Add(new RunFault($"{node} gets {build}", from, _log.Now, [$"{node} is Up again"], NotMade: null));
+                await _doctor.RequireNoneAsync($"with {build} on {node}");
+                if (index == 0 && age == BuildAge.New)
+                    await InjectAsync(faults, load);
+                if (index == 0 && age == BuildAge.New && faults.Count > 0)
+                    await _doctor.RequireRecoveryAsync();
+            }
+
+            await AuditAsync(_client.History.Keys, $"with {build} on all nodes");
+        }
+    }
+
+    /// <summary>The next fault tests nothing unless the cluster is whole, and takes writes again.</summary>
+    private async Task RecoverAsync(TestLoad load, string when)
+    {
+        if (await new ClusterRecovery(_cluster, _cancellation).WaitAsync() is { } obstacle)
+            throw await _doctor.ExplainAsync($"The cluster did not recover {when}: {obstacle}.", answer: null);
+        if (_log.Events[^1].What is Story.Fault)
+            _log.Repair("all nodes were Up again");
+
+        var since = _auditedAt;
+        await AuditAsync([.. _client.History.Keys.Where(key => key.HasChangedSince(since))], when);
+
+        CheckStep? failed = null;
+        if (!await Polling.UntilAsync(_ => TakesWritesAsync(), WriteTimeout, TimeSpan.FromMilliseconds(500), _cancellation))
+            throw await _doctor.ExplainAsync($"Writes still fail {when}.", failed!.Answer);
+
+        async Task<bool> TakesWritesAsync()
+        {
+            var steps = await Task.WhenAll(await load.BurstAsync(CheckHistory.ActiveKeys, TimeSpan.FromMilliseconds(1)));
+            failed = Array.Find(steps, step => step.Write.Acknowledgement is null);
+            return failed is null;
+        }
+    }
+
+    private async Task AuditAsync(IReadOnlyList<CheckedKey> keys, string when)
+    {
+        _auditedAt = _client.Now;
+        var result = await new CheckAudit(_client).RunAsync(keys, _client.Nodes, _cancellation);
+        if (result.Violation is { } violation)
+            throw new TestEndedException(violation);
+        if (result.UnreadKeys > 0)
+            throw await _doctor.ExplainAsync($"{result.UnreadKeys} of {keys.Count} keys could not be read {when}.", result.Failure);
+
+        _log.Add("check", $"{keys.Count} {(keys.Count == 1 ? "key is" : "keys are")} right on every node {when}");
+    }
+
+    /// <summary>
+    /// A client that missed its reply retries long after the write, when another node may own the entity. It comes after the last audit,
+    /// because it would restore a write that was lost.
+    /// </summary>
+    private async Task ResendAsync()
+    {
+        var writes = _client.History.Keys.SelectMany(key => key.Writes, (key, write) => (Key: key, Write: write))
+            .Where(each => each.Write.Acknowledgement is not null)
+            .OrderBy(each => each.Write.From)
+            .ToList();
+        var chosen = _log.Faults.Select(fault => fault.From).Append(_client.Now)
+            .SelectMany(time => writes.Where(each => each.Write.From < time).TakeLast(ResentPerFault))
+            .Distinct()
+            .ToList();
+        _log.Add("clients", $"send {chosen.Count} acknowledged writes again, as if their replies had been lost");
+        await Task.WhenAll(chosen.Select((each, turn) => _client.WriteAsync(each.Write, _client.Nodes[turn % _client.Nodes.Count])));
+        await AuditAsync([.. chosen.Select(each => each.Key).Distinct()], "after the repeated writes");
+    }
+
+    /// <summary>A random fault may be too short to have an effect, so one of each kind is enough.</summary>
+    private string Conclude(List<PlannedFault> faults)
+    {
+        var records = _log.Faults.Where(record => char.IsAsciiDigit(record.What[0]));
+        var unproven = faults.Zip(records).GroupBy(pair => pair.First.Kind).Where(kind => kind.All(pair => pair.Second.Evidence.Count == 0));
+        if (unproven.FirstOrDefault() is { } kind)
+            throw new TestEndedException($"The fault {FaultSchedule.NameOf(kind.Key)} dropped and delayed nothing, so it was not tested.");
+
+        var acknowledged = CallSummary.CountsOf(_client.History)["acknowledged"];
+        var upgrade = SetBuild is null ? "" : "an upgrade, a rollback and ";
+        return $"{_client.Definition.Model.Claim} {acknowledged} acknowledged writes were read again through every node after "
+            + $"{upgrade}{faults.Count} {(faults.Count == 1 ? "fault" : "faults")}, and the doctor found no problem.";
+    }
+}
+
+internal enum BuildAge
+{
+    Old,
+    New,
+}
