@@ -1,0 +1,53 @@
+using Akka.Actor;
+using Akka.Cluster.Hosting;
+using Akka.Cluster.Hosting.SBR;
+using Akka.Cluster.Sharding;
+using Akka.Hosting;
+using Akka.Persistence.Sql;
+using Akka.Remote.Hosting;
+
+namespace Carts;
+
+public static class CartHosting
+{
+    private const int Shards = 30;
+
+    public static AkkaConfigurationBuilder WithCarts(this AkkaConfigurationBuilder akka, string journal, Mistake mistake)
+    {
+        akka.WithCustomSerializer("carts", [typeof(ICartMessage)], system => new CartSerializer(system, mistake))
+            .WithRemoting("127.0.0.1", 4053)
+            .WithClustering(new ClusterOptions
+            {
+                SeedNodes = ["akka.tcp://carts@127.0.0.1:4053"],
+                SplitBrainResolver = new KeepMajorityOption(),
+            })
+            .AddHocon("akka.cluster.split-brain-resolver.stable-after = 5s", HoconAddMode.Prepend);
+
+        if (mistake == Mistake.SplitBrain)
+        {
+            const string AutoDown = "downing-provider-class = \"\", auto-down-unreachable-after = 3s";
+            akka.AddHocon($"akka.cluster {{ {AutoDown} }}", HoconAddMode.Prepend);
+        }
+
+        if (mistake != Mistake.InMemoryJournal)
+            akka.AddHocon(SqlSettings(journal), HoconAddMode.Prepend).AddHocon(SqlPersistence.DefaultConfiguration, HoconAddMode.Append);
+
+        if (mistake == Mistake.LocalWrite)
+            return akka.WithActors((system, registry) => registry.Register<Cart>(system.ActorOf<ReplicatedCarts>("carts")));
+
+        return akka.WithShardRegion<Cart>(
+            "cart",
+            id => Props.Create(() => new Cart(id, mistake)),
+            HashCodeMessageExtractor.Create(Shards, message => (message as ICartCommand)?.CartId),
+            new ShardOptions { StateStoreMode = StateStoreMode.DData });
+    }
+
+    private static string SqlSettings(string connection) => $$"""
+        akka.persistence {
+          journal.plugin = akka.persistence.journal.sql
+          journal.sql { connection-string = "{{connection}}", provider-name = SQLite.MS }
+          snapshot-store.plugin = akka.persistence.snapshot-store.sql
+          snapshot-store.sql { connection-string = "{{connection}}", provider-name = SQLite.MS }
+        }
+        """;
+}
