@@ -6,6 +6,7 @@ using ActorDist.Lab.AppChecks;
 using ActorDist.Lab.Applications;
 using ActorDist.Testbed.Processes;
 using Xunit;
+using TestResult = ActorDist.AppTest.Runs.TestResult;
 
 namespace ActorDist.Lab.Tests.AppChecks;
 

@@ -45,9 +45,10 @@ internal sealed class ProcessCluster(ClusterHome home, CancellationToken cancell
 
     public Task<string?> HealAsync() => _links.HealAsync(cancellation);
 
-    public async Task StartEndedAsync()
+    public async Task<bool> StartEndedAsync()
     {
-        foreach (var node in home.Nodes.Except(home.Alive).ToList())
+        var ended = home.Nodes.Except(home.Alive).ToList();
+        foreach (var node in ended)
         {
             var log = AppLog.Explain(node.LogTail(2000)).ToList();
             if (node.ExitCode is Aborted or UnhandledException)
@@ -63,6 +64,8 @@ internal sealed class ProcessCluster(ClusterHome home, CancellationToken cancell
             using (await home.LockAsync(cancellation))
                 await new NodeStarter(home, [node.Name]).LaunchAsync(cancellation);
         }
+
+        return ended.Count > 0;
     }
 
     public async Task<MemberSight?> SightOfAsync(string node)

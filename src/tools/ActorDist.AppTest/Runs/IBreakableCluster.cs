@@ -31,8 +31,9 @@ internal interface IBreakableCluster
     Task<string?> HealAsync();
 
     /// <summary>Starts the nodes that have ended, as a supervisor would, without waiting for them.</summary>
+    /// <returns>Whether there were any.</returns>
     /// <exception cref="TestEndedException">A node has crashed, or cannot start.</exception>
-    Task StartEndedAsync();
+    Task<bool> StartEndedAsync();
 
     /// <summary>Null if the node does not answer, or is still starting.</summary>
     Task<MemberSight?> SightOfAsync(string node);

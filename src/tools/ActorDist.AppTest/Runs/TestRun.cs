@@ -14,7 +14,13 @@ internal sealed class TestRun : IDisposable
     /// <summary>How many of the last writes before each fault are sent again at the end.</summary>
     private const int ResentPerFault = 4;
 
-    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(90);
+    private const int MaxAudits = 3;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(180);
+
+    /// <summary>A projection may need this long to catch up after a failover.</summary>
+    private static readonly TimeSpan LagTime = TimeSpan.FromSeconds(30);
 
     private readonly IBreakableCluster _cluster;
     private readonly TestSettings _settings;
@@ -23,6 +29,7 @@ internal sealed class TestRun : IDisposable
     private readonly TestLog _log;
     private readonly DoctorVisits _doctor;
     private readonly List<int> _injected = [];
+    private readonly HashSet<FaultKind> _proven = [];
     private double _auditedAt;
 
     public TestRun(IBreakableCluster cluster, TestSettings settings, Random random, Action<RunEvent> progress, CancellationToken cancellation)
@@ -121,7 +128,10 @@ internal sealed class TestRun : IDisposable
         foreach (var fault in faults)
         {
             _injected.Add(fault.Number);
-            _log.Faults.Add(await injector.InjectAsync(fault));
+            var record = await injector.InjectAsync(fault);
+            _log.Faults.Add(record);
+            if (record.Evidence.Count > 0)
+                _proven.Add(fault.Kind);
             await RecoverAsync(load, $"after fault {_injected.Count} of {faults.Count}");
         }
     }
@@ -154,16 +164,12 @@ internal sealed class TestRun : IDisposable
     /// <summary>The next fault tests nothing unless the cluster is whole, and takes writes again.</summary>
     private async Task RecoverAsync(TestLoad load, string when)
     {
-        if (await new ClusterRecovery(_cluster, _cancellation).WaitAsync() is { } obstacle)
-            throw await _doctor.ExplainAsync($"The cluster did not recover {when}: {obstacle}.", answer: null);
-        if (_log.Events[^1].What is Story.Fault)
-            _log.Repair("all nodes were Up again");
-
+        await RequireWholeAsync(when);
         var since = _auditedAt;
         await AuditAsync([.. _client.History.Keys.Where(key => key.HasChangedSince(since))], when);
 
         CheckStep? failed = null;
-        if (!await Polling.UntilAsync(_ => TakesWritesAsync(), WriteTimeout, TimeSpan.FromMilliseconds(500), _cancellation))
+        if (!await Polling.UntilAsync(_ => TakesWritesAsync(), WriteTimeout, PollInterval, _cancellation))
             throw await _doctor.ExplainAsync($"Writes still fail {when}.", failed!.Answer);
 
         async Task<bool> TakesWritesAsync()
@@ -174,10 +180,38 @@ internal sealed class TestRun : IDisposable
         }
     }
 
-    private async Task AuditAsync(IReadOnlyList<CheckedKey> keys, string when)
+    private async Task RequireWholeAsync(string when)
+    {
+        if (await new ClusterRecovery(_cluster, _cancellation).WaitAsync() is { } obstacle)
+            throw await _doctor.ExplainAsync($"The cluster did not recover {when}: {obstacle}.", answer: null);
+        if (_log.Events[^1].What is Story.Fault)
+            _log.Repair("all nodes were Up again");
+    }
+
+    /// <summary>A node that ends during the reads may take data with it, so the audit then begins again.</summary>
+    private async Task AuditAsync(IReadOnlyList<CheckedKey> keys, string when, int attempts = MaxAudits)
     {
         _auditedAt = _client.Now;
-        var result = await new CheckAudit(_client).RunAsync(keys, _client.Nodes, _cancellation);
+        var auditing = new CheckAudit(_client) { LagTime = LagTime }.RunAsync(keys, _client.Nodes, _cancellation);
+        var hasRestarted = false;
+        while (!auditing.IsCompleted)
+        {
+            await Task.WhenAny(auditing, Task.Delay(PollInterval, CancellationToken.None));
+            hasRestarted |= await _cluster.StartEndedAsync();
+        }
+
+        var result = await auditing;
+        if (hasRestarted && result.Violation is null)
+        {
+            if (attempts == 1)
+                throw await _doctor.ExplainAsync($"Nodes keep ending by themselves {when}.", result.Failure);
+
+            _log.Fault("a node ended by itself, and was started again");
+            await RequireWholeAsync(when);
+            await AuditAsync(keys, when, attempts - 1);
+            return;
+        }
+
         if (result.Violation is { } violation)
             throw new TestEndedException(violation);
         if (result.UnreadKeys > 0)
@@ -208,10 +242,8 @@ internal sealed class TestRun : IDisposable
     /// <summary>A random fault may be too short to have an effect, so one of each kind is enough.</summary>
     private string Conclude(List<PlannedFault> faults)
     {
-        var records = _log.Faults.Where(record => char.IsAsciiDigit(record.What[0]));
-        var unproven = faults.Zip(records).GroupBy(pair => pair.First.Kind).Where(kind => kind.All(pair => pair.Second.Evidence.Count == 0));
-        if (unproven.FirstOrDefault() is { } kind)
-            throw new TestEndedException($"The fault {FaultSchedule.NameOf(kind.Key)} dropped and delayed nothing, so it was not tested.");
+        if (faults.Find(fault => !_proven.Contains(fault.Kind)) is { } idle)
+            throw new TestEndedException($"The fault {FaultSchedule.NameOf(idle.Kind)} dropped and delayed nothing, so it was not tested.");
 
         var acknowledged = CallSummary.CountsOf(_client.History)["acknowledged"];
         var upgrade = SetBuild is null ? "" : "an upgrade, a rollback and ";

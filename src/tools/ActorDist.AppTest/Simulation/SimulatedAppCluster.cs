@@ -101,9 +101,10 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
         return affected > 0 ? $"{affected} packets or requests were held back, delayed or lost" : null;
     }
 
-    public Task StartEndedAsync()
+    public Task<bool> StartEndedAsync()
     {
-        foreach (var node in _cluster.Nodes.Where(node => node is { IsThere: false, Starting.IsCompleted: true }))
+        var ended = _cluster.Nodes.Where(node => node is { IsThere: false, Starting.IsCompleted: true }).ToList();
+        foreach (var node in ended)
         {
             _starts[node.Name] = _starts.GetValueOrDefault(node.Name) + 1;
             if (_starts[node.Name] > MaxStarts)
@@ -113,7 +114,7 @@ internal sealed class SimulatedAppCluster : IBreakableCluster
             _ = _cluster.RestartAsync(node, CancellationToken.None);
         }
 
-        return Task.CompletedTask;
+        return Task.FromResult(ended.Count > 0);
     }
 
     public Task<MemberSight?> SightOfAsync(string node) => Task.FromResult(SightOf(_cluster[node]));

@@ -64,7 +64,7 @@ internal sealed class CheckOptions
 
     private readonly Option<bool> _strict = new("--strict")
     {
-        Description = "A stale read of a set or a counter is a violation. Default: reads may lag for 10 s.",
+        Description = "A stale read of a set or a counter is a violation. Default: a read may lag for a while.",
     };
 
     public IReadOnlyList<Option> All => [_write, _read, _model, _body, _headers, _field, _expect, _occurrences, _context, _retry, _strict];

@@ -33,10 +33,13 @@ internal sealed class RegisterCheck : ICheckModel
         var writes = processes[true].Select(index => key.Writes[index]).ToList();
         var shown = processes[false].Select(process => key.Reads[process - key.Writes.Count]).OrderBy(read => read.To).ToList();
         var steps = writes.SelectMany(Story.Of).Concat(shown.Select(read => StepOf(key, read))).ToList();
+
+        // Values rise with time, so the read with the lowest is the one that went back.
+        var stale = shown.OrderBy(read => read.Values.Sum()).ThenByDescending(read => read.To).First();
         var wasResent = writes.Exists(write => write.Attempts.Count > 1);
-        var isGone = key.FinalReads.Count > 0 && key.FinalReads.All(read => read.Values.SequenceEqual(shown[^1].Values));
+        var isGone = key.FinalReads.Count > 0 && key.FinalReads.All(read => read.Values.SequenceEqual(stale.Values));
         var kind = isGone && !wasResent ? ViolationKind.Lost : ViolationKind.Stale;
-        return new Violation(kind, $"A read does not have the latest write: {Describe(key, shown[^1])}.", steps);
+        return new Violation(kind, $"A read does not have the latest write: {Describe(key, stale)}.", steps);
     }
 
     private static string Show(CheckedRead read) => read.Values.Count == 0 ? "no value" : string.Join(" and ", read.Values);
