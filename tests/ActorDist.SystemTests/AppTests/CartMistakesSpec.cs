@@ -1,0 +1,52 @@
+using Xunit;
+
+namespace ActorDist.SystemTests.AppTests;
+
+/// <summary><c>lab test</c> finds each mistake of <c>examples/carts</c> with its default faults and seed, and passes the correct version.</summary>
+[FullTier]
+public sealed class CartMistakesSpec : IDisposable
+{
+    private readonly ExampleCopy _carts = new("carts");
+
+    /// <summary>Read from the source, so that a new mistake is tested too.</summary>
+    public static TheoryData<string> Mistakes =>
+    [
+        .. File.ReadLines(Path.Combine(Script.Root, "examples/carts/Mistake.cs"))
+            .Where(line => line.EndsWith(',') && !line.Contains("///", StringComparison.Ordinal))
+            .Select(line => line.Trim(' ', ','))
+            .Where(name => name is not "None"),
+    ];
+
+    public void Dispose() => _carts.Dispose();
+
+    [Theory]
+    [MemberData(nameof(Mistakes))]
+    public async Task A_mistake_is_violated(string mistake) => (await _carts.SimulateAsync(".", "--env", $"Mistake={mistake}"))
+        .AssertViolated("(is lost|more than once|was stale|split brain)");
+
+    [Fact]
+    public async Task The_correct_version_holds_in_the_simulator() => (await _carts.SimulateAsync(".", "--seeds", "4")).AssertHeld();
+
+    [Fact]
+    public async Task The_correct_version_holds_on_processes() => (await _carts.TestAsync(".")).AssertHeld();
+
+    [Fact]
+    public async Task A_violation_is_minimized_to_the_fault_that_it_needs()
+    {
+        var run = await _carts.TestAsync(".", "--simulate", "--env", "Mistake=MemoryOnly", "--minimize-seconds", "600");
+
+        run.AssertViolated("is lost");
+        Assert.Matches(@"--seed 1 --only \d+$", $"{run.Result["repeat"]}");
+    }
+
+    [Fact]
+    public async Task A_call_that_leaves_the_simulator_is_unknown_and_offers_processes()
+    {
+        _carts.Edit("Program.cs", "app.Run();", "System.Diagnostics.Process.Start(\"true\"); app.Run();");
+
+        var run = await _carts.SimulateAsync(".");
+
+        Assert.Matches("^unknown: .*leave out --simulate", run.Verdict);
+        Assert.Contains("Process.Start(true)", run.Details, StringComparison.Ordinal);
+    }
+}
