@@ -9,6 +9,7 @@ public sealed class CaptionSpec
     private const int CommandNotFound = 127;
 
     [Theory]
+    [InlineData("stalereads.test.mjs")]
     [InlineData("story.test.mjs")]
     [InlineData("storywalk.test.mjs")]
     [InlineData("truth.test.mjs")]

@@ -52,6 +52,8 @@ internal static class DemonstrationChecks
     private static async Task CheckAccountsAsync(IPage page)
     {
         await page.ClickAsync("#accounts-details summary");
+        await page.GetByText("Move 10 to savings").ClickAsync();
+        await page.Locator("#accounts-result:has-text('Nothing moved')").WaitForAsync();
         await page.GetByText("Open with 100 each").ClickAsync();
         await page.Locator("#accounts-state:has-text('savings 100')").WaitForAsync();
         await WaitUntilListedAsync(page, $"{Prefix}checking");

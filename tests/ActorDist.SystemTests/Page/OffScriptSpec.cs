@@ -67,6 +67,23 @@ public sealed partial class OffScriptSpec : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_story_draws_another_tenants_group_of_its_name_and_leaves_it_alone()
+    {
+        await using var browser = await Browser.StartAsync();
+        await _user.TypeAsync(Presenter.Up("1"));
+        await _user.TypeAsync("pbm autoscale create -t acme -n web --min 2");
+        var page = await OpenAsync(browser);
+        await ShowsAsync(page, "#fleet:has-text('2'):has-text('in web')");
+
+        await page.ClickAsync("#story-remove");
+
+        await ShowsAsync(page, "#caption:has-text('the cloud deleted 2 servers')");
+        await ShowsAsync(page, "#fleet:has-text('in web-2')");
+        var own = await _user.Home.Running[0].Client.GroupAsync("acme/web", TestContext.Current.CancellationToken);
+        Assert.Equal(2, own!.State.DesiredCapacity);
+    }
+
+    [Fact]
     public async Task A_bypassed_owner_is_drawn_and_is_the_one_that_the_button_kills()
     {
         await using var browser = await Browser.StartAsync();

@@ -37,6 +37,7 @@ async function show() {
 
 function transfer(from, to) {
   return tell(`10 moved to ${accounts[to].slice(demoPrefix.length)}.`, {
+    compare: accounts.map(key => ({ key, exists: true })),
     success: [{ increment: accounts[from], delta: -10 }, { increment: accounts[to], delta: 10 }],
   });
 }
@@ -45,7 +46,8 @@ async function tell(done, transaction, key = newKeyHeader()) {
   const result = byId('accounts-result');
   for (let attempt = 1; attempt <= 5; attempt++) {
     try {
-      await send(transaction, key);
+      const { succeeded } = await send(transaction, key);
+      if (!succeeded) return setText(result, 'Nothing moved, because the accounts are not open. Press Open first.');
       setText(result, attempt === 1 ? done : `${done} It was sent ${attempt} times, and done once.`);
       return await show();
     } catch (error) {
@@ -63,7 +65,7 @@ async function send(transaction, key = {}) {
     method: 'POST',
     headers: { 'Content-Type': 'application/json', ...key },
     body: JSON.stringify(transaction),
-    signal: AbortSignal.timeout(6000),
+    signal: AbortSignal.timeout(20_000),
   });
   const body = await answer.json();
   if (answer.ok) return body;

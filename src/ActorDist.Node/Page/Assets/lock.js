@@ -43,12 +43,14 @@ async function take(person) {
 }
 
 async function write(person) {
+  if (!person.token) return setText(person.said, 'has no token yet. Take the lock first');
   const written = await ask(`fenced/${name}/put`, { session: person.session, token: person.token, value: person.called });
   say(person, written, `wrote with token ${person.token}`);
   await show();
 }
 
 async function release(person) {
+  if (!person.token || !person.session) return setText(person.said, 'does not hold the lock');
   const released = await ask(`lock/${name}/release`, { session: person.session, token: person.token });
   say(person, released, 'released it');
   await show();

@@ -1,3 +1,4 @@
+import { isRepeatedClick } from './press.js';
 import { find, h, render } from './render.js';
 import { drawSequence } from './sequence.js';
 
@@ -39,6 +40,9 @@ const labels = {
   deliver: 'Deliver', drop: 'Drop', duplicate: 'Duplicate', write: 'Write', read: 'Read', timer: 'Fire timer', crash: 'Crash', restart: 'Restart',
 };
 
+/** The second half of a double click would hit the button that the first move has put in its place. @param {() => void} move */
+const once = move => (/** @type {MouseEvent} */ event) => { if (!isRepeatedClick(event)) move(); };
+
 /** @param {import('./connection.js').Connection} connection */
 export function startPlayground(connection) {
   addEventListener('hashchange', () => show(connection));
@@ -70,8 +74,8 @@ async function show(connection) {
     h('div', { class: 'controls full' }, h('h2', {}, 'You are the network'),
       Object.entries(lessons).map(([key, { title }]) =>
         h('button', { type: 'button', 'aria-pressed': String(key === protocol), onclick: () => { location.hash = `playground/${key}`; } }, title)),
-      h('button', { type: 'button', disabled: deliveries.length === 0, onclick: () => go([...moves, ...deliveries]) }, 'Deliver all'),
-      h('button', { type: 'button', disabled: moves.length === 0, onclick: () => go(moves.slice(0, -1)) }, 'Undo'),
+      h('button', { type: 'button', disabled: deliveries.length === 0, onclick: once(() => go([...moves, ...deliveries])) }, 'Deliver all'),
+      h('button', { type: 'button', disabled: moves.length === 0, onclick: once(() => go(moves.slice(0, -1))) }, 'Undo'),
       h('button', { type: 'button', disabled: moves.length === 0, onclick: () => go([]) }, 'Start again'),
       quorum('r', r, size => `quorum-r${size}-w${w}`), quorum('w', w, size => `quorum-r${r}-w${size}`),
       protocol === 'quorum' && (Number(r) + Number(w) > 3 ? h('span', { class: 'held' }, 'r + w > 3: reads meet every finished write')
@@ -86,7 +90,8 @@ async function show(connection) {
 /** @param {State} state @param {string[]} tasks @param {string[]} moves @param {(moves: string[]) => void} go */
 function draw({ summary, nodes, inFlight, history, rows }, tasks, moves, go) {
   const button = (/** @type {string} */ verb, /** @type {string | number} */ target, /** @type {string} */ what) => h('button', {
-    type: 'button', 'data-move': `${verb}.${target}`, 'aria-label': `${labels[verb]}: ${what}`, onclick: () => go([...moves, `${verb}.${target}`]),
+    type: 'button', 'data-move': `${verb}.${target}`, 'aria-label': `${labels[verb]}: ${what}`,
+    onclick: once(() => go([...moves, `${verb}.${target}`])),
   }, labels[verb]);
   return [
     h('div', { class: 'replicas full' }, nodes.map(node => h('section', { 'data-node': node.name, 'data-up': String(node.isUp) },

@@ -49,7 +49,9 @@ export function narrateRequest(run, attempts, now, time) {
   }
 
   const { fact, next } = narrateAnswer(attempt, attempts, removalsOf(run, attempts, time), now.owners[shard]);
-  return { fact: attempt.bypassedOwner ? `${describeBypass(run, attempt)}, so ${fact}` : fact, next };
+  // A bypass explains who executed a request, but not why a retry was recognized.
+  const link = isRetry(attempt, attempts) || outcome === 'repeat' ? 'and' : 'so';
+  return { fact: attempt.bypassedOwner ? `${describeBypass(run, attempt)}, ${link} ${fact}` : fact, next };
 }
 
 /** @param {Run} run @param {Attempt[]} attempts @param {number} time @returns {Removals} */

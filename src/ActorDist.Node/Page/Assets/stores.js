@@ -3,16 +3,19 @@ import { demoPrefix } from './demokeys.js';
 import { byId, element, setText } from './dom.js';
 import { oncePerPress } from './press.js';
 import { describeAnswer, stores } from './storeoperations.js';
+import { StaleReads } from './stalereads.js';
 import { Strip } from './strip.js';
 
 // Both stores under one hand: the same operation goes to a register and to an object of the quorum store, and what becomes of it stands side by side.
 
-const timeout = 5000;
+// A node answers 503 after 5 s without a majority, and the page must still be listening then.
+const timeout = 20_000;
 
 export class Stores {
   #model;
   #connection;
   #strips;
+  #staleReads = new StaleReads();
 
   constructor(model, connection) {
     [this.#model, this.#connection] = [model, connection];
@@ -56,13 +59,14 @@ export class Stores {
   #do(name) {
     const what = byId('work-do').value;
     const key = byId('work-key').value;
-    return this.#run(name, what, ask => stores[name][what](ask, key, byId('work-value').value, byId('work-expected').value));
+    return this.#run(name, what, key, ask => stores[name][what](ask, key, byId('work-value').value, byId('work-expected').value));
   }
 
-  async #run(name, what, operation) {
+  async #run(name, what, key, operation) {
     const node = byId('work-node').value;
     const answer = byId(`answer-${name}`);
     const began = performance.now();
+    const typed = byId('work-value').value;
     delete answer.dataset.outcome;
     setText(answer, `Sending to ${node} …`);
     const ask = (method, path, body, headers) => this.#ask(this.#way(node), method, path, body, headers);
@@ -70,10 +74,12 @@ export class Stores {
     const { outcome, retry } = result;
     const took = `${Math.round(performance.now() - began)} ms`;
     answer.dataset.outcome = outcome;
-    setText(answer, `${describeAnswer(node, what, result)} (${took})`);
-    const onclick = oncePerPress(() => this.#run(name, what, retry));
+    const missed = this.#staleReads.take(`${name}/${key}`, what, typed, result);
+    const staleness = missed ? '. That is stale: a later write has been acknowledged' : '';
+    setText(answer, `${describeAnswer(node, what, result)}${staleness} (${took})`);
+    const onclick = oncePerPress(() => this.#run(name, what, key, retry));
     if (retry) answer.append(' ', element('button', { type: 'button', onclick }, 'Retry safely'));
-    this.#strips[name].take({ node, kind: what === 'read' ? 'read' : 'write', outcome, at: Date.now() });
+    this.#strips[name].take({ node, kind: what === 'read' ? 'read' : 'write', outcome, missed, at: Date.now() });
   }
 
   async #ask(way, method, path, body, headers = {}) {
@@ -86,7 +92,7 @@ export class Stores {
       });
       const text = await reply.text();
       if (reply.status === 404 && method === 'GET') return { outcome: 'ok', isMissing: true };
-      if (reply.ok) return { outcome: 'ok', text: path.endsWith('/increment') ? String(JSON.parse(text).value) : text };
+      if (reply.ok) return { outcome: 'ok', text: path.endsWith('/increment') ? /"value":\s*"?(-?\d+)/.exec(text)[1] : text };
       const said = parsed(text);
       const hasFailed = said.outcome === 'failed';
       const mayBeDone = reply.status >= 500 && !hasFailed && method !== 'GET';

@@ -91,4 +91,5 @@ function matches(event, family, contains) {
     && (!contains || `${event.node} ${event.kind} ${event.subject} ${event.detail ?? ''}`.toLowerCase().includes(contains));
 }
 
-const time = event => event.time.slice(11, 23);
+const clock = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit', second: '2-digit', fractionalSecondDigits: 3 });
+const time = event => clock.format(new Date(event.time));

@@ -128,6 +128,10 @@ internal sealed partial class NodeClient(Uri node, TimeSpan? dataTimeout = null)
         return new SeenGroup($"{parts[0]}/{found.Id}", found.State);
     }
 
+    /// <summary>The first groups of all tenants.</summary>
+    public async Task<IReadOnlyList<ListedGroup>> ListGroupsAsync(CancellationToken cancellation) =>
+        (await GetAsync<GroupList>("cluster/groups", cancellation)).Groups;
+
     /// <summary>Submits a request once.</summary>
     public async Task<SubmitReply> SubmitAsync(ScalingRequest request, TimeSpan timeout, CancellationToken cancellation)
     {

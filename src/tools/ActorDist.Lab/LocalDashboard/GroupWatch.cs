@@ -52,9 +52,6 @@ internal sealed class GroupWatch
         }
     }
 
-    /// <summary>A name without a tenant belongs to the default tenant.</summary>
-    public static string Qualified(string group) => group.Contains('/', StringComparison.Ordinal) ? group : $"default/{group}";
-
     /// <summary>Adds a frame if anything has changed. Calls must not overlap.</summary>
     /// <param name="scene">The cluster.</param>
     /// <param name="name">The group to read.</param>
@@ -107,7 +104,7 @@ internal sealed class GroupWatch
         SeenGroup? group;
         try
         {
-            group = await nodes[0].Client.GroupAsync(Qualified(name), cancellation);
+            group = await GroupNames.FindAsync(nodes[0].Client, name, cancellation);
         }
         catch (HttpRequestException)
         {

@@ -79,14 +79,14 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
                 "A kill before the answer could leave no majority of the replicas. Press Repair, or clear that checkbox.");
         }
 
-        var group = recorder.FirstGroup;
+        var group = await GroupNames.InDefaultTenantAsync(AnyNode().Client, recorder.FirstGroup, shutdown);
         var size = await SizeAsync(AnyNode(), group);
         if (size < FullSize)
         {
             await SendAsync(new ScalingRequest(await NewIdAsync("add-"), group, FullSize - size));
 
             // A cloud that is slow, full or unknown does not prevent the removal.
-            await UntilAsync(() => IsFilled(recorder.Groups.Frames[^1]));
+            await UntilAsync(() => IsFilled(recorder.Groups.Frames[^1], group));
             await Task.Delay(LookTime, shutdown);
         }
 
@@ -94,9 +94,9 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
         await (killsOwner ? InterruptAsync(request) : SendAsync(request));
     }
 
-    private bool IsFilled(GroupFrame frame)
+    private static bool IsFilled(GroupFrame frame, string group)
     {
-        if (!frame.Name.Equals(recorder.FirstGroup, StringComparison.Ordinal))
+        if (!frame.Name.Equals(group, StringComparison.Ordinal))
             return false;
         return frame.Problem is not null || frame.Servers.Count(server => server.Status is "ACTIVE") >= FullSize;
     }
@@ -189,7 +189,7 @@ internal sealed class StoryButtons(ClusterRecorder recorder, ClusterButtons butt
         Polling.UntilAsync(_ => Task.FromResult(condition()), Timeout, Interval, shutdown);
 
     private async Task<int> SizeAsync(NodeProcess node, string group) =>
-        (await node.Client.GroupAsync(GroupWatch.Qualified(group), shutdown))?.State.DesiredCapacity ?? 0;
+        (await GroupNames.FindAsync(node.Client, group, shutdown))?.State.DesiredCapacity ?? 0;
 
     private async Task<NodeProcess> OwnerAsync(string id)
     {
